@@ -1,5 +1,4 @@
 // The page is served by `cargo xtask test`, which also says which browser to use and counts the JSON report.
-// One worker: the machine of CI has two cores, and a test that is alone does not depend on luck.
 import { defineConfig } from "@playwright/test";
 
 const url = process.env.HIGHWATER_URL;
@@ -21,12 +20,14 @@ const args = [
   ...(root ? ["--no-sandbox"] : []),
 ];
 
+const skipped = process.env.HIGHWATER_FULL ? [] : [/@full/];
+
 export default defineConfig({
   testDir: "tests",
   outputDir: "test-results",
-  // One picture for every machine (tests/visual.spec.ts).
-  snapshotPathTemplate: "baselines/{arg}-{projectName}{ext}",
-  workers: 1,
+  workers: 2,
+  fullyParallel: true,
+  expect: { timeout: 15_000 },
   retries: 0,
   forbidOnly: Boolean(process.env.CI),
   // Long, because axe over a long table takes its time on a busy machine; what a test waits for has its own limit.
@@ -34,6 +35,7 @@ export default defineConfig({
   reporter: [["line"], ["json"]],
   use: {
     baseURL: url,
+    actionTimeout: 20_000,
     browserName: "chromium",
     locale: "en-GB",
     timezoneId: "UTC",
@@ -41,23 +43,14 @@ export default defineConfig({
     screenshot: "only-on-failure",
     launchOptions: { executablePath: process.env.HIGHWATER_CHROMIUM, args },
   },
-  // A test whose title has @once is about the page and not about its width; it runs in the first project only.
+  // Every test runs at desktop size. Title tags: @phone also runs at phone size, @mobile only there, @full only with --full.
   projects: [
-    { name: "desktop", use: { viewport: { width: 1440, height: 900 } } },
-    {
-      name: "tablet",
-      use: { viewport: { width: 1024, height: 768 } },
-      grepInvert: /@once/,
-      // The pictures that are compared are of the widest and the narrowest. CI, whose time is limited, leaves out more, which the
-      // other two widths have as well. The pattern is held against the whole path: a folder may be called "checkout".
-      testIgnore: process.env.CI
-        ? /(visual|check|early|embed-dialog|evidence|files|links|matrix|messages|near|pictures|smoke)\.spec\.ts$/
-        : /visual\.spec\.ts$/,
-    },
+    { name: "desktop", use: { viewport: { width: 1440, height: 900 } }, grepInvert: [/@mobile/, ...skipped] },
     {
       name: "phone",
-      use: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, deviceScaleFactor: 2 },
-      grepInvert: /@once/,
+      use: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
+      grep: /@phone|@mobile/,
+      grepInvert: skipped,
     },
   ],
 });

@@ -1,137 +1,106 @@
-// Starts the page: a file of its own, so that the content policy can refuse inline scripts.
-// Trunk writes the names of the glue and of the module into the script element.
-const WORDS = {
-  en: {
-    missing: "This browser has WebAssembly switched off or does not know it. Highwater runs its model of Kafka with it.",
-    failed: "Highwater could not be loaded. Reload the page; if that does not help, the message below says why.",
-    again: "Try again",
-  },
-  ko: {
-    missing: "이 브라우저에서는 WebAssembly를 쓸 수 없습니다. Highwater의 Kafka 모델은 WebAssembly로 실행됩니다.",
-    failed: "Highwater를 불러오지 못했습니다. 페이지를 새로 고쳐 보세요. 그래도 안 되면 아래 메시지가 원인입니다.",
-    again: "다시 시도",
-  },
-  zh: {
-    missing: "此浏览器无法使用 WebAssembly，而 Highwater 的 Kafka 模型需要它才能运行。",
-    failed: "Highwater 加载失败。请刷新页面；如果仍然失败，下面的信息说明原因。",
-    again: "重试",
-  },
-};
+// Loads the wasm app and reports when it cannot run. `<html data-app>` is "loading", "ready" or "failed".
+// It is an external, classic script: the content security policy forbids inline scripts, and a sandboxed frame
+// cannot load modules without CORS.
+(() => {
+  // These are shown when the app, and so its catalogue, is unavailable.
+  const MESSAGES = {
+    en: {
+      unsupported: "Highwater needs WebAssembly, which is disabled or missing in this browser.",
+      failed: "Highwater could not be loaded.",
+      crashed: "Highwater hit an internal error.",
+      reload: "Reload the page",
+    },
+    ko: {
+      unsupported: "Highwater를 실행하려면 WebAssembly가 필요하지만 이 브라우저에서는 사용할 수 없습니다.",
+      failed: "Highwater를 불러오지 못했습니다.",
+      crashed: "Highwater에 내부 오류가 발생했습니다.",
+      reload: "페이지 새로 고침",
+    },
+    zh: {
+      unsupported: "Highwater 需要 WebAssembly，但此浏览器不支持或已将其禁用。",
+      failed: "Highwater 加载失败。",
+      crashed: "Highwater 发生内部错误。",
+      reload: "重新加载页面",
+    },
+  };
 
-function words() {
-  const shown = globalThis.first && document.documentElement.lang;
-  const asked = shown || (new URLSearchParams(location.search).get("lang") ?? navigator.language ?? "en");
-  return WORDS[asked.slice(0, 2)] ?? WORDS.en;
-}
+  const root = document.documentElement;
+  const script = /** @type {HTMLScriptElement} */ (document.currentScript);
+  const page = root.dataset.page ?? "lab";
+  const parsed = new Promise((resolve) => addEventListener("DOMContentLoaded", resolve));
 
-/** Where it is said: in place of "Loading", or over the first view, which stays. */
-function place() {
-  const found = document.getElementById("boot");
-  if (found) return found;
-  const made = document.createElement("div");
-  made.className = "stopped";
-  document.body.prepend(made);
-  return made;
-}
-
-function say(sentence, detail) {
-  const said = place();
-  said.setAttribute("role", "alert");
-  said.dataset.state = "failed";
-  const paragraph = document.createElement("p");
-  paragraph.textContent = sentence;
-  said.replaceChildren(paragraph);
-  if (detail) {
-    const code = document.createElement("code");
-    code.textContent = detail;
-    const again = document.createElement("a");
-    again.className = "btn";
-    again.href = location.href;
-    again.textContent = words().again;
-    said.append(code, again);
-  }
-}
-
-// The views that load later: one module for all of them, fetched when the first is opened (src/later.rs).
-let later;
-
-function laterModule() {
-  later ??= (async () => {
-    const name = document.querySelector("meta[name=later]").content;
-    const glue = await import(new URL(`./${name}.js`, import.meta.url).href);
-    await glue.default({ module_or_path: new URL(`./${name}_bg.wasm`, import.meta.url) });
-    return glue;
-  })();
-  // Whoever opens it again tries again.
-  later.catch(() => (later = undefined));
-  return later;
-}
-
-class LaterView extends HTMLElement {
-  static observedAttributes = ["scenario", "at", "position", "on", "frame", "folds", "record", "beside"];
-
-  // For src/browser/later.rs and public/later_view.js.
-  static module = laterModule;
-
-  connectedCallback() {
-    this.closest("details")?.addEventListener("toggle", () => this.attributeChangedCallback());
-    this.attributeChangedCallback();
-  }
-
-  async attributeChangedCallback() {
-    if (this.view) {
-      this.view.changed();
-      return;
-    }
-    const wanted = this.hasAttribute("on") || this.closest("details")?.open;
-    if (!wanted || this.asked) return;
-    this.asked = true;
-    this.textContent = this.getAttribute("loading");
+  /**
+   * @param {string} key
+   * @returns {string | null}
+   */
+  function stored(key) {
     try {
-      const name = document.querySelector("meta[name=later]").content;
-      const { viewOf } = await import(new URL(`./${name}_view.js`, import.meta.url).href);
-      this.view = await viewOf(this, name);
-      this.view.changed();
-    } catch (error) {
-      // Whoever opens it again tries again.
-      this.textContent = `${this.getAttribute("failed")} ${error}`;
+      return page === "embed" ? null : localStorage.getItem(`highwater.${key}`);
+    } catch {
+      return null; // A cross-site frame throws.
     }
-    this.asked = false;
   }
-}
 
-customElements.define("later-view", LaterView);
-
-// The dialog that makes a snippet for other pages is rarely asked for.
-addEventListener("click", async (event) => {
-  const button = event.target.closest?.("#embed-button");
-  if (button) (await import("./embed-dialog.js")).open(button.dataset.query);
-});
-
-async function start() {
-  // The first view is there before the module, and it is asked for when a person shows up: public/first.js, public/widget.js.
-  const { first } = globalThis;
-  if (typeof WebAssembly !== "object") {
-    await first?.shown;
-    first?.failed();
-    say(words().missing);
-    return;
+  /** @returns {keyof typeof MESSAGES} */
+  function language() {
+    const tags = ["lab", "embed", "redirect"].includes(page)
+      ? [new URLSearchParams(location.search).get("lang"), stored("language"), ...navigator.languages]
+      : [root.lang];
+    const known = tags.find((tag) => /^(en|ko|zh(?!.*(hant|tw|hk|mo)))([-_]|$)/i.test(tag ?? "")) ?? "en";
+    return /** @type {keyof typeof MESSAGES} */ (known.slice(0, 2).toLowerCase());
   }
-  await first?.woken;
-  const script = document.querySelector("script[data-wasm]");
-  const [glueUrl, url] = [script.dataset.js, script.dataset.wasm].map((name) => new URL(name, import.meta.url).href);
-  try {
-    // In a widget what early.js shows comes first.
-    const [glue, module] = await Promise.all([import(glueUrl), Promise.resolve(globalThis.early).then(() => fetch(url))]);
-    await first?.shown;
-    await first?.meant;
-    await glue.default({ module_or_path: module });
-    // The page takes the line away when its words have come.
-  } catch (error) {
-    console.error(error);
-    first?.failed();
-    say(words().failed, String(error));
-  }
-}
 
-start();
+  /**
+   * @param {"unsupported" | "failed" | "crashed"} kind
+   * @param {unknown} [error]
+   * @returns {Promise<void>}
+   */
+  async function report(kind, error = "") {
+    if (root.dataset.app === "failed") return;
+    root.dataset.app = "failed";
+    // Lessons and the evidence page are complete as static HTML.
+    if (kind !== "crashed" && /^(lessons|evidence)/.test(page)) return;
+    await parsed;
+    const messages = MESSAGES[language()];
+    const alert = Object.assign(document.createElement("div"), { className: "app-error", role: "alert" });
+    alert.append(
+      Object.assign(document.createElement("p"), { textContent: messages[kind] }),
+      Object.assign(document.createElement("code"), { textContent: String(error) }),
+      Object.assign(document.createElement("button"), {
+        className: "btn",
+        textContent: messages.reload,
+        onclick: () => location.reload(),
+      }),
+    );
+    document.body.prepend(alert);
+  }
+
+  /** @returns {Promise<void>} */
+  async function start() {
+    root.dataset.app = "loading";
+    if (typeof WebAssembly !== "object") return report("unsupported");
+    addEventListener("error", ({ error }) => error instanceof WebAssembly.RuntimeError && report("crashed", error));
+    try {
+      // Text that is readable without the app gets the bandwidth first.
+      if (/^(lessons|evidence)/.test(page)) await parsed;
+      const [glue, module] = await Promise.all([
+        import(new URL(script.dataset.js ?? "", script.src).href),
+        fetch(new URL(script.dataset.wasm ?? "", script.src)),
+        parsed,
+      ]);
+      await glue.default({ module_or_path: module });
+    } catch (error) {
+      await report("failed", error);
+    }
+  }
+
+  // Some blogs write `&` as `&#038;`, which turns the rest of the query into a fragment.
+  if (location.search && /^#0*38;/.test(location.hash)) {
+    history.replaceState(history.state, "", (location.search + location.hash).replace(/&?#0*38;/g, "&"));
+  }
+  const theme = stored("theme");
+  if (theme === "light" || theme === "dark") root.dataset.theme = theme;
+
+  if (page === "redirect") location.replace(`${language()}/${location.search}${location.hash}`);
+  else start();
+})();

@@ -1,15 +1,9 @@
-//! Highwater, the page: the rooms that know nothing of a browser are compiled and tested natively too.
+//! The Leptos front end. [`app::start`] mounts it in the browser; `highwater-site` renders its static pages.
 
-pub mod html;
-pub mod later;
-pub mod picture;
-pub mod session;
-pub mod share;
-pub mod text;
-pub mod twin;
-pub mod view;
-
-#[cfg(all(target_arch = "wasm32", feature = "page"))]
+#[cfg(target_arch = "wasm32")]
+pub mod app;
 pub mod browser;
-#[cfg(all(target_arch = "wasm32", feature = "page"))]
-pub mod ui;
+pub mod components;
+pub mod i18n;
+pub mod pages;
+pub mod route;

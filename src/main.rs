@@ -1,8 +1,13 @@
-//! Entry of the page. On wasm32 it mounts the application; natively it says how to see it.
+//! Entry point of the browser app.
+
+// A run makes many small allocations, which talc serves faster than the default allocator.
+#[cfg(target_arch = "wasm32")]
+#[global_allocator]
+static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    highwater::ui::mount();
+    highwater::app::start();
 }
 
 #[cfg(not(target_arch = "wasm32"))]

@@ -7,11 +7,6 @@
 //!
 //! A run is a function of scenario and settings: no float, no hash order, no clock, no randomness.
 
-// Every module of the page has the model in it. It is here because this package is compiled for speed, the others for size.
-#[cfg(target_arch = "wasm32")]
-#[global_allocator]
-static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
-
 pub mod check;
 pub mod kafka;
 pub mod operator;

@@ -1,6 +1,6 @@
 // Accessibility: axe on the state that the page is in. Call it in every state that a reader can reach.
 import AxeBuilder from "@axe-core/playwright";
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 
 /** Rules of WCAG 2.2 up to AA, and the best practices that axe knows. */
 const TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
@@ -19,10 +19,6 @@ type Rules = Parameters<AxeBuilder["options"]>[0]["runOnly"];
 const isStep = (target: string): boolean => /^#step-\d+$/.test(target);
 
 async function expectNone(page: Page, runOnly: Rules, without: string[] = []): Promise<void> {
-  // The middle width has the elements of the widest page, and axe takes longer than most tests: there only the tests look
-  // that share the languages or the lessons among the widths.
-  const { file, project } = test.info();
-  if (project.name === "tablet" && !/(accessible|walks)\.spec\.ts$/.test(file)) return;
   // The bar at the foot of the window covers what is scrolled under it; at the end of the page it covers nothing.
   const from = await page.evaluate(() => {
     const place = window.scrollY;

@@ -1,6 +1,6 @@
 // The test object of every browser test: it watches the page, and a test fails when the page complained or asked
 // another origin, whatever else the test was about.
-import { expect, test as base, type Page } from "@playwright/test";
+import { expect, test as base, type FrameLocator, type Page } from "@playwright/test";
 
 export { expect };
 
@@ -16,13 +16,9 @@ export interface Watched {
   expected: RegExp[];
 }
 
-export const test = base.extend<{ watched: Watched; person: boolean }>({
-  // The lab shows its first view and waits for a person. In most tests somebody is there from the beginning.
-  person: [true, { option: true }],
+export const test = base.extend<{ watched: Watched }>({
   watched: [
-    async ({ page, baseURL, person }, use) => {
-      await returning(page);
-      if (person) await page.addInitScript(() => addEventListener("DOMContentLoaded", () => dispatchEvent(new PointerEvent("pointermove"))));
+    async ({ page, baseURL }, use) => {
       const origins = new Set([new URL(baseURL ?? "").origin]);
       const watched: Watched = { complaints: [], foreign: [], origins, expected: [] };
       page.on("console", (message) => {
@@ -51,50 +47,15 @@ export const test = base.extend<{ watched: Watched; person: boolean }>({
   ],
 });
 
-/** As a reader who has been here before: the tour of the first visit stays away. */
-export async function returning(page: Page): Promise<void> {
-  await page.addInitScript(() => {
-    try {
-      localStorage.setItem("highwater.tour", "seen");
-    } catch {
-      // Without storage there is no tour.
-    }
-  });
+/** Waits until the app has mounted in a page or a frame. */
+export async function ready(page: Page | FrameLocator): Promise<void> {
+  await expect(page.locator("html")).toHaveAttribute("data-app", "ready", { timeout: 30_000 });
 }
 
-/** Opens the page (with a query such as "?lang=ko") and waits until the application has taken over. */
-export async function open(page: Page, query = ""): Promise<void> {
-  await page.goto(`./${query}`);
-  await wake(page);
-}
-
-/** A person shows up, and the application takes over. */
-export async function wake(page: Page): Promise<void> {
-  await page.evaluate(() => dispatchEvent(new PointerEvent("pointermove")));
-  await expect(page.locator("#boot")).toHaveCount(0);
-  await expect(page.locator("#app:not([data-first], [aria-busy])")).toBeAttached();
-}
-
-/** On a phone the settings are in a sheet: it is opened, or closed again. Elsewhere they are always there. */
-export async function sheet(page: Page, open = true): Promise<void> {
-  const line = page.locator(".settings-line");
-  if (!(await line.isVisible()) || (await line.getAttribute("aria-expanded")) !== String(!open)) return;
-  await line.click();
-  // It says so right after the frame that shows it: whoever asks again at once must not be told the state before.
-  await expect(line).toHaveAttribute("aria-expanded", String(open));
-}
-
-/** Chooses a value of a toggle, wherever the settings are. */
-export async function set(page: Page, group: string, value: string): Promise<void> {
-  await sheet(page);
-  await page.getByRole("group", { name: group }).getByText(value, { exact: true }).click();
-}
-
-/** Opens everything behind "more": in the sheet of a phone, or by its button. */
-export async function more(page: Page): Promise<void> {
-  const line = page.locator(".settings-line");
-  if (await line.isVisible()) await line.click();
-  else await page.getByRole("button", { name: /^More/ }).click();
+/** Opens a URL relative to the site root, such as "?lang=ko" or "check/en/". */
+export async function open(page: Page, path = ""): Promise<void> {
+  await page.goto(`./${path}`);
+  await ready(page);
 }
 
 /** Nothing makes the page wider than the window. Not against `innerWidth`: a phone zooms out of a page that is too wide, and both grow. */

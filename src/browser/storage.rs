@@ -1,25 +1,25 @@
-//! What the page remembers on this device: the theme, the language, and that the tour was seen. A browser that forbids storage is no error.
+//! `localStorage`. Where the browser blocks it, as in a cross-site frame, nothing is stored.
 
-fn store() -> Option<web_sys::Storage> {
+/// The chosen language: `en`, `ko` or `zh-Hans`.
+pub const LANGUAGE: &str = "highwater.language";
+/// The chosen theme: `light` or `dark`. Absent means the system's.
+pub const THEME: &str = "highwater.theme";
+
+fn storage() -> Option<web_sys::Storage> {
     web_sys::window()?.local_storage().ok()?
 }
 
-/// The value kept under `key`, if the browser has one and lets us read it.
+/// Reads a value.
 pub fn read(key: &str) -> Option<String> {
-    store()?.get_item(key).ok()?
+    storage()?.get_item(key).ok()?
 }
 
-/// Whether there is a place to keep things.
-pub fn works() -> bool {
-    store().is_some()
-}
-
-/// Keeps `value` under `key`, or removes it; does nothing where storage is forbidden or full.
+/// Writes a value, or removes it for `None`.
 pub fn write(key: &str, value: Option<&str>) {
-    let Some(store) = store() else { return };
-    // A refusal (private mode, quota) only means that the choice is not remembered.
+    let Some(storage) = storage() else { return };
+    // A full quota only means that the value is not remembered.
     let _ = match value {
-        Some(value) => store.set_item(key, value),
-        None => store.remove_item(key),
+        Some(value) => storage.set_item(key, value),
+        None => storage.remove_item(key),
     };
 }

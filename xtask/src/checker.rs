@@ -2,12 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
-use highwater::html::Html;
-use highwater::text::Locale;
 use highwater_core::check::{Bounds, Fault, Property};
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names;
+use highwater_i18n::Locale;
 use highwater_lessons::lesson::short;
+use highwater_lessons::markup::Html;
 use highwater_lessons::site::{Page, Site, entrance};
 use highwater_lessons::words::Words;
 

@@ -4,8 +4,8 @@
 
 use std::path::Path;
 
-use highwater::session::library;
-use highwater::text::{Key, Locale, Text};
+use highwater_i18n::{Key, Locale, Text};
+use highwater_lab::session::library;
 use highwater_lessons::lesson::short;
 use serde_json::{Map, Value, json};
 

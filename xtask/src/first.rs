@@ -5,14 +5,14 @@
 use std::fs;
 use std::path::Path;
 
-use highwater::html::Html;
-use highwater::say;
-use highwater::session::{Command, Session};
-use highwater::share::tracking;
-use highwater::text::{Locale, Text};
 use highwater::view::address::summary;
 use highwater::view::first;
 use highwater::view::state::State;
+use highwater_i18n::say;
+use highwater_i18n::{Locale, Text};
+use highwater_lab::link::tracking;
+use highwater_lab::session::{Command, Session};
+use highwater_lessons::markup::Html;
 use serde_json::json;
 
 use crate::picture;

@@ -2,14 +2,14 @@
 
 use std::path::{Path, PathBuf};
 
-use highwater::picture::style::Theme;
-use highwater::session::{Command, Session};
-use highwater::share::widget::{self, Options as Widget};
-use highwater::share::{self, Content, Mistake, View, query};
-use highwater::text::mistake::{expected, mistake};
-use highwater::text::{Locale, Text};
-use highwater::twin::{Twin, WIDTHS, Wanted, png};
+use highwater_diagram::style::Theme;
 use highwater_evidence::{recorded, render};
+use highwater_i18n::mistake::{expected, mistake};
+use highwater_i18n::{Locale, Text};
+use highwater_lab::export::{Export, WIDTHS, Wanted, png};
+use highwater_lab::link::widget::{self, Options as Widget};
+use highwater_lab::link::{self, Content, Mistake, View, query};
+use highwater_lab::session::{Command, Session};
 
 use crate::options::Options;
 use crate::workspace::{read, root, write};
@@ -50,7 +50,7 @@ pub fn command(arguments: &[String]) -> Outcome {
     refuse(&widget, &given)?;
     let text = language(&link)?;
     let page = link.split_once('?').map_or("", |(page, _)| page);
-    let twin = Twin::of(
+    let twin = Export::of(
         &session,
         &text,
         &Wanted {

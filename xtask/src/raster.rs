@@ -3,7 +3,7 @@
 
 use std::sync::{Arc, Mutex};
 
-use highwater::twin::Twin;
+use highwater_lab::export::Export;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::fontdb::{Database, ID};
 use resvg::usvg::{FontResolver, Options, Tree};
@@ -14,7 +14,7 @@ use crate::{Failure, Outcome};
 const LONGEST: u32 = 16_000;
 
 /// The PNG of a twin; one px of the drawing is `scale` px.
-pub fn png(twin: &Twin, scale: u32) -> Outcome<Vec<u8>> {
+pub fn png(twin: &Export, scale: u32) -> Outcome<Vec<u8>> {
     Raster::new()?.draw(&twin.svg, twin.size, scale)
 }
 

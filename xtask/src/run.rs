@@ -3,9 +3,6 @@
 use std::io::{ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
 
-use highwater::text::Text;
-use highwater::text::in_force::not_in_force;
-use highwater::text::transcript::{Detail, transcript, verdict_text};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::operator::{self, Section, Topic};
@@ -14,6 +11,9 @@ use highwater_core::scenario::file::{self, File};
 use highwater_core::scenario::trace::Trace;
 use highwater_core::scenario::{Scenario, names, print_step, time};
 use highwater_core::sim::{self, json as run_json, replay};
+use highwater_i18n::Text;
+use highwater_i18n::in_force::not_in_force;
+use highwater_i18n::transcript::{Detail, transcript, verdict_text};
 use serde_json::{Value, json};
 
 use crate::options::Options;

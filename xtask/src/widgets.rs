@@ -6,12 +6,12 @@
 
 use std::path::Path;
 
-use highwater::html::Html;
-use highwater::session::{Session, library};
-use highwater::share::widget::TIMELINES;
-use highwater::text::{Locale, Text};
 use highwater::view::state::State;
 use highwater::view::widget;
+use highwater_i18n::{Locale, Text};
+use highwater_lab::link::widget::TIMELINES;
+use highwater_lab::session::{Session, library};
+use highwater_lessons::markup::Html;
 use serde_json::json;
 
 use crate::delta::{self, Base};
@@ -139,7 +139,7 @@ impl Asking {
 mod tests {
     use super::*;
     use crate::workspace::{read, root};
-    use highwater::session::Command;
+    use highwater_lab::session::Command;
 
     #[test]
     fn every_choice_of_timelines_is_drawn() {

@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-use highwater::session::Session;
-use highwater::twin::found;
+use highwater_lab::export::found;
+use highwater_lab::session::Session;
 
 fn picture(arguments: &[&str]) -> Output {
     let package = std::env::var_os("CARGO_MANIFEST_DIR").expect("cargo names the package");

@@ -1,0 +1,87 @@
+//! Joins the files of each `locales/LANG/` into one catalogue and generates the message keys.
+//!
+//! A missing translation or a mismatched slot fails the build with its file and line.
+
+use std::collections::BTreeMap;
+use std::error::Error;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+#[path = "src/fingerprint.rs"]
+mod fingerprint;
+#[path = "src/source.rs"]
+mod source;
+#[path = "src/template.rs"]
+mod template;
+
+use source::Source;
+
+const ROOT: &str = "../..";
+
+fn main() {
+    println!("cargo::rerun-if-changed={ROOT}/locales");
+    if let Err(error) = generate() {
+        for line in error.to_string().lines() {
+            println!("cargo::error={line}");
+        }
+    }
+}
+
+fn generate() -> Result<(), Box<dyn Error>> {
+    let out = PathBuf::from(env::var("OUT_DIR")?);
+    let mut names = Vec::new();
+    for entry in fs::read_dir(Path::new(ROOT).join("locales/en"))? {
+        names.push(entry?.file_name().to_string_lossy().into_owned());
+    }
+    names.retain(|name| name.ends_with(".txt"));
+    names.sort();
+
+    let english = read("en", &names)?;
+    let mut errors = duplicate_keys(&english);
+    for language in ["en", "ko", "zh"] {
+        let mut bundle = String::new();
+        for (original, translation) in english.iter().zip(read(language, &names)?) {
+            errors.extend(source::compare(original, &translation));
+            for entry in translation.entries {
+                bundle += &format!("{} = {}\n", entry.key, entry.message);
+            }
+        }
+        fs::write(out.join(format!("{language}.txt")), bundle)?;
+    }
+    if !errors.is_empty() {
+        return Err(errors.join("\n").into());
+    }
+
+    let all = Source {
+        file: "locales/en".to_owned(),
+        entries: english.into_iter().flat_map(|file| file.entries).collect(),
+    };
+    fs::write(out.join("keys.rs"), source::keys(&all))?;
+    fs::write(out.join("en.msg"), source::messages(&all))?;
+    Ok(())
+}
+
+fn read(language: &str, names: &[String]) -> Result<Vec<Source>, String> {
+    let read_one = |name| {
+        let file = format!("locales/{language}/{name}");
+        let text = fs::read_to_string(Path::new(ROOT).join(&file))
+            .map_err(|error| format!("{file}: {error}"))?;
+        source::read(language, &file, &text).map_err(|errors| errors.join("\n"))
+    };
+    names.iter().map(read_one).collect()
+}
+
+fn duplicate_keys(sources: &[Source]) -> Vec<String> {
+    let mut seen = BTreeMap::new();
+    let mut errors = Vec::new();
+    for Source { file, entries } in sources {
+        for source::Entry { key, line, .. } in entries {
+            if let Some(first) = seen.insert(key, file) {
+                errors.push(format!(
+                    "{file}:{line}: `{key}` is already defined in {first}"
+                ));
+            }
+        }
+    }
+    errors
+}

@@ -1,0 +1,158 @@
+//! Message catalogues, and the sentences that describe a run.
+//!
+//! The messages of a language are in `locales/LANG/`. The build script checks them and generates [`Key`]. Format a
+//! message with [`say!`]: an unknown key, an unknown slot or a missing slot does not compile. The browser embeds English
+//! and loads other languages with [`Text::read`].
+
+pub mod arg;
+pub mod because;
+pub mod catalogue;
+mod chinese;
+pub mod describe;
+pub mod difference;
+mod fingerprint;
+pub mod headline;
+pub mod in_force;
+pub mod keys;
+pub mod korean;
+pub mod locale;
+pub mod mistake;
+#[cfg(test)]
+mod source;
+pub mod step;
+pub mod template;
+pub mod transcript;
+pub mod waits;
+
+pub use arg::Arg;
+pub use catalogue::{Catalogue, CatalogueError};
+pub use keys::Key;
+pub use locale::Locale;
+
+use template::{Form, Piece};
+
+/// A language with its messages.
+#[derive(Clone, Debug)]
+pub struct Text {
+    locale: Locale,
+    catalogue: Catalogue,
+}
+
+impl Text {
+    /// English, which is always there.
+    pub fn english() -> Text {
+        Text {
+            locale: Locale::En,
+            catalogue: Catalogue::english(),
+        }
+    }
+
+    /// A language from the text of its file ([`Locale::file`]).
+    ///
+    /// # Errors
+    /// [`CatalogueError`] when the file does not belong to this version of the page.
+    pub fn read(locale: Locale, file: String) -> Result<Text, CatalogueError> {
+        Ok(Text {
+            locale,
+            catalogue: Catalogue::read(file)?,
+        })
+    }
+
+    /// A language from the catalogues in the binary. The browser app avoids this: it would embed all three.
+    pub fn bundled(locale: Locale) -> Text {
+        Text::read(locale, bundle(locale).to_owned())
+            .expect("the build script checked the catalogue")
+    }
+
+    /// The language.
+    pub fn locale(&self) -> Locale {
+        self.locale
+    }
+
+    /// A message with its slots filled. Use [`say!`](crate::say), which checks the names at compile time; a slot
+    /// without a value stands as it is written.
+    pub fn fill(&self, key: Key, args: &[(u16, Arg<'_>)]) -> String {
+        self.fill_message(self.catalogue.message(key), keys::SLOTS, args)
+    }
+
+    /// A message of another table of this language, whose slots have these names, with its slots filled.
+    pub fn fill_message(&self, message: &str, slots: &[&str], args: &[(u16, Arg<'_>)]) -> String {
+        let mut out = String::new();
+        let mut rest = message;
+        while let Some((piece, left)) = template::next(rest) {
+            match piece {
+                Piece::Literal(literal) => out.push_str(literal),
+                Piece::Slot { name, form } => match args
+                    .iter()
+                    .find(|(slot, _)| slots.get(usize::from(*slot)) == Some(&name))
+                {
+                    Some((_, arg)) => self.put(&mut out, arg, form),
+                    None => {
+                        out.push('{');
+                        out.push_str(name);
+                        out.push('}');
+                    }
+                },
+            }
+            rest = left;
+        }
+        match self.locale {
+            Locale::Zh => chinese::spaced(&out),
+            _ => out,
+        }
+    }
+
+    /// Sentences one after the other, as the language sets them.
+    pub fn sentences(&self, all: impl IntoIterator<Item = String>) -> String {
+        let both = |a: String, b| crate::say!(self, Sentences, a = a, b = b);
+        all.into_iter().reduce(both).unwrap_or_default()
+    }
+
+    fn put(&self, out: &mut String, arg: &Arg<'_>, form: Form<'_>) {
+        match form {
+            Form::Plain => out.push_str(&arg.write(self)),
+            Form::Capital => out.push_str(&capital(&arg.write(self))),
+            Form::Count(one, many) => out.push_str(if arg.count() == 1 { one } else { many }),
+            Form::Particle(after_consonant, after_vowel) => {
+                let value = arg.write(self);
+                out.push_str(&value);
+                out.push_str(korean::particle(&value, after_consonant, after_vowel));
+            }
+        }
+    }
+}
+
+/// The catalogue file of a language, as the site serves it.
+pub fn bundle(locale: Locale) -> &'static str {
+    match locale {
+        Locale::En => include_str!(concat!(env!("OUT_DIR"), "/en.txt")),
+        Locale::Ko => include_str!(concat!(env!("OUT_DIR"), "/ko.txt")),
+        Locale::Zh => include_str!(concat!(env!("OUT_DIR"), "/zh.txt")),
+    }
+}
+
+/// All languages, in the order of [`Locale::ALL`].
+pub fn every_language() -> Vec<Text> {
+    Locale::ALL.map(Text::bundled).into()
+}
+
+fn capital(word: &str) -> String {
+    let mut chars = word.chars();
+    match chars.next() {
+        Some(first) => first.to_ascii_uppercase().to_string() + chars.as_str(),
+        None => String::new(),
+    }
+}
+
+/// Says a message: `say!(text, HwMoves, hw = offset)`. Every slot of the message is named, in any order.
+#[macro_export]
+macro_rules! say {
+    ($text:expr, $key:ident $(, $name:ident = $value:expr)* $(,)?) => {{
+        // The names are checked against the message; nothing of this is left in the program.
+        let _ = $crate::keys::args::$key { $($name: ()),* };
+        $text.fill(
+            $crate::Key::$key,
+            &[$(($crate::keys::slot::$name, $crate::Arg::from(&$value))),*],
+        )
+    }};
+}

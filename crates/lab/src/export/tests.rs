@@ -1,0 +1,322 @@
+//! A twin is the view: what is inside opens the same, for every published link.
+#![allow(clippy::unwrap_used)]
+
+use super::*;
+use highwater_i18n::every_language;
+
+fn links() -> Vec<&'static str> {
+    let corpus = include_str!("../link/corpus.txt").lines();
+    corpus
+        .filter(|line| line.contains('?') && !line.starts_with(['#', ' ']))
+        .collect()
+}
+
+fn looks_like(session: &Session) -> (String, Option<u64>, String) {
+    let beside = session.beside().map(|b| b.own.clone());
+    let text = session.text().to_string();
+    (
+        text,
+        session.selected(),
+        format!("{:?} {beside:?}", session.playhead()),
+    )
+}
+
+/// How a drawing program that knows the least reads it: every element is closed, every attribute quoted.
+fn well_formed(svg: &str) {
+    let mut open: Vec<&str> = Vec::new();
+    let mut rest = svg;
+    while let Some((_, after)) = rest.split_once('<') {
+        let (tag, after) = after.split_once('>').unwrap();
+        assert_eq!(tag.matches('"').count() % 2, 0, "{tag}");
+        if let Some(name) = tag.strip_prefix('/') {
+            assert_eq!(open.pop(), Some(name), "{svg}");
+        } else if !tag.ends_with('/') {
+            open.push(tag.split(' ').next().unwrap());
+        }
+        rest = after;
+    }
+    assert!(open.is_empty(), "{open:?}");
+}
+
+#[test]
+fn every_published_link_comes_back_out_of_its_picture() {
+    let links = links();
+    assert!(links.len() > 15, "{links:?}");
+    let texts = every_language();
+    for (place, link) in links.into_iter().enumerate() {
+        let session = Session::from_link(link);
+        let text = &texts[place % texts.len()];
+        let wanted = Wanted {
+            page: "https://example.org/lab/",
+            ..Wanted::default()
+        };
+        let twin = Export::of(&session, text, &wanted);
+        well_formed(&twin.svg);
+        assert_eq!(
+            found::link(twin.svg.as_bytes()).as_deref(),
+            Some(&*twin.link)
+        );
+        assert!(twin.link.starts_with("https://example.org/lab/?"), "{link}");
+        let again = Session::from_link(&twin.link);
+        assert_eq!(again.opened().unwrap().mistakes, [], "{}", twin.link);
+        assert_eq!(looks_like(&again), looks_like(&session), "{link}");
+    }
+}
+
+#[test]
+fn a_twin_asks_for_nothing_and_says_what_it_shows() {
+    for text in every_language() {
+        for link in [
+            "?v=1",
+            "?acks=1&b.acks=all&v=1",
+            "?scenario=state-e&unclean=true&v=1",
+        ] {
+            for theme in Theme::ALL {
+                let wanted = Wanted {
+                    theme,
+                    ..Wanted::default()
+                };
+                let session = Session::from_link(link);
+                let twin = Export::of(&session, &text, &wanted);
+                let svg = &twin.svg;
+                for sign in [
+                    "href",
+                    "src=",
+                    "@import",
+                    "@font-face",
+                    "<script",
+                    "<foreignObject",
+                    "var(",
+                    "on",
+                ] {
+                    let asks = match sign {
+                        "on" => svg.contains(" onload=") || svg.contains(" onclick="),
+                        _ => svg.contains(sign),
+                    };
+                    assert!(!asks, "{sign}");
+                }
+                // The only address is the name of the namespace.
+                assert_eq!(svg.matches("://").count(), 1);
+                assert_eq!(svg.matches("url(").count(), svg.matches("url(#hw-").count());
+                let answer = headline(&text, &session.ran().verdict).title;
+                let mut escaped = String::new();
+                highwater_diagram::svg::escape(&mut escaped, &answer);
+                let (_, title) = svg.split_once("<title>").unwrap();
+                assert!(title.split_once("</title>").unwrap().0.contains(&escaped));
+                assert!(svg.contains("<desc>") && svg.contains("m1"));
+                assert_eq!(svg.contains("prefers-color-scheme"), theme == Theme::Auto);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_twin_shows_the_stretch_the_pauses_and_no_more_than_the_view() {
+    let text = Text::english();
+    let twin = |query: &str| {
+        let (session, options) = Session::of_widget(query);
+        assert_eq!(options.mistakes, [], "{query}");
+        let wanted = Wanted {
+            hidden: options.show.map(|shown| !shown),
+            ..Wanted::default()
+        };
+        let twin = Export::of(&session, &text, &wanted);
+        well_formed(&twin.svg);
+        twin
+    };
+    let whole = twin("?scenario=acknowledged-by-one&v=1");
+    let part = twin("?scenario=acknowledged-by-one&start=520ms&end=560ms&v=1");
+    assert_eq!(part.size.0, whole.size.0);
+    assert!(
+        part.size.1 + 200 < whole.size.1,
+        "{:?} {:?}",
+        part.size,
+        whole.size
+    );
+    // A timeline that is left out takes no other's name with it.
+    let two = twin("?scenario=state-e&show=acks,visibility&v=1");
+    assert!(two.svg.contains("Consumer visibility") && two.svg.contains("Producer acks"));
+    assert!(!two.svg.contains("Follower HW lag"));
+    assert!(part.svg.contains("<svg x=\"-16\"") && !whole.svg.contains("<svg x="));
+    let open = twin("?scenario=acknowledged-by-one&open=100&v=1");
+    assert!(
+        open.size.1 > whole.size.1 + 50,
+        "{:?} {:?}",
+        open.size,
+        whole.size
+    );
+    assert!(open.link.contains("&open="), "{}", open.link);
+    // A question is asked and not answered, neither in the drawing nor in words.
+    let asked = twin("?scenario=acknowledged-by-one&question=lost:Which+is+gone%3F&v=1");
+    assert!(asked.title.ends_with(": Which is gone?"), "{}", asked.title);
+    assert_eq!(asked.about, "Which is gone?");
+    // The style sheet has looks for what is lost; words are between tags.
+    let says = |twin: &Export, what: &str| {
+        let (_, drawn) = twin.svg.split_once("</style>").unwrap();
+        drawn.split('<').any(|tag| {
+            tag.split_once('>')
+                .is_some_and(|(_, words)| words.contains(what))
+        })
+    };
+    assert!(says(&whole, "lost") && !says(&asked, "lost"));
+    assert!(asked.size.1 < whole.size.1);
+    // Words of the first instant reach over it: they are cut only where more of the clock is.
+    let begins = twin("?scenario=state-e&end=1s&v=1");
+    assert!(begins.svg.contains("<svg x=\"-16\" y=\"0\""));
+    assert!(!part.svg.contains("<svg x=\"-16\" y=\"0\""));
+    let two = twin("?acks=1&b.acks=all&start=520ms&question=lost:Which+is+gone%3F&v=1");
+    assert_eq!(two.svg.matches("<svg x=").count(), 2);
+    assert!(!says(&two, "lost"));
+    assert_eq!(two.svg.matches(">Which is gone?<").count(), 2);
+}
+
+#[test]
+fn a_caption_stands_under_the_drawing_and_in_the_words_for_those_who_do_not_see_it() {
+    for (link, width) in [
+        ("?scenario=state-a&v=1", 400),
+        ("?acks=1&b.acks=all&question=lost&v=1", 900),
+    ] {
+        let session = Session::of_widget(link).0;
+        let twin = |caption| {
+            let wanted = Wanted {
+                width: Some(width),
+                caption,
+                ..Wanted::default()
+            };
+            let twin = Export::of(&session, &Text::english(), &wanted);
+            well_formed(&twin.svg);
+            twin
+        };
+        let (without, short) = (twin(""), twin("Wait & see:\n who is told ok?"));
+        assert_eq!(
+            short.about,
+            format!("{} Wait & see:\n who is told ok?", without.about)
+        );
+        let (above, _) = short
+            .svg
+            .split_once(">Wait &amp; see: who is told ok?</text>")
+            .unwrap();
+        // The last thing that is drawn, lower than where the picture without it ends but for its margin.
+        let (_, place) = above.rsplit_once("translate(16 ").unwrap();
+        let top: f64 = place.split_once(')').unwrap().0.parse().unwrap();
+        assert!(
+            top >= f64::from(without.size.1) - 16.0,
+            "{top} {:?}",
+            without.size
+        );
+        assert_eq!(short.size.0, without.size.0);
+        // A long one takes more lines and no more width.
+        let long = twin(
+            "기다릴 것인가, 잃을 것인가. 스위치 하나로 비교해 보자. "
+                .repeat(8)
+                .leak(),
+        );
+        assert_eq!(long.size.0, short.size.0);
+        assert!(
+            long.size.1 > short.size.1 + 17,
+            "{:?} {:?}",
+            long.size,
+            short.size
+        );
+    }
+}
+
+#[test]
+fn every_width_that_can_be_asked_for_is_drawn() {
+    let session = Session::from_link("?acks=1&b.acks=all&v=1");
+    for width in [280, 320, 600, 900, 1200, 4_000] {
+        let wanted = Wanted {
+            width: Some(width),
+            ..Wanted::default()
+        };
+        let twin = Export::of(&session, &Text::english(), &wanted);
+        well_formed(&twin.svg);
+        assert!(
+            twin.size.0 >= width && twin.size.1 > 200,
+            "{width}: {:?}",
+            twin.size
+        );
+    }
+}
+
+#[test]
+fn an_alt_has_the_answer_and_the_turns_of_the_run_and_is_short() {
+    let told = |text: &Text, link: &str| {
+        let session = Session::from_link(link);
+        Export::of(&session, text, &Wanted::default()).alt
+    };
+    let english = Text::english();
+    assert_eq!(
+        told(&english, "?acks=1&v=1"),
+        "Acknowledged by one: 1 acknowledged record was lost: m3. 530 ms: Broker 1 was killed: its log stays as written, up \
+         to LEO 3, and its checkpoint says HW 0. 10.125 s: Broker 2 is elected leader in epoch 1 with ISR {2, 3}: broker 1's \
+         session ended after 10.124 s of silence. 10.643 s: Broker 1 is back without proof of a clean shutdown, with LEO 3 \
+         and HW 0. 10.647 s: Broker 1 truncated its log from LEO 3 to 2; its HW is 0."
+    );
+    for text in every_language() {
+        for link in links() {
+            let alt = told(&text, link);
+            assert!(
+                (20..=super::alt::LONGEST).contains(&alt.chars().count()),
+                "{alt}"
+            );
+        }
+    }
+    // A question is not answered by it.
+    let asks = Session::of_widget("?acks=1&question=lost&v=1").0;
+    let alt = Export::of(&asks, &english, &Wanted::default()).alt;
+    assert!(
+        !alt.contains("lost: m3") && !alt.contains("elected"),
+        "{alt}"
+    );
+}
+
+#[test]
+fn the_messages_are_a_picture_as_the_page_shows_them() {
+    for text in every_language() {
+        let of = |link: &str| {
+            let session = Session::from_link(link);
+            Export::of(&session, &text, &Wanted::default())
+        };
+        let lost = of("?scenario=state-b&view=messages&v=1");
+        well_formed(&lost.svg);
+        assert!(lost.link.contains("view=messages"), "{}", lost.link);
+        let names = messages::names(&text);
+        for words in ["Fetch 1", &names.producer, &names.controller, ">1</text>"] {
+            assert!(lost.svg.contains(words), "{words}");
+        }
+        // One arrow for each that the description counts, and nothing that only a hand needs.
+        let arrows = lost.svg.matches("<g class=\"msg").count();
+        assert!(arrows > 5, "{arrows}");
+        let mut numbers = lost.about.split(|c: char| !c.is_ascii_digit());
+        assert!(numbers.any(|n| n == arrows.to_string()), "{}", lost.about);
+        assert!(!lost.svg.contains("data-") && !lost.svg.contains("class=\"hit\""));
+        // A record that is chosen is followed; B has arrows of its own.
+        let chosen = of("?scenario=state-b&record=1&view=messages&v=1");
+        assert!(chosen.svg.contains(" carries") && !chosen.svg.contains("class=\"hwstair"));
+        let two = of("?acks=1&b.acks=all&view=messages&v=1");
+        well_formed(&two.svg);
+        assert_eq!(two.svg.matches("<g class=\"arrows\">").count(), 2);
+    }
+}
+
+#[test]
+fn what_a_widget_leaves_out_or_asks_is_about_timelines() {
+    let text = Text::english();
+    for (query, arrows) in [
+        ("?view=messages&caption=Why&v=1", true),
+        ("?view=messages&start=500ms&end=600ms&v=1", true),
+        ("?view=messages&show=acks&v=1", false),
+        ("?view=messages&question=lost&v=1", false),
+    ] {
+        let (session, options) = Session::of_widget(query);
+        let wanted = Wanted {
+            hidden: options.show.map(|shown| !shown),
+            caption: &options.caption,
+            ..Wanted::default()
+        };
+        let twin = Export::of(&session, &text, &wanted);
+        assert_eq!(twin.svg.contains("class=\"arrows\""), arrows, "{query}");
+        assert_eq!(twin.link.contains("view=messages"), arrows, "{query}");
+    }
+}

@@ -1,0 +1,8 @@
+//! The lab's state, commands, links and file formats, independent of any UI.
+
+pub mod export;
+pub mod link;
+pub mod message_fields;
+pub mod open_file;
+pub mod recording;
+pub mod session;

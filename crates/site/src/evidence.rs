@@ -1,0 +1,9 @@
+//! Writes `evidence/`.
+
+use anyhow::Result;
+
+use crate::site::Site;
+
+pub fn write(_site: &Site) -> Result<()> {
+    Ok(())
+}

@@ -1,0 +1,9 @@
+//! Writes `lessons/`.
+
+use anyhow::Result;
+
+use crate::site::Site;
+
+pub fn write(_site: &Site) -> Result<()> {
+    Ok(())
+}

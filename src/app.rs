@@ -1,0 +1,71 @@
+//! Starts the app: picks the language, then replaces the static HTML with live components.
+
+use highwater_i18n::Locale;
+use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+
+use crate::browser::{root, storage};
+use crate::components::header::Header;
+use crate::i18n::Language;
+use crate::route::Route;
+
+/// Mounts the page that `<html data-page>` names.
+pub fn start() {
+    // A panic also traps, and the boot script reports the trap to the user.
+    std::panic::set_hook(Box::new(|info| leptos::logging::error!("{info}")));
+    wasm_bindgen_futures::spawn_local(async {
+        let route = root::route();
+        let language = Language::default();
+        language.switch(initial_locale(&route)).await;
+        mount("header", language, Header);
+        match route {
+            Route::Lab => {}
+
+            Route::Embed => {}
+
+            Route::Course => {}
+            Route::Lesson(_slug) => {}
+
+            Route::Checker => {}
+
+            Route::Import => {}
+
+            // The evidence page has no interactive parts.
+            Route::Evidence => {}
+        }
+        root::set_attribute("data-app", Some("ready"));
+    });
+}
+
+/// Replaces the content of the element `id`, if the document has one.
+fn mount<V: IntoView + 'static>(id: &str, language: Language, view: impl FnOnce() -> V + 'static) {
+    let Some(parent) = document().get_element_by_id(id) else {
+        return;
+    };
+    parent.set_text_content(None);
+    leptos::mount::mount_to(parent.unchecked_into(), move || {
+        provide_context(root::route());
+        provide_context(language);
+        view()
+    })
+    .forget();
+}
+
+/// The language of the URL, else the stored choice (which widgets ignore), else the browser's.
+fn initial_locale(route: &Route) -> Locale {
+    let from_url = if route.has_language_folder() {
+        root::attribute("lang")
+    } else {
+        highwater_lab::link::read(&location().search().unwrap_or_default())
+            .view
+            .language
+    };
+    let stored = (*route != Route::Embed).then(|| storage::read(storage::LANGUAGE));
+    let preferred = window().navigator().languages();
+    from_url
+        .into_iter()
+        .chain(stored.flatten())
+        .chain(preferred.iter().filter_map(|tag| tag.as_string()))
+        .find_map(|tag| Locale::of_tag(&tag))
+        .unwrap_or_default()
+}

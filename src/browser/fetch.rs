@@ -1,0 +1,26 @@
+//! Loads the site's own data files.
+
+use gloo_net::http::Request;
+
+use super::root;
+
+/// Why a file could not be loaded.
+#[derive(Debug, thiserror::Error)]
+pub enum FetchError {
+    /// The request failed.
+    #[error(transparent)]
+    Network(#[from] gloo_net::Error),
+    /// The server responded with an error status.
+    #[error("HTTP {0}")]
+    Status(u16),
+}
+
+/// Fetches a text file by its path from the site root.
+pub async fn text(path: &str) -> Result<String, FetchError> {
+    let url = format!("{}{path}", root::route().root());
+    let response = Request::get(&url).send().await?;
+    if !response.ok() {
+        return Err(FetchError::Status(response.status()));
+    }
+    Ok(response.text().await?)
+}

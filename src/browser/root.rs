@@ -1,0 +1,26 @@
+//! The attributes of the `<html>` element.
+
+use leptos::prelude::document;
+
+use crate::route::Route;
+
+/// Reads an attribute.
+pub fn attribute(name: &str) -> Option<String> {
+    document().document_element()?.get_attribute(name)
+}
+
+/// Sets an attribute, or removes it for `None`.
+pub fn set_attribute(name: &str, value: Option<&str>) {
+    if let Some(root) = document().document_element() {
+        // Only an invalid attribute name can fail.
+        let _ = match value {
+            Some(value) => root.set_attribute(name, value),
+            None => root.remove_attribute(name),
+        };
+    }
+}
+
+/// The page that this document was built for.
+pub fn route() -> Route {
+    Route::from_id(&attribute("data-page").unwrap_or_default())
+}

@@ -1,0 +1,3 @@
+//! Components that the pages share.
+
+pub mod header;

@@ -1,0 +1,140 @@
+//! The site header. Its menus are HTML popovers and its languages are links, so it also works without scripts.
+
+use highwater_i18n::{Locale, say};
+use leptos::prelude::*;
+use leptos::{ev, html, task};
+
+use crate::browser::{root, storage};
+use crate::i18n::{Localized, use_language, use_text};
+use crate::route::{Route, use_route};
+
+/// The site name, navigation and preferences.
+#[component]
+pub fn Header() -> impl IntoView {
+    let language = use_language();
+    view! {
+        <header class="top">
+            <Localized>
+                <Navigation />
+            </Localized>
+            <Preferences />
+        </header>
+        {move || language.error().map(|error| view! { <p class="failed" role="alert">{error}</p> })}
+    }
+}
+
+#[component]
+fn Navigation() -> impl IntoView {
+    let (text, route) = (use_text(), use_route());
+    let links = [
+        (Route::Course, say!(text, NavLessons)),
+        (Route::Lab, say!(text, NavLab)),
+        (Route::Checker, say!(text, NavChecker)),
+        (Route::Import, say!(text, NavImport)),
+        (Route::Evidence, say!(text, NavEvidence)),
+    ]
+    .map(|(target, label)| {
+        let current = match (&route, &target) {
+            (Route::Lesson(_), Route::Course) => Some("true"),
+            _ => (route == target).then_some("page"),
+        };
+        view! { <a href=route.href(&target, text.locale()) aria-current=current>{label}</a> }
+    });
+    view! {
+        <a class="skip" href="#main">{say!(text, SkipToContent)}</a>
+        <a class="word" href=route.href(&Route::Lab, text.locale())>
+            <svg viewBox="0 0 22 22" aria-hidden="true">
+                <path class="logo-hw" d="M1 5h7v6h7v6h6" />
+                <path class="logo-leo" d="M3 2h8v6h7v6h4" />
+            </svg>
+            "Highwater"
+        </a>
+        <p class="tagline">{say!(text, SiteTagline)}</p>
+        <button class="btn plain nav-button" popovertarget="site-nav">{say!(text, NavMenu)}</button>
+        <nav id="site-nav" popover="auto" aria-label=say!(text, NavMain)>{links}</nav>
+    }
+}
+
+#[component]
+fn Preferences() -> impl IntoView {
+    let language = use_language();
+    let menu = NodeRef::<html::Div>::new();
+    let name = move || language.text().locale().name();
+    view! {
+        <button
+            class="btn plain"
+            popovertarget="preferences"
+            aria-label=move || say!(language.text(), Preferences, language = name())
+        >
+            {name}
+        </button>
+        <div id="preferences" popover="auto" node_ref=menu>
+            <ul aria-label=move || say!(language.text(), Language)>
+                {Locale::ALL.map(|locale| view! { <li><LanguageLink locale menu /></li> })}
+            </ul>
+            <Localized>
+                <ThemePicker />
+            </Localized>
+        </div>
+    }
+}
+
+#[component]
+fn LanguageLink(locale: Locale, menu: NodeRef<html::Div>) -> impl IntoView {
+    let (language, route) = (use_language(), use_route());
+    let href = route.href(&route, locale);
+    let choose = move |event: ev::MouseEvent| {
+        storage::write(storage::LANGUAGE, Some(locale.tag()));
+        if route.has_language_folder() {
+            // Keep the lesson step or the checker's settings.
+            let link = event_target::<web_sys::HtmlAnchorElement>(&event);
+            link.set_search(&location().search().unwrap_or_default());
+            link.set_hash(&location().hash().unwrap_or_default());
+        } else {
+            event.prevent_default();
+            task::spawn_local(language.switch(locale));
+            if let Some(menu) = menu.get() {
+                let _ = menu.hide_popover();
+            }
+        }
+    };
+    let current = move || (language.text().locale() == locale).then_some("true");
+    view! {
+        <a href=href hreflang=locale.tag() lang=locale.tag() aria-current=current on:click=choose>
+            {locale.name()}
+        </a>
+    }
+}
+
+#[component]
+fn ThemePicker() -> impl IntoView {
+    let text = use_text();
+    // The boot script applies the stored theme before the first paint.
+    let current = RwSignal::new(None);
+    Effect::new(move || current.set(root::attribute("data-theme")));
+    let options = [
+        (None, say!(text, ThemeSystem)),
+        (Some("light"), say!(text, ThemeLight)),
+        (Some("dark"), say!(text, ThemeDark)),
+    ]
+    .map(|(theme, label)| {
+        let choose = move |_| {
+            storage::write(storage::THEME, theme);
+            root::set_attribute("data-theme", theme);
+            current.set(theme.map(str::to_owned));
+        };
+        let checked = move || current.read().as_deref() == theme;
+        view! {
+            <label>
+                <input type="radio" name="theme" prop:checked=checked on:change=choose />
+                {label}
+            </label>
+        }
+    });
+    view! {
+        <fieldset class="choice">
+            <legend>{say!(text, Theme)}</legend>
+            <div class="seg">{options}</div>
+        </fieldset>
+    }
+}

@@ -1,0 +1,115 @@
+//! The current language.
+//!
+//! Components take their messages from [`use_text`], which is not reactive. A page that switches language in place keeps
+//! its state above a [`Localized`], which rebuilds the view.
+
+use std::sync::OnceLock;
+
+use highwater_i18n::{CatalogueError, Locale, Text, say};
+use leptos::prelude::*;
+
+use crate::browser::fetch::{self, FetchError};
+use crate::browser::root;
+
+static CATALOGUES: [OnceLock<Text>; Locale::ALL.len()] = [const { OnceLock::new() }; _];
+
+#[derive(Debug, thiserror::Error)]
+enum LoadError {
+    #[error(transparent)]
+    Fetch(#[from] FetchError),
+    #[error(transparent)]
+    Catalogue(#[from] CatalogueError),
+}
+
+fn english() -> &'static Text {
+    CATALOGUES[Locale::En as usize].get_or_init(Text::english)
+}
+
+async fn load(locale: Locale) -> Result<&'static Text, LoadError> {
+    let Some(file) = locale.file() else {
+        return Ok(english());
+    };
+    let cached = &CATALOGUES[locale as usize];
+    if let Some(text) = cached.get() {
+        return Ok(text);
+    }
+    let text = Text::read(locale, fetch::text(file).await?)?;
+    Ok(cached.get_or_init(|| text))
+}
+
+/// The language of the page, provided as context.
+#[derive(Clone, Copy)]
+pub struct Language {
+    text: RwSignal<&'static Text>,
+    requested: StoredValue<Locale>,
+    error: RwSignal<Option<String>>,
+}
+
+impl Default for Language {
+    fn default() -> Self {
+        Language::new(english())
+    }
+}
+
+impl Language {
+    /// Starts with a catalogue that is already loaded.
+    pub fn new(text: &'static Text) -> Self {
+        Language {
+            text: RwSignal::new(text),
+            requested: StoredValue::new(text.locale()),
+            error: RwSignal::new(None),
+        }
+    }
+
+    /// The current messages. Reactive.
+    pub fn text(self) -> &'static Text {
+        self.text.get()
+    }
+
+    /// Why the last switch failed, if it did. Reactive.
+    pub fn error(self) -> Option<String> {
+        self.error.get()
+    }
+
+    /// Loads a language and switches to it, unless another one was requested in the meantime.
+    pub async fn switch(self, locale: Locale) {
+        self.requested.set_value(locale);
+        let loaded = load(locale).await;
+        if self.requested.get_value() != locale {
+            return;
+        }
+        let current = self.text.get_untracked();
+        match loaded {
+            Ok(text) => {
+                root::set_attribute("lang", Some(locale.tag()));
+                self.error.set(None);
+                if current.locale() != locale {
+                    self.text.set(text);
+                }
+            }
+            Err(error) => self.error.set(Some(say!(
+                current,
+                LanguageFailed,
+                reason = error.to_string()
+            ))),
+        }
+    }
+}
+
+/// The language of the page.
+pub fn use_language() -> Language {
+    expect_context()
+}
+
+/// The current messages, for `say!`.
+pub fn use_text() -> &'static Text {
+    use_language().text.get_untracked()
+}
+
+/// Rebuilds its children when the language changes.
+#[component]
+pub fn Localized(children: ChildrenFn) -> impl IntoView {
+    let language = use_language();
+    // Keyed, so that the elements are replaced instead of patched.
+    view! { <For each=move || [language.text().locale()] key=|locale| *locale children=move |_| children() /> }
+}

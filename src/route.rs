@@ -1,0 +1,89 @@
+//! The pages of the site and their URLs. Every URL is a file, and links are relative, so any host path works.
+
+use highwater_i18n::Locale;
+
+/// A page of the site.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Route {
+    /// The lab.
+    Lab,
+    /// The widget that other sites embed.
+    Embed,
+    /// The course index.
+    Course,
+    /// A lesson or a challenge, by its slug.
+    Lesson(String),
+    /// The exhaustive checker.
+    Checker,
+    /// "My cluster".
+    Import,
+    /// The comparison of the model with real Kafka.
+    Evidence,
+}
+
+impl Route {
+    /// The value of `<html data-page>`, which tells the app what to mount.
+    pub fn id(&self) -> String {
+        match self {
+            Route::Lab => "lab".to_owned(),
+            Route::Embed => "embed".to_owned(),
+            Route::Course => "lessons".to_owned(),
+            Route::Lesson(slug) => format!("lessons/{slug}"),
+            Route::Checker => "check".to_owned(),
+            Route::Import => "import".to_owned(),
+            Route::Evidence => "evidence".to_owned(),
+        }
+    }
+
+    /// The inverse of [`Route::id`]. An unknown id is the lab.
+    pub fn from_id(id: &str) -> Route {
+        if let Some(slug) = id.strip_prefix("lessons/") {
+            return Route::Lesson(slug.to_owned());
+        }
+        [
+            Route::Embed,
+            Route::Course,
+            Route::Checker,
+            Route::Import,
+            Route::Evidence,
+        ]
+        .into_iter()
+        .find(|route| route.id() == id)
+        .unwrap_or(Route::Lab)
+    }
+
+    /// Whether each language has its own file. The other pages switch language in place.
+    pub fn has_language_folder(&self) -> bool {
+        !matches!(self, Route::Lab | Route::Embed)
+    }
+
+    /// The URL relative to the site root.
+    pub fn path(&self, locale: Locale) -> String {
+        let language = locale.folder();
+        match self {
+            Route::Lab => format!("?lang={language}"),
+            Route::Embed => "embed.html".to_owned(),
+            Route::Lesson(slug) => format!("lessons/{language}/{slug}/"),
+            _ => format!("{}/{language}/", self.id()),
+        }
+    }
+
+    /// The site root relative to this page.
+    pub fn root(&self) -> &'static str {
+        match self {
+            Route::Lab | Route::Embed => "./",
+            Route::Lesson(_) => "../../../",
+            _ => "../../",
+        }
+    }
+
+    /// The URL of `target` relative to this page.
+    pub fn href(&self, target: &Route, locale: Locale) -> String {
+        format!("{}{}", self.root(), target.path(locale))
+    }
+}
+
+/// The page being rendered.
+pub fn use_route() -> Route {
+    leptos::prelude::expect_context()
+}
