@@ -1,4 +1,4 @@
-// Loads the wasm app and reports when it cannot run. `<html data-app>` is "loading", "ready" or "failed".
+// Loads the wasm app and reports when it cannot run. `<html data-app>` is "waiting", "loading", "ready" or "failed".
 // It is an external, classic script: the content security policy forbids inline scripts, and a sandboxed frame
 // cannot load modules without CORS.
 (() => {
@@ -94,13 +94,64 @@
     }
   }
 
+  /** @param {string | null | undefined} theme */
+  function setTheme(theme) {
+    if (theme === "light" || theme === "dark") root.dataset.theme = theme;
+    else if (theme === "auto") delete root.dataset.theme;
+  }
+
+  /**
+   * Reports the height to the host page and follows its theme. Lessons need both even where the app cannot run.
+   * @returns {Promise<void>}
+   */
+  async function connectHost() {
+    const prefix = "highwater:1?";
+    /** @type {string[]} */
+    let pending = [];
+    let reported = 0;
+    addEventListener("message", ({ source, data }) => {
+      if (source !== parent || typeof data !== "string" || data.length > 1000 || !data.startsWith(prefix)) return;
+      if (page === "embed" && root.dataset.app === "ready") return;
+      const parts = new URLSearchParams(data.slice(prefix.length));
+      if (page !== "embed" || [...parts.keys()].join() === "theme") setTheme(parts.get("theme"));
+      else wake();
+      if (page === "embed") pending = [...pending.slice(-19), data];
+    });
+    const update = () => {
+      const state = root.dataset.app;
+      // The first height replaces the author's fallback, so a widget sends none until it has something to show.
+      if (page === "embed" && state !== "ready" && state !== "waiting") return;
+      const due = state === "ready" ? pending.splice(0) : [];
+      for (const data of due) dispatchEvent(new MessageEvent("message", { data, source: parent }));
+      const height = Math.ceil(document.body.getBoundingClientRect().height);
+      if (height && height !== reported) parent.postMessage(`${prefix}height=${height}`, "*");
+      reported = height;
+    };
+    await parsed;
+    new ResizeObserver(update).observe(document.body);
+    // Browsers suspend resize observers in frames that are off screen.
+    new MutationObserver(() => setTimeout(update)).observe(root, { attributeFilter: ["data-app"] });
+  }
+
+  /** Starts a `load=touch` widget. */
+  function wake() {
+    if (root.dataset.app === "waiting") start();
+  }
+
   // Some blogs write `&` as `&#038;`, which turns the rest of the query into a fragment.
   if (location.search && /^#0*38;/.test(location.hash)) {
     history.replaceState(history.state, "", (location.search + location.hash).replace(/&?#0*38;/g, "&"));
   }
-  const theme = stored("theme");
-  if (theme === "light" || theme === "dark") root.dataset.theme = theme;
+  const query = new URLSearchParams(location.search.replace(/&(amp;)+/g, "&").toLowerCase());
+  const embedded = page === "embed" || (page.startsWith("lessons/") && query.has("embed"));
+  root.toggleAttribute("data-embed", embedded);
+  setTheme(embedded ? query.get("theme") : stored("theme"));
+  if (embedded && parent !== window) connectHost();
+  if (page === "embed") root.lang = language();
 
   if (page === "redirect") location.replace(`${language()}/${location.search}${location.hash}`);
-  else start();
+  else if (page === "embed" && query.get("load") === "touch") {
+    root.dataset.app = "waiting";
+    for (const type of ["pointermove", "click", "focusin"]) addEventListener(type, wake);
+  } else start();
 })();

@@ -8,8 +8,6 @@
   // What belongs to HTML, or is read here; every other attribute is told to the widget, which says what is wrong with it.
   const OWN =
     /^(class|id|is|style|title|hidden|inert|slot|part|exportparts|role|dir|translate|tabindex|accesskey|autofocus|autocapitalize|autocorrect|contenteditable|draggable|enterkeyhint|inputmode|popover|spellcheck|writingsuggestions|nonce|item(id|prop|ref|scope|type)|on.+|.*:.*|align|border|width|loading|allow|allowfullscreen|frameborder|scrolling|name|sandbox|autoplay|theme|lang|lesson|step|(aria|data)-.*)$/;
-  // Widgets of nothing but these were drawn while the page was built, and are as light as a picture.
-  const DRAWN = /^(scenario|show|controls|question|caption|lang|theme|height|load|v)$/;
   const CONTENT = ["scenario", "recording", "script"];
   const awake = new Set();
   const shades = {};
@@ -116,16 +114,10 @@
       return new URL(`lessons/${tongue}/${encodeURIComponent(this.getAttribute("lesson"))}/?${asks}`, base);
     }
 
-    /** When it takes the place of the picture in it, where its author does not say: at once when it has one of its own. */
-    load() {
-      const own = this.hasAttribute("lesson") || this.plays;
-      return own || [...this.address().searchParams.keys()].every((name) => DRAWN.test(name)) ? "near" : "touch";
-    }
-
     /** It is near the window: it wakes, or does so when somebody comes to the picture in it. */
     come() {
       near.unobserve(this);
-      if ((this.getAttribute("load") ?? this.load()) !== "touch" || !this.querySelector("img")) return this.wake();
+      if (this.getAttribute("load") !== "touch" || !this.querySelector("img")) return this.wake();
       for (const type of ["pointerover", "focusin"]) this.addEventListener(type, () => this.wake(true));
       // The finger that wakes it is not meant for the link around the picture.
       this.addEventListener("click", (event) => event.pointerType === "touch" && event.preventDefault(), { once: true });
@@ -141,6 +133,7 @@
       if (box !== null) frame.sandbox = box;
       frame.title = this.title || (this.view ?? this.querySelector("a"))?.textContent.trim() || "Highwater";
       frame.loading = "eager";
+      frame.inert = true;
       frame.src = this.address(came);
       this.origin = box !== null && !/allow-same-origin/.test(box) ? "null" : base.origin;
       this.shown = this.fixed ?? theme(this);
@@ -159,6 +152,7 @@
       this.frame.style.height = `${fixed >= 80 ? fixed : Math.min(Math.max(height, 80), 20000)}px`;
       if (this.frame.dataset.ready) return;
       this.frame.dataset.ready = "yes";
+      this.frame.inert = false;
       // Whoever stands on the link goes on in the widget.
       if (this.contains(document.activeElement)) this.frame.focus();
       this.shadowRoot.firstChild.className = "on";
