@@ -8,7 +8,7 @@ pub mod png;
 
 use crate::session::comparison::TOGGLES;
 use crate::session::question::Question;
-use crate::session::{Command, RunResult, Session, look};
+use crate::session::{Command, RunResult, Session, query};
 use highwater_core::scenario::{names, print};
 use highwater_core::sim::Run;
 use highwater_diagram::class::Look;
@@ -65,14 +65,14 @@ impl Export {
     /// The twin of what is on the page.
     pub fn of(session: &Session, text: &Text, wanted: &Wanted<'_>) -> Export {
         let mut session = session.clone();
-        let usual = match session.beside() {
+        let usual = match session.compared() {
             Some(_) => WIDTH_OF_TWO,
             None => WIDTH,
         };
         // What is left out or asked about are timelines.
         session.messages &= !wanted.hidden.contains(&true) && session.question().is_none();
         session.apply(Command::Resize(wanted.width.unwrap_or(usual)));
-        let name = look::name(text, &session);
+        let name = query::name(text, &session);
         let (parts, how) = parts(&session, text, wanted.hidden);
         let (title, mut about) = told(&session, text, &name, how);
         if !wanted.caption.is_empty() {
@@ -81,7 +81,7 @@ impl Export {
         let link = format!("{}{}", wanted.page, session.link(Some(text.locale().tag())));
         let mut lines = head(&session, name);
         if let Some(question) = asked(&session) {
-            lines.push((Look::Title, look::question(text, question)));
+            lines.push((Look::Title, query::question(text, question)));
         }
         let file = File {
             lines,
@@ -110,14 +110,14 @@ impl Export {
 /// The name of a twin, and what it shows in words. What a question asks is not answered by its picture.
 fn told(session: &Session, text: &Text, name: &str, how: String) -> (String, String) {
     if let Some(question) = asked(session) {
-        let question = look::question(text, question);
+        let question = query::question(text, question);
         return (format!("{name}: {question}"), question);
     }
-    let answer = headline(text, &session.ran().verdict);
+    let answer = headline(text, &session.result().verdict);
     let mut title = format!("{name}: {}", answer.title);
-    let mut abouts = vec![look::in_words(text, session, how)];
-    if let Some(beside) = session.beside() {
-        let answers = [("A", session.ran()), ("B", &beside.ran)];
+    let mut abouts = vec![query::in_words(text, session, how)];
+    if let Some(beside) = session.compared() {
+        let answers = [("A", session.result()), ("B", &beside.result)];
         let said = answers.map(|(run, ran)| {
             let title = headline(text, &ran.verdict).title;
             say!(text, InRun, run = run, text = title)
@@ -130,9 +130,9 @@ fn told(session: &Session, text: &Text, name: &str, how: String) -> (String, Str
 
 /// What the numbers in the drawing stand for; two drawings have none.
 fn proof(session: &Session, text: &Text) -> Vec<Line> {
-    let ran = session.ran();
+    let ran = session.result();
     let chain = &ran.verdict.chain;
-    if chain.is_empty() || session.beside().is_some() || session.until().is_some() {
+    if chain.is_empty() || session.compared().is_some() || session.until().is_some() {
         return Vec::new();
     }
     let narrator = Narrator::new(text, &ran.run);
@@ -153,7 +153,7 @@ fn asked(session: &Session) -> Option<&Question> {
 /// What is open and how it is set. The four toggles are always told, of the others those that are not the usual ones.
 fn head(session: &Session, name: String) -> Vec<Line> {
     let scenario = session.scenario();
-    let changed: Vec<&str> = session.beside().map_or_else(Vec::new, |beside| {
+    let changed: Vec<&str> = session.compared().map_or_else(Vec::new, |beside| {
         let changed = beside.changed(&scenario.settings);
         changed.into_iter().map(|(name, ..)| name).collect()
     });
@@ -187,7 +187,7 @@ fn parts(session: &Session, text: &Text, hidden: [bool; 3]) -> (Vec<Part>, Strin
             ..view
         };
         match session.messages {
-            true => view.with_messages(session.beside().is_some()),
+            true => view.with_messages(session.compared().is_some()),
             false => view,
         }
     };
@@ -195,14 +195,14 @@ fn parts(session: &Session, text: &Text, hidden: [bool; 3]) -> (Vec<Part>, Strin
         Some(_) => Vec::new(),
         None => answer(text, headline(text, &ran.verdict)),
     };
-    let (view, now) = (seen(look::view(session)), seen(look::view_now(session)));
-    let ran = session.ran();
-    let Some(beside) = session.beside() else {
+    let (view, now) = (seen(query::view(session)), seen(query::view_now(session)));
+    let ran = session.result();
+    let Some(beside) = session.compared() else {
         let picture = Picture::new(&ran.run, &ran.verdict, text, &view);
         let (drawn, how) = drawn(session, &[&ran.run], &picture, &now, text);
         return (vec![part(session, &picture, drawn, answer(ran))], how);
     };
-    let runs: [&RunResult; 2] = [ran, &beside.ran];
+    let runs: [&RunResult; 2] = [ran, &beside.result];
     let pictures = Picture::pair(runs.map(|r| (&r.run, &r.verdict)), text, &view);
     let changed = beside.changed(&session.scenario().settings);
     let mark = session.first_difference().filter(|_| until.is_none());
@@ -224,7 +224,7 @@ fn parts(session: &Session, text: &Text, hidden: [bool; 3]) -> (Vec<Part>, Strin
         let (mut drawn, how) = drawn(session, &runs, picture, &now, text);
         if let Some((first, panel, record)) = mark {
             let at = (first.at(), panel, record);
-            let words = look::mark_words(text, session, first);
+            let words = query::mark_words(text, session, first);
             let shapes = overlay::difference(picture, at, &words, now_at(session));
             drawn.layers[4].splice(0..0, shapes);
         }

@@ -83,7 +83,7 @@ pub struct Link {
     /// What it says.
     pub view: View,
     /// What could not be read.
-    pub mistakes: Vec<Mistake>,
+    pub mistakes: Vec<LinkError>,
     /// Where each parameter stands, by the name that [`write`] gives it, in characters from 1.
     pub places: Vec<(String, usize)>,
 }
@@ -96,14 +96,14 @@ impl Link {
             .iter()
             .find(|(name, _)| name == v1::place_name(part));
         let place = place.map_or(0, |(_, place)| *place);
-        let mistake = Mistake::new(part, place, found, expected);
-        self.mistakes.push(Mistake { instead, ..mistake });
+        let mistake = LinkError::new(part, place, found, expected);
+        self.mistakes.push(LinkError { instead, ..mistake });
     }
 }
 
 /// A part of a link that could not be read.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mistake {
+pub struct LinkError {
     /// The name of the parameter.
     pub part: String,
     /// Where it stands in the link, in characters from 1.
@@ -116,9 +116,9 @@ pub struct Mistake {
     pub instead: Option<String>,
 }
 
-impl Mistake {
+impl LinkError {
     /// A mistake without a guess.
-    pub fn new(part: &str, place: usize, found: &str, expected: Expected) -> Mistake {
+    pub fn new(part: &str, place: usize, found: &str, expected: Expected) -> LinkError {
         let short = |text: &str| -> String {
             let mut short: String = text.chars().take(40).collect();
             if text.chars().nth(40).is_some() {
@@ -126,7 +126,7 @@ impl Mistake {
             }
             short
         };
-        Mistake {
+        LinkError {
             part: short(part),
             place,
             found: short(found),

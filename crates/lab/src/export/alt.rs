@@ -16,10 +16,10 @@ pub const LONGEST: usize = 500;
 pub fn alt(text: &Text, session: &Session, title: &str) -> String {
     let mut alt = title.to_owned();
     // Of two runs the answers are told, and not whose turn is whose.
-    if session.beside().is_some() {
+    if session.compared().is_some() {
         return alt;
     }
-    let ran = session.ran();
+    let ran = session.result();
     let run = &ran.run;
     let narrator = Narrator::new(text, run);
     // What comes after an open question would answer it.

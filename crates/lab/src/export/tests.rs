@@ -12,7 +12,7 @@ fn links() -> Vec<&'static str> {
 }
 
 fn looks_like(session: &Session) -> (String, Option<u64>, String) {
-    let beside = session.beside().map(|b| b.own.clone());
+    let beside = session.compared().map(|b| b.overrides.clone());
     let text = session.text().to_string();
     (
         text,
@@ -98,7 +98,7 @@ fn a_twin_asks_for_nothing_and_says_what_it_shows() {
                 // The only address is the name of the namespace.
                 assert_eq!(svg.matches("://").count(), 1);
                 assert_eq!(svg.matches("url(").count(), svg.matches("url(#hw-").count());
-                let answer = headline(&text, &session.ran().verdict).title;
+                let answer = headline(&text, &session.result().verdict).title;
                 let mut escaped = String::new();
                 highwater_diagram::svg::escape(&mut escaped, &answer);
                 let (_, title) = svg.split_once("<title>").unwrap();

@@ -7,7 +7,7 @@ use highwater_core::scenario::{Expected, names, nearest, time};
 
 use super::query;
 use super::tracking::is_tracking;
-use super::{Content, Link, Mistake, Playhead, Setting, View, script};
+use super::{Content, Link, LinkError, Playhead, Setting, View, script};
 
 /// The names that are no settings.
 const NAMES: &[&str] = &[
@@ -61,8 +61,8 @@ pub fn read(link: &str) -> Link {
                 Some(_) => &parameter.value,
                 None => &parameter.name,
             };
-            let mistake = Mistake::new(&parameter.name, parameter.place, found, expected);
-            read.mistakes.push(Mistake { instead, ..mistake });
+            let mistake = LinkError::new(&parameter.name, parameter.place, found, expected);
+            read.mistakes.push(LinkError { instead, ..mistake });
         }
     }
     let is_versioned = read.places.iter().any(|(name, _)| name == "v");
@@ -70,7 +70,7 @@ pub fn read(link: &str) -> Link {
         // Only a script makes a link so long that it is cut, and then its last parameter is missing.
         let place = link.chars().count() + 1;
         let expected = Expected::Number { min: 1, max: 1 };
-        read.mistakes.push(Mistake::new("v", place, "", expected));
+        read.mistakes.push(LinkError::new("v", place, "", expected));
     }
     read
 }

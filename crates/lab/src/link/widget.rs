@@ -4,7 +4,7 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Counted, Expected, names, nearest, time};
 
-use super::{Mistake, query};
+use super::{LinkError, query};
 
 /// The timelines by name, from left to right.
 pub const TIMELINES: &[&str] = &["acks", "lag", "visibility"];
@@ -68,7 +68,7 @@ pub struct Options {
     /// The rest of the query: a link.
     pub link: String,
     /// What could not be read.
-    pub mistakes: Vec<Mistake>,
+    pub mistakes: Vec<LinkError>,
 }
 
 impl Default for Options {
@@ -140,8 +140,8 @@ fn refuse(options: &mut Options, name: &str, found: &str, expected: Expected) {
     };
     let instead = near.map(str::to_owned);
     // Where it stands in the query says nothing to who wrote an attribute.
-    let mistake = Mistake::new(name, 0, found, expected);
-    options.mistakes.push(Mistake { instead, ..mistake });
+    let mistake = LinkError::new(name, 0, found, expected);
+    options.mistakes.push(LinkError { instead, ..mistake });
 }
 
 fn ask(options: &mut Options, value: &str) {

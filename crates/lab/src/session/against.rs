@@ -32,11 +32,11 @@ impl Row {
 }
 
 /// Every recorded value with the model's.
-pub fn compare(recorded: &Recorded, ran: &RunResult) -> Vec<Row> {
+pub fn compare(recorded: &Recorded, result: &RunResult) -> Vec<Row> {
     let mut rows = Vec::with_capacity(recorded.observed.len());
     for group in recorded.observed.chunk_by(|a, b| a.step == b.step) {
         let Some(first) = group.first() else { continue };
-        let state = ran.run.at(settled(ran, first.step));
+        let state = result.run.at(settled(result, first.step));
         rows.extend(group.iter().map(|observed| Row {
             step: observed.step,
             what: observed.what.clone(),
@@ -48,15 +48,17 @@ pub fn compare(recorded: &Recorded, ran: &RunResult) -> Vec<Row> {
 }
 
 /// The instant at which everything that a step set off has come to rest: just before the next step.
-pub fn settled(ran: &RunResult, step: usize) -> Instant {
-    let next = step.checked_add(1).and_then(|next| ran.run.steps.get(next));
-    let event = next.and_then(|record| ran.event(record.event?));
+pub fn settled(result: &RunResult, step: usize) -> Instant {
+    let next = step
+        .checked_add(1)
+        .and_then(|next| result.run.steps.get(next));
+    let event = next.and_then(|record| result.event(record.event?));
     match event {
         Some(event) => Instant {
             at: event.at,
             position: event.sequence,
         },
-        None => ran.end(),
+        None => result.end(),
     }
 }
 

@@ -14,7 +14,7 @@ use super::lines;
 use super::matrix::Matrix;
 use super::recorded::Recorded;
 use super::run_result::RunResult;
-use super::state::{Origin, Refusal, Session, clock_of};
+use super::state::{CommandError, Origin, Session, clock_of};
 use super::{library, rewrite, script};
 
 impl Session {
@@ -63,7 +63,7 @@ impl Session {
         match command {
             Command::Seek(instant) => self.seek(instant),
             Command::SeekEvent(event) => {
-                if let Some(instant) = self.ran.after(event) {
+                if let Some(instant) = self.result.after(event) {
                     self.seek(instant);
                 }
             }
@@ -73,7 +73,7 @@ impl Session {
             }
             Command::PreviousEvent => {
                 let runs = self.runs();
-                let before = runs.filter_map(|ran| ran.moments.previous(self.playhead));
+                let before = runs.filter_map(|result| result.moments.previous(self.playhead));
                 let previous = before.map(|(instant, _)| instant).max();
                 self.seek(previous.unwrap_or_default());
             }
@@ -84,7 +84,7 @@ impl Session {
                 let end = self.last();
                 self.playhead =
                     self.player
-                        .tick(passed, self.playhead, (&self.ran, end), &self.clock);
+                        .tick(passed, self.playhead, (&self.result, end), &self.clock);
             }
             Command::StepwisePlay(on) => self.player.stepwise = on,
             Command::Select(record) => self.selected = record.filter(|r| self.has_record(*r)),
@@ -119,12 +119,12 @@ impl Session {
 
     /// Both runs, or the only one.
     fn runs(&self) -> impl Iterator<Item = &RunResult> {
-        let other = self.beside.as_ref().map(|b| &*b.ran);
-        std::iter::once(&*self.ran).chain(other)
+        let other = self.compared.as_ref().map(|b| &*b.result);
+        std::iter::once(&*self.result).chain(other)
     }
 
     fn next_moment(&self, from: Instant) -> Option<Instant> {
-        let next = self.runs().filter_map(|ran| ran.moments.next(from));
+        let next = self.runs().filter_map(|result| result.moments.next(from));
         next.map(|(instant, _)| instant).min()
     }
 
@@ -147,7 +147,11 @@ impl Session {
     }
 
     pub(super) fn has_record(&self, record: u64) -> bool {
-        self.ran.verdict.records.iter().any(|r| r.record == record)
+        self.result
+            .verdict
+            .records
+            .iter()
+            .any(|r| r.record == record)
     }
 
     fn load_scenario(&mut self, id: &str) {
@@ -169,30 +173,30 @@ impl Session {
                 self.open(text);
                 self.finish_link(id);
             }
-            Err(reason) => self.refusal = Some(Refusal::Recording(reason)),
+            Err(reason) => self.error = Some(CommandError::Recording(reason)),
         }
     }
 
     /// Another scenario is on the page: nothing that was pointed at exists any more.
     pub(super) fn open(&mut self, text: Arc<str>) {
-        self.beside = None;
+        self.compared = None;
         self.unfolded = Set::default();
         self.take_text(text);
-        self.clock = clock_of(&self.ran, None, &self.unfolded);
+        self.clock = clock_of(&self.result, None, &self.unfolded);
         self.hovered = None;
         self.focused = None;
         self.player.playing = false;
-        self.look_at_the_answer();
+        self.focus_on_outcome();
     }
 
     fn set_setting(&mut self, name: String, value: String) {
         let mut scenario = Scenario::clone(&self.scenario);
         if let Err(error) = names::set(&mut scenario.settings, &name, &value) {
-            self.refusal = Some(Refusal::Setting { name, value, error });
+            self.error = Some(CommandError::Setting { name, value, error });
             return;
         }
         if scenario == *self.scenario && self.errors.is_empty() {
-            self.refusal = None;
+            self.error = None;
             return;
         }
         self.edit(None);
@@ -229,7 +233,7 @@ impl Session {
     }
 
     fn move_step(&mut self, step: usize, at: Millis) {
-        if self.ran.times.get(step) == Some(&at) {
+        if self.result.times.get(step) == Some(&at) {
             return;
         }
         self.edit_steps(Some(Group::Drag), |scenario, times| {
@@ -245,7 +249,7 @@ impl Session {
 
     fn edit_step(&mut self, step: usize, action: String) {
         if !self.errors.is_empty() {
-            self.refusal = Some(Refusal::TextIsWrong);
+            self.error = Some(CommandError::InvalidScript);
             return;
         }
         let line = parse_with_lines(&self.text)
@@ -259,14 +263,14 @@ impl Session {
             return;
         };
         match parse(&text) {
-            Ok(scenario) if scenario == *self.scenario => self.refusal = None,
+            Ok(scenario) if scenario == *self.scenario => self.error = None,
             Ok(scenario) => {
                 self.edit(None);
                 self.touched = Some(step);
                 self.take_scenario(scenario, text.into());
             }
             Err(errors) => {
-                self.refusal = errors.into_iter().next().map(|error| Refusal::Step {
+                self.error = errors.into_iter().next().map(|error| CommandError::Step {
                     step,
                     action,
                     error,
@@ -281,11 +285,11 @@ impl Session {
         change: impl FnOnce(&mut Scenario, &[Millis]) -> Option<usize>,
     ) {
         if !self.errors.is_empty() {
-            self.refusal = Some(Refusal::TextIsWrong);
+            self.error = Some(CommandError::InvalidScript);
             return;
         }
         let mut scenario = Scenario::clone(&self.scenario);
-        let Some(place) = change(&mut scenario, &self.ran.times) else {
+        let Some(place) = change(&mut scenario, &self.result.times) else {
             return;
         };
         let text = self.text_for(&scenario, None);
@@ -298,7 +302,7 @@ impl Session {
             }
             Ok(_) => {}
             Err(errors) => {
-                self.refusal = errors.into_iter().next().map(|error| Refusal::Step {
+                self.error = errors.into_iter().next().map(|error| CommandError::Step {
                     step: place,
                     action: String::new(),
                     error,
@@ -311,7 +315,7 @@ impl Session {
     pub(super) fn edit(&mut self, group: Option<Group>) {
         let before = self.snapshot();
         self.history.note(before, group);
-        self.refusal = None;
+        self.error = None;
         self.touched = None;
     }
 
@@ -355,29 +359,29 @@ impl Session {
     }
 
     fn restore(&mut self, snapshot: Snapshot) {
-        self.refusal = None;
+        self.error = None;
         self.touched = None;
         self.origin = snapshot.origin;
         self.errors = Arc::new(parse(&snapshot.text).err().unwrap_or_default());
         self.text = snapshot.text;
-        let own = self.beside.as_ref().map(|b| b.own.clone());
+        let overrides = self.compared.as_ref().map(|b| b.overrides.clone());
         if snapshot.scenario != self.scenario {
-            self.beside = None;
+            self.compared = None;
             self.run(snapshot.scenario);
-            self.set_beside(snapshot.own);
-        } else if snapshot.own != own {
-            self.set_beside(snapshot.own);
+            self.set_compared(snapshot.overrides);
+        } else if snapshot.overrides != overrides {
+            self.set_compared(snapshot.overrides);
         }
     }
 
     /// Runs a scenario; the playhead stays where it is, as far as the run goes.
     pub(super) fn run(&mut self, scenario: Arc<Scenario>) {
-        self.ran = self.kept.ran(&scenario);
+        self.result = self.cache.result(&scenario);
         self.scenario = scenario;
         if let Some(matrix) = &mut self.matrix {
             matrix.follow(&self.scenario);
         }
-        self.set_beside(self.beside.as_ref().map(|b| b.own.clone()));
+        self.set_compared(self.compared.as_ref().map(|b| b.overrides.clone()));
         self.selected = self.selected.filter(|record| self.has_record(*record));
         // What was answered was answered about another run.
         self.question = self.question.take().filter(|question| !question.answered);

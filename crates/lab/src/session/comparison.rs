@@ -12,10 +12,10 @@ use highwater_core::sim::compare::{Comparison, Difference, Kind, Moment, Subject
 use highwater_core::sim::matrix::Toggles;
 
 use super::command::Command;
-use super::kept::Kept;
 use super::moments::{after, end_of};
+use super::run_cache::RunCache;
 use super::run_result::RunResult;
-use super::state::{Refusal, Session, clock_of};
+use super::state::{CommandError, Session, clock_of};
 use highwater_diagram::view::Panel;
 use highwater_i18n::difference::records;
 
@@ -35,40 +35,45 @@ pub fn toggle_values(toggles: Toggles) -> [String; 4] {
 }
 
 /// Settings by name and value, as a script writes them.
-pub type Own = Vec<(String, String)>;
+pub type Overrides = Vec<(String, String)>;
 
 /// The other run.
 #[derive(Clone, Debug)]
 pub struct ComparedRun {
     /// B's own settings; all others are A's.
-    pub own: Arc<Own>,
+    pub overrides: Arc<Overrides>,
     /// The script under B's settings.
     pub scenario: Scenario,
     /// Its run.
-    pub ran: Arc<RunResult>,
+    pub result: Arc<RunResult>,
     /// How the two runs differ.
     pub comparison: Comparison,
 }
 
 impl ComparedRun {
     /// The script of A under B's own settings.
-    pub(super) fn scenario(a: &Scenario, own: &Own) -> Scenario {
+    pub(super) fn scenario(a: &Scenario, overrides: &Overrides) -> Scenario {
         let mut scenario = a.clone();
-        for (name, value) in own {
+        for (name, value) in overrides {
             // They were set once, so they are good.
             let _ = names::set(&mut scenario.settings, name, value);
         }
         scenario
     }
 
-    fn of(a: &Scenario, ran: &RunResult, own: Arc<Own>, kept: &mut Kept) -> ComparedRun {
-        let scenario = ComparedRun::scenario(a, &own);
-        let other = kept.ran(&scenario);
-        let comparison = compare((&ran.run, &ran.verdict), (&other.run, &other.verdict));
+    fn of(
+        a: &Scenario,
+        result: &RunResult,
+        overrides: Arc<Overrides>,
+        cache: &mut RunCache,
+    ) -> ComparedRun {
+        let scenario = ComparedRun::scenario(a, &overrides);
+        let other = cache.result(&scenario);
+        let comparison = compare((&result.run, &result.verdict), (&other.run, &other.verdict));
         ComparedRun {
-            own,
+            overrides,
             scenario,
-            ran: other,
+            result: other,
             comparison,
         }
     }
@@ -87,7 +92,7 @@ impl ComparedRun {
     /// B's own settings that are not A's: name, A's value, B's value.
     pub fn changed(&self, a: &Settings) -> Vec<(&str, String, String)> {
         let get = |settings, name| names::get(settings, name).unwrap_or_default();
-        self.own
+        self.overrides
             .iter()
             .map(|(name, _)| {
                 (
@@ -103,15 +108,19 @@ impl ComparedRun {
 
 /// What explains a difference in a run: of an answer, what the broker made of the request, or that one of the two was
 /// lost; else the event itself.
-pub fn reason<'a>(ran: &'a RunResult, of: Subject, moment: Option<&Moment>) -> Option<&'a Event> {
-    let until = moment.map_or(ran.run.end, |moment| moment.at);
-    let decided = ran.run.events.iter().rev().find(|event| {
+pub fn reason<'a>(
+    result: &'a RunResult,
+    of: Subject,
+    moment: Option<&Moment>,
+) -> Option<&'a Event> {
+    let until = moment.map_or(result.run.end, |moment| moment.at);
+    let decided = result.run.events.iter().rev().find(|event| {
         let about = match event.kind {
             EventKind::ProduceCompleted { send, .. }
             | EventKind::ProduceParked { send, .. }
             | EventKind::AppendRefused { send, .. } => send,
             EventKind::MessageLost { message, .. } => {
-                let lost = ran.run.messages.get(message.0 as usize);
+                let lost = result.run.messages.get(message.0 as usize);
                 match lost.and_then(|lost| lost.message.body.send()) {
                     Some(send) => send,
                     None => return false,
@@ -121,7 +130,7 @@ pub fn reason<'a>(ran: &'a RunResult, of: Subject, moment: Option<&Moment>) -> O
         };
         event.at <= until && matches!(of, Subject::Answer { send, .. } if send == about)
     });
-    decided.or_else(|| ran.event(moment?.event?))
+    decided.or_else(|| result.event(moment?.event?))
 }
 
 /// The panel in which a difference is seen.
@@ -133,7 +142,7 @@ pub fn panel_of(subject: Subject) -> Panel {
     }
 }
 
-fn values(settings: &Settings, which: impl Iterator<Item = impl AsRef<str>>) -> Own {
+fn values(settings: &Settings, which: impl Iterator<Item = impl AsRef<str>>) -> Overrides {
     which
         .filter_map(|name| {
             let value = names::get(settings, name.as_ref())?;
@@ -144,21 +153,21 @@ fn values(settings: &Settings, which: impl Iterator<Item = impl AsRef<str>>) -> 
 
 impl Session {
     /// The other run, while there is one.
-    pub fn beside(&self) -> Option<&Arc<ComparedRun>> {
-        self.beside.as_ref()
+    pub fn compared(&self) -> Option<&Arc<ComparedRun>> {
+        self.compared.as_ref()
     }
 
     /// Where the first difference is marked: when, in which panel, at which record; `None` = at the partition.
     pub fn first_difference(&self) -> Option<(&Difference, Panel, Option<u64>)> {
-        let first = self.beside()?.comparison.first()?;
-        let record = records(first.subject, &self.ran.run).map(|(record, _)| record);
+        let first = self.compared()?.comparison.first()?;
+        let record = records(first.subject, &self.result.run).map(|(record, _)| record);
         Some((first, panel_of(first.subject), record))
     }
 
     /// The end of the longer run.
     pub(super) fn end(&self) -> Instant {
-        let other = self.beside.as_ref().map(|b| b.ran.end());
-        other.into_iter().fold(self.ran.end(), Instant::max)
+        let other = self.compared.as_ref().map(|b| b.result.end());
+        other.into_iter().fold(self.result.end(), Instant::max)
     }
 
     /// Where the clock ends: with the longer run, where an author ends it, or where a question begins.
@@ -170,37 +179,38 @@ impl Session {
 
     /// The clock of what runs, with the pauses that are open.
     pub(super) fn remake_clock(&mut self) {
-        let other = self.beside.as_ref().map(|b| &*b.ran);
-        self.clock = clock_of(&self.ran, other, &self.unfolded);
+        let other = self.compared.as_ref().map(|b| &*b.result);
+        self.clock = clock_of(&self.result, other, &self.unfolded);
     }
 
     /// Runs B anew beside the present A, or lets go of it.
-    pub(super) fn set_beside(&mut self, own: Option<Arc<Own>>) {
-        let beside = |own| ComparedRun::of(&self.scenario, &self.ran, own, &mut self.kept);
-        self.beside = own.map(beside).map(Arc::new);
+    pub(super) fn set_compared(&mut self, overrides: Option<Arc<Overrides>>) {
+        let compared =
+            |overrides| ComparedRun::of(&self.scenario, &self.result, overrides, &mut self.cache);
+        self.compared = overrides.map(compared).map(Arc::new);
         self.remake_clock();
         self.playhead = self.playhead.min(self.last()).max(self.begin());
     }
 
     /// The commands about B.
     pub(super) fn compare(&mut self, command: Command) {
-        let own = self.beside.as_ref().map(|b| b.own.clone());
+        let overrides = self.compared.as_ref().map(|b| b.overrides.clone());
         match command {
-            Command::Compare(changes) => self.compare_with(changes, own),
+            Command::Compare(changes) => self.compare_with(changes, overrides),
             Command::CopyToB => {
                 self.edit(None);
                 let copied = values(&self.scenario.settings, TOGGLES.iter());
-                self.set_beside(Some(Arc::new(copied)));
+                self.set_compared(Some(Arc::new(copied)));
             }
-            Command::CopyToA => self.take_own(own, false),
-            Command::Swap => self.take_own(own, true),
-            Command::CloseB if own.is_some() => {
+            Command::CopyToA => self.adopt_overrides(overrides, false),
+            Command::Swap => self.adopt_overrides(overrides, true),
+            Command::CloseB if overrides.is_some() => {
                 self.edit(None);
-                self.set_beside(None);
+                self.set_compared(None);
             }
             Command::NextDifference => self.next_difference(),
             Command::FirstDifference => {
-                let first = self.beside.as_ref().and_then(|b| b.comparison.first());
+                let first = self.compared.as_ref().and_then(|b| b.comparison.first());
                 if let Some(instant) = first.map(|d| self.instant_of(d)) {
                     self.seek(instant);
                 }
@@ -210,16 +220,16 @@ impl Session {
     }
 
     /// Runs B with these settings of its own; without `own` it begins as a copy of A.
-    pub(super) fn compare_with(&mut self, changes: Own, own: Option<Arc<Own>>) {
+    pub(super) fn compare_with(&mut self, changes: Overrides, overrides: Option<Arc<Overrides>>) {
         let settings = &self.scenario.settings;
-        let mut next = match own {
-            Some(own) => Own::clone(&own),
+        let mut next = match overrides {
+            Some(overrides) => Overrides::clone(&overrides),
             None => values(settings, TOGGLES.iter()),
         };
         let mut tried = settings.clone();
         for (name, value) in changes {
             if let Err(error) = names::set(&mut tried, &name, &value) {
-                self.refusal = Some(Refusal::Setting { name, value, error });
+                self.error = Some(CommandError::Setting { name, value, error });
                 return;
             }
             match next.iter_mut().find(|(of, _)| *of == name) {
@@ -227,11 +237,11 @@ impl Session {
                 None => next.push((name, value)),
             }
         }
-        if self.beside.as_ref().is_none_or(|b| *b.own != next) {
+        if self.compared.as_ref().is_none_or(|b| *b.overrides != next) {
             self.edit(None);
-            self.set_beside(Some(Arc::new(next)));
+            self.set_compared(Some(Arc::new(next)));
             // Where one panel is open it is the one in which the difference is seen.
-            let first = self.beside.as_ref().and_then(|b| b.comparison.first());
+            let first = self.compared.as_ref().and_then(|b| b.comparison.first());
             if let Some(subject) = first.map(|first| first.subject) {
                 self.panel = panel_of(subject);
             }
@@ -239,14 +249,17 @@ impl Session {
     }
 
     /// A takes B's own settings; when they are swapped, B takes those that A had.
-    fn take_own(&mut self, own: Option<Arc<Own>>, swap: bool) {
-        let Some(own) = own.filter(|_| self.errors.is_empty()) else {
-            self.refusal = Some(Refusal::TextIsWrong);
+    fn adopt_overrides(&mut self, overrides: Option<Arc<Overrides>>, swap: bool) {
+        let Some(overrides) = overrides.filter(|_| self.errors.is_empty()) else {
+            self.error = Some(CommandError::InvalidScript);
             return;
         };
-        let before = values(&self.scenario.settings, own.iter().map(|(name, _)| name));
+        let before = values(
+            &self.scenario.settings,
+            overrides.iter().map(|(name, _)| name),
+        );
         let mut scenario = Scenario::clone(&self.scenario);
-        for (name, value) in own.iter() {
+        for (name, value) in overrides.iter() {
             let _ = names::set(&mut scenario.settings, name, value);
         }
         if scenario == *self.scenario {
@@ -256,19 +269,19 @@ impl Session {
         let text = self.text_for(&scenario, None);
         self.take_scenario(scenario, text);
         if swap {
-            self.set_beside(Some(Arc::new(before)));
+            self.set_compared(Some(Arc::new(before)));
         }
     }
 
     /// The instant just after a difference has come out, in the run where it does first.
     fn instant_of(&self, difference: &Difference) -> Instant {
-        let other = self.beside.as_ref().map(|b| &b.ran);
+        let other = self.compared.as_ref().map(|b| &b.result);
         let moments = [
-            difference.a.as_ref().zip(Some(&self.ran)),
+            difference.a.as_ref().zip(Some(&self.result)),
             difference.b.as_ref().zip(other),
         ];
-        let instants = moments.into_iter().flatten().map(|(moment, ran)| {
-            let event = moment.event.and_then(|id| ran.event(id));
+        let instants = moments.into_iter().flatten().map(|(moment, result)| {
+            let event = moment.event.and_then(|id| result.event(id));
             event.map_or_else(|| end_of(moment.at), after)
         });
         instants.min().unwrap_or_default()
@@ -276,10 +289,10 @@ impl Session {
 
     /// To the next difference in outcome; after the last one to the first.
     fn next_difference(&mut self) {
-        let Some(beside) = self.beside.clone() else {
+        let Some(compared) = self.compared.clone() else {
             return;
         };
-        let differences = beside.comparison.differences.iter();
+        let differences = compared.comparison.differences.iter();
         let instants: Vec<Instant> = differences
             .filter(|d| d.kind == Kind::Outcome)
             .map(|d| self.instant_of(d))

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use highwater_core::scenario::value::Scenario;
 
-use super::comparison::Own;
+use super::comparison::Overrides;
 use super::state::Origin;
 
 /// What an edit changes, as it was at one time.
@@ -17,7 +17,7 @@ pub struct Snapshot {
     /// Where it came from.
     pub origin: Origin,
     /// B's own settings, while there is a B.
-    pub own: Option<Arc<Own>>,
+    pub overrides: Option<Arc<Overrides>>,
 }
 
 /// Edits of one kind that follow one another are undone together: a drag, a line being typed.

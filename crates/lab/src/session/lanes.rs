@@ -5,14 +5,14 @@ use highwater_core::scenario::value::Action;
 use highwater_core::sim::Instant;
 
 use super::history::Group;
-use super::look;
+use super::query;
 use super::script;
 use super::state::Session;
 
 impl Session {
     pub(super) fn kill_or_start(&mut self, broker: BrokerId) {
         // The step comes after those of that millisecond.
-        let state = self.ran.run.at(Instant {
+        let state = self.result.run.at(Instant {
             at: self.playhead.at,
             position: u32::MAX,
         });
@@ -31,7 +31,7 @@ impl Session {
     }
 
     pub(super) fn pause_fetch(&mut self, broker: BrokerId, from: Millis, to: Millis) {
-        if look::leader_at(self, from) == Some(broker) {
+        if query::leader_at(self, from) == Some(broker) {
             return;
         }
         let to = to.max(from.plus(Millis(1)));

@@ -26,7 +26,7 @@ impl Entry {
 
 /// Scenarios under one heading.
 #[derive(Clone, Copy, Debug)]
-pub struct Shelf {
+pub struct Category {
     /// The heading.
     pub name: Key,
     /// What stands under it.
@@ -50,15 +50,15 @@ macro_rules! entry {
 const ACKNOWLEDGED: Entry = entry!("acknowledged-by-one", ScenarioOne, ScenarioOneAbout);
 
 /// All of them, in the order of the menu.
-pub static SHELVES: &[Shelf] = &[
-    Shelf {
+pub static CATEGORIES: &[Category] = &[
+    Category {
         name: Key::ShelfStart,
         entries: &[
             ACKNOWLEDGED,
             entry!("hw-6-4-5", Scenario645, Scenario645About),
         ],
     },
-    Shelf {
+    Category {
         name: Key::ShelfStates,
         entries: &[
             entry!("state-a", ScenarioA, ScenarioAAbout),
@@ -68,7 +68,7 @@ pub static SHELVES: &[Shelf] = &[
             entry!("state-e", ScenarioE, ScenarioEAbout),
         ],
     },
-    Shelf {
+    Category {
         name: Key::ShelfInputs,
         entries: &[
             entry!("input-late-follower", ScenarioLate, ScenarioLateAbout),
@@ -88,7 +88,7 @@ pub static SHELVES: &[Shelf] = &[
 
 /// All entries, in the order of the menu.
 pub fn entries() -> impl Iterator<Item = &'static Entry> {
-    SHELVES.iter().flat_map(|shelf| shelf.entries)
+    CATEGORIES.iter().flat_map(|category| category.entries)
 }
 
 /// The entry of that id.

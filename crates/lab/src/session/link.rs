@@ -1,5 +1,5 @@
 //! The session as a link, and a link as a session. What a link says is resolved here against the library, the model's
-//! settings and the run; what cannot be is told as a [`Mistake`].
+//! settings and the run; what cannot be is told as a [`LinkError`].
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use super::{library, lines};
 use crate::link::{self, Content, Link, Playhead, Setting, View, frozen};
 use highwater_diagram::clock::Segment;
 
-pub use crate::link::{LONGEST, Mistake};
+pub use crate::link::{LONGEST, LinkError};
 
 /// What came of the last link.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -23,7 +23,7 @@ pub struct Opened {
     /// The link as it was given.
     pub original: String,
     /// What could not be read.
-    pub mistakes: Vec<Mistake>,
+    pub mistakes: Vec<LinkError>,
     /// The recording that has to be fetched.
     wanted: Option<String>,
 }
@@ -74,7 +74,7 @@ impl Session {
         view.messages = self.messages;
         view.language = language.map(str::to_owned);
         let a = &self.scenario.settings;
-        view.against = self.beside().map(|b| {
+        view.against = self.compared().map(|b| {
             let changed = b.changed(a).into_iter();
             changed
                 .map(|(name, _, value)| setting(name, &value))
@@ -171,7 +171,7 @@ impl Session {
         if scenario != *self.scenario {
             let text = self.text_for(&scenario, None);
             self.take_scenario(scenario, text);
-            self.look_at_the_answer();
+            self.focus_on_outcome();
         }
     }
 
@@ -183,7 +183,7 @@ impl Session {
             self.open_text(text);
             self.origin = origin;
         }
-        self.look_at_the_answer();
+        self.focus_on_outcome();
     }
 
     /// Opens a script; of one with mistakes, what can be run of it runs.
@@ -193,15 +193,15 @@ impl Session {
         self.open(text.as_str().into());
         if !self.errors.is_empty() {
             self.run(Arc::new(good_part(text)));
-            self.look_at_the_answer();
+            self.focus_on_outcome();
         }
     }
 
     /// The B of a link; without one there is none.
-    fn open_beside(&mut self, read: &mut Link) {
+    fn open_compared(&mut self, read: &mut Link) {
         let Some(settings) = read.view.against.take() else {
-            if self.beside().is_some() {
-                self.set_beside(None);
+            if self.compared().is_some() {
+                self.set_compared(None);
             }
             return;
         };
@@ -222,7 +222,7 @@ impl Session {
     fn look_as(&mut self, read: &mut Link) {
         self.player.playing = false;
         self.messages = read.view.messages;
-        self.open_beside(read);
+        self.open_compared(read);
         let end = self.end();
         match read.view.playhead {
             None => {}
@@ -239,7 +239,7 @@ impl Session {
         match read.view.record {
             None => {}
             Some(Some(record)) if !self.has_record(record) => {
-                let max = self.ran.verdict.records.len() as u64;
+                let max = self.result.verdict.records.len() as u64;
                 let expected = Expected::Number { min: 1, max };
                 read.refuse("record", &record.to_string(), expected, None);
             }

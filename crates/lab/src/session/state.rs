@@ -11,7 +11,6 @@ use highwater_core::sim::{Instant, Run};
 
 use super::comparison::ComparedRun;
 use super::history::{History, Snapshot};
-use super::kept::Kept;
 use super::library;
 use super::link::Opened;
 use super::matrix::Matrix;
@@ -19,6 +18,7 @@ use super::moments::after;
 use super::player::Player;
 use super::question::Question;
 use super::recorded::Recorded;
+use super::run_cache::RunCache;
 use super::run_result::RunResult;
 use super::widget::Window;
 use highwater_diagram::clock::{Clock, Scale};
@@ -36,7 +36,7 @@ pub enum Origin {
 
 /// Why the last command had no effect; gone with the next edit.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Refusal {
+pub enum CommandError {
     /// A setting cannot have that value.
     Setting {
         /// Its name.
@@ -56,7 +56,7 @@ pub enum Refusal {
         error: ScriptError,
     },
     /// The list of steps cannot be edited while the text has a mistake.
-    TextIsWrong,
+    InvalidScript,
     /// A recorded trace could not be read.
     Recording(String),
 }
@@ -68,12 +68,12 @@ pub struct Session {
     pub(super) text: Arc<str>,
     pub(super) errors: Arc<Vec<ScriptError>>,
     pub(super) scenario: Arc<Scenario>,
-    pub(super) ran: Arc<RunResult>,
-    pub(super) kept: Kept,
-    pub(super) beside: Option<Arc<ComparedRun>>,
+    pub(super) result: Arc<RunResult>,
+    pub(super) cache: RunCache,
+    pub(super) compared: Option<Arc<ComparedRun>>,
     pub(super) matrix: Option<Matrix>,
     pub(super) history: History,
-    pub(super) refusal: Option<Refusal>,
+    pub(super) error: Option<CommandError>,
     pub(super) player: Player,
     pub(super) playhead: Instant,
     pub(super) selected: Option<u64>,
@@ -93,7 +93,7 @@ pub struct Session {
 
 /// The clock that the player and the scrubber go by: the picture's, with its usual folds.
 pub(super) fn clock_of(
-    ran: &RunResult,
+    result: &RunResult,
     other: Option<&RunResult>,
     unfolded: &Set<Millis>,
 ) -> Arc<Clock> {
@@ -101,7 +101,10 @@ pub(super) fn clock_of(
         top: 0,
         fold: px(30),
     };
-    let runs: Vec<&Run> = std::iter::once(ran).chain(other).map(|r| &r.run).collect();
+    let runs: Vec<&Run> = std::iter::once(result)
+        .chain(other)
+        .map(|r| &r.run)
+        .collect();
     Arc::new(Clock::new(&runs, scale, unfolded))
 }
 
@@ -119,21 +122,21 @@ impl Session {
             Ok(scenario) => (scenario, Vec::new()),
             Err(errors) => (Scenario::default(), errors),
         };
-        let mut kept = Kept::default();
-        let ran = kept.ran(&scenario);
+        let mut cache = RunCache::default();
+        let result = cache.result(&scenario);
         let unfolded = Set::new();
         let mut session = Session {
             origin: Origin::Library(entry.id),
             text: Arc::from(entry.text),
             errors: Arc::new(errors),
             scenario: Arc::new(scenario),
-            clock: clock_of(&ran, None, &unfolded),
-            ran,
-            kept,
-            beside: None,
+            clock: clock_of(&result, None, &unfolded),
+            result,
+            cache,
+            compared: None,
             matrix: None,
             history: History::default(),
-            refusal: None,
+            error: None,
             player: Player::default(),
             playhead: Instant::default(),
             selected: None,
@@ -148,7 +151,7 @@ impl Session {
             question: None,
             messages: false,
         };
-        session.look_at_the_answer();
+        session.focus_on_outcome();
         session
     }
 
@@ -181,8 +184,8 @@ impl Session {
     }
 
     /// Its run.
-    pub fn ran(&self) -> &Arc<RunResult> {
-        &self.ran
+    pub fn result(&self) -> &Arc<RunResult> {
+        &self.result
     }
 
     /// The outcome matrix, while it is shown.
@@ -191,8 +194,8 @@ impl Session {
     }
 
     /// Why the last command had no effect.
-    pub fn refusal(&self) -> Option<&Refusal> {
-        self.refusal.as_ref()
+    pub fn error(&self) -> Option<&CommandError> {
+        self.error.as_ref()
     }
 
     /// Where the playhead stands.
@@ -202,12 +205,12 @@ impl Session {
 
     /// The event that the playhead stands on or has passed last.
     pub fn event(&self) -> Option<&Event> {
-        self.ran.event_at(self.playhead)
+        self.result.event_at(self.playhead)
     }
 
     /// Its id.
     pub fn event_id(&self) -> Option<EventId> {
-        self.ran.moments.at(self.playhead).map(|(_, id)| id)
+        self.result.moments.at(self.playhead).map(|(_, id)| id)
     }
 
     /// Whether it plays.
@@ -292,26 +295,26 @@ impl Session {
             text: self.text.clone(),
             scenario: self.scenario.clone(),
             origin: self.origin.clone(),
-            own: self.beside.as_ref().map(|b| b.own.clone()),
+            overrides: self.compared.as_ref().map(|b| b.overrides.clone()),
         }
     }
 
     /// Selects the first record that is lost and puts the playhead where its proof begins; without a loss nothing is
     /// selected and the playhead stands at the last event.
-    pub(super) fn look_at_the_answer(&mut self) {
+    pub(super) fn focus_on_outcome(&mut self) {
         (self.selected, self.playhead) = self.answer();
     }
 
     /// The record that the answer is about, and where its proof begins.
     pub(super) fn answer(&self) -> (Option<u64>, Instant) {
-        let verdict = &self.ran.verdict;
+        let verdict = &self.result.verdict;
         let lost = verdict.acknowledged_lost().chain(verdict.lost()).next();
         // What led up to it, such as a paused follower, comes before there is anything to see.
-        let proof = verdict.chain.iter().filter_map(|id| self.ran.event(*id));
+        let proof = verdict.chain.iter().filter_map(|id| self.result.event(*id));
         let mut proof = proof.filter(|e| !matches!(e.kind, EventKind::LinkChanged { .. }));
         let proof = proof.next().map(after);
-        let last = self.ran.moments.iter().next_back().map(|(at, _)| at);
-        let playhead = proof.or(last).unwrap_or_else(|| self.ran.end());
+        let last = self.result.moments.iter().next_back().map(|(at, _)| at);
+        let playhead = proof.or(last).unwrap_or_else(|| self.result.end());
         (lost.map(|record| record.record), playhead)
     }
 }

@@ -11,7 +11,7 @@ use highwater_core::scenario::{parse, print};
 use highwater_core::sim::Instant;
 
 use super::history::Snapshot;
-use super::state::{Origin, Refusal};
+use super::state::{CommandError, Origin};
 use super::{Command, Session, library};
 use highwater_diagram::view::{Panel, Target};
 
@@ -121,13 +121,18 @@ fn a_setting_that_cannot_be_is_refused_with_its_reason_and_changes_nothing() {
     let mut session = Session::default();
     let before = session.snapshot();
     session.apply(set("retries", "many"));
-    assert!(matches!(session.refusal(), Some(Refusal::Setting { name, .. }) if name == "retries"));
+    assert!(
+        matches!(session.error(), Some(CommandError::Setting { name, .. }) if name == "retries")
+    );
     assert_eq!(session.snapshot(), before);
     assert!(!session.can_undo());
     session.apply(set("no.such.setting", "1"));
-    assert!(matches!(session.refusal(), Some(Refusal::Setting { .. })));
+    assert!(matches!(
+        session.error(),
+        Some(CommandError::Setting { .. })
+    ));
     session.apply(set("retries", "2"));
-    assert_eq!(session.refusal(), None);
+    assert_eq!(session.error(), None);
 }
 
 #[test]
@@ -150,7 +155,7 @@ fn wrong_text_stays_as_typed_and_the_last_good_run_goes_on() {
         step: 0,
         at: Millis(7),
     });
-    assert_eq!(session.refusal(), Some(&Refusal::TextIsWrong));
+    assert_eq!(session.error(), Some(&CommandError::InvalidScript));
     assert_eq!(&**session.text(), wrong);
     // A toggle works all the same, in the text and in the run.
     session.apply(set("acks", "1"));
@@ -221,12 +226,12 @@ fn a_step_is_added_at_the_playhead_moved_edited_and_removed() {
         action: "kil 2".into(),
     });
     assert!(matches!(
-        session.refusal(),
-        Some(Refusal::Step { step: 0, .. })
+        session.error(),
+        Some(CommandError::Step { step: 0, .. })
     ));
     session.apply(Command::RemoveStep(1));
     assert_eq!(&**session.text(), "at 2ms kill 2\nat 90ms check\n");
-    assert_eq!(session.refusal(), None);
+    assert_eq!(session.error(), None);
 }
 
 #[test]
@@ -265,12 +270,12 @@ fn an_edit_that_cannot_be_written_is_not_done() {
     let mut session = open("at 5ms produce id=p1\nat 50ms produce retry-of=p1\n");
     let before = session.snapshot();
     session.apply(Command::RemoveStep(0));
-    assert!(session.refusal().is_some());
+    assert!(session.error().is_some());
     session.apply(Command::MoveStep {
         step: 1,
         at: Millis(1),
     });
-    assert!(session.refusal().is_some());
+    assert!(session.error().is_some());
     assert_eq!(session.snapshot(), before);
 }
 
@@ -288,7 +293,7 @@ fn loading_another_scenario_can_be_undone() {
         id: "x".into(),
         file: "nonsense".into(),
     });
-    assert!(matches!(session.refusal(), Some(Refusal::Recording(_))));
+    assert!(matches!(session.error(), Some(CommandError::Recording(_))));
     assert_eq!(session.snapshot(), mine);
 }
 
@@ -324,14 +329,14 @@ fn events_are_stepped_through_in_order_and_scrubbing_back_is_exact() {
     let mut session = Session::default();
     session.apply(Command::First);
     let mut forward = Vec::new();
-    for _ in 0..session.ran().moments.len() {
+    for _ in 0..session.result().moments.len() {
         session.apply(Command::NextEvent);
         forward.push((session.playhead(), session.event_id().unwrap()));
     }
     assert!(forward.len() > 10);
     assert!(forward.is_sorted());
     forward.dedup();
-    assert_eq!(forward.len(), session.ran().moments.len());
+    assert_eq!(forward.len(), session.result().moments.len());
     for (instant, event) in forward.iter().rev().skip(1) {
         session.apply(Command::PreviousEvent);
         assert_eq!(
@@ -348,7 +353,7 @@ fn each_link_of_the_proof_selects_its_own_event() {
     for entry in library::entries() {
         let mut session = Session::new(entry.id);
         let opened = session.event_id();
-        let chain = session.ran().verdict.chain.clone();
+        let chain = session.result().verdict.chain.clone();
         assert!(chain.is_empty() || opened.is_some_and(|event| chain.contains(&event)));
         for event in chain {
             session.apply(Command::SeekEvent(event));
@@ -374,7 +379,7 @@ fn playing_goes_to_the_end_stops_there_and_starts_over() {
             frames += 1;
             assert!(frames < 10_000, "it does not end");
         }
-        assert!(session.ran().moments.next(last).is_none());
+        assert!(session.result().moments.next(last).is_none());
         session.apply(Command::PlayPause);
         assert!(session.playing());
         assert_eq!(session.playhead(), Instant::default());

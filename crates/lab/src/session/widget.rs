@@ -7,7 +7,7 @@ use highwater_core::sim::Instant;
 use super::command::Command;
 use super::question::Question;
 use super::state::Session;
-use crate::link::{self, Mistake, Playhead, widget};
+use crate::link::{self, LinkError, Playhead, widget};
 use highwater_diagram::shape::Tenths;
 use highwater_diagram::view::Panel;
 
@@ -41,7 +41,7 @@ impl Session {
         if let Some((asks, words)) = options.question.take() {
             let given = link::read(&options.link).view.playhead;
             let until = given.map(|_| self.playhead);
-            let question = Question::new(asks, words, until, &self.ran);
+            let question = Question::new(asks, words, until, &self.result);
             // What is selected, and where the playhead stands, would be the answer.
             (self.selected, self.playhead) = (None, question.until);
             self.question = Some(question);
@@ -54,10 +54,10 @@ impl Session {
     }
 
     fn take_window(&mut self, options: &mut Options) {
-        let end = self.ran.end().at;
+        let end = self.result.end().at;
         let mut refuse = |name: &str, at: Millis, min| {
             let expected = Expected::Time { min, max: end };
-            let mistake = Mistake::new(name, 0, &time::print(at), expected);
+            let mistake = LinkError::new(name, 0, &time::print(at), expected);
             options.mistakes.push(mistake);
         };
         let mut window = Window::default();
@@ -106,7 +106,7 @@ impl Session {
         let ready = |question: &&mut Question| question.is_ready() && !question.answered;
         if let Some(question) = self.question.as_mut().filter(ready) {
             question.answered = true;
-            self.look_at_the_answer();
+            self.focus_on_outcome();
             self.seek(self.playhead);
         }
     }
@@ -122,7 +122,7 @@ impl Session {
     /// The stretch that is shown when it is not all: from, to. What a question hides is not shown.
     pub fn shown(&self) -> Option<(Millis, Millis)> {
         let (from, to) = (self.window.from, self.last().at);
-        let whole = from == Millis(0) && to >= self.ran.end().at;
+        let whole = from == Millis(0) && to >= self.result.end().at;
         (!whole).then_some((from, to))
     }
 
@@ -161,7 +161,7 @@ pub fn shown_panel(show: [bool; 3], open: Panel) -> Panel {
 }
 
 /// A mistake of the link as the author of a widget meant it: the name may have been meant for a widget's own.
-fn meant(mistake: &Mistake) -> Mistake {
+fn meant(mistake: &LinkError) -> LinkError {
     let mut mistake = mistake.clone();
     if mistake.expected == Expected::SettingName {
         let near = nearest(&mistake.part, widget::NAMES.iter().copied());

@@ -194,7 +194,7 @@ fn what_can_be_run_of_a_wrong_script_is_run() {
     let steps: Vec<String> = session.scenario().steps.iter().map(print_step).collect();
     assert_eq!(steps, ["at 0ms produce", "at 600ms kill 1"]);
     assert_eq!(session.scenario().title, "T");
-    assert_eq!(session.ran().verdict.records.len(), 1);
+    assert_eq!(session.result().verdict.records.len(), 1);
 }
 
 #[test]
@@ -238,7 +238,7 @@ fn what_does_not_fit_is_said_with_its_place_and_the_nearest_good_thing() {
         mistake.expected,
         Expected::Time {
             min: Millis(0),
-            max: late.ran().end().at
+            max: late.result().end().at
         }
     );
     assert!(late.text().contains("set acks=0"));
@@ -345,7 +345,7 @@ fn facts(link: &str) -> String {
     if said.record.is_some() {
         writeln!(out, "  = selected {:?}", session.selected()).unwrap();
     }
-    for record in &session.ran().verdict.records {
+    for record in &session.result().verdict.records {
         write!(out, "  = m{}", record.record).unwrap();
         for (is_so, word) in [
             (!record.appended.is_empty(), "appended"),

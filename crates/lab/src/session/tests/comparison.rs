@@ -5,7 +5,7 @@ use highwater_core::sim::compare::{Kind, Subject};
 
 use super::{at, open, set};
 use crate::session::comparison::TOGGLES;
-use crate::session::state::Refusal;
+use crate::session::state::CommandError;
 use crate::session::{Command, Session};
 
 fn with(name: &str, value: &str) -> Command {
@@ -13,23 +13,23 @@ fn with(name: &str, value: &str) -> Command {
 }
 
 fn acks_of_b(session: &Session) -> Acks {
-    session.beside().unwrap().scenario.settings.acks
+    session.compared().unwrap().scenario.settings.acks
 }
 
 #[test]
 fn one_value_makes_a_b_and_the_first_difference_is_an_outcome() {
     let mut session = Session::default();
     session.apply(with("acks", "all"));
-    let beside = session.beside().unwrap().clone();
-    assert_eq!(beside.scenario.steps, session.scenario().steps);
+    let compared = session.compared().unwrap().clone();
+    assert_eq!(compared.scenario.steps, session.scenario().steps);
     assert_eq!(
-        beside.changed(&session.scenario().settings),
+        compared.changed(&session.scenario().settings),
         [("acks", "1".to_owned(), "all".to_owned())]
     );
     // m1 and m2 are answered ok in both, later in B: that is no difference in outcome.
-    let first = beside.comparison.first().unwrap();
+    let first = compared.comparison.first().unwrap();
     assert!(matches!(first.subject, Subject::Answer { send, .. } if send.0 == 2));
-    let timings = beside.comparison.differences.iter();
+    let timings = compared.comparison.differences.iter();
     assert!(timings.filter(|d| d.kind != Kind::Outcome).count() >= 2);
     session.apply(Command::FirstDifference);
     assert_eq!(session.playhead().at, first.at());
@@ -52,17 +52,17 @@ fn b_keeps_its_toggles_and_follows_a_in_everything_else() {
     session.apply(set("acks", "0"));
     session.apply(set("retries", "4"));
     session.apply(set("min.insync.replicas", "1"));
-    let b = &session.beside().unwrap().scenario.settings;
+    let b = &session.compared().unwrap().scenario.settings;
     assert_eq!(
         (b.acks, b.retries, b.min_insync_replicas),
         (Acks::All, 4, 2)
     );
     session.apply(Command::EditText("at 5ms produce\n".into()));
-    assert_eq!(session.beside().unwrap().scenario.steps.len(), 1);
+    assert_eq!(session.compared().unwrap().scenario.steps.len(), 1);
     assert_eq!(acks_of_b(&session), Acks::All);
     // Another scenario has no B; taking it back brings B back.
     session.apply(Command::LoadScenario("state-e".into()));
-    assert!(session.beside().is_none());
+    assert!(session.compared().is_none());
     session.apply(Command::Undo);
     assert_eq!(acks_of_b(&session), Acks::All);
 }
@@ -81,19 +81,26 @@ fn copying_swapping_and_closing_can_be_undone_and_done_again() {
     );
     session.apply(Command::CopyToB);
     assert_eq!(acks_of_b(&session), Acks::None);
-    assert!(session.beside().unwrap().comparison.differences.is_empty());
+    assert!(
+        session
+            .compared()
+            .unwrap()
+            .comparison
+            .differences
+            .is_empty()
+    );
     session.apply(with("acks", "all"));
     session.apply(Command::CopyToA);
     assert_eq!(session.scenario().settings.acks, Acks::All);
     session.apply(Command::CloseB);
-    assert!(session.beside().is_none());
+    assert!(session.compared().is_none());
     let last = session.snapshot();
     for _ in 0..5 {
         session.apply(Command::Undo);
     }
     assert_eq!(session.snapshot(), first);
     session.apply(Command::Undo);
-    assert!(session.beside().is_none());
+    assert!(session.compared().is_none());
     for _ in 0..6 {
         session.apply(Command::Redo);
     }
@@ -104,8 +111,8 @@ fn copying_swapping_and_closing_can_be_undone_and_done_again() {
 fn what_cannot_be_is_refused_and_changes_nothing() {
     let mut session = Session::default();
     session.apply(with("acks", "7"));
-    assert!(matches!(session.refusal(), Some(Refusal::Setting { name, .. }) if name == "acks"));
-    assert!(session.beside().is_none() && !session.can_undo());
+    assert!(matches!(session.error(), Some(CommandError::Setting { name, .. }) if name == "acks"));
+    assert!(session.compared().is_none() && !session.can_undo());
     for command in [
         Command::Swap,
         Command::CopyToA,
@@ -114,11 +121,11 @@ fn what_cannot_be_is_refused_and_changes_nothing() {
     ] {
         session.apply(command);
     }
-    assert!(session.beside().is_none() && !session.can_undo());
+    assert!(session.compared().is_none() && !session.can_undo());
     session.apply(with("acks", "all"));
     session.apply(Command::EditText("at 5ms prodcue\n".into()));
     session.apply(Command::Swap);
-    assert_eq!(session.refusal(), Some(&Refusal::TextIsWrong));
+    assert_eq!(session.error(), Some(&CommandError::InvalidScript));
     assert_eq!(&**session.text(), "at 5ms prodcue\n");
 }
 
@@ -129,10 +136,14 @@ fn a_cell_sets_all_four_and_the_playhead_reaches_the_end_of_the_longer_run() {
     let cell = TOGGLES.into_iter().zip(values);
     let cell = cell.map(|(name, value)| (name.to_owned(), value.to_owned()));
     session.apply(Command::Compare(cell.collect()));
-    let b = session.beside().unwrap();
-    let own: Vec<&str> = b.own.iter().map(|(_, value)| value.as_str()).collect();
-    assert_eq!(own, values);
-    let longer = session.ran().run.end.max(b.ran.run.end);
+    let b = session.compared().unwrap();
+    let overrides: Vec<&str> = b
+        .overrides
+        .iter()
+        .map(|(_, value)| value.as_str())
+        .collect();
+    assert_eq!(overrides, values);
+    let longer = session.result().run.end.max(b.result.run.end);
     session.apply(Command::Last);
     assert_eq!(session.playhead().at, longer);
     session.apply(Command::First);
@@ -152,18 +163,21 @@ fn a_link_carries_b_and_says_which_of_its_settings_cannot_be() {
     let link = session.link(None);
     assert!(link.contains("b.acks=all"), "{link}");
     let opened = Session::from_link(&link);
-    assert_eq!(opened.beside().unwrap().own, session.beside().unwrap().own);
+    assert_eq!(
+        opened.compared().unwrap().overrides,
+        session.compared().unwrap().overrides
+    );
     assert!(!opened.can_undo());
     session.apply(Command::CopyToB);
     let opened = Session::from_link(&session.link(None));
-    assert!(opened.beside().unwrap().comparison.differences.is_empty());
+    assert!(opened.compared().unwrap().comparison.differences.is_empty());
     session.apply(Command::CloseB);
-    assert!(Session::from_link(&session.link(None)).beside().is_none());
+    assert!(Session::from_link(&session.link(None)).compared().is_none());
     let wrong = Session::from_link("v=1&b.acks=7&b.retries=3");
     let mistakes = &wrong.opened().unwrap().mistakes;
     assert_eq!(
         mistakes.iter().map(|m| m.part.as_str()).collect::<Vec<_>>(),
         ["b.acks"]
     );
-    assert_eq!(wrong.beside().unwrap().scenario.settings.retries, 3);
+    assert_eq!(wrong.compared().unwrap().scenario.settings.retries, 3);
 }

@@ -70,6 +70,6 @@ fn a_cell_opens_as_b() {
     let values = toggle_values(toggles);
     let pairs = TOGGLES.into_iter().map(str::to_owned).zip(values);
     session.apply(Command::Compare(pairs.collect()));
-    let b = session.beside().unwrap();
+    let b = session.compared().unwrap();
     assert_eq!(Toggles::of(&b.scenario.settings), toggles);
 }

@@ -86,7 +86,7 @@ fn a_question_hides_what_comes_after_it_until_it_is_answered() {
     assert_eq!(told, []);
     let until = session.until().expect("a question");
     let lost = session
-        .ran()
+        .result()
         .verdict
         .lost()
         .next()
@@ -108,7 +108,7 @@ fn a_question_hides_what_comes_after_it_until_it_is_answered() {
     assert_eq!(session.until(), None);
     assert_eq!(session.selected(), Some(3));
     session.apply(Command::Last);
-    assert_eq!(session.playhead(), session.ran().end());
+    assert_eq!(session.playhead(), session.result().end());
     // Another run is another question.
     session.apply(Command::SetSetting {
         name: "acks".to_owned(),
@@ -170,7 +170,7 @@ fn wishes_are_commands() {
         }
     }
     assert_eq!(session.playhead(), at(10));
-    assert_eq!(session.ran().verdict.acknowledged_lost().count(), 1);
+    assert_eq!(session.result().verdict.acknowledged_lost().count(), 1);
 }
 
 /// `HIGHWATER_FUZZ=10000000 cargo test --release -p highwater widget::tests::fuzz -- --nocapture` sends so many.
@@ -213,7 +213,7 @@ fn fuzzed_messages_are_obeyed_or_ignored() {
             let mut session = session.clone();
             session.apply(command);
             moved += u64::from(session.playhead() != before);
-            let (from, to) = (Millis(5), session.ran().end().at);
+            let (from, to) = (Millis(5), session.result().end().at);
             assert!((from..=to).contains(&session.playhead().at), "{text:?}");
         }
     }

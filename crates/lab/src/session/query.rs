@@ -22,14 +22,14 @@ const LENS_FROM: usize = 20;
 
 /// How the layers that stay are looked at, in the room that the session knows.
 pub fn view(session: &Session) -> View {
-    let many = session.ran().verdict.records.len() > LENS_FROM;
+    let many = session.result().verdict.records.len() > LENS_FROM;
     View {
         width: session.width(),
-        mode: match session.beside() {
+        mode: match session.compared() {
             Some(_) => Mode::for_halves(session.width(), session.panel()),
             None => Mode::for_width(session.width(), session.panel()),
         },
-        late: session.beside().map_or_else(Vec::new, |b| b.late()),
+        late: session.compared().map_or_else(Vec::new, |b| b.late()),
         unfolded: session.unfolded().clone(),
         selected: session.selected().filter(|_| many),
         ..View::default()
@@ -92,7 +92,7 @@ pub fn leader_at(session: &Session, at: Millis) -> Option<BrokerId> {
 }
 
 fn leader_before(session: &Session, instant: Instant) -> Option<BrokerId> {
-    let run = &session.ran().run;
+    let run = &session.result().run;
     let happened = run
         .events
         .partition_point(|event| super::moments::after(event) <= instant);
@@ -111,7 +111,7 @@ fn leader_before(session: &Session, instant: Instant) -> Option<BrokerId> {
 /// The step that was carried out last at the playhead.
 pub fn step_at(session: &Session) -> Option<usize> {
     let at = session.playhead().at;
-    let count = session.ran().times.partition_point(|time| *time <= at);
+    let count = session.result().times.partition_point(|time| *time <= at);
     count.checked_sub(1)
 }
 
@@ -126,12 +126,12 @@ pub fn actions(session: &Session) -> Vec<String> {
 
 /// The scenario of the present run as text: without mistakes, whatever is being typed.
 pub fn printed(session: &Session) -> String {
-    print(&session.ran().run.scenario)
+    print(&session.result().run.scenario)
 }
 
 /// The same of the run that stands beside.
-pub fn printed_b(beside: &ComparedRun) -> String {
-    print(&beside.ran.run.scenario)
+pub fn printed_b(compared: &ComparedRun) -> String {
+    print(&compared.result.run.scenario)
 }
 
 /// Records that a description names one by one; of more it says how many.
@@ -139,9 +139,9 @@ const NAMED: usize = 12;
 
 /// The picture in words: how to read it, who leads at the end, and one line a record.
 pub fn in_words(text: &Text, session: &Session, how: String) -> String {
-    let ran = session.ran();
+    let result = session.result();
     let mut out = vec![how];
-    let records = &ran.verdict.records;
+    let records = &result.verdict.records;
     out.extend(
         records
             .iter()
@@ -152,7 +152,7 @@ pub fn in_words(text: &Text, session: &Session, how: String) -> String {
     if more > 0 {
         out.push(say!(text, RecordsMore, n = more));
     }
-    let last = &ran.run.last().cluster().controller.partition;
+    let last = &result.run.last().cluster().controller.partition;
     out.push(match last.leader {
         Some(leader) => say!(
             text,

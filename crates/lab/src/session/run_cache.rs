@@ -1,0 +1,80 @@
+//! The runs that were made last. Whoever flips a toggle to and fro, takes an edit back or changes A while B stays as it was
+//! gets a run that is there already.
+
+use std::sync::Arc;
+
+use highwater_core::scenario::value::Scenario;
+
+use super::run_result::RunResult;
+
+/// So many runs are kept,
+const RUNS: usize = 8;
+/// and fewer when they have more events than that together.
+const EVENTS: usize = 60_000;
+
+/// The runs, the one asked for last at the end.
+#[derive(Clone, Debug, Default)]
+pub(super) struct RunCache(Vec<Arc<RunResult>>);
+
+impl RunCache {
+    /// The run of a scenario, which is made unless it is there.
+    pub(super) fn result(&mut self, scenario: &Scenario) -> Arc<RunResult> {
+        let known = self
+            .0
+            .iter()
+            .find(|result| result.run.scenario == *scenario);
+        let result = known.cloned().unwrap_or_else(|| RunResult::of(scenario));
+        self.keep(&result);
+        result
+    }
+
+    /// That run is the one asked for last.
+    fn keep(&mut self, result: &Arc<RunResult>) {
+        self.0.retain(|kept| !Arc::ptr_eq(kept, result));
+        self.0.push(result.clone());
+        while self.0.len() > 1 && (self.0.len() > RUNS || self.events() > EVENTS) {
+            self.0.remove(0);
+        }
+    }
+
+    fn events(&self) -> usize {
+        self.0.iter().map(|result| result.run.events.len()).sum()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use crate::session::Command;
+    use crate::session::Session;
+
+    fn flipped(session: &Session, name: &str, value: &str) -> Session {
+        let mut session = session.clone();
+        session.apply(Command::SetSetting {
+            name: name.to_owned(),
+            value: value.to_owned(),
+        });
+        session
+    }
+
+    #[test]
+    fn a_toggle_that_goes_back_brings_the_same_run_back() {
+        let session = Session::default();
+        let there = flipped(&session, "acks", "all");
+        assert!(!Arc::ptr_eq(session.result(), there.result()));
+        let back = flipped(&there, "acks", "1");
+        assert!(Arc::ptr_eq(session.result(), back.result()));
+    }
+
+    #[test]
+    fn b_is_not_run_again_when_a_changes() {
+        let mut session = Session::default();
+        let all = vec![("acks".to_owned(), "all".to_owned())];
+        session.apply(Command::Compare(all));
+        let next = flipped(&session, "acks", "0");
+        let b = |of: &Session| of.compared().expect("B").result.clone();
+        assert!(Arc::ptr_eq(&b(&session), &b(&next)));
+        assert!(!Arc::ptr_eq(session.result(), next.result()));
+    }
+}
