@@ -1,3 +1,4 @@
 //! Components that the pages share.
 
+pub mod copy_button;
 pub mod header;
