@@ -2,5 +2,7 @@
 
 pub mod clipboard;
 pub mod fetch;
+pub mod focus;
+pub mod observe;
 pub mod root;
 pub mod storage;

@@ -2,3 +2,8 @@
 
 pub mod copy_button;
 pub mod header;
+pub mod records;
+pub mod segmented;
+pub mod timelines;
+pub mod toggles;
+pub mod verdict;

@@ -6,5 +6,6 @@ pub mod browser;
 pub mod components;
 pub mod i18n;
 pub mod pages;
+pub mod recordings;
 pub mod route;
 pub mod store;

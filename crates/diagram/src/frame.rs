@@ -10,6 +10,8 @@ use super::view::{Half, Mode, Panel, View};
 pub const WORDS: Tenths = px(34);
 /// The narrowest column of the lag panel that has lanes.
 pub const LANES: Tenths = px(20);
+/// The least width for the leader, ISR and ELR labels beside the strip, in px.
+pub const STATE_LABELS: i32 = 84;
 /// The widest column of the lag panel; more room goes to the margins.
 const WIDEST: Tenths = px(96);
 /// Columns in a lens, and the widest they get.
@@ -202,6 +204,13 @@ impl Frame {
         let mut w = widths(room);
         if view.half == Half::Right {
             (w.rail, w.gutter) = (0, 0);
+        }
+        // A and B often differ in their ISR or ELR, so keep those labels wherever they fit.
+        if view.half != Half::Whole
+            && view.mode != Mode::Messages
+            && width - px(w.rail + w.gutter) >= px(300)
+        {
+            (w.strip_gap, w.strip_words) = (4, STATE_LABELS);
         }
         let lanes = px(w.lane) * i32::try_from(replicas).unwrap_or(5).clamp(1, 9);
         let ruler = px(w.rail + w.gutter);

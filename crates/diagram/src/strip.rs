@@ -215,7 +215,7 @@ fn put_lines(
     let spot = at(frame.strip_words, scene.y(change.at) + px(11));
     let right = frame.strip_words + frame.strip_room + px(10);
     let right = right.min(scene.panel(super::view::Panel::Acks).left());
-    if matches!(frame.room, Room::Full | Room::Middle) {
+    if frame.strip_room >= px(super::frame::STATE_LABELS) {
         let mut spot = spot;
         for (place, (words, alarm)) in lines.into_iter().enumerate() {
             let look = match (alarm, place) {

@@ -28,8 +28,8 @@ pub fn index(recordings: &[Trace]) -> (&'static str, String) {
 
 #[cfg(test)]
 mod tests {
-    use highwater_lab::session::against::compare;
-    use highwater_lab::session::recorded::Recorded;
+    use highwater_lab::recording::Recording;
+    use highwater_lab::recording::comparison::compare;
     use highwater_lab::session::{Command, Session};
 
     /// Nobody can choose between two lines that say the same.
@@ -60,7 +60,7 @@ mod tests {
             });
             assert_eq!(session.refusal(), None, "{}", recording.id);
             assert_eq!(**session.errors(), [], "{}", recording.id);
-            let recorded = Recorded::read(&recording.id, &file).expect("the file can be read");
+            let recorded = Recording::read(&recording.id, &file).expect("the file can be read");
             let rows = compare(&recorded, session.ran());
             values += rows.len();
             wrong.extend(

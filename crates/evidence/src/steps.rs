@@ -3,9 +3,9 @@
 use highwater_core::scenario::parse;
 use highwater_core::scenario::trace::Trace;
 use highwater_i18n::step;
+use highwater_lab::recording::Recording;
+use highwater_lab::recording::comparison::{Row, compare};
 use highwater_lab::session::RunResult;
-use highwater_lab::session::against::{Row, compare};
-use highwater_lab::session::recorded::Recorded;
 use highwater_lessons::markup::Html;
 
 use crate::page::{Whole, close_table, open_table};
@@ -15,7 +15,7 @@ use crate::recorded;
 pub fn details(whole: &Whole<'_>, trace: &Trace, html: &mut Html) {
     let words = whole.words;
     let file = recorded::file(trace);
-    let Ok(recording) = Recorded::read(&trace.id, &file) else {
+    let Ok(recording) = Recording::read(&trace.id, &file) else {
         return;
     };
     let Ok(scenario) = parse(&recording.text) else {

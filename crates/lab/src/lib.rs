@@ -1,8 +1,11 @@
 //! The lab's state, commands, links and file formats, independent of any UI.
 
+pub mod explain;
 pub mod export;
 pub mod link;
 pub mod message_fields;
 pub mod open_file;
+pub mod record_table;
 pub mod recording;
 pub mod session;
+pub mod toggle;

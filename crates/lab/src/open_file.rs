@@ -54,7 +54,7 @@ pub fn open(name: &str, bytes: &[u8], text: &Text) -> Result<Opened, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::recorded::Recorded;
+    use crate::recording::Recording;
     use highwater_core::scenario::{parse, to_json};
 
     fn read(bytes: &[u8]) -> Result<Opened, String> {
@@ -73,7 +73,7 @@ mod tests {
         let Ok(Opened::Recording(file)) = read(trace) else {
             panic!("a recording");
         };
-        let recorded = Recorded::read("mine", &file).expect("it is read again");
+        let recorded = Recording::read("mine", &file).expect("it is read again");
         assert_eq!(recorded.kafka, "4.4.0");
         let picture = b"<svg><metadata>?acks=1&amp;v=1</metadata></svg>";
         assert_eq!(read(picture), Ok(Opened::Link("?acks=1&v=1".to_owned())));

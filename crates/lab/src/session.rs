@@ -1,7 +1,6 @@
 //! The state of the page without a page: which scenario is open, its text, its run and verdict, the playhead, what is
 //! selected, and what can be undone. [`Session::apply`] is the only writer; everything else reads.
 
-pub mod against;
 pub mod apply;
 pub mod checker_link;
 pub mod command;
@@ -17,7 +16,6 @@ pub mod moments;
 pub mod player;
 pub mod query;
 pub mod question;
-pub mod recorded;
 pub mod rewrite;
 mod run_cache;
 pub mod run_result;

@@ -235,7 +235,7 @@ fn of_state(state: &State, key: &str, of: &str) -> Option<Value> {
             let what = format!("{name}/{of}");
             // Without epochs: the words of a recording that says less.
             let like = if key == "log" { "m1" } else { "" };
-            Value::Word(highwater_lab::session::against::value(
+            Value::Word(highwater_lab::recording::comparison::value(
                 &state.simulation,
                 &what,
                 like,

@@ -3,20 +3,17 @@
 use std::path::Path;
 
 use anyhow::{Error, Result};
-use highwater_evidence::{recorded, render};
+use highwater_evidence::render;
+use highwater_lab::recording;
 
 use crate::site::Site;
 
 pub fn write(site: &Site) -> Result<()> {
     let recordings = render::recordings(Path::new(".")).map_err(Error::msg)?;
-    for recording in &recordings {
-        site.write(
-            &format!("traces/{}.txt", recording.id),
-            recorded::file(recording),
-        )?;
+    for trace in &recordings {
+        site.write(&recording::path(&trace.id), recording::file(trace))?;
     }
-    let (name, index) = recorded::index(&recordings);
-    site.write(&format!("traces/{name}"), index)?;
+    site.write(recording::INDEX_PATH, recording::index(&recordings))?;
     site.write(
         "text/changes.txt",
         include_str!("../../lab/src/link/changes.txt"),

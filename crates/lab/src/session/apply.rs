@@ -12,10 +12,12 @@ use super::command::Command;
 use super::history::{Group, Snapshot};
 use super::lines;
 use super::matrix::Matrix;
-use super::recorded::Recorded;
 use super::run_result::RunResult;
 use super::state::{CommandError, Origin, Session, clock_of};
 use super::{library, rewrite, script};
+use crate::explain::no_effect;
+use crate::recording::Recording;
+use crate::toggle::Toggle;
 
 impl Session {
     /// Does what a reader wants done.
@@ -165,7 +167,7 @@ impl Session {
     }
 
     fn load_trace(&mut self, id: &str, file: &str) {
-        match Recorded::read(id, file) {
+        match Recording::read(id, file) {
             Ok(recorded) => {
                 self.edit(None);
                 let text = recorded.text.clone();
@@ -173,7 +175,7 @@ impl Session {
                 self.open(text);
                 self.finish_link(id);
             }
-            Err(reason) => self.error = Some(CommandError::Recording(reason)),
+            Err(reason) => self.error = Some(CommandError::Recording(reason.to_string())),
         }
     }
 
@@ -202,7 +204,10 @@ impl Session {
         self.edit(None);
         if self.errors.is_empty() {
             let text = self.text_for(&scenario, Some((&name, &value)));
+            let before = self.result.clone();
             self.take_scenario(scenario, text);
+            self.no_effect = Toggle::from_name(&name)
+                .and_then(|toggle| no_effect(toggle, &before, &self.result));
             return;
         }
         // The text has a mistake: the setting is written into it all the same, and the last good run follows.
@@ -315,6 +320,7 @@ impl Session {
     pub(super) fn edit(&mut self, group: Option<Group>) {
         let before = self.snapshot();
         self.history.note(before, group);
+        self.no_effect = None;
         self.error = None;
         self.touched = None;
     }
@@ -359,6 +365,7 @@ impl Session {
     }
 
     fn restore(&mut self, snapshot: Snapshot) {
+        self.no_effect = None;
         self.error = None;
         self.touched = None;
         self.origin = snapshot.origin;

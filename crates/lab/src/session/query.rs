@@ -20,9 +20,15 @@ use highwater_i18n::say;
 /// Past so many records the columns may be so narrow that a lens follows the selection.
 const LENS_FROM: usize = 20;
 
+/// The record whose column is magnified. In short runs the selection does not affect the layout.
+pub fn lens(session: &Session) -> Option<u64> {
+    session
+        .selected()
+        .filter(|_| session.result().verdict.records.len() > LENS_FROM)
+}
+
 /// How the layers that stay are looked at, in the room that the session knows.
 pub fn view(session: &Session) -> View {
-    let many = session.result().verdict.records.len() > LENS_FROM;
     View {
         width: session.width(),
         mode: match session.compared() {
@@ -31,7 +37,7 @@ pub fn view(session: &Session) -> View {
         },
         late: session.compared().map_or_else(Vec::new, |b| b.late()),
         unfolded: session.unfolded().clone(),
-        selected: session.selected().filter(|_| many),
+        selected: lens(session),
         ..View::default()
     }
 }

@@ -17,10 +17,11 @@ use super::matrix::Matrix;
 use super::moments::after;
 use super::player::Player;
 use super::question::Question;
-use super::recorded::Recorded;
 use super::run_cache::RunCache;
 use super::run_result::RunResult;
 use super::widget::Window;
+use crate::explain::NoEffect;
+use crate::recording::Recording;
 use highwater_diagram::clock::{Clock, Scale};
 use highwater_diagram::shape::px;
 use highwater_diagram::view::{Panel, Target};
@@ -31,7 +32,7 @@ pub enum Origin {
     /// The library, by its id.
     Library(&'static str),
     /// A recording of a real cluster.
-    Recording(Arc<Recorded>),
+    Recording(Arc<Recording>),
 }
 
 /// Why the last command had no effect; gone with the next edit.
@@ -72,6 +73,7 @@ pub struct Session {
     pub(super) cache: RunCache,
     pub(super) compared: Option<Arc<ComparedRun>>,
     pub(super) matrix: Option<Matrix>,
+    pub(super) no_effect: Option<NoEffect>,
     pub(super) history: History,
     pub(super) error: Option<CommandError>,
     pub(super) player: Player,
@@ -135,6 +137,7 @@ impl Session {
             cache,
             compared: None,
             matrix: None,
+            no_effect: None,
             history: History::default(),
             error: None,
             player: Player::default(),
@@ -161,7 +164,7 @@ impl Session {
     }
 
     /// The recording that is open, while its script is unchanged.
-    pub fn recording(&self) -> Option<&Arc<Recorded>> {
+    pub fn recording(&self) -> Option<&Arc<Recording>> {
         match &self.origin {
             Origin::Recording(recorded) if *self.text == *recorded.text => Some(recorded),
             _ => None,
@@ -186,6 +189,11 @@ impl Session {
     /// Its run.
     pub fn result(&self) -> &Arc<RunResult> {
         &self.result
+    }
+
+    /// Set when the last edit changed a toggle but not the outcome.
+    pub fn no_effect(&self) -> Option<NoEffect> {
+        self.no_effect
     }
 
     /// The outcome matrix, while it is shown.

@@ -2,8 +2,8 @@
 #![allow(clippy::unwrap_used)]
 
 use super::*;
+use crate::recording::Recording;
 use crate::session::Command;
-use crate::session::recorded::Recorded;
 use highwater_core::kafka::ids::EventId;
 use highwater_core::scenario::{Step, print_step};
 use std::fmt::Write as _;
@@ -246,7 +246,7 @@ fn what_does_not_fit_is_said_with_its_place_and_the_nearest_good_thing() {
 
 #[test]
 fn a_link_to_a_recording_waits_for_its_file() {
-    let file = "highwater recording 1\nkafka 4.4.0\n";
+    let file = r#"{"kafka":"4.4.0"}"#;
     let mut session = Session::from_link("?recording=some.elr&at=end&record=77&v=1");
     assert_eq!(session.wanted_recording(), Some("some.elr"));
     let before = view(&session);
@@ -260,12 +260,12 @@ fn a_link_to_a_recording_waits_for_its_file() {
         before,
         "a file that cannot be read changes nothing"
     );
-    let _ = Recorded::read("some.elr", file).unwrap_err();
+    let _ = Recording::read("some.elr", file).unwrap_err();
 }
 
 #[test]
 fn a_link_sets_what_it_says_beside_a_recording() {
-    let file = "highwater recording 1\nkafka 4.4.0\nrecorded 2\nscript\ntitle A\nat 1ms produce\nobserved\n";
+    let file = r#"{"kafka":"4.4.0","times":2,"text":"title A\nat 1ms produce\n","observed":[]}"#;
     let mut session = Session::from_link("?recording=some.elr&acks=1&min.insync.replicas=many&v=1");
     session.apply(Command::LoadTrace {
         id: "some.elr".into(),

@@ -8,8 +8,8 @@ use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::settings::Isolation;
 use highwater_core::sim::{Instant, Simulation, latest_at_leader};
 
-use super::recorded::Recorded;
-use super::run_result::RunResult;
+use super::format::Recording;
+use crate::session::run_result::RunResult;
 
 /// One value of both.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,7 +32,7 @@ impl Row {
 }
 
 /// Every recorded value with the model's.
-pub fn compare(recorded: &Recorded, result: &RunResult) -> Vec<Row> {
+pub fn compare(recorded: &Recording, result: &RunResult) -> Vec<Row> {
     let mut rows = Vec::with_capacity(recorded.observed.len());
     for group in recorded.observed.chunk_by(|a, b| a.step == b.step) {
         let Some(first) = group.first() else { continue };

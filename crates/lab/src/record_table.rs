@@ -1,0 +1,131 @@
+//! The cells of the records table: separate facts about each record.
+
+use highwater_core::kafka::event::Outcome;
+use highwater_core::sim::verdict::{RecordVerdict, Since};
+use highwater_i18n::arg::millis;
+use highwater_i18n::difference::outcome_words;
+use highwater_i18n::{Key, Text, say};
+
+/// The headings of the cells that [`cells`] returns.
+pub const COLUMNS: [Key; 7] = [
+    Key::ColumnAppended,
+    Key::ColumnAcknowledged,
+    Key::ColumnCommitted,
+    Key::ColumnVisible,
+    Key::ColumnLost,
+    Key::ColumnDuplicated,
+    Key::ColumnUnknown,
+];
+
+/// How a cell is emphasized.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tone {
+    /// An ordinary fact.
+    Plain,
+    /// Something that did not happen.
+    Muted,
+    /// A success.
+    Good,
+    /// An error or an uncertain outcome.
+    Warning,
+    /// A loss.
+    Bad,
+}
+
+impl Tone {
+    /// The CSS class.
+    pub fn class(self) -> &'static str {
+        match self {
+            Tone::Plain => "",
+            Tone::Muted => "tone-muted",
+            Tone::Good => "tone-good",
+            Tone::Warning => "tone-warning",
+            Tone::Bad => "tone-bad",
+        }
+    }
+}
+
+/// One cell.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cell {
+    /// The fact. Two runs differ in a cell if this differs.
+    pub value: String,
+    /// When it happened, or empty.
+    pub timing: String,
+    /// The emphasis.
+    pub tone: Tone,
+}
+
+impl Cell {
+    fn new(value: String, tone: Tone) -> Cell {
+        Cell {
+            value,
+            timing: String::new(),
+            tone,
+        }
+    }
+}
+
+/// The cells of a record. With the same record of a `baseline` run, the acknowledgement also shows its delay.
+pub fn cells(text: &Text, record: &RecordVerdict, baseline: Option<&RecordVerdict>) -> [Cell; 7] {
+    let no = || Cell::new(say!(text, CellNo), Tone::Muted);
+    let since = |since: Option<Since>, key, tone| {
+        since.map_or_else(no, |since| Cell {
+            value: text.fill(key, &[]),
+            timing: millis(since.at),
+            tone,
+        })
+    };
+    let flag = |set| {
+        if set {
+            Cell::new(say!(text, CellYes), Tone::Warning)
+        } else {
+            no()
+        }
+    };
+    let appends = record.appended.iter().map(|append| {
+        let offset = say!(text, CellPlace, offset = append.offset);
+        say!(
+            text,
+            ListMore,
+            a = offset,
+            b = say!(text, CellEpoch, epoch = append.epoch)
+        )
+    });
+    [
+        appends
+            .reduce(|a, b| format!("{a}\n{b}"))
+            .map_or_else(no, |all| Cell::new(all, Tone::Plain)),
+        response(text, record, baseline),
+        since(record.committed, Key::CellYes, Tone::Plain),
+        since(record.visible, Key::CellYes, Tone::Plain),
+        since(record.lost, Key::CellLost, Tone::Bad),
+        flag(record.duplicated),
+        flag(record.unknown),
+    ]
+}
+
+fn response(text: &Text, record: &RecordVerdict, baseline: Option<&RecordVerdict>) -> Cell {
+    let (value, tone, since) = match (record.acknowledged, record.refused, record.last_outcome) {
+        (Some(since), ..) => (say!(text, CellOk), Tone::Good, since),
+        (_, Some((error, since)), _) => (error.name().to_owned(), Tone::Warning, since),
+        (.., Some((Outcome::NoAnswerExpected, _))) => {
+            return Cell::new(say!(text, CellNoPromise), Tone::Muted);
+        }
+        (.., Some((outcome, since))) => (outcome_words(text, outcome), Tone::Warning, since),
+        (.., None) => return Cell::new(say!(text, CellWaiting), Tone::Warning),
+    };
+    let wait = say!(text, CellAfter, wait = since.at.since(record.sent.at));
+    let acks = record
+        .acknowledged
+        .zip(baseline.and_then(|record| record.acknowledged));
+    let timing = match acks.and_then(|(here, there)| here.at.0.checked_signed_diff(there.at.0)) {
+        None | Some(0) => wait,
+        Some(delay) => format!("{wait} ({delay:+} ms)"),
+    };
+    Cell {
+        value,
+        timing,
+        tone,
+    }
+}

@@ -1,0 +1,66 @@
+//! The JSON files that the site serves. The format is internal: the build derives it from the cluster traces.
+
+use std::sync::Arc;
+
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use serde::{Deserialize, Serialize};
+
+/// The list of recordings, relative to the site root.
+pub const INDEX_PATH: &str = "traces/index.json";
+
+/// The file of a recording, relative to the site root.
+pub fn path(id: &str) -> String {
+    const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_');
+    format!("traces/{}.json", utf8_percent_encode(id, ESCAPED))
+}
+
+/// A recording in the list.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct IndexEntry {
+    /// The id used in links.
+    pub id: String,
+    /// The Kafka version of the cluster.
+    pub kafka: String,
+    /// The title.
+    pub title: String,
+}
+
+/// A value that the cluster reported after a step.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Observed {
+    /// The index of the step in the script.
+    pub step: usize,
+    /// The name of the value, such as `isr` or `leo/2`.
+    pub what: String,
+    /// The value.
+    pub value: String,
+}
+
+/// A script that ran on a real cluster, and the values observed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Recording {
+    /// The id used in links. Empty for a user's own file.
+    #[serde(skip)]
+    pub id: String,
+    /// The Kafka version of the cluster.
+    pub kafka: String,
+    /// How many times it was recorded. All of them agree on every value here.
+    pub times: u64,
+    /// The script.
+    pub text: Arc<str>,
+    /// The observations, in step order.
+    pub observed: Vec<Observed>,
+}
+
+impl Recording {
+    /// Parses the file of the recording `id`.
+    ///
+    /// # Errors
+    /// Returns the position and cause if the file is not a recording.
+    pub fn read(id: &str, file: &str) -> serde_json::Result<Recording> {
+        Ok(Recording {
+            id: id.to_owned(),
+            ..serde_json::from_str(file)?
+        })
+    }
+}

@@ -1,0 +1,72 @@
+//! The four settings that are always on screen.
+
+use highwater_core::kafka::settings::Settings;
+use highwater_core::scenario::names;
+
+/// One of the four main settings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Toggle {
+    /// `acks`.
+    Acks,
+    /// `min.insync.replicas`.
+    MinIsr,
+    /// `unclean.leader.election.enable`.
+    Unclean,
+    /// `eligible.leader.replicas`.
+    Elr,
+}
+
+impl Toggle {
+    /// All four, in display order.
+    pub const ALL: [Toggle; 4] = [Toggle::Acks, Toggle::MinIsr, Toggle::Unclean, Toggle::Elr];
+
+    /// Finds a toggle by the name or alias of its setting.
+    pub fn from_name(name: &str) -> Option<Toggle> {
+        let name = names::find(name)?.name;
+        Toggle::ALL.into_iter().find(|toggle| toggle.name() == name)
+    }
+
+    /// The name of the setting.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Toggle::Acks => "acks",
+            Toggle::MinIsr => "min.insync.replicas",
+            Toggle::Unclean => "unclean.leader.election.enable",
+            Toggle::Elr => "eligible.leader.replicas",
+        }
+    }
+
+    /// The current value, in script syntax.
+    pub fn value(self, settings: &Settings) -> String {
+        names::get(settings, self.name()).unwrap_or_default()
+    }
+
+    /// The values to offer. They always include the current one.
+    pub fn values(self, settings: &Settings) -> Vec<String> {
+        match self {
+            Toggle::Acks => ["0", "1", "all"].map(String::from).into(),
+            Toggle::Unclean => ["false", "true"].map(String::from).into(),
+            Toggle::Elr => ["off", "on"].map(String::from).into(),
+            Toggle::MinIsr => {
+                let (replicas, min) = (
+                    settings.replicas.len(),
+                    settings.min_insync_replicas as usize,
+                );
+                (1..=replicas)
+                    .chain((min > replicas).then_some(min))
+                    .map(|n| n.to_string())
+                    .collect()
+            }
+        }
+    }
+
+    /// The id of a library scenario whose outcome depends on this toggle.
+    pub fn example(self) -> &'static str {
+        match self {
+            Toggle::Acks => "acknowledged-by-one",
+            Toggle::MinIsr => "four-toggles",
+            Toggle::Unclean => "state-e",
+            Toggle::Elr => "input-elr",
+        }
+    }
+}

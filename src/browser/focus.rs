@@ -1,0 +1,16 @@
+//! Moves the keyboard focus.
+
+use leptos::prelude::{document, request_animation_frame};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+
+/// Focuses the element `id` once pending changes have been rendered, which also scrolls it into view.
+pub fn after_render(id: impl Into<String>) {
+    let id = id.into();
+    request_animation_frame(move || {
+        if let Some(element) = document().get_element_by_id(&id) {
+            // Nothing can be done about an element that refuses the focus.
+            let _ = element.unchecked_ref::<HtmlElement>().focus();
+        }
+    });
+}

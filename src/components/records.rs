@@ -1,0 +1,137 @@
+//! The table of what happened to each record.
+
+use std::sync::Arc;
+
+use highwater_core::sim::RecordVerdict;
+use highwater_diagram::view::Target;
+use highwater_i18n::arg::{millis, record_range};
+use highwater_i18n::say;
+use highwater_lab::record_table::{COLUMNS, cells};
+use highwater_lab::session::{Command, RunResult};
+use leptos::prelude::*;
+
+use crate::i18n::use_text;
+use crate::store::use_lab;
+
+const PAGE_SIZE: usize = 100;
+
+/// One table per run. It is hidden while a question is open.
+#[component]
+pub fn RecordsTable() -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let revealed = lab.select(|session| session.until().is_none());
+    let limit = RwSignal::new(PAGE_SIZE);
+    let remaining = move || {
+        lab.run
+            .read()
+            .verdict
+            .records
+            .len()
+            .saturating_sub(limit.get())
+    };
+    let tables = move || {
+        let (a, b, limit) = (
+            lab.run.get(),
+            lab.run_b.get().map(|b| b.result.clone()),
+            limit.get(),
+        );
+        view! {
+            <Table result=a.clone() other=b.clone() limit is_b=false />
+            {b.map(|b| view! { <Table result=b other=Some(a) limit is_b=true /> })}
+        }
+    };
+    view! {
+        <Show when=move || revealed.get()>
+            {tables}
+            <Show when=move || remaining() != 0>
+                <button type="button" class="btn" on:click=move |_| *limit.write() += PAGE_SIZE>
+                    {move || say!(text, VerdictMore, n = remaining().min(PAGE_SIZE))}
+                </button>
+            </Show>
+        </Show>
+    }
+}
+
+#[component]
+fn Table(
+    result: Arc<RunResult>,
+    other: Option<Arc<RunResult>>,
+    limit: usize,
+    is_b: bool,
+) -> impl IntoView {
+    let text = use_text();
+    let title = match other {
+        Some(_) => say!(
+            text,
+            InRun,
+            run = if is_b { "B" } else { "A" },
+            text = say!(text, Verdict)
+        ),
+        None => say!(text, Verdict),
+    };
+    let rows = result
+        .verdict
+        .records
+        .iter()
+        .take(limit)
+        .enumerate()
+        .map(|(index, record)| {
+            // Both runs send the same records in the same order.
+            let other = other
+                .as_ref()
+                .and_then(|other| other.verdict.records.get(index))
+                .cloned();
+            view! { <Row record=record.clone() other is_b /> }
+        });
+    view! {
+        <div class="data-table" tabindex="0" role="region" aria-label=title.clone()>
+            <table>
+                <caption>{title.clone()}</caption>
+                <thead>
+                    <tr>
+                        <th scope="col">{say!(text, ColumnRecord)}</th>
+                        <th scope="col">{say!(text, ColumnSent)}</th>
+                        {COLUMNS.map(|key| view! { <th scope="col">{text.fill(key, &[])}</th> })}
+                    </tr>
+                </thead>
+                <tbody>{rows.collect_view()}</tbody>
+            </table>
+        </div>
+    }
+}
+
+#[component]
+fn Row(record: RecordVerdict, other: Option<RecordVerdict>, is_b: bool) -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let number = record.record;
+    let selected = move || lab.selected.get() == Some(number);
+    let other_cells = other.as_ref().map(|other| cells(text, other, None));
+    let cells = cells(text, &record, other.as_ref().filter(|_| is_b)).into_iter().enumerate().map(|(column, cell)| {
+        let differs = other_cells.as_ref().is_some_and(|other| other[column].value != cell.value);
+        view! {
+            <td>
+                {differs.then(|| view! { <b class="differs-mark" role="img" aria-label=say!(text, Differs)>"≠ "</b> })}
+                <span class=cell.tone.class()>{cell.value}</span>" "<small>{cell.timing}</small>
+            </td>
+        }
+    });
+    view! {
+        <tr
+            class:selected=selected
+            on:pointerenter=move |_| lab.hovered.set(Some(Target::Record(number)))
+            on:pointerleave=move |_| lab.hovered.set(None)
+        >
+            <th scope="row">
+                <button
+                    type="button"
+                    aria-pressed=move || selected().to_string()
+                    on:click=move |_| lab.dispatch(Command::Select((!selected()).then_some(number)))
+                >
+                    {record_range(number, 1)}
+                </button>
+            </th>
+            <td>{millis(record.sent.at)}</td>
+            {cells.collect_view()}
+        </tr>
+    }
+}

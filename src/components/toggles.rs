@@ -1,0 +1,94 @@
+//! The four main settings.
+
+use highwater_i18n::{Text, say};
+use highwater_lab::session::Command;
+use highwater_lab::toggle::Toggle;
+use leptos::prelude::*;
+
+use super::segmented::Segmented;
+use crate::i18n::use_text;
+use crate::store::use_lab;
+
+/// The toggles of run A or run B.
+#[component]
+pub fn Toggles(
+    /// The names of the settings to show. All four by default.
+    #[prop(optional)]
+    which: Option<Vec<&'static str>>,
+    /// Controls run B instead of run A.
+    #[prop(optional)]
+    b: bool,
+) -> impl IntoView {
+    let is_shown = |toggle: &Toggle| {
+        which.as_ref().is_none_or(|names| {
+            names
+                .iter()
+                .any(|name| Toggle::from_name(name) == Some(*toggle))
+        })
+    };
+    let controls = Toggle::ALL
+        .into_iter()
+        .filter(is_shown)
+        .map(|toggle| view! { <ToggleControl toggle b /> });
+    view! { <div class="toggles">{controls.collect_view()}</div> }
+}
+
+#[component]
+fn ToggleControl(toggle: Toggle, b: bool) -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let settings = move || match lab.run_b.get().filter(|_| b) {
+        Some(run) => run.scenario.settings.clone(),
+        None => lab.settings.get(),
+    };
+    let value = Signal::derive(move || toggle.value(&settings()));
+    let options = Signal::derive(move || {
+        let values = toggle.values(&settings()).into_iter();
+        values
+            .map(|value| (value.clone(), value_label(text, &value)))
+            .collect()
+    });
+    let on_change = Callback::new(move |value| {
+        let name = toggle.name().to_owned();
+        lab.dispatch(if b {
+            Command::Compare(vec![(name, value)])
+        } else {
+            Command::SetSetting { name, value }
+        });
+    });
+    let term = match toggle {
+        Toggle::Acks => "acks",
+        Toggle::MinIsr => "min-isr",
+        Toggle::Unclean => "unclean-election",
+        Toggle::Elr => "elr",
+    };
+    let name = toggle_label(text, toggle);
+    let label = if b {
+        say!(text, InRun, run = "B", text = name)
+    } else {
+        name.clone()
+    };
+    view! {
+        <div class="toggle" class:toggle-differs=move || b && value.get() != toggle.value(&lab.settings.read())>
+            <button type="button" class="term" data-term=term>{name}</button>
+            <Segmented label options value on_change />
+        </div>
+    }
+}
+
+/// The short name of a toggle.
+pub fn toggle_label(text: &Text, toggle: Toggle) -> String {
+    match toggle {
+        Toggle::Acks | Toggle::MinIsr => toggle.name().to_owned(),
+        Toggle::Unclean => say!(text, SettingUnclean),
+        Toggle::Elr => "ELR".to_owned(),
+    }
+}
+
+/// The label of a toggle's value.
+pub fn value_label(text: &Text, value: &str) -> String {
+    match value {
+        "false" | "off" => say!(text, SettingOff),
+        "true" | "on" => say!(text, SettingOn),
+        other => other.to_owned(),
+    }
+}
