@@ -2,6 +2,7 @@
 
 pub mod copy_button;
 pub mod header;
+pub mod question;
 pub mod records;
 pub mod segmented;
 pub mod timelines;

@@ -5,6 +5,7 @@ pub mod export;
 pub mod link;
 pub mod message_fields;
 pub mod open_file;
+pub mod question;
 pub mod record_table;
 pub mod recording;
 pub mod session;

@@ -1,0 +1,225 @@
+//! Prediction questions and their grading, shared by lessons and widgets. The solution always comes from a run.
+
+use highwater_core::kafka::message::Node;
+use highwater_core::scenario::value::Action;
+use highwater_core::sim::{Instant, RecordVerdict};
+use highwater_i18n::describe::record_line;
+use highwater_i18n::{Arg, Text, say};
+use serde::{Deserialize, Serialize};
+
+use crate::link::widget::Asks;
+use crate::session::run_result::RunResult;
+
+/// The most records that a question about a run offers.
+const MAX_RECORDS: usize = 12;
+
+/// How a question is answered.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Mode {
+    /// Pick exactly one choice.
+    One,
+    /// Pick any number of choices, or none.
+    Many,
+    /// Put all choices in order.
+    Order,
+}
+
+/// One option of a question.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Choice {
+    /// Its name.
+    pub label: String,
+    /// The feedback for a reader who gets this choice wrong. May be empty.
+    pub reason: String,
+}
+
+/// A question in one language. Picks are indices into `choices`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Question {
+    /// How it is answered.
+    pub mode: Mode,
+    /// The options, in the order offered.
+    pub choices: Vec<Choice>,
+    /// The correct picks.
+    pub solution: Vec<usize>,
+}
+
+/// What the reader did with a question.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Response {
+    /// Submitted these picks.
+    Picked(Vec<usize>),
+    /// Asked for the solution.
+    Revealed,
+}
+
+impl Question {
+    /// A question about how a run ends.
+    pub fn about_run(asks: Asks, result: &RunResult, text: &Text) -> Question {
+        match asks {
+            Asks::Leader => Self::about_leader(result, text),
+            Asks::Lost => Self::about_records(result, text, |r| r.lost.is_some()),
+            Asks::Acknowledged => Self::about_records(result, text, |r| r.acknowledged.is_some()),
+            Asks::Visible => Self::about_records(result, text, |r| r.visible.is_some()),
+        }
+    }
+
+    fn about_leader(result: &RunResult, text: &Text) -> Question {
+        let leader = result.run.last().cluster().controller.partition.leader;
+        let replicas = &result.run.scenario.settings.replicas;
+        let labels = replicas
+            .iter()
+            .map(|id| Arg::Node(Node::Broker(*id)).write(text))
+            .chain([say!(text, QuestionNobody)]);
+        let position = replicas.iter().position(|id| Some(*id) == leader);
+        Question {
+            mode: Mode::One,
+            choices: labels
+                .map(|label| Choice {
+                    label,
+                    reason: String::new(),
+                })
+                .collect(),
+            solution: vec![position.unwrap_or(replicas.len())],
+        }
+    }
+
+    fn about_records(
+        result: &RunResult,
+        text: &Text,
+        holds: fn(&RecordVerdict) -> bool,
+    ) -> Question {
+        let records = &result.verdict.records;
+        let offered = 0..records.len().min(MAX_RECORDS);
+        let choice = |record: &RecordVerdict| Choice {
+            label: format!("m{}", record.record),
+            reason: record_line(text, record),
+        };
+        Question {
+            mode: Mode::Many,
+            choices: records[offered.clone()].iter().map(choice).collect(),
+            solution: offered.filter(|index| holds(&records[*index])).collect(),
+        }
+    }
+
+    /// The picks before the reader touches anything.
+    pub fn initial_picks(&self) -> Vec<usize> {
+        match self.mode {
+            Mode::Order => (0..self.choices.len()).collect(),
+            Mode::One | Mode::Many => Vec::new(),
+        }
+    }
+
+    /// Whether `picks` is a complete answer, right or wrong.
+    pub fn accepts(&self, picks: &[usize]) -> bool {
+        let distinct = (0..self.choices.len())
+            .filter(|index| picks.contains(index))
+            .count();
+        distinct == picks.len()
+            && match self.mode {
+                Mode::One => distinct == 1,
+                Mode::Many => true,
+                Mode::Order => distinct == self.choices.len(),
+            }
+    }
+
+    /// The choices that `picks` gets wrong. For an order, only the first misplaced one.
+    pub fn mistakes(&self, picks: &[usize]) -> Vec<usize> {
+        match self.mode {
+            Mode::Many => (0..self.choices.len())
+                .filter(|index| picks.contains(index) != self.solution.contains(index))
+                .collect(),
+            Mode::One | Mode::Order => {
+                let wrong = picks
+                    .iter()
+                    .zip(&self.solution)
+                    .find(|(pick, right)| pick != right);
+                wrong.map(|(pick, _)| *pick).into_iter().collect()
+            }
+        }
+    }
+
+    /// Whether `picks` is the solution.
+    pub fn is_correct(&self, picks: &[usize]) -> bool {
+        self.accepts(picks) && self.mistakes(picks).is_empty()
+    }
+
+    /// The labels of the solution.
+    pub fn solution_labels(&self) -> Vec<String> {
+        let choices = self
+            .solution
+            .iter()
+            .filter_map(|index| self.choices.get(*index));
+        choices.map(|choice| choice.label.clone()).collect()
+    }
+}
+
+/// The wording of [`Question::about_run`] when the author gives none.
+pub fn default_prompt(asks: Asks, text: &Text) -> String {
+    match asks {
+        Asks::Lost => say!(text, QuestionLost),
+        Asks::Acknowledged => say!(text, QuestionAcknowledged),
+        Asks::Visible => say!(text, QuestionVisible),
+        Asks::Leader => say!(text, QuestionLeader),
+    }
+}
+
+/// Where a run waits for the answer: after the last fault before the first loss, or else after the last step.
+pub fn default_pause(result: &RunResult) -> Instant {
+    let losses = result.verdict.lost().filter_map(|record| record.lost);
+    let first_loss = losses.map(|since| since.at).min();
+    let steps = result.run.scenario.steps.iter().zip(&result.times);
+    let fault = steps
+        .filter(|(step, _)| !matches!(step.action, Action::Produce(_)))
+        .map(|(_, at)| at)
+        .rfind(|at| first_loss.is_none_or(|loss| **at < loss));
+    result.settle(fault.or(result.times.last()).copied().unwrap_or_default())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn question(mode: Mode, solution: &[usize]) -> Question {
+        let choices = ["a", "b", "c"].map(|label| Choice {
+            label: label.to_owned(),
+            reason: String::new(),
+        });
+        Question {
+            mode,
+            choices: choices.into(),
+            solution: solution.into(),
+        }
+    }
+
+    #[test]
+    fn incomplete_repeated_and_unknown_picks_are_rejected() {
+        for (mode, picks) in [
+            (Mode::One, &[][..]),
+            (Mode::One, &[0, 1]),
+            (Mode::Many, &[3]),
+            (Mode::Order, &[0, 1]),
+            (Mode::Order, &[0, 1, 1]),
+        ] {
+            assert!(!question(mode, &[0]).accepts(picks), "{mode:?} {picks:?}");
+        }
+    }
+
+    #[test]
+    fn only_an_order_depends_on_the_order_of_picks() {
+        assert!(question(Mode::Many, &[0, 2]).is_correct(&[2, 0]));
+        assert_eq!(question(Mode::Many, &[0, 2]).mistakes(&[0, 1]), [1, 2]);
+        assert_eq!(question(Mode::Order, &[0, 2, 1]).mistakes(&[0, 1, 2]), [1]);
+    }
+
+    #[test]
+    fn the_run_decides_the_solution() {
+        let script = "set acks=1\nat 0 produce\nat 1s isolate 1\nat 2s produce\nat 3s kill 1\nthen await-fenced 1";
+        let result = RunResult::of(&highwater_core::scenario::parse(script).expect("valid script"));
+        let solution =
+            |asks| Question::about_run(asks, &result, &Text::english()).solution_labels();
+        assert_eq!(solution(Asks::Acknowledged), ["m1", "m2"]);
+        assert_eq!(solution(Asks::Lost), ["m2"]);
+        assert_eq!(solution(Asks::Leader), ["broker 2"]);
+    }
+}

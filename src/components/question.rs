@@ -1,0 +1,310 @@
+//! A prediction question. In static HTML, a `<details>` element and the style sheet grade it without scripts.
+
+use highwater_i18n::say;
+use highwater_lab::question::{self as model, Mode, Response};
+use leptos::prelude::*;
+use leptos::{ev, html};
+
+use crate::i18n::use_text;
+
+const LIVE: bool = cfg!(target_arch = "wasm32");
+
+#[derive(Clone, Copy)]
+struct Form {
+    question: StoredValue<model::Question>,
+    picks: RwSignal<Vec<usize>>,
+    response: RwSignal<Option<Response>>,
+    /// The reader submitted without choosing.
+    incomplete: RwSignal<bool>,
+    status: NodeRef<html::Div>,
+}
+
+impl Form {
+    fn answered(self) -> bool {
+        self.response.read().is_some()
+    }
+
+    fn submit(self) {
+        let picks = self.picks.get();
+        if self.question.read_value().accepts(&picks) {
+            self.respond(Response::Picked(picks));
+        } else {
+            self.incomplete.set(true);
+        }
+    }
+
+    fn respond(self, response: Response) {
+        self.incomplete.set(false);
+        self.response.set(Some(response));
+        // The button that had the focus is about to be removed.
+        if let Some(status) = self.status.get() {
+            let _ = status.focus();
+        }
+    }
+}
+
+/// Asks a question and grades the answer.
+#[component]
+pub fn Question(
+    /// Unique in the page. It is also the name of the inputs.
+    #[prop(into)]
+    id: String,
+    /// The choices and the solution.
+    question: model::Question,
+    /// The wording.
+    #[prop(into)]
+    prompt: ViewFn,
+    /// `None` until the reader answers.
+    response: RwSignal<Option<Response>>,
+    /// The current selection, for a parent that offers another way to choose.
+    #[prop(optional)]
+    picks: Option<RwSignal<Vec<usize>>>,
+    /// Replaces the default instruction.
+    #[prop(optional_no_strip)]
+    hint: Option<String>,
+    /// More feedback, shown with the solution.
+    #[prop(optional)]
+    children: Option<ChildrenFn>,
+) -> impl IntoView {
+    let text = use_text();
+    let mode = question.mode;
+    let picks = picks.unwrap_or_else(|| RwSignal::new(question.initial_picks()));
+    if let Some(Response::Picked(saved)) = response.get_untracked() {
+        picks.set(saved);
+    }
+    let form = Form {
+        question: StoredValue::new(question),
+        picks,
+        response,
+        incomplete: RwSignal::new(false),
+        status: NodeRef::new(),
+    };
+    let hint = hint.unwrap_or_else(|| match mode {
+        Mode::One => say!(text, QuestionHintOne),
+        Mode::Many => say!(text, QuestionHintMany),
+        Mode::Order => say!(text, QuestionHintOrder),
+    });
+    let choices = match mode {
+        Mode::Order if LIVE => view! { <SortableChoices form /> }.into_any(),
+        Mode::Order => view! { <NumberedChoices form /> }.into_any(),
+        Mode::One | Mode::Many => view! { <Choices form name=id.clone() /> }.into_any(),
+    };
+    let fieldset = NodeRef::<html::Fieldset>::new();
+    let explanation = move || children.as_ref().map(|children| children());
+    let feedback = if LIVE {
+        view! {
+            <Status form />
+            {move || form.answered().then(&explanation)}
+            <Actions form fieldset />
+        }
+        .into_any()
+    } else {
+        view! { <StaticFeedback form>{explanation()}</StaticFeedback> }.into_any()
+    };
+    view! {
+        <div class="question" id=id>
+            <fieldset node_ref=fieldset tabindex="-1" disabled=move || form.answered()>
+                <legend>{prompt.run()}</legend>
+                <p class="quiet question-hint">{hint}</p>
+                {choices}
+            </fieldset>
+            {feedback}
+        </div>
+    }
+}
+
+#[component]
+fn Choices(form: Form, name: String) -> impl IntoView {
+    let model::Question {
+        mode,
+        choices,
+        solution,
+    } = form.question.get_value();
+    // Not a <form>: a sandbox without allow-forms blocks submission.
+    let submit_on_enter = move |event: ev::KeyboardEvent| {
+        if event.key() == "Enter" {
+            form.submit();
+        }
+    };
+    let choices = choices.into_iter().enumerate().map(|(index, choice)| {
+        let choose = move |event: ev::Event| {
+            let mut picks = form.picks.write();
+            picks.retain(|pick| mode == Mode::Many && *pick != index);
+            picks.extend(event_target_checked(&event).then_some(index));
+        };
+        view! {
+            <label>
+                <input
+                    type=if mode == Mode::Many { "checkbox" } else { "radio" }
+                    name=name.clone()
+                    value=index
+                    data-correct=solution.contains(&index)
+                    prop:checked=move || form.picks.read().contains(&index)
+                    on:change=choose
+                    on:keydown=submit_on_enter
+                />
+                {choice.label}
+            </label>
+            {(!LIVE).then(|| view! { <p class="question-reason">{choice.reason}</p> })}
+        }
+    });
+    view! { <div class="question-choices">{choices.collect_view()}</div> }
+}
+
+#[component]
+fn SortableChoices(form: Form) -> impl IntoView {
+    let text = use_text();
+    let announcement = RwSignal::new(String::new());
+    let label = move |index: usize| form.question.read_value().choices[index].label.clone();
+    let shift = move |index: usize, by: isize, button: web_sys::HtmlElement| {
+        let mut picks = form.picks.write();
+        if let Some(from) = picks.iter().position(|pick| *pick == index) {
+            let to = from.saturating_add_signed(by).min(picks.len() - 1);
+            picks.swap(from, to);
+            announcement.set(format!("{}: {}", to + 1, label(index)));
+        }
+        // Moving an element drops its focus.
+        request_animation_frame(move || drop(button.focus()));
+    };
+    let button = move |index: usize, by: isize, name: String| {
+        let on_key = move |event: ev::KeyboardEvent| {
+            let by = match event.key().as_str() {
+                "ArrowUp" => -1,
+                "ArrowDown" => 1,
+                _ => return,
+            };
+            event.prevent_default();
+            shift(index, by, event_target(&event));
+        };
+        let on_click = move |event: ev::MouseEvent| shift(index, by, event_target(&event));
+        view! {
+            <button class="btn" aria-label=name on:click=on_click on:keydown=on_key>
+                {if by < 0 { "↑" } else { "↓" }}
+            </button>
+        }
+    };
+    view! {
+        <ol class="question-order">
+            <For each=move || form.picks.get() key=|index| *index let:index>
+                <li>
+                    <span>{label(index)}</span>
+                    {button(index, -1, say!(text, QuestionEarlier, name = label(index)))}
+                    {button(index, 1, say!(text, QuestionLater, name = label(index)))}
+                </li>
+            </For>
+        </ol>
+        <p class="unseen" aria-live="polite">{announcement}</p>
+    }
+}
+
+/// An order without scripts: the reader gives each event its position.
+#[component]
+fn NumberedChoices(form: Form) -> impl IntoView {
+    let model::Question {
+        choices, solution, ..
+    } = form.question.get_value();
+    let rows = choices.into_iter().enumerate().map(|(index, choice)| {
+        let positions = solution.iter().enumerate().map(|(position, right)| {
+            view! { <option selected={position == index} data-correct={*right == index}>{position + 1}</option> }
+        });
+        view! {
+            <li>
+                <span>{choice.label.clone()}</span>
+                <select class="field" aria-label=choice.label.clone()>{positions.collect_view()}</select>
+            </li>
+        }
+    });
+    view! { <ol class="question-order">{rows.collect_view()}</ol> }
+}
+
+#[component]
+fn Actions(form: Form, fieldset: NodeRef<html::Fieldset>) -> impl IntoView {
+    let text = use_text();
+    let retry = move |_| {
+        form.response.set(None);
+        if let Some(fieldset) = fieldset.get() {
+            request_animation_frame(move || drop(fieldset.focus()));
+        }
+    };
+    view! {
+        <div class="question-actions" hidden=move || form.answered()>
+            <button class="btn main" on:click=move |_| form.submit()>{say!(text, QuestionCheck)}</button>
+            <button class="btn plain" on:click=move |_| form.respond(Response::Revealed)>
+                {say!(text, QuestionReveal)}
+            </button>
+        </div>
+        <div class="question-actions" hidden=move || !form.answered()>
+            <button class="btn" on:click=retry>{say!(text, QuestionRetry)}</button>
+        </div>
+    }
+}
+
+#[component]
+fn Status(form: Form) -> impl IntoView {
+    let text = use_text();
+    let content = move || match form.response.get() {
+        None => form
+            .incomplete
+            .get()
+            .then(|| say!(text, QuestionIncomplete))
+            .into_any(),
+        Some(Response::Revealed) => view! { <Solution form /> }.into_any(),
+        Some(Response::Picked(picks)) => {
+            let question = form.question.get_value();
+            let mistake = question
+                .mistakes(&picks)
+                .first()
+                .and_then(|index| question.choices.get(*index));
+            view! {
+                <Grade correct=question.is_correct(&picks) />
+                <Solution form />
+                {mistake.map(|choice| view! { <p class="question-reason">{choice.reason.clone()}</p> })}
+            }
+            .into_any()
+        }
+    };
+    view! { <div class="question-status" role="status" tabindex="-1" node_ref=form.status>{content}</div> }
+}
+
+#[component]
+fn StaticFeedback(form: Form, children: Children) -> impl IntoView {
+    view! {
+        <details class="question-static">
+            <summary class="btn main">{say!(use_text(), QuestionCheckStatic)}</summary>
+            <div class="question-status">
+                <Grade correct=true />
+                <Grade correct=false />
+                <Solution form />
+            </div>
+            {children()}
+        </details>
+    }
+}
+
+#[component]
+fn Grade(correct: bool) -> impl IntoView {
+    let text = use_text();
+    let (class, label) = if correct {
+        ("question-right", say!(text, QuestionRight))
+    } else {
+        ("question-wrong", say!(text, QuestionWrong))
+    };
+    view! { <strong class=class>{label}" "</strong> }
+}
+
+#[component]
+fn Solution(form: Form) -> impl IntoView {
+    let text = use_text();
+    let labels = form.question.read_value().solution_labels();
+    if form.question.read_value().mode == Mode::Order {
+        let events = labels.into_iter().map(|label| view! { <li>{label}</li> });
+        return view! { <span>{say!(text, QuestionOrder)}</span><ol>{events.collect_view()}</ol> }
+            .into_any();
+    }
+    let answer = if labels.is_empty() {
+        say!(text, QuestionNone)
+    } else {
+        labels.join(", ")
+    };
+    view! { <span>{say!(text, QuestionSolution, answer = answer)}</span> }.into_any()
+}
