@@ -6,6 +6,7 @@ use wasm_bindgen::JsCast;
 
 use crate::browser::{root, storage};
 use crate::components::header::Header;
+use crate::components::term::TermTooltip;
 use crate::i18n::Language;
 use crate::route::Route;
 
@@ -18,6 +19,7 @@ pub fn start() {
         let language = Language::default();
         language.switch(initial_locale(&route)).await;
         mount("header", language, Header);
+        leptos::mount::mount_to_body(move || view! { <TermTooltip language /> });
         match route {
             Route::Lab => {}
 

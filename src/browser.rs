@@ -4,5 +4,6 @@ pub mod clipboard;
 pub mod fetch;
 pub mod focus;
 pub mod observe;
+pub mod popover;
 pub mod root;
 pub mod storage;

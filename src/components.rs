@@ -1,10 +1,14 @@
 //! Components that the pages share.
 
+pub mod cluster;
 pub mod copy_button;
 pub mod header;
+pub mod playback;
 pub mod question;
 pub mod records;
 pub mod segmented;
+pub mod term;
 pub mod timelines;
 pub mod toggles;
 pub mod verdict;
+pub mod walk_through;

@@ -6,7 +6,7 @@ use core::fmt::Write;
 
 use super::class::Look;
 use super::shape::{Form, Glyph, Shape, Tenths, px};
-use super::style::{Theme, sheet};
+use super::style::{Theme, cluster_sheet, sheet};
 use super::svg::{decimal, escape, markup, patterns};
 use super::view::View;
 use super::words::Words;
@@ -64,7 +64,7 @@ fn ending_at(veil: Option<Tenths>, mut shapes: Vec<Shape>) -> Vec<Shape> {
 pub type Line = (Look, String);
 
 /// A drawing of a file.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Part {
     /// Its size in tenths of a px.
     pub size: (Tenths, Tenths),
@@ -72,6 +72,8 @@ pub struct Part {
     pub layers: Layers,
     /// The arrows of the messages view over them, as markup; empty = there are none.
     pub arrows: String,
+    /// The markup of a cluster view, if the part is one.
+    pub cluster: String,
     /// What stands above it.
     pub lines: Vec<Line>,
     /// Of a part of the clock: the height of the heads, and how far what is under them is moved up ([`Picture::crop`]).
@@ -103,6 +105,7 @@ pub struct File<'a> {
 
 impl Part {
     fn draw(&self, out: &mut String) {
+        out.push_str(&self.cluster);
         let [heads, rest @ ..] = &self.layers;
         out.push_str(&markup(heads));
         if let Some((head, moved)) = self.crop {
@@ -184,6 +187,9 @@ impl File<'_> {
         let with_arrows = self.parts.iter().any(|part| !part.arrows.is_empty());
         let chinese = self.language.starts_with("zh");
         escape(&mut out, &sheet(self.theme, chinese, with_arrows));
+        if self.parts.iter().any(|part| !part.cluster.is_empty()) {
+            escape(&mut out, &cluster_sheet(self.theme));
+        }
         out.push_str("</style>");
         out.push_str(&patterns());
         // Paper of its own: the page around it may have another ground than its reader's system.

@@ -10,6 +10,7 @@ mod attempts;
 mod chain;
 pub mod class;
 pub mod clock;
+pub mod cluster;
 pub mod columns;
 mod crowd;
 pub mod file;

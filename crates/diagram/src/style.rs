@@ -58,6 +58,19 @@ pub fn sheet(theme: Theme, chinese: bool, with_arrows: bool) -> String {
     if with_arrows {
         rules.extend(self::rules(arrows()));
     }
+    themed(&rules, theme, chinese)
+}
+
+/// The additional rules for a cluster view.
+pub fn cluster_sheet(theme: Theme) -> String {
+    themed(
+        &rules(include_str!("../../../style/cluster-svg.css")),
+        theme,
+        false,
+    )
+}
+
+fn themed(rules: &[(String, String)], theme: Theme, chinese: bool) -> String {
     let resolved = |dark: bool| -> Vec<(String, String)> {
         let tokens = Tokens::read(dark, chinese);
         let own = rules

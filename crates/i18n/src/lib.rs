@@ -11,6 +11,7 @@ mod chinese;
 pub mod describe;
 pub mod difference;
 mod fingerprint;
+pub mod glossary;
 pub mod headline;
 pub mod in_force;
 pub mod keys;

@@ -272,6 +272,7 @@ fn part(session: &Session, picture: &Picture, drawn: Drawn, lines: Vec<Line>) ->
         size: (picture.width, height),
         layers: drawn.layers,
         arrows: drawn.arrows,
+        cluster: String::new(),
         lines,
         crop: stretch.map(|(moved, _)| (picture.head, moved)),
     }

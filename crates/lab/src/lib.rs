@@ -1,5 +1,6 @@
 //! The lab's state, commands, links and file formats, independent of any UI.
 
+pub mod controls;
 pub mod explain;
 pub mod export;
 pub mod link;

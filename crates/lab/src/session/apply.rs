@@ -31,6 +31,8 @@ impl Session {
             Command::SetSetting { name, value } => self.set_setting(name, value),
             Command::EditText(text) => self.edit_text(&text),
             Command::AddStep(action) => self.add_step(action),
+            Command::New => self.new_cluster(),
+            Command::Act(action) => self.act(action),
             Command::KillOrStart(broker) => self.kill_or_start(broker),
             Command::PauseFetch { broker, from, to } => self.pause_fetch(broker, from, to),
             Command::MoveStep { step, at } => self.move_step(step, at),
@@ -82,13 +84,11 @@ impl Session {
             Command::First => self.seek(self.begin()),
             Command::Last => self.seek(self.last()),
             Command::PlayPause => self.play_pause(),
-            Command::Tick(passed) => {
-                let end = self.last();
-                self.playhead =
-                    self.player
-                        .tick(passed, self.playhead, (&self.result, end), &self.clock);
-            }
-            Command::StepwisePlay(on) => self.player.stepwise = on,
+            Command::Play { from, to } => self.play(from, to),
+            Command::Pause => self.player.playing = false,
+            Command::Tick(elapsed) => self.tick(elapsed),
+            Command::SetSpeed(speed) => self.set_speed(speed),
+            Command::Walk(step) => self.walk(step),
             Command::Select(record) => self.selected = record.filter(|r| self.has_record(*r)),
             Command::Hover(target) => self.hovered = target,
             Command::Focus(target) => self.focused = target,
@@ -120,7 +120,7 @@ impl Session {
     }
 
     /// Both runs, or the only one.
-    fn runs(&self) -> impl Iterator<Item = &RunResult> {
+    pub(super) fn runs(&self) -> impl Iterator<Item = &RunResult> {
         let other = self.compared.as_ref().map(|b| &*b.result);
         std::iter::once(&*self.result).chain(other)
     }
@@ -131,21 +131,9 @@ impl Session {
     }
 
     pub(super) fn seek(&mut self, instant: Instant) {
-        self.player.playing = false;
+        let moved = instant != self.playhead;
+        self.player.reset(self.player.positioned || moved);
         self.playhead = instant.min(self.last()).max(self.begin());
-    }
-
-    fn play_pause(&mut self) {
-        if self.player.playing {
-            self.player.playing = false;
-            return;
-        }
-        let next = self.next_moment(self.playhead);
-        let at_end = self.playhead.at >= self.last().at || next.is_none_or(|n| n > self.last());
-        if at_end {
-            self.playhead = self.begin();
-        }
-        self.player.start();
     }
 
     pub(super) fn has_record(&self, record: u64) -> bool {
@@ -187,7 +175,7 @@ impl Session {
         self.clock = clock_of(&self.result, None, &self.unfolded);
         self.hovered = None;
         self.focused = None;
-        self.player.playing = false;
+        self.player.reset(false);
         self.focus_on_outcome();
     }
 
@@ -385,6 +373,7 @@ impl Session {
     pub(super) fn run(&mut self, scenario: Arc<Scenario>) {
         self.result = self.cache.result(&scenario);
         self.scenario = scenario;
+        self.player.walk = None;
         if let Some(matrix) = &mut self.matrix {
             matrix.follow(&self.scenario);
         }

@@ -38,6 +38,10 @@ pub enum Command {
     EditText(String),
     /// Adds a step at the playhead.
     AddStep(Action),
+    /// Opens a healthy, empty cluster.
+    New,
+    /// Adds a step after the playhead and plays its consequences.
+    Act(Action),
     /// Kills a broker at the playhead when its process runs, and starts it when it does not.
     KillOrStart(BrokerId),
     /// Pauses a follower's fetching from an instant to another: two steps, undone together. The second one is the one
@@ -117,8 +121,19 @@ pub enum Command {
     PlayPause,
     /// So many milliseconds of the reader's time passed while playing.
     Tick(f64),
-    /// Reduced motion: playing goes event by event, once a second.
-    StepwisePlay(bool),
+    /// Plays a part of the run.
+    Play {
+        /// The start; by default the playhead.
+        from: Option<Instant>,
+        /// The stop; by default the end.
+        to: Option<Instant>,
+    },
+    /// Pauses playback.
+    Pause,
+    /// Sets the speed to one of [`SPEEDS`](super::player::SPEEDS).
+    SetSpeed(f64),
+    /// Shows a step of the walk-through, or ends it.
+    Walk(Option<usize>),
 
     // --- looking ---
     /// Selects a record, or none.

@@ -220,7 +220,7 @@ impl Session {
 
     /// The playhead, the selection and the view of a link.
     fn look_as(&mut self, read: &mut Link) {
-        self.player.playing = false;
+        self.player.reset(read.view.playhead.is_some());
         self.messages = read.view.messages;
         self.open_compared(read);
         let end = self.end();

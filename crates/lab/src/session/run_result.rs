@@ -10,6 +10,7 @@ use highwater_core::sim::{Instant, Run};
 
 use super::moments::{Moments, after};
 use super::script;
+use super::story::Story;
 
 /// A run, its verdict, and what the page looks up in it again and again.
 #[derive(Clone, Debug)]
@@ -20,6 +21,8 @@ pub struct RunResult {
     pub verdict: Verdict,
     /// The events that the playhead stops at.
     pub moments: Moments,
+    /// The scenes of playback.
+    pub story: Story,
     /// When each step was carried out.
     pub times: Vec<Millis>,
 }
@@ -32,6 +35,7 @@ impl RunResult {
         let moments = Moments::of(&run, &verdict.chain);
         let times = script::times(&run.scenario, &run.steps);
         Arc::new(RunResult {
+            story: Story::new(&run, &verdict.chain),
             run,
             verdict,
             moments,

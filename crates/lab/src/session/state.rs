@@ -226,11 +226,6 @@ impl Session {
         self.player.playing
     }
 
-    /// Whether it plays event by event.
-    pub fn stepwise(&self) -> bool {
-        self.player.stepwise
-    }
-
     /// The selected record.
     pub fn selected(&self) -> Option<u64> {
         self.selected

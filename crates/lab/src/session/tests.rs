@@ -364,16 +364,16 @@ fn each_link_of_the_proof_selects_its_own_event() {
 
 #[test]
 fn playing_goes_to_the_end_stops_there_and_starts_over() {
-    for stepwise in [false, true] {
+    for speed in [1.0, 4.0] {
         let mut session = Session::default();
         session.apply(Command::First);
-        session.apply(Command::StepwisePlay(stepwise));
+        session.apply(Command::SetSpeed(speed));
         session.apply(Command::PlayPause);
         assert!(session.playing());
         let mut last = session.playhead();
         let mut frames = 0;
         while session.playing() {
-            session.apply(Command::Tick(if stepwise { 500.0 } else { 16.0 }));
+            session.apply(Command::Tick(100.0));
             assert!(session.playhead() >= last);
             last = session.playhead();
             frames += 1;

@@ -43,9 +43,9 @@ fn the_clock_goes_from_start_to_end() {
 
 #[test]
 fn playing_stops_where_the_clock_ends() {
-    for stepwise in [false, true] {
+    for speed in [1.0, 4.0] {
         let (mut session, _) = open("?scenario=acknowledged-by-one&start=500ms&end=540ms");
-        session.apply(Command::StepwisePlay(stepwise));
+        session.apply(Command::SetSpeed(speed));
         session.apply(Command::Last);
         session.apply(Command::PlayPause);
         assert_eq!(session.playhead(), at(500));

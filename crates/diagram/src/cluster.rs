@@ -1,0 +1,19 @@
+//! The cluster view: the producer, the replicas' logs, the consumer and the controller at one instant of a run.
+//!
+//! [`Snapshot`] holds the values and [`labels`] words them. The page's components and [`svg`] both render from these two.
+
+mod clients;
+mod drawing;
+mod history;
+pub mod labels;
+mod log;
+mod network;
+mod parts;
+mod snapshot;
+
+pub use clients::{Consumer, Records, SendState, Sent};
+pub use drawing::{SvgOptions, figure, svg};
+pub use log::{Cell, CellState};
+pub use network::{Flight, FlightState, Link, LinkState, Motion};
+pub use parts::{Parts, UnknownPart};
+pub use snapshot::{COLUMNS, Replica, Snapshot};

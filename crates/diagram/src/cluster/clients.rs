@@ -1,0 +1,226 @@
+//! The producer's sends and the consumer's reads up to an instant.
+
+use highwater_core::kafka::cluster::Cluster;
+use highwater_core::kafka::error::KafkaError;
+use highwater_core::kafka::event::{Event, EventKind, Outcome};
+use highwater_core::kafka::ids::{BrokerId, Offset};
+use highwater_core::kafka::map::Map;
+use highwater_core::kafka::message::Body;
+use highwater_core::kafka::record::{Batch, Payload};
+use highwater_core::kafka::settings::Isolation;
+use highwater_core::sim::Run;
+
+/// Only this many of the latest sends are kept, and checked against the leader's log.
+const LATEST_SENDS: usize = 6;
+
+/// Consecutive records.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Records {
+    /// The number of the first; records of the start section have none.
+    pub first: Option<u64>,
+    /// How many there are.
+    pub count: u64,
+}
+
+impl Records {
+    /// The records of some batches, with consecutive ones merged and transaction markers left out.
+    pub(super) fn of(batches: impl IntoIterator<Item = Batch>) -> Vec<Records> {
+        let mut ranges: Vec<Records> = Vec::new();
+        for Batch { payload, count, .. } in batches {
+            let first = match payload {
+                Payload::Records { first } => Some(first),
+                Payload::Before => None,
+                Payload::Marker { .. } => continue,
+            };
+            match ranges.last_mut() {
+                Some(last) if last.first.map(|number| number + last.count) == first => {
+                    last.count = last.count.saturating_add(count)
+                }
+                _ => ranges.push(Records { first, count }),
+            }
+        }
+        ranges
+    }
+}
+
+/// The state of a send.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SendState {
+    /// There is no response yet.
+    Waiting,
+    /// An attempt failed and another follows.
+    Retrying,
+    /// Acknowledged at this offset.
+    Acknowledged(Offset),
+    /// Acknowledged, but the current leader does not have it.
+    Missing,
+    /// Sent with acks=0.
+    Unconfirmed,
+    /// It failed, and was certainly not appended.
+    Failed,
+    /// It failed, but may have been appended.
+    Unknown,
+}
+
+/// One produce call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Sent {
+    /// Its records.
+    pub records: Records,
+    /// Its state.
+    pub state: SendState,
+    may_be_appended: bool,
+}
+
+impl Sent {
+    fn respond(&mut self, outcome: Outcome, retry: bool) {
+        self.may_be_appended |= match outcome {
+            Outcome::NoLeader | Outcome::LeaderDown => false,
+            Outcome::Refused(error) => !KafkaError::excludes_append(error),
+            _ => true,
+        };
+        self.state = match outcome {
+            Outcome::Ok(offset) => SendState::Acknowledged(offset),
+            Outcome::NoAnswerExpected => SendState::Unconfirmed,
+            _ if retry => SendState::Retrying,
+            _ if self.may_be_appended => SendState::Unknown,
+            _ => SendState::Failed,
+        };
+    }
+}
+
+/// The latest sends, and the number of earlier ones.
+pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, usize) {
+    let mut sends = Map::new();
+    for event in events {
+        match event.kind {
+            EventKind::ProduceCalled {
+                send,
+                first_record,
+                count,
+                ..
+            } => {
+                let records = Records {
+                    first: Some(first_record),
+                    count,
+                };
+                sends.insert(
+                    send,
+                    Sent {
+                        records,
+                        state: SendState::Waiting,
+                        may_be_appended: false,
+                    },
+                );
+            }
+            EventKind::ProduceAnswered {
+                send,
+                outcome,
+                retry,
+                ..
+            } => {
+                if let Some(sent) = sends.get_mut(&send) {
+                    sent.respond(outcome, retry);
+                }
+            }
+            EventKind::DeliveryTimedOut { send } => {
+                if let Some(sent) = sends.get_mut(&send) {
+                    sent.state = SendState::Unknown;
+                }
+            }
+            _ => {}
+        }
+    }
+    let earlier = sends.len().saturating_sub(LATEST_SENDS);
+    let mut latest: Vec<Sent> = sends.values().skip(earlier).copied().collect();
+    let leader = cluster
+        .controller
+        .partition
+        .leader
+        .and_then(|id| cluster.broker(id));
+    for sent in &mut latest {
+        if let (SendState::Acknowledged(offset), Some(first), Some(leader)) =
+            (sent.state, sent.records.first, leader)
+            && leader.is_up()
+            && offset >= leader.log.log_start()
+            && leader
+                .log
+                .contains_record(first + sent.records.count.saturating_sub(1))
+                .is_none()
+        {
+            sent.state = SendState::Missing;
+        }
+    }
+    (latest, earlier)
+}
+
+/// The consumer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Consumer {
+    /// The broker it fetches from.
+    pub source: Option<BrokerId>,
+    /// The records delivered to the application, in order.
+    pub read: Vec<Records>,
+    /// The records that its source holds but does not expose yet.
+    pub hidden: Vec<Records>,
+}
+
+impl Consumer {
+    pub(super) fn new(run: &Run, cluster: &Cluster, events: &[Event]) -> Consumer {
+        let read_committed = cluster.settings.isolation == Isolation::ReadCommitted;
+        let aborted = |batch: &Batch| {
+            read_committed
+                && cluster
+                    .brokers
+                    .iter()
+                    .any(|broker| broker.log.producers().is_aborted(batch))
+        };
+        let mut response: &[Batch] = &[];
+        let mut read = Vec::new();
+        for event in events.iter().filter(|event| !event.idle) {
+            match event.kind {
+                EventKind::MessageArrived { message } => {
+                    if let Body::FetchResponse(body) =
+                        &run.messages[message.0 as usize].message.body
+                    {
+                        response = &body.batches;
+                    }
+                }
+                EventKind::Consumed {
+                    from, to, skipped, ..
+                } => {
+                    let batches = response
+                        .iter()
+                        .filter_map(|batch| batch.starting_at(from)?.up_to(to));
+                    read.extend(batches.filter(|batch| skipped == 0 || !aborted(batch)));
+                }
+                _ => {}
+            }
+        }
+        let source = cluster
+            .consumer
+            .asks
+            .or(cluster.controller.partition.leader);
+        let serving = source
+            .and_then(|id| cluster.broker(id))
+            .filter(|broker| broker.is_up());
+        let hidden = serving.into_iter().flat_map(|broker| {
+            let bound = if read_committed {
+                broker.log.lso()
+            } else {
+                broker.hw()
+            };
+            let bound = bound.max(cluster.consumer.position);
+            broker
+                .log
+                .batches()
+                .iter()
+                .filter_map(move |batch| batch.starting_at(bound))
+        });
+        Consumer {
+            source,
+            read: Records::of(read),
+            hidden: Records::of(hidden),
+        }
+    }
+}

@@ -1,0 +1,311 @@
+//! Serializes a [`Snapshot`] to SVG. Lengths are whole pixels; the classes are in `style/cluster-svg.css`.
+
+use std::fmt::Write;
+
+use highwater_core::kafka::message::Node;
+use highwater_core::sim::{Instant, Run};
+use highwater_i18n::arg::millis;
+use highwater_i18n::{Text, say};
+
+use super::labels::{self, Label};
+use super::parts::Parts;
+use super::snapshot::{COLUMNS, Replica, Snapshot};
+use crate::class::Look;
+use crate::file::{File, Part};
+use crate::measure;
+use crate::shape::px;
+use crate::style::Theme;
+use crate::svg::escape;
+
+const PADDING: i32 = 10;
+const LINE: i32 = 22;
+const CELL_HEIGHT: i32 = 36;
+/// The width reserved for connections and messages.
+const GUTTER: i32 = 104;
+/// The distance from the top of a card to the point where connections attach.
+const PORT: i32 = 18;
+
+/// Options for [`svg`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SvgOptions {
+    /// The width of the drawing in pixels.
+    pub width: u32,
+    /// The parts to draw.
+    pub parts: Parts,
+    /// The colour scheme.
+    pub theme: Theme,
+}
+
+impl Default for SvgOptions {
+    fn default() -> Self {
+        SvgOptions {
+            width: 600,
+            parts: Parts::ALL,
+            theme: Theme::Auto,
+        }
+    }
+}
+
+/// The cluster at `instant` as a standalone SVG file.
+pub fn svg(text: &Text, run: &Run, instant: Instant, options: &SvgOptions) -> String {
+    let (figure, description) = figure(text, run, instant, options);
+    let file = File {
+        parts: vec![figure],
+        title: &say!(text, ClusterAt, time = millis(instant.at)),
+        about: &description,
+        language: text.locale().tag(),
+        theme: options.theme,
+        ..File::default()
+    };
+    file.svg()
+}
+
+/// The cluster at `instant` as one drawing of a [`File`], and its description.
+pub fn figure(text: &Text, run: &Run, instant: Instant, options: &SvgOptions) -> (Part, String) {
+    let (width, parts) = (options.width.clamp(280, 4000) as i32, options.parts);
+    let left = if parts.messages {
+        GUTTER.min(width / 4)
+    } else {
+        0
+    };
+    let snapshot = Snapshot::new(run, instant, COLUMNS.min((width - left) as u64 / 44));
+    let mut canvas = Canvas {
+        text,
+        snapshot: &snapshot,
+        parts,
+        left,
+        width,
+        out: String::new(),
+    };
+    canvas.write(
+        "cl-name",
+        left,
+        14,
+        &say!(text, ClusterAt, time = millis(instant.at)),
+    );
+    let mut y = LINE;
+    let mut ports = Vec::new();
+    for node in snapshot.rows(parts) {
+        ports.push((node, y + PORT));
+        y = canvas.card(node, y) + PADDING;
+    }
+    if parts.messages {
+        canvas.network(&ports);
+    }
+    if parts.legend {
+        y = canvas.legend(y);
+    }
+    let part = Part {
+        size: (px(width), px(y)),
+        cluster: canvas.out,
+        ..Part::default()
+    };
+    (part, labels::describe(text, &snapshot, parts))
+}
+
+fn text_width(look: Look, words: &str) -> i32 {
+    measure::widest(look, words) / px(1)
+}
+
+fn pill_width(label: &Label) -> i32 {
+    text_width(Look::Note, &label.text) + 14
+}
+
+struct Canvas<'a> {
+    text: &'a Text,
+    snapshot: &'a Snapshot,
+    parts: Parts,
+    /// The left edge of the cards.
+    left: i32,
+    width: i32,
+    out: String,
+}
+
+impl Canvas<'_> {
+    /// Draws a node and returns its bottom edge.
+    fn card(&mut self, node: Node, top: i32) -> i32 {
+        let Canvas {
+            text,
+            snapshot,
+            parts,
+            left,
+            ..
+        } = *self;
+        let start = self.out.len();
+        let name = labels::name(text, node);
+        self.write("cl-name", left + PADDING, top + PORT + 4, &name);
+        let after_name = left + 2 * PADDING + text_width(Look::Title, &name);
+        let status = labels::status(text, snapshot, node, parts);
+        let replica = snapshot.replica(node);
+        let bottom = 4 + match replica {
+            Some(replica) => {
+                self.pills(
+                    &labels::roles(text, snapshot, node, parts),
+                    after_name,
+                    top + 8,
+                );
+                let y = self.log(replica, top + 12 + LINE);
+                self.pills(&status, left + PADDING, y)
+            }
+            None => self.pills(&status, after_name, top + 8),
+        };
+
+        // The background is painted first, but its height is known only now.
+        let content = self.out.split_off(start);
+        let class = if replica.is_none_or(Replica::is_up) {
+            "cl-card"
+        } else {
+            "cl-card cl-down"
+        };
+        self.rect(class, [left, top, self.width - left, bottom - top], 8);
+        if let Some(replica) = replica {
+            self.rect(
+                &format!("cl-hue-{}", replica.hue),
+                [left, top + 4, 4, bottom - top - 8],
+                2,
+            );
+        }
+        self.out.push_str(&content);
+        bottom
+    }
+
+    fn log(&mut self, replica: &Replica, top: i32) -> i32 {
+        let left = self.left + PADDING;
+        let pitch = (self.width - PADDING - left) / replica.cells.len().max(1) as i32;
+        for (column, cell) in (0..).zip(labels::cells(self.snapshot, replica, self.parts)) {
+            let x = left + column * pitch;
+            let detail = format!("{} {}", cell.offset, cell.epoch.unwrap_or_default());
+            self.group(cell.class, |canvas| {
+                canvas.rect("cl-box", [x + 3, top, (pitch - 6).max(1), CELL_HEIGHT], 5);
+                canvas.write("cl-record", x + pitch / 2, top + 17, &cell.name);
+                canvas.write("cl-offset", x + pitch / 2, top + 31, detail.trim_end());
+            });
+        }
+        let x = |offset| left + replica.column(offset) as i32 * pitch;
+        let baseline = top + CELL_HEIGHT + 15;
+        let (hw, leo) = (format!("HW {}", replica.hw), format!("LEO {}", replica.leo));
+        let leo_limit = self.width - 4 - text_width(Look::WordLeo, &leo);
+        let mut hw_end = left - 10;
+        if self.parts.hw {
+            if replica.lso < replica.hw {
+                self.rect(
+                    "cl-lso",
+                    [x(replica.lso) - 1, top - 3, 2, CELL_HEIGHT + 6],
+                    1,
+                );
+            }
+            self.rect("cl-hw", [x(replica.hw) - 1, top - 3, 3, CELL_HEIGHT + 7], 1);
+            hw_end = (x(replica.hw) - 3)
+                .min(leo_limit - 8)
+                .max(left + text_width(Look::WordHw, &hw));
+            self.write("cl-hw", hw_end, baseline, &hw);
+        }
+        if self.parts.leo {
+            self.write(
+                "cl-leo",
+                (x(replica.leo) + 4).min(leo_limit).max(hw_end + 8),
+                baseline,
+                &leo,
+            );
+        }
+        baseline + 6
+    }
+
+    fn network(&mut self, ports: &[(Node, i32)]) {
+        let Canvas { snapshot, left, .. } = *self;
+        let route = |from: Node, to: Node| {
+            let row = |node| ports.iter().position(|(other, _)| *other == node);
+            let (from, to) = (row(from)?, row(to)?);
+            let x = left - left * (3 + from.abs_diff(to).min(6) as i32) / 10;
+            Some((x, ports[from].1, ports[to].1))
+        };
+        for link in &snapshot.links {
+            if let Some(route) = route(link.from, link.to) {
+                self.wire(labels::link_class(link.state), route);
+            }
+        }
+        let flights = snapshot
+            .flights
+            .iter()
+            .filter_map(|flight| Some((flight, route(flight.message.from, flight.message.to)?)));
+        for (_, route @ (_, _, to)) in flights.clone() {
+            self.wire("cl-active", route);
+            let _ = write!(
+                self.out,
+                r#"<path class="cl-arrow" d="M{left} {to}l-8 -5v10z"/>"#
+            );
+        }
+        for (flight, (x, from, to)) in flights {
+            let label = labels::flight(self.text, flight, self.parts);
+            let y = from + (f64::from(to - from) * flight.progress(snapshot.at, None)) as i32;
+            let width = pill_width(&label);
+            self.pill(&label, (x - width / 2).min(left - width - 2).max(0), y - 9);
+        }
+    }
+
+    fn wire(&mut self, class: &str, (x, from, to): (i32, i32, i32)) {
+        let (top, bottom, left) = (from.min(to), from.max(to), self.left);
+        let _ = write!(
+            self.out,
+            r#"<path class="cl-wire {class}" d="M{left} {top}H{}q-12 0 -12 12V{}q0 12 12 12H{left}"/>"#,
+            x + 12,
+            bottom - 12
+        );
+    }
+
+    fn legend(&mut self, mut y: i32) -> i32 {
+        let mut x = self.left;
+        for (class, meaning) in labels::legend(self.text, self.snapshot, self.parts) {
+            let indent = if class.is_some() { 24 } else { 0 };
+            let width = indent + text_width(Look::Note, &meaning);
+            if x > self.left && x + width > self.width {
+                (x, y) = (self.left, y + LINE);
+            }
+            if let Some(class) = class {
+                self.group(class, |canvas| canvas.rect("cl-box", [x, y + 2, 18, 12], 3));
+            }
+            self.write("cl-key", x + indent, y + 12, &meaning);
+            x += width + PADDING;
+        }
+        y + LINE
+    }
+
+    /// Draws labels in a row that wraps, and returns its bottom edge.
+    fn pills(&mut self, labels: &[Label], mut x: i32, mut y: i32) -> i32 {
+        for label in labels {
+            if x > self.left + PADDING && x + pill_width(label) > self.width - PADDING {
+                (x, y) = (self.left + PADDING, y + LINE);
+            }
+            self.pill(label, x, y);
+            x += pill_width(label) + 4;
+        }
+        y + LINE
+    }
+
+    fn pill(&mut self, label: &Label, x: i32, y: i32) {
+        let width = pill_width(label);
+        self.group(label.tone.class(), |canvas| {
+            canvas.rect("cl-pill", [x, y, width, 18], 9);
+            canvas.write("cl-label", x + width / 2, y + 13, &label.text);
+        });
+    }
+
+    fn group(&mut self, class: &str, draw: impl FnOnce(&mut Self)) {
+        let _ = write!(self.out, r#"<g class="{class}">"#);
+        draw(self);
+        self.out.push_str("</g>");
+    }
+
+    fn rect(&mut self, class: &str, [x, y, width, height]: [i32; 4], radius: i32) {
+        let _ = write!(
+            self.out,
+            r#"<rect class="{class}" x="{x}" y="{y}" width="{width}" height="{height}" rx="{radius}"/>"#
+        );
+    }
+
+    fn write(&mut self, class: &str, x: i32, y: i32, words: &str) {
+        let _ = write!(self.out, r#"<text class="{class}" x="{x}" y="{y}">"#);
+        escape(&mut self.out, words);
+        self.out.push_str("</text>");
+    }
+}

@@ -1,0 +1,63 @@
+//! Facts that the engine's state no longer holds, read from the events before an instant.
+
+use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::ids::{BrokerId, Offset};
+use highwater_core::kafka::record::{Batch, Payload};
+use highwater_core::sim::{Instant, Run};
+
+/// The events reflected in `run.at(instant)`, which always completes the transition that the instant falls into.
+pub fn events(run: &Run, instant: Instant) -> &[Event] {
+    let continues = |event: &&Event| {
+        let trigger = event
+            .cause
+            .trigger
+            .and_then(|id| run.events.get(id.0 as usize));
+        event.at == instant.at
+            && !matches!(
+                event.kind,
+                EventKind::MessageArrived { .. } | EventKind::Step { .. }
+            )
+            && trigger.is_some_and(|trigger| trigger.at == event.at)
+    };
+    let before = run.events_before(instant);
+    &run.events[..before + run.events[before..].iter().take_while(continues).count()]
+}
+
+/// Every broker that has been a replica so far, in a stable order.
+pub fn replicas(run: &Run, events: &[Event]) -> Vec<BrokerId> {
+    let mut replicas = run.scenario.settings.replicas.clone();
+    for event in events {
+        if let EventKind::PartitionChanged { after, .. } = &event.kind {
+            for broker in &after.replicas {
+                if !replicas.contains(broker) {
+                    replicas.push(*broker);
+                }
+            }
+        }
+    }
+    replicas
+}
+
+/// Every batch that a broker has held so far, oldest first, including those it has since dropped.
+pub fn batches(run: &Run, events: &[Event], id: BrokerId) -> Vec<Batch> {
+    let mut batches = Vec::new();
+    let mut initial = run.scenario.start.iter().flat_map(|start| &start.replicas);
+    if let Some(replica) = initial.find(|replica| replica.broker == id) {
+        let mut base: Offset = replica.log_start;
+        for &(epoch, count) in &replica.log {
+            batches.push(Batch {
+                base,
+                count,
+                epoch,
+                producer: None,
+                payload: Payload::Before,
+            });
+            base = base.plus(count);
+        }
+    }
+    batches.extend(events.iter().filter_map(|event| match event.kind {
+        EventKind::Appended { broker, batch, .. } if broker == id => Some(batch),
+        _ => None,
+    }));
+    batches
+}

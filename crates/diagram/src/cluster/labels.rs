@@ -1,0 +1,573 @@
+//! The text and style classes of the cluster view, shared by the page and exported pictures.
+
+use highwater_core::kafka::broker::Process;
+use highwater_core::kafka::error::KafkaError;
+use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::message::{Body, FetchResponse, Node};
+use highwater_core::kafka::record::Payload;
+use highwater_i18n::arg::{list, record_range};
+use highwater_i18n::{Arg, Text, say};
+
+use super::clients::{Records, SendState, Sent};
+use super::log::{Cell, CellState};
+use super::network::{Flight, FlightState, LinkState};
+use super::parts::Parts;
+use super::snapshot::{Replica, Snapshot};
+
+/// The colour of a label, by meaning.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Tone {
+    /// Background information.
+    Quiet,
+    /// The leader, and messages that carry records.
+    Strong,
+    /// In sync or committed.
+    Info,
+    /// Acknowledged.
+    Good,
+    /// Degraded or uncertain.
+    Warning,
+    /// Failed or lost.
+    Bad,
+}
+
+impl Tone {
+    /// Its CSS class.
+    pub fn class(self) -> &'static str {
+        match self {
+            Tone::Quiet => "cl-quiet",
+            Tone::Strong => "cl-strong",
+            Tone::Info => "cl-info",
+            Tone::Good => "cl-good",
+            Tone::Warning => "cl-warning",
+            Tone::Bad => "cl-bad",
+        }
+    }
+
+    fn label(self, text: impl Into<String>) -> Label {
+        Label {
+            text: text.into(),
+            tone: self,
+            term: None,
+        }
+    }
+}
+
+/// A short coloured text.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Label {
+    /// The text.
+    pub text: String,
+    /// Its colour.
+    pub tone: Tone,
+    /// The glossary entry that explains it.
+    pub term: Option<&'static str>,
+}
+
+impl Label {
+    fn term(self, id: &'static str) -> Label {
+        Label {
+            term: Some(id),
+            ..self
+        }
+    }
+}
+
+/// The heading of a node's card.
+pub fn name(text: &Text, node: Node) -> String {
+    match node {
+        Node::Producer => say!(text, ClusterProducer),
+        Node::Consumer => say!(text, ClusterConsumer),
+        Node::Controller => say!(text, ClusterController),
+        Node::Broker(id) => say!(text, ClusterBroker, broker = id),
+    }
+}
+
+/// The roles that the controller gives a broker, shown next to its name.
+pub fn roles(text: &Text, snapshot: &Snapshot, node: Node, parts: Parts) -> Vec<Label> {
+    let Node::Broker(id) = node else {
+        return Vec::new();
+    };
+    let partition = &snapshot.partition;
+    let mut labels = Vec::new();
+    if parts.followers && partition.leader == Some(id) {
+        labels.push(Tone::Strong.label(say!(text, ClusterLeader)).term("leader"));
+    }
+    if !partition.replicas.contains(&id) {
+        labels.push(
+            Tone::Quiet
+                .label(say!(text, ClusterNotReplica))
+                .term("replica"),
+        );
+    } else if parts.controller && partition.elr.contains(id) {
+        labels.push(Tone::Warning.label("ELR").term("elr"));
+    } else if parts.isr && partition.isr.contains(id) {
+        labels.push(Tone::Info.label("ISR").term("isr"));
+    } else if parts.isr {
+        labels.push(Tone::Quiet.label(say!(text, ClusterOutOfIsr)).term("isr"));
+    }
+    labels
+}
+
+/// The current state of a node, shown at the bottom of its card.
+pub fn status(text: &Text, snapshot: &Snapshot, node: Node, parts: Parts) -> Vec<Label> {
+    match node {
+        Node::Producer => producer_status(text, snapshot),
+        Node::Consumer => consumer_status(text, snapshot, parts),
+        Node::Controller => controller_status(text, snapshot, parts),
+        Node::Broker(_) => snapshot.replica(node).map_or_else(Vec::new, |replica| {
+            broker_status(text, snapshot, replica, parts)
+        }),
+    }
+}
+
+fn producer_status(text: &Text, snapshot: &Snapshot) -> Vec<Label> {
+    let mut labels = Vec::new();
+    if snapshot.earlier_sends > 0 {
+        labels.push(Tone::Quiet.label("…"));
+    }
+    labels.extend(snapshot.sends.iter().map(|sent| send(text, sent)));
+    if snapshot.in_transaction {
+        labels.push(
+            Tone::Warning
+                .label(say!(text, ClusterInTransaction))
+                .term("lso"),
+        );
+    }
+    if labels.is_empty() {
+        labels.push(Tone::Quiet.label(say!(text, ClusterNothingSent)));
+    }
+    labels
+}
+
+fn send(text: &Text, sent: &Sent) -> Label {
+    let records = records(text, &[sent.records]);
+    match sent.state {
+        SendState::Waiting => Tone::Quiet.label(say!(text, ClusterWaiting, records = records)),
+        SendState::Retrying => Tone::Warning.label(say!(text, ClusterRetrying, records = records)),
+        SendState::Acknowledged(_) => Tone::Good.label(format!("✓ {records}")).term("acks"),
+        SendState::Missing => Tone::Bad.label(say!(text, ClusterMissing, records = records)),
+        SendState::Unconfirmed => Tone::Quiet
+            .label(say!(text, ClusterUnconfirmed, records = records))
+            .term("acks"),
+        SendState::Failed => Tone::Warning.label(say!(text, ClusterFailed, records = records)),
+        SendState::Unknown => Tone::Warning.label(say!(text, ClusterUnknown, records = records)),
+    }
+}
+
+fn consumer_status(text: &Text, snapshot: &Snapshot, parts: Parts) -> Vec<Label> {
+    let consumer = &snapshot.consumer;
+    let mut labels = Vec::new();
+    if !consumer.read.is_empty() {
+        labels.push(Tone::Info.label(say!(
+            text,
+            ClusterRead,
+            records = records(text, &consumer.read)
+        )));
+    }
+    if parts.hw && !consumer.hidden.is_empty() {
+        labels.push(Tone::Quiet.label(say!(
+            text,
+            ClusterHidden,
+            records = records(text, &consumer.hidden)
+        )));
+    }
+    if labels.is_empty() {
+        labels.push(Tone::Quiet.label(say!(text, ClusterNothingRead)));
+    }
+    labels
+}
+
+fn controller_status(text: &Text, snapshot: &Snapshot, parts: Parts) -> Vec<Label> {
+    let partition = &snapshot.partition;
+    let mut labels = Vec::new();
+    if !snapshot.controller_up {
+        labels.push(Tone::Bad.label(say!(text, ClusterDown)));
+    }
+    let tone = if partition.leader.is_some() {
+        Tone::Quiet
+    } else {
+        Tone::Bad
+    };
+    labels.push(tone.label(leader(text, partition.leader)).term("leader"));
+    if parts.epochs {
+        labels.push(
+            Tone::Quiet
+                .label(format!("epoch {}", partition.leader_epoch))
+                .term("epoch"),
+        );
+    }
+    if parts.isr {
+        labels.push(
+            Tone::Info
+                .label(isr(text, partition.isr.iter()))
+                .term("isr"),
+        );
+    }
+    if !partition.elr.is_empty() {
+        labels.push(
+            Tone::Warning
+                .label(format!("ELR {}", partition.elr))
+                .term("elr"),
+        );
+    }
+    labels
+}
+
+fn broker_status(text: &Text, snapshot: &Snapshot, replica: &Replica, parts: Parts) -> Vec<Label> {
+    let partition = &snapshot.partition;
+    let mut labels = Vec::from_iter(match replica.process {
+        Process::Down => Some(Tone::Bad.label(say!(text, ClusterDown))),
+        Process::Registering => Some(Tone::Warning.label(say!(text, ClusterStarting))),
+        Process::ShuttingDown => Some(Tone::Warning.label(say!(text, ClusterStopping))),
+        Process::Running => None,
+    });
+    if parts.controller && replica.fenced {
+        labels.push(Tone::Bad.label(say!(text, ClusterFenced)).term("fenced"));
+    }
+    if let Some(epoch) = replica
+        .leading
+        .filter(|_| partition.leader != Some(replica.id))
+    {
+        labels.push(
+            Tone::Bad
+                .label(say!(text, ClusterStaleLeader, epoch = epoch))
+                .term("epoch"),
+        );
+    }
+    if !replica.cut_from.is_empty() {
+        labels.push(Tone::Warning.label(say!(
+            text,
+            ClusterCut,
+            nodes = nodes(text, &replica.cut_from)
+        )));
+    }
+    if partition.adding.contains(&replica.id) {
+        labels.push(Tone::Info.label(say!(text, ClusterJoining)));
+    } else if partition.removing.contains(&replica.id) {
+        labels.push(Tone::Warning.label(say!(text, ClusterLeaving)));
+    }
+    if replica.is_up() && replica.leading.is_none() {
+        if replica.paused && !snapshot.manual_fetch {
+            labels.push(Tone::Warning.label(say!(text, ClusterPaused)).term("fetch"));
+        } else if replica.slow {
+            labels.push(Tone::Warning.label(say!(text, ClusterSlow)).term("fetch"));
+        }
+    }
+    if parts.hw && replica.lso < replica.hw {
+        labels.push(
+            Tone::Warning
+                .label(format!("LSO {}", replica.lso))
+                .term("lso"),
+        );
+    }
+    let mut parked = snapshot.rows(parts);
+    parked.retain(|node| replica.parked.contains(node));
+    if parts.messages && !parked.is_empty() {
+        labels.push(
+            Tone::Quiet
+                .label(say!(text, ClusterParked, nodes = nodes(text, &parked)))
+                .term("fetch"),
+        );
+    }
+    labels
+}
+
+/// The gist of a message, such as "fetch from 3" or "m3, HW 2".
+pub fn flight(text: &Text, flight: &Flight, parts: Parts) -> Label {
+    let mut label = body(text, &flight.message.body, parts);
+    if flight.queued > 0 {
+        label.text = format!("{} +{}", label.text, flight.queued);
+    }
+    match flight.state {
+        FlightState::Travelling { .. } => label,
+        FlightState::Held => Tone::Warning.label(say!(text, ClusterHeld, message = label.text)),
+        FlightState::Lost => Tone::Bad.label(say!(text, ClusterDropped, message = label.text)),
+    }
+}
+
+fn body(text: &Text, body: &Body, parts: Parts) -> Label {
+    let unless = |error: Option<KafkaError>, label| {
+        error.map_or(label, |error| Tone::Bad.label(error.name()))
+    };
+    let quiet = |words: String| Tone::Quiet.label(words);
+    match body {
+        Body::ProduceRequest(request) => {
+            Tone::Strong.label(records(text, &Records::of([request.batch])))
+        }
+        Body::ProduceResponse(response) => unless(response.result.err(), Tone::Good.label("✓ ack")),
+        Body::FetchRequest(request) => {
+            quiet(say!(text, ClusterFetch, offset = request.fetch_offset))
+        }
+        Body::FetchResponse(response) => {
+            unless(response.error, fetch_response(text, response, parts))
+        }
+        Body::OffsetsForLeaderEpochRequest(request) => {
+            quiet(say!(text, ClusterEpochQuery, epoch = request.epoch))
+        }
+        Body::OffsetsForLeaderEpochResponse(response) => {
+            let end = response
+                .answer
+                .end_offset
+                .map_or("?".to_owned(), |end| end.to_string());
+            unless(
+                response.error,
+                quiet(say!(text, ClusterEndsAt, offset = end)),
+            )
+        }
+        Body::ListOffsetsRequest(_) => quiet("ListOffsets".to_owned()),
+        Body::ListOffsetsResponse(response) => unless(
+            response.error,
+            quiet(format!("{}–{}", response.earliest, response.latest)),
+        ),
+        Body::AlterPartitionRequest(request) => {
+            Tone::Info.label(isr(text, request.isr.iter().map(|(id, _)| *id)) + "?")
+        }
+        Body::AlterPartitionResponse(response) => unless(
+            response.error,
+            Tone::Info.label(isr(text, response.isr.iter())),
+        ),
+        Body::RegistrationRequest(_) => quiet(say!(text, ClusterRegister)),
+        Body::RegistrationResponse(response) => {
+            unless(response.result.err(), quiet(say!(text, ClusterRegistered)))
+        }
+        Body::Metadata(image) => quiet(leader(text, image.partition.leader)),
+        // Never in flight: see `Flight::is_shown`.
+        Body::HeartbeatRequest(_) | Body::HeartbeatResponse(_) | Body::Disconnected => {
+            quiet(String::new())
+        }
+    }
+}
+
+fn fetch_response(text: &Text, response: &FetchResponse, parts: Parts) -> Label {
+    if let Some(end) = response
+        .diverging
+        .and_then(|diverging| diverging.end_offset)
+    {
+        return Tone::Bad.label(say!(text, ClusterDiverges, offset = end));
+    }
+    if let Some(broker) = response.preferred_read_replica {
+        return Tone::Quiet.label(say!(text, ClusterRedirect, broker = broker));
+    }
+    let hw = format!("HW {}", response.high_watermark);
+    let Some(last) = response.batches.last() else {
+        return Tone::Info.label(if parts.hw {
+            hw
+        } else {
+            say!(text, ClusterNoRecords)
+        });
+    };
+    let content = match (
+        Records::of(response.batches.iter().copied()).as_slice(),
+        last.payload,
+    ) {
+        ([], Payload::Marker { commit: true }) => "COMMIT".to_owned(),
+        ([], _) => "ABORT".to_owned(),
+        (ranges, _) => records(text, ranges),
+    };
+    Tone::Strong.label(if parts.hw {
+        format!("{content}, {hw}")
+    } else {
+        content
+    })
+}
+
+/// The CSS class of a connection.
+pub fn link_class(state: LinkState) -> &'static str {
+    match state {
+        LinkState::Open => "cl-open",
+        LinkState::Paused => "cl-paused",
+        LinkState::Broken => "cl-broken",
+    }
+}
+
+/// A cell, ready to draw.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct CellLabel {
+    /// The record, `C` or `A` for a transaction marker, or the number of folded offsets.
+    pub name: String,
+    /// Its first offset, shortened to the last digits.
+    pub offset: String,
+    /// Its leader epoch, where epochs differ.
+    pub epoch: Option<String>,
+    /// Its CSS class.
+    pub class: &'static str,
+    /// The record's number.
+    pub record: Option<u64>,
+}
+
+/// The cells of a replica.
+pub fn cells(snapshot: &Snapshot, replica: &Replica, parts: Parts) -> Vec<CellLabel> {
+    let epochs = parts.epochs && snapshot.epochs_differ();
+    let label = |cell: &Cell| CellLabel {
+        name: cell_name(cell),
+        offset: match cell.offsets.start.0 {
+            1000.. if cell.count() > 1 => "…".to_owned(),
+            offset if cell.count() > 1 => format!("{offset}…"),
+            offset @ 1000.. => format!("…{:02}", offset % 100),
+            offset => offset.to_string(),
+        },
+        epoch: cell
+            .epoch
+            .filter(|_| epochs)
+            .map(|epoch| format!("e{epoch}")),
+        class: match cell.state {
+            CellState::Empty => "cl-empty",
+            CellState::Removed => "cl-removed",
+            CellState::Expired => "cl-expired",
+            _ if cell.aborted => "cl-aborted",
+            _ if !parts.hw => "cl-stored",
+            CellState::Committed => "cl-committed",
+            CellState::Uncommitted => "cl-uncommitted",
+        },
+        record: cell.record(),
+    };
+    replica.cells.iter().map(label).collect()
+}
+
+fn cell_name(cell: &Cell) -> String {
+    match (cell.payload, cell.count()) {
+        (None, _) => String::new(),
+        (_, 1000..) => "⋯".to_owned(),
+        (_, count @ 2..) => format!("×{count}"),
+        (Some(Payload::Records { first }), _) => format!("m{first}"),
+        (Some(Payload::Marker { commit }), _) => if commit { "C" } else { "A" }.to_owned(),
+        (Some(Payload::Before), _) => "•".to_owned(),
+    }
+}
+
+/// The key to the cells in view: the CSS class of a sample cell, if any, and its meaning.
+pub fn legend(
+    text: &Text,
+    snapshot: &Snapshot,
+    parts: Parts,
+) -> Vec<(Option<&'static str>, String)> {
+    let any = |test: fn(&Cell) -> bool| {
+        snapshot
+            .brokers
+            .iter()
+            .flat_map(|replica| &replica.cells)
+            .any(test)
+    };
+    let entries = [
+        (
+            parts.hw,
+            Some("cl-committed"),
+            say!(text, ClusterKeyCommitted),
+        ),
+        (
+            parts.hw,
+            Some("cl-uncommitted"),
+            say!(text, ClusterKeyUncommitted),
+        ),
+        (
+            any(|cell| cell.state == CellState::Removed),
+            Some("cl-removed"),
+            say!(text, ClusterKeyRemoved),
+        ),
+        (
+            any(|cell| cell.state == CellState::Expired),
+            Some("cl-expired"),
+            say!(text, ClusterKeyExpired),
+        ),
+        (
+            any(|cell| cell.aborted),
+            Some("cl-aborted"),
+            say!(text, ClusterKeyAborted),
+        ),
+        (
+            any(|cell| matches!(cell.payload, Some(Payload::Marker { .. }))),
+            None,
+            say!(text, ClusterKeyMarkers),
+        ),
+        (
+            parts.epochs && snapshot.epochs_differ(),
+            None,
+            say!(text, ClusterKeyEpoch),
+        ),
+    ];
+    entries
+        .into_iter()
+        .filter(|(shown, ..)| *shown)
+        .map(|(_, class, meaning)| (class, meaning))
+        .collect()
+}
+
+/// A replica's log in words.
+pub fn describe_log(text: &Text, replica: &Replica) -> String {
+    let name = |cell: &Cell| match (cell.payload, cell.count()) {
+        (Some(Payload::Before), _) | (_, 2..) => Arg::SomeRecords(cell.count()).write(text),
+        _ => cell_name(cell),
+    };
+    let groups = [
+        (CellState::Committed, say!(text, ClusterKeyCommitted)),
+        (CellState::Uncommitted, say!(text, ClusterKeyUncommitted)),
+        (CellState::Removed, say!(text, ClusterKeyRemoved)),
+    ];
+    let mut clauses = vec![format!("HW {}, LEO {}", replica.hw, replica.leo)];
+    for (state, meaning) in groups {
+        let names: Vec<_> = replica
+            .cells
+            .iter()
+            .filter(|cell| cell.state == state)
+            .map(name)
+            .collect();
+        if !names.is_empty() {
+            clauses.push(format!("{meaning}: {}", list(text, names)));
+        }
+    }
+    clauses.join("; ")
+}
+
+/// The whole view in words.
+pub fn describe(text: &Text, snapshot: &Snapshot, parts: Parts) -> String {
+    text.sentences(snapshot.rows(parts).into_iter().map(|node| {
+        let labels = roles(text, snapshot, node, parts)
+            .into_iter()
+            .chain(status(text, snapshot, node, parts));
+        let log = snapshot
+            .replica(node)
+            .map(|replica| describe_log(text, replica));
+        let facts: Vec<_> = labels.map(|label| label.text).chain(log).collect();
+        say!(
+            text,
+            FullStop,
+            sentence = format!("{}: {}", name(text, node), facts.join("; "))
+        )
+    }))
+}
+
+fn leader(text: &Text, leader: Option<BrokerId>) -> String {
+    match leader {
+        Some(id) => say!(text, ClusterLeaderIs, broker = id),
+        None => say!(text, ClusterNoLeader),
+    }
+}
+
+fn isr(text: &Text, members: impl Iterator<Item = BrokerId>) -> String {
+    let members: Vec<_> = members.map(|id| id.to_string()).collect();
+    if members.is_empty() {
+        say!(text, ClusterIsrEmpty)
+    } else {
+        format!("ISR {}", members.join(","))
+    }
+}
+
+fn nodes(text: &Text, nodes: &[Node]) -> String {
+    let short = |node: &Node| match node {
+        Node::Broker(id) => id.to_string(),
+        other => name(text, *other).to_lowercase(),
+    };
+    nodes.iter().map(short).collect::<Vec<_>>().join(", ")
+}
+
+/// The last few ranges, as in "m1–m3, m5".
+fn records(text: &Text, ranges: &[Records]) -> String {
+    let skipped = ranges.len().saturating_sub(4);
+    let mut names = Vec::from_iter((skipped > 0).then(|| "…".to_owned()));
+    names.extend(ranges[skipped..].iter().map(|range| match range.first {
+        Some(first) => record_range(first, range.count),
+        None => Arg::SomeRecords(range.count).write(text),
+    }));
+    names.join(", ")
+}

@@ -1,0 +1,123 @@
+//! Logs as rows of cells under shared columns.
+//!
+//! A column is one offset, or a folded range of them when the logs are long. Every HW, LEO, LSO and log start falls on a
+//! column boundary, so the markers are exact however far apart the replicas are.
+
+use std::ops::Range;
+
+use highwater_core::kafka::ids::{LeaderEpoch, Offset};
+use highwater_core::kafka::log::Log;
+use highwater_core::kafka::map::Set;
+use highwater_core::kafka::record::{Batch, Payload};
+
+/// How a broker holds the offsets of a column.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum CellState {
+    /// The broker has never held them.
+    #[default]
+    Empty,
+    /// Below the broker's own HW.
+    Committed,
+    /// In the log, at or above the broker's own HW.
+    Uncommitted,
+    /// Truncated or lost from disk, and not yet overwritten.
+    Removed,
+    /// Below the log start.
+    Expired,
+}
+
+/// One column of one log.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Cell {
+    /// The column.
+    pub offsets: Range<Offset>,
+    /// How the broker holds it.
+    pub state: CellState,
+    /// The content of its first offset.
+    pub payload: Option<Payload>,
+    /// The leader epoch, if all its offsets share one.
+    pub epoch: Option<LeaderEpoch>,
+    /// Whether it is a single record of an aborted transaction.
+    pub aborted: bool,
+}
+
+impl Cell {
+    pub(super) fn new(log: &Log, history: &[Batch], offsets: Range<Offset>) -> Cell {
+        let batch_at = |offset: Offset| {
+            let dropped = || {
+                history
+                    .iter()
+                    .rfind(|batch| (batch.base..batch.end()).contains(&offset))
+            };
+            log.batch_at(offset).or_else(dropped)?.starting_at(offset)
+        };
+        let Some(first) = batch_at(offsets.start) else {
+            return Cell {
+                offsets,
+                ..Cell::default()
+            };
+        };
+        let last = batch_at(Offset(offsets.end.0.saturating_sub(1)));
+        Cell {
+            state: match offsets.start {
+                offset if offset >= log.leo() => CellState::Removed,
+                offset if offset < log.log_start() => CellState::Expired,
+                offset if offset < log.hw() => CellState::Committed,
+                _ => CellState::Uncommitted,
+            },
+            payload: Some(first.payload),
+            epoch: last
+                .map(|last| last.epoch)
+                .filter(|epoch| *epoch == first.epoch),
+            aborted: last == Some(first)
+                && !matches!(first.payload, Payload::Marker { .. })
+                && log.producers().is_aborted(&first),
+            offsets,
+        }
+    }
+
+    /// The number of offsets in the cell.
+    pub fn count(&self) -> u64 {
+        self.offsets.end.since(self.offsets.start)
+    }
+
+    /// The record's number, if the cell is a single record of the script.
+    pub fn record(&self) -> Option<u64> {
+        match self.payload {
+            Some(Payload::Records { first }) if self.count() == 1 => Some(first),
+            _ => None,
+        }
+    }
+}
+
+/// Splits the offsets of logs and their histories into `wanted` columns, or more if the markers need them. The last
+/// column is always empty.
+pub(super) fn columns(logs: &[(&Log, &[Batch])], wanted: u64) -> Vec<Range<Offset>> {
+    let mut bounds = Set::new();
+    for (log, history) in logs {
+        bounds.extend([log.log_start(), log.lso(), log.hw(), log.leo()]);
+        bounds.extend(history.first().map(|batch| batch.base));
+        bounds.extend(history.iter().map(Batch::end).max());
+    }
+    let start = bounds.first().copied().unwrap_or_default();
+    let end = bounds.iter().next_back().copied().unwrap_or_default();
+    bounds.insert(end.plus(1));
+
+    // Spare columns go to the points where logs diverge, then to the newest offsets, then to empty space.
+    let divergences = logs
+        .windows(2)
+        .filter_map(|pair| pair[0].0.first_difference(pair[1].0));
+    let newest = (start.0..end.0).rev().map(Offset);
+    let empty = (2..=wanted).map(|distance| end.plus(distance));
+    for bound in divergences.chain(newest).chain(empty) {
+        if bounds.len() as u64 > wanted {
+            break;
+        }
+        bounds.insert(bound);
+    }
+    bounds
+        .iter()
+        .zip(bounds.iter().skip(1))
+        .map(|(from, to)| *from..*to)
+        .collect()
+}

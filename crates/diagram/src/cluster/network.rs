@@ -1,0 +1,202 @@
+//! Connections between nodes and the messages travelling on them.
+
+use std::sync::Arc;
+
+use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::ids::{MessageId, Millis};
+use highwater_core::kafka::map::Set;
+use highwater_core::kafka::message::{Body, Message, Node};
+use highwater_core::sim::{MessageRecord, Run, Simulation};
+
+/// How far a message has travelled within its millisecond in a still picture. Off centre, so that a request and a response
+/// on one connection do not cover each other.
+const RESTING: f64 = 0.62;
+
+/// The condition of a connection.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum LinkState {
+    /// Messages pass.
+    Open,
+    /// The follower's fetches are held back.
+    Paused,
+    /// The link is cut, or the other end is down.
+    Broken,
+}
+
+/// A connection from a client or follower to the broker it uses.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Link {
+    /// The node that sends requests.
+    pub from: Node,
+    /// The node that responds.
+    pub to: Node,
+    /// Its condition.
+    pub state: LinkState,
+}
+
+impl Link {
+    pub(super) fn new(simulation: &Simulation, from: Node, to: Node) -> Link {
+        let state = if simulation.network.is_cut(from, to) || !simulation.cluster.is_up(to) {
+            LinkState::Broken
+        } else if is_paused(simulation, from) {
+            LinkState::Paused
+        } else {
+            LinkState::Open
+        };
+        Link { from, to, state }
+    }
+}
+
+pub(super) fn is_paused(simulation: &Simulation, node: Node) -> bool {
+    let Node::Broker(id) = node else { return false };
+    simulation
+        .network
+        .gates
+        .get(&id)
+        .is_some_and(|gate| gate.held)
+}
+
+/// The progress of playback from the playhead to its next stop.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Motion {
+    /// The time of the next stop.
+    pub until: Millis,
+    /// From 0 to 1.
+    pub fraction: f64,
+}
+
+/// Where a message is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FlightState {
+    /// On its way.
+    Travelling {
+        /// When it left, or was released.
+        departure: Millis,
+        /// When it reaches the other end.
+        arrival: Millis,
+    },
+    /// Held back by a fault.
+    Held,
+    /// Lost in this millisecond.
+    Lost,
+}
+
+/// The oldest undelivered message from one node to another.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Flight {
+    /// Its number in the run.
+    pub id: MessageId,
+    /// Its endpoints and body.
+    pub message: Arc<Message>,
+    /// Where it is.
+    pub state: FlightState,
+    /// The number of messages behind it on the same route.
+    pub queued: usize,
+}
+
+impl Flight {
+    /// Whether the view draws this kind of message. Heartbeats would drown out the rest.
+    pub fn is_shown(body: &Body) -> bool {
+        !matches!(
+            body,
+            Body::HeartbeatRequest(_) | Body::HeartbeatResponse(_) | Body::Disconnected
+        )
+    }
+
+    /// Its position at `now`, from 0 at the sender to 1 at the receiver.
+    pub fn progress(&self, now: Millis, motion: Option<Motion>) -> f64 {
+        let FlightState::Travelling { departure, arrival } = self.state else {
+            return RESTING;
+        };
+        let ahead = motion.map_or(RESTING, |motion| {
+            motion.until.min(arrival).since(now).0 as f64 * motion.fraction
+        });
+        ((now.since(departure).0 as f64 + ahead) / arrival.since(departure).0.max(1) as f64)
+            .min(1.0)
+    }
+}
+
+/// The messages under way after `events`, one per route.
+pub(super) fn flights(
+    run: &Run,
+    simulation: &Simulation,
+    events: &[Event],
+    now: Millis,
+) -> Vec<Flight> {
+    let mut held = Set::new();
+    held.extend(events.iter().filter_map(|event| match event.kind {
+        EventKind::MessageHeld { message } => Some(message),
+        _ => None,
+    }));
+    let at_gate = |id| {
+        simulation
+            .network
+            .gates
+            .values()
+            .flat_map(|gate| &gate.waiting)
+            .any(|(waiting, _)| *waiting == id)
+    };
+    let state = |record: &MessageRecord| {
+        let end = record.end_event.map(|id| id.0 as usize);
+        if let Some(end) = end.and_then(|end| events.get(end)) {
+            let lost = record.arrived_at.is_none() && end.at == now && !end.idle;
+            return lost.then_some(FlightState::Lost);
+        }
+        let arrival = end.map(|end| run.events[end].at);
+        let latency = simulation.cluster.settings.link_latency;
+        if at_gate(record.id) {
+            None
+        } else if held.contains(&record.id) {
+            match arrival.filter(|arrival| arrival.since(latency) <= now) {
+                Some(arrival) => Some(FlightState::Travelling {
+                    departure: arrival.since(latency),
+                    arrival,
+                }),
+                None => {
+                    // A request is abandoned when its connection closes.
+                    let awaited = !matches!(record.message.body, Body::FetchRequest(_))
+                        || simulation.network.is_outstanding(record.id);
+                    let paused = matches!(record.message.to, Node::Broker(_))
+                        && record.message.reply_to.is_none()
+                        && is_paused(simulation, record.message.from);
+                    (awaited && !paused && simulation.cluster.is_up(record.message.from))
+                        .then_some(FlightState::Held)
+                }
+            }
+        } else {
+            let arrival = arrival.unwrap_or(record.sent_at.plus(latency));
+            (now <= arrival).then_some(FlightState::Travelling {
+                departure: record.sent_at,
+                arrival,
+            })
+        }
+    };
+
+    let sent = run
+        .messages
+        .partition_point(|record| (record.sent_event.0 as usize) < events.len());
+    let mut flights: Vec<Flight> = Vec::new();
+    for record in &run.messages[..sent] {
+        let message = &record.message;
+        let Some(state) = state(record).filter(|_| Flight::is_shown(&message.body)) else {
+            continue;
+        };
+        // Brokers fetch metadata, so none travels to one that is down.
+        if matches!(message.body, Body::Metadata(_)) && !simulation.cluster.is_up(message.to) {
+            continue;
+        }
+        match flights
+            .iter_mut()
+            .find(|flight| (flight.message.from, flight.message.to) == (message.from, message.to))
+        {
+            Some(ahead) => ahead.queued += 1,
+            None => flights.push(Flight {
+                id: record.id,
+                message: message.clone(),
+                state,
+                queued: 0,
+            }),
+        }
+    }
+    flights
+}

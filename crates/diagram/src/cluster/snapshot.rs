@@ -1,0 +1,222 @@
+//! The values of the cluster view, as a pure function of a run and an instant.
+
+use highwater_core::kafka::broker::{Broker, Process};
+use highwater_core::kafka::event::{EventKind, TransactionState};
+use highwater_core::kafka::ids::{BrokerId, LeaderEpoch, Millis, Offset};
+use highwater_core::kafka::message::Node;
+use highwater_core::kafka::partition::PartitionState;
+use highwater_core::kafka::settings::FetchMode;
+use highwater_core::sim::{Instant, Run, Simulation};
+
+use super::clients::{self, Consumer, Sent};
+use super::history;
+use super::log::{self, Cell};
+use super::network::{self, Flight, Link};
+use super::parts::Parts;
+
+/// The usual number of cells in a row.
+pub const COLUMNS: u64 = 8;
+
+/// A broker and its replica of the partition.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Replica {
+    /// The broker.
+    pub id: BrokerId,
+    /// Its colour, from 1 to 5, as in the timelines.
+    pub hue: usize,
+    /// The state of its process.
+    pub process: Process,
+    /// The epoch in which it believes that it leads. The controller may have moved on.
+    pub leading: Option<LeaderEpoch>,
+    /// Whether the controller has fenced it.
+    pub fenced: bool,
+    /// Whether its fetches are held back.
+    pub paused: bool,
+    /// Whether it fetches with a delay.
+    pub slow: bool,
+    /// The nodes it cannot reach.
+    pub cut_from: Vec<Node>,
+    /// The nodes whose fetches are parked here.
+    pub parked: Vec<Node>,
+    /// Its first offset.
+    pub log_start: Offset,
+    /// Its last stable offset.
+    pub lso: Offset,
+    /// Its own high watermark.
+    pub hw: Offset,
+    /// Its log end offset.
+    pub leo: Offset,
+    /// Its log. All replicas have the same columns.
+    pub cells: Vec<Cell>,
+}
+
+impl Replica {
+    fn new(simulation: &Simulation, broker: &Broker, row: usize, cells: Vec<Cell>) -> Replica {
+        let node = Node::Broker(broker.id);
+        let registration = simulation.cluster.controller.brokers.get(&broker.id);
+        let mut parked: Vec<Node> = broker
+            .parked_fetches
+            .iter()
+            .map(|fetch| fetch.from)
+            .collect();
+        parked.sort_unstable();
+        parked.dedup();
+        Replica {
+            id: broker.id,
+            hue: row % 5 + 1,
+            process: broker.process,
+            leading: broker.leader().map(|leader| leader.epoch),
+            fenced: registration.is_none_or(|registration| registration.fenced),
+            paused: network::is_paused(simulation, node),
+            slow: broker.fetch_delay > Millis(0),
+            cut_from: simulation
+                .network
+                .cuts()
+                .filter(|(from, _)| *from == node)
+                .map(|(_, to)| to)
+                .collect(),
+            parked,
+            log_start: broker.log.log_start(),
+            lso: broker.log.lso(),
+            hw: broker.hw(),
+            leo: broker.leo(),
+            cells,
+        }
+    }
+
+    /// Whether its process is running.
+    pub fn is_up(&self) -> bool {
+        self.process != Process::Down
+    }
+
+    /// The number of cells before `offset`.
+    pub fn column(&self, offset: Offset) -> usize {
+        self.cells
+            .partition_point(|cell| cell.offsets.start < offset)
+    }
+}
+
+/// The cluster at one instant.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Snapshot {
+    /// The time.
+    pub at: Millis,
+    /// The partition according to the controller.
+    pub partition: PartitionState,
+    /// Whether the controller is running.
+    pub controller_up: bool,
+    /// The replicas. Their order never changes during a run.
+    pub brokers: Vec<Replica>,
+    /// The brokers that hold no replica.
+    pub spare_brokers: Vec<BrokerId>,
+    /// Whether followers fetch only when the script tells them to.
+    pub manual_fetch: bool,
+    /// The latest produce calls.
+    pub sends: Vec<Sent>,
+    /// The number of calls before those.
+    pub earlier_sends: usize,
+    /// Whether the producer has an open transaction.
+    pub in_transaction: bool,
+    /// The consumer.
+    pub consumer: Consumer,
+    /// The connections that carry records.
+    pub links: Vec<Link>,
+    /// The messages under way.
+    pub flights: Vec<Flight>,
+}
+
+impl Snapshot {
+    /// Takes a snapshot with about `columns` cells per log.
+    pub fn new(run: &Run, instant: Instant, columns: u64) -> Snapshot {
+        let simulation = &run.at(instant).simulation;
+        let cluster = &simulation.cluster;
+        let partition = &cluster.controller.partition;
+        let events = history::events(run, instant);
+
+        let replicas: Vec<_> = history::replicas(run, events)
+            .into_iter()
+            .filter_map(|id| Some((cluster.broker(id)?, history::batches(run, events, id))))
+            .collect();
+        let logs: Vec<_> = replicas
+            .iter()
+            .map(|(broker, history)| (&broker.log, history.as_slice()))
+            .collect();
+        let columns = log::columns(&logs, columns);
+        let brokers = replicas.iter().enumerate().map(|(row, (broker, history))| {
+            let cells = columns
+                .iter()
+                .map(|column| Cell::new(&broker.log, history, column.clone()));
+            Replica::new(simulation, broker, row, cells.collect())
+        });
+
+        let consumer = Consumer::new(run, cluster, events);
+        let followers = replicas
+            .iter()
+            .filter_map(|(broker, _)| Some((Node::Broker(broker.id), broker.follower()?.leader)));
+        let links = followers
+            .chain([
+                (Node::Producer, partition.leader),
+                (Node::Consumer, consumer.source),
+            ])
+            .filter_map(|(from, to)| Some(Link::new(simulation, from, Node::Broker(to?))));
+        let (sends, earlier_sends) = clients::sends(cluster, events);
+        let in_transaction = events.iter().rev().find_map(|event| match event.kind {
+            EventKind::TransactionChanged { state, .. } => Some(state == TransactionState::Began),
+            _ => None,
+        });
+        let began_in_transaction = run
+            .scenario
+            .start
+            .as_ref()
+            .is_some_and(|start| start.open_transaction.is_some());
+        Snapshot {
+            at: instant.at,
+            partition: partition.clone(),
+            controller_up: cluster.controller.running,
+            brokers: brokers.collect(),
+            spare_brokers: cluster
+                .brokers
+                .iter()
+                .map(|broker| broker.id)
+                .filter(|id| !partition.replicas.contains(id))
+                .collect(),
+            manual_fetch: cluster.settings.fetch_mode == FetchMode::Manual,
+            sends,
+            earlier_sends,
+            in_transaction: in_transaction.unwrap_or(began_in_transaction),
+            links: links.collect(),
+            consumer,
+            flights: network::flights(run, simulation, events, instant.at),
+        }
+    }
+
+    /// The replica on `node`, if it is a broker that has one.
+    pub fn replica(&self, node: Node) -> Option<&Replica> {
+        self.brokers
+            .iter()
+            .find(|replica| Node::Broker(replica.id) == node)
+    }
+
+    /// The nodes to draw, from top to bottom.
+    pub fn rows(&self, parts: Parts) -> Vec<Node> {
+        let brokers = self.brokers.iter().map(|replica| replica.id).filter(|id| {
+            parts.followers || self.partition.leader.is_none_or(|leader| leader == *id)
+        });
+        let mut rows = Vec::from_iter(parts.producer.then_some(Node::Producer));
+        rows.extend(brokers.map(Node::Broker));
+        rows.extend(parts.consumer.then_some(Node::Consumer));
+        rows.extend(parts.controller.then_some(Node::Controller));
+        rows
+    }
+
+    /// Whether the cells belong to more than one leader epoch.
+    pub fn epochs_differ(&self) -> bool {
+        let cells = self.brokers.iter().flat_map(|replica| &replica.cells);
+        let mut epochs = cells
+            .filter(|cell| cell.payload.is_some())
+            .map(|cell| cell.epoch);
+        epochs
+            .next()
+            .is_some_and(|first| epochs.any(|epoch| epoch != first))
+    }
+}

@@ -1,0 +1,268 @@
+//! The actions that free play offers on each node of the cluster view.
+
+use highwater_core::kafka::ids::{Millis, Offset};
+use highwater_core::kafka::message::Node;
+use highwater_core::scenario::{Action, ElectionKind, Produce, print_action};
+use highwater_diagram::cluster::{Replica, Snapshot};
+use highwater_i18n::{Text, say};
+
+/// The script verbs that have a control.
+const VERBS: &[&str] = &[
+    "produce",
+    "begin-transaction",
+    "commit-transaction",
+    "abort-transaction",
+    "kill",
+    "start",
+    "stop",
+    "power-loss",
+    "pause-fetch",
+    "resume-fetch",
+    "fetch",
+    "slow-fetch",
+    "isolate",
+    "heal",
+    "heal-all",
+    "cut-controller",
+    "heal-controller",
+    "kill-controller",
+    "start-controller",
+    "elect",
+    "freeze",
+    "thaw",
+    "blackhole",
+    "wipe",
+    "retention",
+    "reassign",
+    "cancel-reassignment",
+];
+const BATCH_SIZE: u64 = 3;
+const SLOW_FETCH: Millis = Millis(5_000);
+
+/// A set of allowed actions, by script verb. The default is empty.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Controls(u64);
+
+/// A verb that has no control.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("unknown control `{0}`, expected one of: {verbs}", verbs = VERBS.join(", "))]
+pub struct UnknownControl(pub String);
+
+/// A button or menu item.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Control {
+    /// Its text.
+    pub label: String,
+    /// The step it adds.
+    pub action: Action,
+}
+
+/// The controls of one node.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Offer {
+    /// The common actions.
+    pub buttons: Vec<Control>,
+    /// The rest.
+    pub menu: Vec<Control>,
+}
+
+impl Controls {
+    /// A read-only view.
+    pub const NONE: Controls = Controls(0);
+    /// Every control.
+    pub const ALL: Controls = Controls((1 << VERBS.len()) - 1);
+
+    /// Allows only the given script verbs.
+    pub fn from_verbs(
+        verbs: impl IntoIterator<Item = impl AsRef<str>>,
+    ) -> Result<Controls, UnknownControl> {
+        verbs
+            .into_iter()
+            .try_fold(Controls::NONE, |controls, verb| {
+                let bit =
+                    bit(verb.as_ref()).ok_or_else(|| UnknownControl(verb.as_ref().to_owned()))?;
+                Ok(Controls(controls.0 | bit))
+            })
+    }
+
+    /// Whether the verb of `action` is allowed.
+    pub fn allows(&self, action: &Action) -> bool {
+        print_action(action)
+            .split(' ')
+            .next()
+            .and_then(bit)
+            .is_some_and(|bit| self.0 & bit != 0)
+    }
+
+    /// The allowed actions that make sense for `node` in its current state.
+    pub fn offer(&self, text: &Text, snapshot: &Snapshot, node: Node) -> Offer {
+        let mut offer = Offer::default();
+        match (node, snapshot.replica(node)) {
+            _ if *self == Controls::NONE => {}
+            (Node::Producer, _) => offer.producer(text, snapshot),
+            (Node::Controller, _) => offer.controller(text, snapshot),
+            (_, Some(replica)) => {
+                offer.fetching(text, replica);
+                offer.process(text, replica);
+                offer.network(text, replica);
+            }
+            _ => {}
+        }
+        offer.buttons.retain(|control| self.allows(&control.action));
+        offer.menu.retain(|control| self.allows(&control.action));
+        if offer.buttons.is_empty() && offer.menu.len() == 1 {
+            offer.buttons.append(&mut offer.menu);
+        }
+        offer
+    }
+}
+
+fn bit(verb: &str) -> Option<u64> {
+    VERBS
+        .iter()
+        .position(|known| *known == verb)
+        .map(|index| 1 << index)
+}
+
+impl Offer {
+    fn button(&mut self, label: String, action: Action) {
+        self.buttons.push(Control { label, action });
+    }
+
+    fn item(&mut self, label: String, action: Action) {
+        self.menu.push(Control { label, action });
+    }
+
+    fn producer(&mut self, text: &Text, snapshot: &Snapshot) {
+        let send = |change: fn(&mut Produce)| {
+            let mut produce = Produce {
+                records: 1,
+                transactional: snapshot.in_transaction,
+                ..Produce::default()
+            };
+            change(&mut produce);
+            Action::Produce(produce)
+        };
+        self.button(say!(text, ControlSend), send(|_| {}));
+        self.item(
+            say!(text, ControlSendBatch, n = BATCH_SIZE),
+            send(|produce| produce.records = BATCH_SIZE),
+        );
+        self.item(
+            say!(text, ControlLoseRequest),
+            send(|produce| produce.lose_request = true),
+        );
+        self.item(
+            say!(text, ControlLoseResponse),
+            send(|produce| produce.lose_response = true),
+        );
+        if snapshot.in_transaction {
+            self.item(
+                say!(text, ControlCommit),
+                Action::TransactionEnd { commit: true },
+            );
+            self.item(
+                say!(text, ControlAbort),
+                Action::TransactionEnd { commit: false },
+            );
+        } else {
+            self.item(say!(text, ControlBegin), Action::TransactionBegin);
+        }
+    }
+
+    fn controller(&mut self, text: &Text, snapshot: &Snapshot) {
+        if !snapshot.controller_up {
+            return self.button(say!(text, ControlRestart), Action::StartController);
+        }
+        self.item(say!(text, ControlCrash), Action::KillController);
+        self.item(
+            say!(text, ControlElectPreferred),
+            Action::Elect(ElectionKind::Preferred),
+        );
+        if snapshot.partition.leader.is_none() {
+            self.item(
+                say!(text, ControlElectUnclean),
+                Action::Elect(ElectionKind::Unclean),
+            );
+        }
+        if snapshot
+            .brokers
+            .iter()
+            .any(|replica| !replica.cut_from.is_empty())
+        {
+            self.item(say!(text, ControlHealAll), Action::HealAll);
+        }
+    }
+
+    fn fetching(&mut self, text: &Text, replica: &Replica) {
+        let broker = replica.id;
+        if !replica.is_up() || replica.leading.is_some() {
+            return;
+        }
+        if replica.paused {
+            self.button(say!(text, ControlResume), Action::ResumeFetch(broker));
+            self.item(
+                say!(text, ControlFetch),
+                Action::Fetch {
+                    broker,
+                    rounds: 1,
+                    lose_response: false,
+                },
+            );
+        } else {
+            self.button(say!(text, ControlPause), Action::PauseFetch(broker));
+        }
+        let (label, delay) = if replica.slow {
+            (say!(text, ControlFast), Millis(0))
+        } else {
+            (say!(text, ControlSlow, time = SLOW_FETCH), SLOW_FETCH)
+        };
+        self.item(label, Action::SlowFetch { broker, delay });
+    }
+
+    fn process(&mut self, text: &Text, replica: &Replica) {
+        let broker = replica.id;
+        if !replica.is_up() {
+            return self.button(
+                say!(text, ControlRestart),
+                Action::Start {
+                    broker,
+                    clean: None,
+                    wait: true,
+                },
+            );
+        }
+        self.button(say!(text, ControlCrash), Action::Kill(broker));
+        self.item(say!(text, ControlStop), Action::Stop(broker));
+        let power_loss = |keep| Action::PowerLoss { broker, keep };
+        if replica.leo.since(replica.log_start) > 1 {
+            self.item(
+                say!(text, ControlPowerLossLast),
+                power_loss(Offset(replica.leo.0 - 1)),
+            );
+        }
+        self.item(
+            say!(text, ControlPowerLossAll),
+            power_loss(replica.log_start),
+        );
+    }
+
+    fn network(&mut self, text: &Text, replica: &Replica) {
+        let broker = replica.id;
+        if !replica.cut_from.is_empty() {
+            self.item(say!(text, ControlHeal), Action::Heal(broker));
+        }
+        if replica.cut_from.contains(&Node::Controller) {
+            self.item(
+                say!(text, ControlHealController),
+                Action::HealController(broker),
+            );
+        } else {
+            self.item(say!(text, ControlIsolate), Action::Isolate(broker));
+            self.item(
+                say!(text, ControlCutController),
+                Action::CutController(broker),
+            );
+        }
+    }
+}

@@ -1,0 +1,72 @@
+//! Free play: actions on the cluster view become ordinary script steps.
+
+use std::sync::Arc;
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::scenario::{Action, Scenario, names, print};
+
+use super::comparison::TOGGLES;
+use super::script;
+use super::state::Session;
+
+impl Session {
+    /// Opens a healthy, empty cluster under the current toggles.
+    pub(super) fn new_cluster(&mut self) {
+        let mut scenario = Scenario::default();
+        for name in TOGGLES {
+            if let Some(value) = names::get(&self.scenario.settings, name) {
+                // A value that does not suit the default cluster keeps its default.
+                let _ = names::set(&mut scenario.settings, name, &value);
+            }
+        }
+        self.open_text(print(&scenario));
+        self.seek(self.begin());
+    }
+
+    /// Adds a step after the playhead and plays its consequences.
+    pub(super) fn act(&mut self, action: Action) {
+        let at = self.action_time();
+        let before = self.result.clone();
+        self.edit_steps(None, |scenario, times| {
+            let index = script::add(scenario, times, action, at);
+            // A restart that is still under way would otherwise be reported as having timed out.
+            if let Some(previous) = index.checked_sub(1)
+                && before.run.steps[previous]
+                    .done
+                    .is_none_or(|done| done >= at)
+                && let Action::Start { wait, .. } = &mut scenario.steps[previous].action
+            {
+                *wait = false;
+            }
+            Some(index)
+        });
+        if Arc::ptr_eq(&before, &self.result) {
+            return;
+        }
+        let run = &self.result.run;
+        if let Some(step) = self.touched.and_then(|index| run.steps.get(index)?.event) {
+            let instant = run.after(step);
+            let (past, _) = self.result.story.split(instant);
+            let is_scene = past.last().is_some_and(|scene| scene.instant == instant);
+            self.seek(instant);
+            self.play((!is_scene).then(|| self.next_scene()), None);
+        }
+    }
+
+    fn action_time(&self) -> Millis {
+        if self.scenario.steps.is_empty() && self.playhead.at == Millis(0) {
+            return Millis(0);
+        }
+        let story_is_over = self
+            .runs()
+            .all(|run| run.story.split(self.playhead).1.is_empty());
+        if story_is_over && !self.result.run.cut_off {
+            // Let the idle cluster settle, or a fetch parked before a pause would still pick up the next record.
+            let settled = self.end().at.plus(self.scenario.settings.settle);
+            Millis((settled.0 / 100 + 1) * 100)
+        } else {
+            // Steps run first in their millisecond. Using the next one keeps what the user has already seen.
+            self.playhead.at.plus(Millis(1))
+        }
+    }
+}

@@ -1,0 +1,172 @@
+//! Condenses a run into the scenes that playback stops at.
+//!
+//! Every turning point gets a scene. Any other millisecond in which something visible happens gets one, captioned by its
+//! most telling event. Idle time has none, so playback skips it.
+
+use highwater_core::kafka::event::{Event, EventKind, LinkState};
+use highwater_core::kafka::ids::EventId;
+use highwater_core::scenario::value::{Action, StepOutcome};
+use highwater_core::sim::{Instant, Run};
+use highwater_diagram::cluster::Flight;
+
+use super::moments::{after, matters};
+
+/// How much attention an event deserves.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Weight {
+    /// Bookkeeping, or a message on its way.
+    Minor,
+    /// The normal progress of a record.
+    Normal,
+    /// A fault, an election, or a link in the verdict's chain of causes.
+    Major,
+}
+
+/// One stop of playback.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Scene {
+    /// The position of the playhead.
+    pub instant: Instant,
+    /// The event in the caption.
+    pub event: EventId,
+    /// Its importance.
+    pub weight: Weight,
+}
+
+/// The scenes of a run, in order.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Story(Vec<Scene>);
+
+impl Story {
+    /// Finds the scenes of a run whose verdict rests on `chain`.
+    pub fn new(run: &Run, chain: &[EventId]) -> Story {
+        let mut scenes: Vec<Scene> = Vec::new();
+        let mut previous = None;
+        for events in run.events.chunk_by(|a, b| a.at == b.at) {
+            let mut candidates: Vec<_> = events
+                .iter()
+                .filter_map(|event| {
+                    let weight = if chain.contains(&event.id) {
+                        Weight::Major
+                    } else {
+                        weight(run, event)?
+                    };
+                    Some((event, weight))
+                })
+                .collect();
+            let Some(top) = candidates.iter().map(|(_, weight)| *weight).max() else {
+                continue;
+            };
+            candidates.retain(|(_, weight)| *weight == top);
+            let first = candidates[0].0;
+            let repeated = previous.replace(&first.kind) == Some(&first.kind);
+            if top < Weight::Major {
+                if repeated {
+                    continue;
+                }
+                candidates.truncate(1);
+            }
+            scenes.extend(departure(run, first).filter(|scene| {
+                scenes
+                    .last()
+                    .is_some_and(|last| last.instant < scene.instant)
+            }));
+            scenes.extend(candidates.into_iter().map(|(event, weight)| Scene {
+                instant: after(event),
+                event: event.id,
+                weight,
+            }));
+            if let Some(last) = scenes.last_mut() {
+                last.instant = end_of_millisecond(run, first);
+            }
+        }
+        Story(scenes)
+    }
+
+    /// The scenes at or before `instant`, and those after it.
+    pub fn split(&self, instant: Instant) -> (&[Scene], &[Scene]) {
+        self.0
+            .split_at(self.0.partition_point(|scene| scene.instant <= instant))
+    }
+}
+
+fn end_of_millisecond(run: &Run, event: &Event) -> Instant {
+    let rest = run.events[event.id.0 as usize..].iter();
+    after(
+        rest.take_while(|other| other.at == event.at)
+            .last()
+            .unwrap_or(event),
+    )
+}
+
+/// A scene for the message that caused `event`, so that no effect appears before its cause has travelled.
+fn departure(run: &Run, event: &Event) -> Option<Scene> {
+    let trigger = run.events.get(event.cause.trigger?.0 as usize)?;
+    let EventKind::MessageArrived { message } = trigger.kind else {
+        return None;
+    };
+    let record = run.messages.get(message.0 as usize)?;
+    let sent = run.events.get(record.sent_event.0 as usize)?;
+    (sent.at < event.at && Flight::is_shown(&record.message.body)).then(|| Scene {
+        instant: end_of_millisecond(run, sent),
+        event: sent.id,
+        weight: Weight::Minor,
+    })
+}
+
+fn weight(run: &Run, event: &Event) -> Option<Weight> {
+    Some(match &event.kind {
+        _ if event.idle => return None,
+        EventKind::Step { step } => return step_weight(run, *step as usize),
+        // The initial leader is not news.
+        EventKind::BecameLeader { .. } if event.at.0 == 0 => return None,
+        EventKind::BrokerStopped { .. }
+        | EventKind::BrokerStarted { .. }
+        | EventKind::BrokerExited { .. }
+        | EventKind::BrokerFenced {
+            session_expired: true,
+            ..
+        }
+        | EventKind::LinkChanged {
+            state: LinkState::FetchPaused | LinkState::FetchResumed,
+            ..
+        }
+        | EventKind::PartitionChanged { .. }
+        | EventKind::ElectionAnswered { result: Err(_) }
+        | EventKind::QueryAnswered { .. }
+        | EventKind::Truncated { .. } => Weight::Major,
+        EventKind::HwChanged { leads: false, .. }
+        | EventKind::HwHeld { .. }
+        | EventKind::LsoChanged { .. }
+        | EventKind::ProduceAnswered { retry: true, .. }
+        | EventKind::ProduceCalled { .. } => Weight::Minor,
+        EventKind::ProduceSent { attempt: 1, .. } => Weight::Normal,
+        _ if matters(event) => Weight::Normal,
+        _ => return None,
+    })
+}
+
+fn step_weight(run: &Run, index: usize) -> Option<Weight> {
+    if matches!(run.steps.get(index)?.outcome, StepOutcome::Impossible(_)) {
+        return Some(Weight::Major);
+    }
+    match run.scenario.steps.get(index)?.action {
+        Action::AwaitFenced(_)
+        | Action::AwaitUnfenced(_)
+        | Action::AwaitIsr(_)
+        | Action::AwaitAck(_)
+        | Action::Wait(_)
+        | Action::Check => None,
+        // The events that these steps cause make better captions.
+        Action::Produce(_)
+        | Action::Fetch { .. }
+        | Action::Kill(_)
+        | Action::PowerLoss { .. }
+        | Action::Start { .. }
+        | Action::PauseFetch(_)
+        | Action::ResumeFetch(_)
+        | Action::CatchUp(_)
+        | Action::Consume { .. } => Some(Weight::Minor),
+        _ => Some(Weight::Major),
+    }
+}

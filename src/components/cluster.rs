@@ -1,0 +1,129 @@
+//! The cluster at the playhead.
+//!
+//! Each node is one row of a CSS grid, and connections span the rows of their endpoints. Nothing is measured, so the
+//! static HTML has the same layout as the live view.
+
+mod actions;
+mod board;
+mod card;
+mod log;
+mod network;
+
+use highwater_core::kafka::ids::Offset;
+use highwater_diagram::cluster::{COLUMNS, Parts, Snapshot, labels};
+use highwater_i18n::say;
+use highwater_lab::controls::Controls;
+use leptos::prelude::*;
+
+use self::board::Board;
+use self::card::Card;
+use self::network::Network;
+use super::term::Term;
+use crate::i18n::use_text;
+use crate::store::use_lab;
+
+/// Cells per log when two runs share the width.
+const COMPARED_COLUMNS: u64 = 5;
+
+/// The producer, the brokers' logs, the consumer and the controller. During a comparison it shows A beside B.
+#[component]
+pub fn ClusterView(
+    /// The actions on offer; by default none.
+    #[prop(optional, into)]
+    controls: Signal<Controls>,
+    /// The parts to show; by default all.
+    #[prop(optional, into)]
+    parts: Signal<Parts>,
+    /// Adds a draggable HW marker to the leader's log, and receives the offset it is moved to.
+    #[prop(optional, into)]
+    hw_guess: Option<Callback<Offset>>,
+) -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let compared = Memo::new(move |_| lab.run_b.read().is_some());
+    let board = move |is_b: bool| {
+        let snapshot = Memo::new(move |_| {
+            let b = lab.run_b.get();
+            let columns = if b.is_some() {
+                COMPARED_COLUMNS
+            } else {
+                COLUMNS
+            };
+            let result = b
+                .filter(|_| is_b)
+                .map_or_else(|| lab.run.get(), |b| b.result.clone());
+            Snapshot::new(&result.run, lab.playhead.get(), columns)
+        });
+        Board::new(snapshot, parts, controls, hw_guess.filter(|_| !is_b))
+    };
+    let (a, b) = (board(false), board(true));
+    view! {
+        <div class="cluster-view" class:cl-compared=compared role="group" aria-label=say!(text, ClusterName)>
+            <div class="cl-boards">
+                <Nodes board=a is_b=false />
+                <Show when=move || compared.get()><Nodes board=b is_b=true /></Show>
+            </div>
+            <Show when=move || parts.get().legend><Legend board=a /></Show>
+        </div>
+    }
+}
+
+/// The cluster of one run.
+#[component]
+fn Nodes(board: Board, is_b: bool) -> impl IntoView {
+    let lab = use_lab();
+    let letter = if is_b { "B" } else { "A" };
+    let heading = move || {
+        let compared = lab.run_b.get()?;
+        let changed = compared.changed(&lab.settings.read());
+        let settings: Vec<_> = changed
+            .iter()
+            .map(|(name, a, b)| format!("{name}={}", if is_b { b } else { a }))
+            .collect();
+        let settings = settings.join(", ");
+        Some(
+            view! { <p class="cl-run" title=settings.clone()><b>{letter}</b>" "{settings.clone()}</p> },
+        )
+    };
+    let wired = move || board.parts.get().messages;
+    let dense = move || board.snapshot.read().brokers.len() > 3;
+    view! {
+        <div class="cl-board" role="group" aria-label=move || lab.run_b.read().is_some().then_some(letter)>
+            {heading}
+            <div class="cl-grid" class:cl-wired=wired class:cl-dense=dense>
+                <For each=move || board.rows.get() key=|node| *node let:node><Card board node /></For>
+                <Show when=wired><Network board /></Show>
+            </div>
+        </div>
+    }
+}
+
+/// The key to the cells, and the glossary terms in a place that the keyboard can reach.
+#[component]
+fn Legend(board: Board) -> impl IntoView {
+    let text = use_text();
+    let entries = board.select(move |snapshot, parts| labels::legend(text, snapshot, parts));
+    let terms = move || {
+        let parts = board.parts.get();
+        let terms = [
+            (parts.hw, "hw", "HW".to_owned()),
+            (parts.leo, "leo", "LEO".to_owned()),
+            (parts.isr, "isr", "ISR".to_owned()),
+            (parts.controller, "elr", "ELR".to_owned()),
+            (parts.epochs, "epoch", "epoch".to_owned()),
+            (parts.controller, "fenced", say!(text, ClusterFenced)),
+        ];
+        terms
+            .into_iter()
+            .filter(|(shown, ..)| *shown)
+            .map(|(_, id, name)| view! { <Term id>{name}</Term> })
+            .collect_view()
+    };
+    view! {
+        <div class="cl-legend">
+            <For each=move || entries.get() key=Clone::clone let:entry>
+                <span>{entry.0.map(|class| view! { <i class=format!("cl-cell {class}") /> })}{entry.1}</span>
+            </For>
+            <span class="cl-terms">{terms}</span>
+        </div>
+    }
+}

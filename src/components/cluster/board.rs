@@ -1,0 +1,52 @@
+//! The signals shared by the parts of one run's cluster view.
+
+use highwater_core::kafka::ids::Offset;
+use highwater_core::kafka::message::Node;
+use highwater_diagram::cluster::{Parts, Replica, Snapshot};
+use highwater_lab::controls::Controls;
+use leptos::prelude::*;
+
+#[derive(Clone, Copy)]
+pub struct Board {
+    pub snapshot: Memo<Snapshot>,
+    pub rows: Memo<Vec<Node>>,
+    pub parts: Signal<Parts>,
+    pub controls: Signal<Controls>,
+    pub hw_guess: Option<Callback<Offset>>,
+}
+
+impl Board {
+    pub fn new(
+        snapshot: Memo<Snapshot>,
+        parts: Signal<Parts>,
+        controls: Signal<Controls>,
+        hw_guess: Option<Callback<Offset>>,
+    ) -> Board {
+        let rows = Memo::new(move |_| snapshot.read().rows(parts.get()));
+        Board {
+            snapshot,
+            rows,
+            parts,
+            controls,
+            hw_guess,
+        }
+    }
+
+    /// Derives a memo from the snapshot.
+    pub fn select<T: PartialEq + Send + Sync + 'static>(
+        self,
+        read: impl Fn(&Snapshot, Parts) -> T + Send + Sync + 'static,
+    ) -> Memo<T> {
+        Memo::new(move |_| read(&self.snapshot.read(), self.parts.get()))
+    }
+
+    /// Reads the replica on `node`, if there is one. Reactive.
+    pub fn replica<T>(self, node: Node, read: impl FnOnce(&Replica) -> T) -> Option<T> {
+        self.snapshot.read().replica(node).map(read)
+    }
+
+    /// The grid row of `node`, counted from 1. Reactive.
+    pub fn row(self, node: Node) -> Option<usize> {
+        Some(self.rows.read().iter().position(|row| *row == node)? + 1)
+    }
+}

@@ -1,0 +1,55 @@
+//! One node of the cluster.
+
+use highwater_core::kafka::message::Node;
+use highwater_diagram::cluster::Replica;
+use highwater_diagram::cluster::labels::{self, Label};
+use leptos::prelude::*;
+
+use super::actions::Actions;
+use super::board::Board;
+use super::log::Log;
+use crate::i18n::use_text;
+
+#[component]
+pub fn Card(board: Board, node: Node) -> impl IntoView {
+    let text = use_text();
+    let roles = board.select(move |snapshot, parts| labels::roles(text, snapshot, node, parts));
+    let status = board.select(move |snapshot, parts| labels::status(text, snapshot, node, parts));
+    let is_broker = matches!(node, Node::Broker(_));
+    let style = move || {
+        let hue = board.replica(node, |replica| replica.hue).unwrap_or(1);
+        format!(
+            "grid-row:{};--hue:var(--replica-{hue})",
+            board.row(node).unwrap_or(1)
+        )
+    };
+    view! {
+        <div
+            class="cl-card"
+            class:cl-broker=is_broker
+            class:cl-producer=node == Node::Producer
+            class:cl-down=move || board.replica(node, Replica::is_up) == Some(false)
+            style=style
+            role="group"
+            aria-label=labels::name(text, node)
+        >
+            <div class="cl-head">
+                <b data-term=(node == Node::Controller).then_some("controller")>{labels::name(text, node)}</b>
+                <Badges labels=roles />
+            </div>
+            {is_broker.then(|| view! { <Log board node /> })}
+            <div class="cl-status"><Badges labels=status /></div>
+            <Actions board node />
+        </div>
+    }
+}
+
+#[component]
+fn Badges(labels: Memo<Vec<Label>>) -> impl IntoView {
+    // Keyed by content, so that a changed badge is a new element and animates in.
+    view! {
+        <For each=move || labels.get().into_iter().enumerate() key=Clone::clone let((_, label))>
+            <span class=format!("cl-badge {}", label.tone.class()) data-term=label.term>{label.text}</span>" "
+        </For>
+    }
+}

@@ -1,0 +1,71 @@
+//! Connections and the messages that travel along them.
+
+use highwater_core::kafka::message::Node;
+use highwater_diagram::cluster::{Flight, labels};
+use highwater_i18n::say;
+use highwater_lab::session::Session;
+use leptos::prelude::*;
+
+use super::board::Board;
+use crate::i18n::use_text;
+use crate::store::use_lab;
+
+#[component]
+pub fn Network(board: Board) -> impl IntoView {
+    let links = board.select(|snapshot, _| snapshot.links.clone());
+    let flights = board.select(|snapshot, _| snapshot.flights.clone());
+    let wires = move || {
+        let wires = links.get().into_iter().filter_map(|link| {
+            let style = route(board, link.from, link.to)?;
+            Some(view! { <div class=format!("cl-wire {}", labels::link_class(link.state)) style=style /> })
+        });
+        wires.collect_view()
+    };
+    let messages = move || {
+        let messages = flights.get().into_iter().filter_map(|flight| {
+            let route = route(board, flight.message.from, flight.message.to)?;
+            Some(view! { <Message board flight route /> })
+        });
+        messages.collect_view()
+    };
+    (wires, messages)
+}
+
+/// The style of a wire between two nodes, if both are shown.
+fn route(board: Board, from: Node, to: Node) -> Option<String> {
+    let (from, to) = (board.row(from)?, board.row(to)?);
+    let (span, upwards) = (from.abs_diff(to), u8::from(to < from));
+    Some(format!(
+        "grid-row:{}/span {span};--span:{span};--up:{upwards}",
+        from.min(to)
+    ))
+}
+
+#[component]
+fn Message(board: Board, flight: Flight, route: String) -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let label = labels::flight(text, &flight, board.parts.get_untracked());
+    let endpoints = say!(
+        text,
+        ClusterRoute,
+        from = flight.message.from,
+        to = flight.message.to
+    );
+    let position = move || {
+        let now = lab.playhead.get().at;
+        let (moving, still) = (
+            flight.progress(now, lab.with(Session::motion)),
+            flight.progress(now, None),
+        );
+        format!("--moving:{moving:.3};--still:{still:.3}")
+    };
+    view! {
+        <div class="cl-wire cl-active" style=route>
+            <span class=format!("cl-message {}", label.tone.class()) style=position>
+                <span class="unseen">{endpoints}" "</span>
+                // Lets Kafka's long error names wrap.
+                {label.text.replace('_', "_\u{200b}")}
+            </span>
+        </div>
+    }
+}
