@@ -1,9 +1,11 @@
 //! Thin wrappers around web APIs. They panic outside a browser, so call them from effects and event handlers.
 
 pub mod clipboard;
+pub mod download;
 pub mod fetch;
 pub mod focus;
 pub mod observe;
 pub mod popover;
+pub mod raster;
 pub mod root;
 pub mod storage;

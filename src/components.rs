@@ -2,6 +2,7 @@
 
 pub mod cluster;
 pub mod copy_button;
+pub mod export_buttons;
 pub mod header;
 pub mod playback;
 pub mod question;

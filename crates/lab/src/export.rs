@@ -2,8 +2,8 @@
 //! view is inside, so that a twin that is dropped on the page opens there again ([`found`]).
 
 pub mod alt;
-pub mod found;
 pub mod messages;
+pub mod metadata;
 pub mod png;
 
 use crate::session::comparison::TOGGLES;
@@ -31,7 +31,7 @@ pub const WIDTHS: core::ops::RangeInclusive<u32> = 280..=4_000;
 
 /// How a twin is wanted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Wanted<'a> {
+pub struct ExportOptions<'a> {
     /// Width of the drawing in px; none = the usual one.
     pub width: Option<u32>,
     /// The ground it is readable on.
@@ -40,6 +40,8 @@ pub struct Wanted<'a> {
     pub page: &'a str,
     /// Which timelines are left out, from left to right.
     pub hidden: [bool; 3],
+    /// Whether to draw the cluster view. With all timelines hidden, it is the whole picture.
+    pub cluster: bool,
     /// What the author of a widget wrote under it; empty = nothing.
     pub caption: &'a str,
 }
@@ -62,8 +64,20 @@ pub struct Export {
 }
 
 impl Export {
+    /// Adds the link, title and description to a PNG rendering of this picture.
+    pub fn annotate_png(&self, image: &[u8]) -> Result<Vec<u8>, png::PngError> {
+        png::with_texts(
+            image,
+            &[
+                (png::LINK, &self.link),
+                ("Title", &self.title),
+                ("Description", &self.about),
+            ],
+        )
+    }
+
     /// The twin of what is on the page.
-    pub fn of(session: &Session, text: &Text, wanted: &Wanted<'_>) -> Export {
+    pub fn of(session: &Session, text: &Text, wanted: &ExportOptions<'_>) -> Export {
         let mut session = session.clone();
         let usual = match session.compared() {
             Some(_) => WIDTH_OF_TWO,

@@ -5,7 +5,7 @@ use highwater_core::scenario::file::{self, File};
 use highwater_core::scenario::print;
 
 use super::recording;
-use crate::export::found;
+use crate::export::metadata;
 use highwater_i18n::Text;
 use highwater_i18n::mistake::mistake;
 use highwater_i18n::say;
@@ -29,8 +29,8 @@ const MOST: usize = 3;
 /// # Errors
 /// A sentence for the reader: where in the file, what was found, what was expected.
 pub fn open(name: &str, bytes: &[u8], text: &Text) -> Result<Opened, String> {
-    if found::kind(bytes).is_some() {
-        let link = found::link(bytes).map(Opened::Link);
+    if metadata::kind(bytes).is_some() {
+        let link = metadata::link(bytes).map(Opened::Link);
         return link.ok_or_else(|| say!(text, PictureWithoutView, name = name));
     }
     if bytes.len() > file::MAX_BYTES {

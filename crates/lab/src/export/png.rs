@@ -1,166 +1,132 @@
-//! Text inside of a PNG file: the chunks `tEXt` and `iTXt` of the PNG specification, third edition, section 11.3.3.
+//! Reads and writes the text chunks of PNG files.
 
-/// How a PNG file begins.
-const SIGNATURE: &[u8] = b"\x89PNG\r\n\x1a\n";
-/// Length, type and check sum of a chunk.
-const AROUND: usize = 12;
+use std::io::{Cursor, Write};
 
-/// The keyword under which a picture carries its link.
+use png::{Decoder, Encoder, Info, Transformations};
+
+/// The keyword of the chunk that holds a picture's link.
 pub const LINK: &str = "Highwater";
 
-/// Whether the bytes begin as a PNG file does.
-pub fn is_png(bytes: &[u8]) -> bool {
-    bytes.starts_with(SIGNATURE)
+/// A failure to add text to a PNG file.
+#[derive(Debug, thiserror::Error)]
+pub enum PngError {
+    /// The input is not a valid PNG file.
+    #[error("invalid PNG: {0}")]
+    Decode(#[from] png::DecodingError),
+    /// The input is interlaced, which no renderer of ours produces.
+    #[error("interlaced PNG files are not supported")]
+    Interlaced,
+    /// The output could not be encoded.
+    #[error("cannot encode the PNG: {0}")]
+    Encode(#[from] png::EncodingError),
 }
 
-/// The file with texts in it, each under its keyword, behind its first chunk; what is no PNG file comes back as it was.
-pub fn with_texts(png: &[u8], texts: &[(&str, &str)]) -> Vec<u8> {
-    let first = chunks(png).next().map(|chunk| chunk.end);
-    let Some((front, rest)) = first.and_then(|end| png.split_at_checked(end)) else {
-        return png.to_vec();
-    };
-    let mut out = front.to_vec();
-    for (keyword, text) in texts {
-        let mut data = keyword.as_bytes().to_vec();
-        // A null ends the keyword; then: not compressed, no method, no language, no translated keyword.
-        data.extend_from_slice(&[0, 0, 0, 0, 0]);
-        data.extend_from_slice(text.as_bytes());
-        put(&mut out, *b"iTXt", &data);
+/// Copies an image and adds `(keyword, text)` pairs as `iTXt` chunks. It works row by row to keep wasm memory small.
+pub fn with_texts(image: &[u8], texts: &[(&str, &str)]) -> Result<Vec<u8>, PngError> {
+    let mut decoder = Decoder::new(Cursor::new(image));
+    decoder.set_transformations(Transformations::EXPAND);
+    let mut reader = decoder.read_info()?;
+    if reader.info().interlaced {
+        return Err(PngError::Interlaced);
     }
-    out.extend_from_slice(rest);
-    out
+    let (color, depth) = reader.output_color_type();
+    let mut out = Vec::new();
+    let mut encoder = Encoder::new(&mut out, reader.info().width, reader.info().height);
+    encoder.set_color(color);
+    encoder.set_depth(depth);
+    encoder.set_filter(png::Filter::NoFilter);
+    for &(keyword, text) in texts {
+        encoder.add_itxt_chunk(keyword.to_owned(), text.to_owned())?;
+    }
+    let mut writer = encoder.write_header()?;
+    let mut rows = writer.stream_writer()?;
+    while let Some(row) = reader.next_row()? {
+        rows.write_all(row.data())
+            .map_err(png::EncodingError::from)?;
+    }
+    rows.finish()?;
+    writer.finish()?;
+    Ok(out)
 }
 
-/// The text under a keyword, if the file has one that is not compressed.
-pub fn text(png: &[u8], keyword: &str) -> Option<String> {
-    chunks(png).find_map(|chunk| {
-        let data = chunk
-            .data
-            .strip_prefix(keyword.as_bytes())?
-            .strip_prefix(b"\0")?;
-        match &chunk.kind {
-            // Latin-1.
-            b"tEXt" => Some(data.iter().map(|byte| char::from(*byte)).collect()),
-            b"iTXt" => {
-                let data = data.strip_prefix(b"\0\0")?;
-                let mut parts = data.splitn(3, |byte| *byte == 0);
-                let text = parts.nth(2)?;
-                core::str::from_utf8(text).ok().map(str::to_owned)
-            }
-            _ => None,
-        }
+/// The text stored under `keyword`. Image editors may change the kind of chunk or move it behind the pixels.
+pub fn text(image: &[u8], keyword: &str) -> Option<String> {
+    let mut reader = Decoder::new(Cursor::new(image)).read_info().ok()?;
+    find(reader.info(), keyword).or_else(|| {
+        reader.finish().ok()?;
+        find(reader.info(), keyword)
     })
 }
 
-struct Chunk<'a> {
-    kind: [u8; 4],
-    data: &'a [u8],
-    /// Where it ends in the file.
-    end: usize,
-}
-
-/// The chunks as far as the file is whole.
-fn chunks(png: &[u8]) -> impl Iterator<Item = Chunk<'_>> {
-    let mut at = if is_png(png) {
-        SIGNATURE.len()
-    } else {
-        png.len()
-    };
-    core::iter::from_fn(move || {
-        let head: [u8; 8] = png.get(at..at.checked_add(8)?)?.try_into().ok()?;
-        let [a, b, c, d, kind @ ..] = head;
-        let length = usize::try_from(u32::from_be_bytes([a, b, c, d])).ok()?;
-        let end = at.checked_add(AROUND)?.checked_add(length)?;
-        let chunk = png.get(at..end)?;
-        at = end;
-        Some(Chunk {
-            kind,
-            data: chunk.get(8..8 + length)?,
-            end,
-        })
-    })
-}
-
-fn put(out: &mut Vec<u8>, kind: [u8; 4], data: &[u8]) {
-    let length = u32::try_from(data.len()).unwrap_or(u32::MAX);
-    out.extend_from_slice(&length.to_be_bytes());
-    out.extend_from_slice(&kind);
-    out.extend_from_slice(data);
-    let sum = crc(kind.iter().chain(data));
-    out.extend_from_slice(&sum.to_be_bytes());
-}
-
-/// The check sum of a chunk (CRC-32 of ISO 3309, as the specification's annex D computes it).
-fn crc<'a>(bytes: impl IntoIterator<Item = &'a u8>) -> u32 {
-    let mut sum = u32::MAX;
-    for byte in bytes {
-        sum ^= u32::from(*byte);
-        for _ in 0..8 {
-            sum = if sum & 1 == 1 {
-                (sum >> 1) ^ 0xedb8_8320
-            } else {
-                sum >> 1
-            };
-        }
+fn find(info: &Info<'_>, keyword: &str) -> Option<String> {
+    if let Some(chunk) = info.utf8_text.iter().find(|chunk| chunk.keyword == keyword) {
+        // Unlike `get_text` alone, this limits the decompressed size.
+        let mut chunk = chunk.clone();
+        chunk.decompress_text().ok()?;
+        return chunk.get_text().ok();
     }
-    !sum
+    let chunk = info
+        .uncompressed_latin1_text
+        .iter()
+        .find(|chunk| chunk.keyword == keyword)?;
+    Some(chunk.text.clone())
 }
 
 #[cfg(test)]
 mod tests {
+    use png::text_metadata::TEXtChunk;
+
     use super::*;
 
-    /// One white pixel.
-    fn small() -> Vec<u8> {
-        let mut png = SIGNATURE.to_vec();
-        put(&mut png, *b"IHDR", &[0, 0, 0, 1, 0, 0, 0, 1, 8, 0, 0, 0, 0]);
-        put(
-            &mut png,
-            *b"IDAT",
-            &[0x78, 0x9c, 0x63, 0xf8, 0x0f, 0x00, 0x01, 0x01, 0x01, 0x00],
-        );
-        put(&mut png, *b"IEND", &[]);
-        png
+    const PIXELS: [u8; 4] = [0, 80, 160, 255];
+
+    /// A grey 2×2 image with a `tEXt` chunk behind its pixels.
+    fn image() -> Vec<u8> {
+        let mut out = Vec::new();
+        let mut writer = Encoder::new(&mut out, 2, 2).write_header().unwrap();
+        writer.write_image_data(&PIXELS).unwrap();
+        writer
+            .write_text_chunk(&TEXtChunk::new("Late", "?v=1"))
+            .unwrap();
+        writer.finish().unwrap();
+        out
     }
 
     #[test]
-    fn the_check_sum_is_that_of_the_specification() {
-        assert_eq!(crc(b"123456789"), 0xcbf4_3926);
-        // The end of every PNG file.
-        assert!(small().ends_with(b"IEND\xae\x42\x60\x82"));
-    }
-
-    #[test]
-    fn texts_come_back_and_the_rest_stays() {
-        let texts = [
-            (LINK, "https://example.org/?script=a&v=1"),
-            ("Title", "높은 水位"),
-        ];
-        let png = with_texts(&small(), &texts);
-        for (keyword, words) in texts {
-            assert_eq!(text(&png, keyword).as_deref(), Some(words));
+    fn texts_and_pixels_round_trip() {
+        let texts = [(LINK, "?script=a&v=1"), ("Title", "높은 水位")];
+        let file = with_texts(&image(), &texts).unwrap();
+        for (keyword, expected) in texts {
+            assert_eq!(text(&file, keyword).as_deref(), Some(expected));
         }
-        assert_eq!(text(&png, "Titl"), None);
-        assert_eq!(text(&small(), LINK), None);
-        let kinds: Vec<[u8; 4]> = chunks(&png).map(|chunk| chunk.kind).collect();
-        assert_eq!(kinds, [*b"IHDR", *b"iTXt", *b"iTXt", *b"IDAT", *b"IEND"]);
-        // Software that knows only the older chunk.
-        let mut older = small();
-        put(&mut older, *b"tEXt", b"Highwater\0?v=1");
-        assert_eq!(text(&older, LINK).as_deref(), Some("?v=1"));
+        assert_eq!(text(&file, "Titl"), None);
+        let mut pixels = [0; 4];
+        Decoder::new(Cursor::new(file))
+            .read_info()
+            .unwrap()
+            .next_frame(&mut pixels)
+            .unwrap();
+        assert_eq!(pixels, PIXELS);
     }
 
     #[test]
-    fn whatever_is_cut_or_broken_is_no_panic() {
-        let whole = with_texts(&small(), &[(LINK, "?v=1")]);
-        for cut in 0..whole.len() {
-            let part = &whole[..cut];
-            let _ = text(part, LINK);
-            assert!(with_texts(part, &[(LINK, "?v=2")]).starts_with(&part[..cut.min(8)]));
-            let mut broken = whole.clone();
-            broken[cut] ^= 0xff;
-            let _ = text(&broken, LINK);
+    fn latin1_text_behind_the_pixels_is_found() {
+        assert_eq!(text(&image(), "Late").as_deref(), Some("?v=1"));
+    }
+
+    #[test]
+    fn a_damaged_file_never_yields_a_wrong_link() {
+        let whole = with_texts(&image(), &[(LINK, "?v=1")]).unwrap();
+        for index in 0..whole.len() {
+            let mut flipped = whole.clone();
+            flipped[index] ^= 1;
+            for damaged in [&whole[..index], &flipped] {
+                assert!(text(damaged, LINK).is_none_or(|link| link == "?v=1"));
+            }
         }
-        assert_eq!(with_texts(b"no picture", &[(LINK, "")]), b"no picture");
+        assert!(matches!(
+            with_texts(b"not a picture", &[]),
+            Err(PngError::Decode(_))
+        ));
     }
 }

@@ -46,14 +46,14 @@ fn every_published_link_comes_back_out_of_its_picture() {
     for (place, link) in links.into_iter().enumerate() {
         let session = Session::from_link(link);
         let text = &texts[place % texts.len()];
-        let wanted = Wanted {
+        let wanted = ExportOptions {
             page: "https://example.org/lab/",
-            ..Wanted::default()
+            ..ExportOptions::default()
         };
         let twin = Export::of(&session, text, &wanted);
         well_formed(&twin.svg);
         assert_eq!(
-            found::link(twin.svg.as_bytes()).as_deref(),
+            metadata::link(twin.svg.as_bytes()).as_deref(),
             Some(&*twin.link)
         );
         assert!(twin.link.starts_with("https://example.org/lab/?"), "{link}");
@@ -72,9 +72,9 @@ fn a_twin_asks_for_nothing_and_says_what_it_shows() {
             "?scenario=state-e&unclean=true&v=1",
         ] {
             for theme in Theme::ALL {
-                let wanted = Wanted {
+                let wanted = ExportOptions {
                     theme,
-                    ..Wanted::default()
+                    ..ExportOptions::default()
                 };
                 let session = Session::from_link(link);
                 let twin = Export::of(&session, &text, &wanted);
@@ -116,9 +116,9 @@ fn a_twin_shows_the_stretch_the_pauses_and_no_more_than_the_view() {
     let twin = |query: &str| {
         let (session, options) = Session::of_widget(query);
         assert_eq!(options.mistakes, [], "{query}");
-        let wanted = Wanted {
+        let wanted = ExportOptions {
             hidden: options.show.map(|shown| !shown),
-            ..Wanted::default()
+            ..ExportOptions::default()
         };
         let twin = Export::of(&session, &text, &wanted);
         well_formed(&twin.svg);
@@ -178,10 +178,10 @@ fn a_caption_stands_under_the_drawing_and_in_the_words_for_those_who_do_not_see_
     ] {
         let session = Session::of_widget(link).0;
         let twin = |caption| {
-            let wanted = Wanted {
+            let wanted = ExportOptions {
                 width: Some(width),
                 caption,
-                ..Wanted::default()
+                ..ExportOptions::default()
             };
             let twin = Export::of(&session, &Text::english(), &wanted);
             well_formed(&twin.svg);
@@ -225,9 +225,9 @@ fn a_caption_stands_under_the_drawing_and_in_the_words_for_those_who_do_not_see_
 fn every_width_that_can_be_asked_for_is_drawn() {
     let session = Session::from_link("?acks=1&b.acks=all&v=1");
     for width in [280, 320, 600, 900, 1200, 4_000] {
-        let wanted = Wanted {
+        let wanted = ExportOptions {
             width: Some(width),
-            ..Wanted::default()
+            ..ExportOptions::default()
         };
         let twin = Export::of(&session, &Text::english(), &wanted);
         well_formed(&twin.svg);
@@ -243,7 +243,7 @@ fn every_width_that_can_be_asked_for_is_drawn() {
 fn an_alt_has_the_answer_and_the_turns_of_the_run_and_is_short() {
     let told = |text: &Text, link: &str| {
         let session = Session::from_link(link);
-        Export::of(&session, text, &Wanted::default()).alt
+        Export::of(&session, text, &ExportOptions::default()).alt
     };
     let english = Text::english();
     assert_eq!(
@@ -264,7 +264,7 @@ fn an_alt_has_the_answer_and_the_turns_of_the_run_and_is_short() {
     }
     // A question is not answered by it.
     let asks = Session::of_widget("?acks=1&question=lost&v=1").0;
-    let alt = Export::of(&asks, &english, &Wanted::default()).alt;
+    let alt = Export::of(&asks, &english, &ExportOptions::default()).alt;
     assert!(
         !alt.contains("lost: m3") && !alt.contains("elected"),
         "{alt}"
@@ -276,7 +276,7 @@ fn the_messages_are_a_picture_as_the_page_shows_them() {
     for text in every_language() {
         let of = |link: &str| {
             let session = Session::from_link(link);
-            Export::of(&session, &text, &Wanted::default())
+            Export::of(&session, &text, &ExportOptions::default())
         };
         let lost = of("?scenario=state-b&view=messages&v=1");
         well_formed(&lost.svg);
@@ -310,10 +310,10 @@ fn what_a_widget_leaves_out_or_asks_is_about_timelines() {
         ("?view=messages&question=lost&v=1", false),
     ] {
         let (session, options) = Session::of_widget(query);
-        let wanted = Wanted {
+        let wanted = ExportOptions {
             hidden: options.show.map(|shown| !shown),
             caption: &options.caption,
-            ..Wanted::default()
+            ..ExportOptions::default()
         };
         let twin = Export::of(&session, &text, &wanted);
         assert_eq!(twin.svg.contains("class=\"arrows\""), arrows, "{query}");

@@ -1,8 +1,8 @@
-//! The link inside of a picture that a reader gives back.
+//! Recognises image files and extracts the link from an exported picture.
 
 use super::png;
 
-/// What a picture is.
+/// An image format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// An SVG file.
@@ -13,9 +13,9 @@ pub enum Kind {
     Other,
 }
 
-/// What kind of picture the bytes are; none = no picture.
+/// The format of a file, if it is an image.
 pub fn kind(bytes: &[u8]) -> Option<Kind> {
-    if png::is_png(bytes) {
+    if bytes.starts_with(b"\x89PNG\r\n\x1a\n") {
         return Some(Kind::Png);
     }
     let is_riff = bytes.starts_with(b"RIFF") && bytes.get(8..12) == Some(b"WEBP");
@@ -32,18 +32,17 @@ pub fn kind(bytes: &[u8]) -> Option<Kind> {
     is_svg.then_some(Kind::Svg)
 }
 
-/// Before an SVG begins there may be a declaration, a comment, a document type.
+/// How many bytes to search for `<svg`, which may follow a declaration or a comment.
 const HEAD: usize = 4096;
 
-/// The link that a picture carries; none when it is no picture or has none: software that makes pictures smaller may have
-/// taken it away.
+/// The link in an exported picture, unless an image optimiser has stripped it.
 pub fn link(bytes: &[u8]) -> Option<String> {
     let link = match kind(bytes)? {
         Kind::Png => png::text(bytes, png::LINK)?,
         Kind::Svg => in_svg(&String::from_utf8_lossy(bytes))?,
         Kind::Other => return None,
     };
-    // Metadata of another program is no link of ours.
+    // Other programs write `<metadata>` too.
     let link = link.trim();
     let is_link = link.contains('?') && link.contains("v=") && !link.contains(['<', '\n']);
     is_link.then(|| link.to_owned())
@@ -62,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn pictures_are_told_from_other_files() {
+    fn images_are_recognised_by_content() {
         for (bytes, expected) in [
             (&b"\x89PNG\r\n\x1a\n"[..], Some(Kind::Png)),
             (b"\xff\xd8\xff\xe0", Some(Kind::Other)),
