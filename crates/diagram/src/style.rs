@@ -39,16 +39,8 @@ impl Theme {
     }
 }
 
-/// The look of the arrows between lanes, which the page loads later: a part of that file.
-const LATER: &str = include_str!("../../../style/messages.css");
-
-/// The rules for arrows, of the page's own file.
-fn arrows() -> &'static str {
-    let from = LATER.split_once("/* --- the arrows, here and in files");
-    let both = from.and_then(|(_, rest)| rest.split_once("*/"));
-    let both = both.and_then(|(_, rest)| rest.split_once("/* --- the arrows under a hand"));
-    both.map_or("", |(rules, _)| rules)
-}
+/// The rules of the message diagram.
+const ARROWS: &str = include_str!("../../../style/arrows.css");
 
 /// The style sheet for a theme, with or without the rules for arrows. In Chinese the fonts that draw Han letters as Chinese
 /// readers know them come first.
@@ -56,7 +48,7 @@ fn arrows() -> &'static str {
 pub fn sheet(theme: Theme, chinese: bool, with_arrows: bool) -> String {
     let mut rules = rules(LOOKS);
     if with_arrows {
-        rules.extend(self::rules(arrows()));
+        rules.extend(self::rules(ARROWS));
     }
     themed(&rules, theme, chinese)
 }

@@ -7,7 +7,6 @@ pub mod metadata;
 pub mod png;
 
 use crate::session::comparison::TOGGLES;
-use crate::session::question::Question;
 use crate::session::{Command, RunResult, Session, query};
 use highwater_core::scenario::{names, print};
 use highwater_core::sim::Run;
@@ -94,8 +93,8 @@ impl Export {
         }
         let link = format!("{}{}", wanted.page, session.link(Some(text.locale().tag())));
         let mut lines = head(&session, name);
-        if let Some(question) = asked(&session) {
-            lines.push((Look::Title, query::question(text, question)));
+        if let Some(question) = session.question() {
+            lines.push((Look::Title, question.wording(text)));
         }
         let file = File {
             lines,
@@ -123,8 +122,8 @@ impl Export {
 
 /// The name of a twin, and what it shows in words. What a question asks is not answered by its picture.
 fn told(session: &Session, text: &Text, name: &str, how: String) -> (String, String) {
-    if let Some(question) = asked(session) {
-        let question = query::question(text, question);
+    if let Some(question) = session.question() {
+        let question = question.wording(text);
         return (format!("{name}: {question}"), question);
     }
     let answer = headline(text, &session.result().verdict);
@@ -157,11 +156,6 @@ fn proof(session: &Session, text: &Text) -> Vec<Line> {
     });
     let head = (Look::Title, say!(text, Chain));
     core::iter::once(head).chain(moments).collect()
-}
-
-/// The question that is not answered yet.
-fn asked(session: &Session) -> Option<&Question> {
-    session.question().filter(|question| !question.answered)
 }
 
 /// What is open and how it is set. The four toggles are always told, of the others those that are not the usual ones.
@@ -205,7 +199,7 @@ fn parts(session: &Session, text: &Text, hidden: [bool; 3]) -> (Vec<Part>, Strin
             false => view,
         }
     };
-    let answer = |ran: &RunResult| match asked(session) {
+    let answer = |ran: &RunResult| match session.question() {
         Some(_) => Vec::new(),
         None => answer(text, headline(text, &ran.verdict)),
     };

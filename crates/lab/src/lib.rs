@@ -3,11 +3,14 @@
 pub mod controls;
 pub mod explain;
 pub mod export;
+pub mod inspector;
 pub mod link;
 pub mod message_fields;
+pub mod messages;
 pub mod open_file;
 pub mod question;
 pub mod record_table;
 pub mod recording;
 pub mod session;
 pub mod toggle;
+pub mod snippet;

@@ -1,5 +1,4 @@
-//! Messages field by field, by the names that Kafka's protocol gives them (`clients/src/main/resources/common/message`). -1
-//! stands where Kafka sends it.
+//! The fields of each message, named as in Kafka's protocol (`clients/src/main/resources/common/message`).
 
 use std::fmt::Display;
 
@@ -53,7 +52,7 @@ pub fn name(body: &Body) -> &'static str {
     }
 }
 
-/// A place, in one word.
+/// The untranslated name of a node.
 pub fn node(node: Node) -> String {
     match node {
         Node::Broker(broker) => format!("broker {broker}"),
@@ -63,7 +62,7 @@ pub fn node(node: Node) -> String {
     }
 }
 
-/// -1 for none.
+/// Formats a value, or -1, which Kafka sends for none.
 pub fn or_minus_one<T: Display>(value: Option<T>) -> String {
     value.map_or_else(|| "-1".to_owned(), |value| value.to_string())
 }
@@ -383,14 +382,20 @@ fn isolation(isolation: Isolation) -> &'static str {
     }
 }
 
-/// A batch: which records, from which offset, in which epoch.
-pub fn batch(batch: &Batch) -> String {
-    let last = batch.count.saturating_sub(1);
-    let what = records(batch);
-    let offsets = match last {
+fn batch(batch: &Batch) -> String {
+    format!("{}: {}", batch_offsets(batch), batch_content(batch))
+}
+
+/// The offset or range of offsets of a batch.
+pub fn batch_offsets(batch: &Batch) -> String {
+    match batch.count.saturating_sub(1) {
         0 => batch.base.to_string(),
-        _ => format!("{}–{}", batch.base, batch.base.plus(last)),
-    };
+        last => format!("{}–{}", batch.base, batch.base.plus(last)),
+    }
+}
+
+/// The records of a batch, with its leader epoch and producer state.
+pub fn batch_content(batch: &Batch) -> String {
     let stamp = batch.producer.map(|stamp| {
         format!(
             " (producerId {}, producerEpoch {}, baseSequence {})",
@@ -398,7 +403,8 @@ pub fn batch(batch: &Batch) -> String {
         )
     });
     format!(
-        "{offsets}: {what}, partitionLeaderEpoch {}{}",
+        "{}, partitionLeaderEpoch {}{}",
+        records(batch),
         batch.epoch,
         stamp.unwrap_or_default()
     )

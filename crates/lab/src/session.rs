@@ -16,7 +16,6 @@ pub mod moments;
 pub mod playback;
 pub mod player;
 pub mod query;
-pub mod question;
 pub mod rewrite;
 mod run_cache;
 pub mod run_result;

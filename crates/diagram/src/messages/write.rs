@@ -1,14 +1,12 @@
-//! The diagram as markup: lanes, arrows, words; only what touches the visible stretch.
+//! Serializes the visible part of the message diagram to SVG.
 
 use core::fmt::Write;
 use std::collections::BTreeSet;
 
-use highwater_core::kafka::ids::MessageId;
-
 use super::super::class::{Hue, Look};
 use super::super::shape::{Anchor, Glyph, Point, Shape, Tenths, at, glyph, px};
 use super::super::sheet::{id, text};
-use super::super::svg::{decimal, markup, write_shape};
+use super::super::svg::{decimal, write_shape};
 use super::Diagram;
 use super::arrow::{Arrow, End};
 
@@ -18,26 +16,20 @@ const MOST: usize = 320;
 /// What is drawn apart from the run.
 #[derive(Clone, Copy, Default)]
 pub struct Marks<'a> {
-    /// The selected message.
-    pub selected: Option<MessageId>,
-    /// The other half of its exchange.
-    pub partner: Option<MessageId>,
     /// What a folded pause says of the messages in it.
     pub holds: Option<&'a dyn Fn(usize) -> String>,
-    /// Nobody can point at it: the picture is a file.
+    /// Leaves out labels that the edges would cut, as an exported picture needs.
     pub still: bool,
 }
 
 impl Diagram {
-    /// The names over the lanes, for a file, whose heads are apart; [`Diagram::markup`] has them otherwise.
+    /// The names over the lanes.
     pub fn heads(&self) -> &[Shape] {
         &self.names
     }
 
-    /// The stretch from `top` to `bottom`; the second is how many arrows of it are not drawn because there are too many.
-    pub fn markup(&self, top: Tenths, bottom: Tenths, marks: &Marks<'_>) -> (String, usize) {
-        let mut out = markup(self.names.iter().filter(|_| !marks.still));
-        self.lanes(&mut out);
+    /// The arrows drawn between `top` and `bottom`, and the number left out because they are too dense.
+    pub fn visible_arrows(&self, top: Tenths, bottom: Tenths) -> (Vec<&Arrow>, usize) {
         let inside: Vec<(usize, &Arrow)> = self
             .arrows
             .iter()
@@ -45,20 +37,28 @@ impl Diagram {
             .take_while(|(_, arrow)| arrow.from.y <= bottom)
             .filter(|(_, arrow)| arrow.within(top, bottom))
             .collect();
-        let is = |arrow: &Arrow, id: Option<MessageId>| {
-            id.is_some_and(|id| arrow.message == id || arrow.others.contains(&id))
-        };
         // A power of two, and by the place among all arrows: so scrolling leaves the same ones out.
         let every = inside.len().div_ceil(MOST).next_power_of_two();
-        let mut written: BTreeSet<u64> = BTreeSet::new();
-        for (place, arrow) in &inside {
-            let chosen = is(arrow, marks.selected);
-            let partner = !chosen && is(arrow, marks.partner);
-            let loud = chosen || partner || arrow.carries || arrow.end != End::Arrived;
-            if loud || place % every == 0 {
-                write_arrow(&mut out, arrow, (chosen, partner), marks.still);
-                written.insert(u64::from(arrow.message.0));
-            }
+        let drawn: Vec<&Arrow> = inside
+            .iter()
+            .filter(|(index, arrow)| {
+                index % every == 0 || arrow.carries || arrow.end != End::Arrived
+            })
+            .map(|(_, arrow)| *arrow)
+            .collect();
+        let omitted = inside.len() - drawn.len();
+        (drawn, omitted)
+    }
+
+    /// The lanes, [`Diagram::visible_arrows`] and their labels as SVG, and the number of arrows left out.
+    pub fn markup(&self, top: Tenths, bottom: Tenths, marks: &Marks<'_>) -> (String, usize) {
+        let mut out = String::new();
+        self.lanes(&mut out);
+        let (arrows, omitted) = self.visible_arrows(top, bottom);
+        let mut written = BTreeSet::new();
+        for arrow in arrows {
+            write_arrow(&mut out, arrow);
+            written.insert(u64::from(arrow.message.0));
         }
         // In a file nothing is cut in two.
         let whole = |shape: &&Shape| shape.extent.0 >= top && shape.extent.1 <= bottom;
@@ -70,7 +70,7 @@ impl Diagram {
         if let Some(holds) = marks.holds {
             self.folds(&mut out, (top, bottom), holds);
         }
-        (out, inside.len().saturating_sub(written.len()))
+        (out, omitted)
     }
 
     fn lanes(&self, out: &mut String) {
@@ -152,27 +152,15 @@ fn stroke(hue: Hue) -> &'static str {
     }
 }
 
-fn write_arrow(out: &mut String, arrow: &Arrow, (chosen, partner): (bool, bool), still: bool) {
+fn write_arrow(out: &mut String, arrow: &Arrow) {
     let _ = write!(
         out,
-        "<g class=\"msg{}{}{}{}{}{}\"",
+        "<g class=\"msg{}{}{}{}\">",
         word(arrow.answer, " answer"),
         word(arrow.idle, " idle"),
         word(arrow.end == End::Lost, " lost"),
         word(arrow.carries, " carries"),
-        word(chosen, " chosen"),
-        word(partner, " partner"),
     );
-    if !still {
-        let (message, event) = (arrow.message.0, arrow.event.0);
-        let _ = write!(out, " data-message=\"{message}\" data-do=\"seek:{event}\"");
-    }
-    out.push('>');
-    if !still {
-        out.push_str("<path class=\"hit\" d=\"");
-        path(out, arrow.from, arrow.to);
-        out.push_str("\"/>");
-    }
     let hue = stroke(arrow.hue);
     let _ = write!(out, "<path class=\"wire {hue}\" d=\"");
     path(out, arrow.from, arrow.to);

@@ -71,7 +71,6 @@ impl ComparedRun {
         let marks = Marks {
             holds: Some(&holds),
             still: true,
-            ..Marks::default()
         };
         let (markup, left_out) = self.diagram.markup(stretch.0, stretch.1, &marks);
         let about = match (left_out, self.diagram.idle) {

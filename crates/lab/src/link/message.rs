@@ -1,22 +1,19 @@
-//! What a widget and the page around it tell each other: short texts such as `highwater:1?theme=dark&at=530.2`, never
-//! objects, so that there is nothing to be looked into. A message is checked as a whole: one that has a part that is
-//! not known here, or not in order, is no message.
+//! Parses the messages that a host page posts to a widget, such as `highwater:1?theme=dark&at=530.2`.
 
 use highwater_core::scenario::names;
 
 use super::widget::THEMES;
 use super::{Playhead, query, v1};
 
-/// What every message begins with: the sender, and the version of the form.
-pub const START: &str = "highwater:1?";
-/// A longer text is no message, in bytes.
-pub const LONGEST: usize = 1_000;
-/// Parts of one message.
-const MOST: usize = 12;
+/// The start of every message, with the protocol version.
+pub const PREFIX: &str = "highwater:1?";
+/// The longest message, in bytes.
+pub const MAX_LENGTH: usize = 1_000;
+const MAX_PARTS: usize = 12;
 
-/// One thing that the page around a widget asks for.
+/// One part of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Asked {
+pub enum Request {
     /// `theme`: one of `auto`, `light` and `dark`.
     Theme(&'static str),
     /// `lang`: a tag of one of the three languages.
@@ -29,29 +26,31 @@ pub enum Asked {
     Set(&'static str, String),
 }
 
-/// What a message asks for, in its order; none when the text is no message.
-pub fn read(text: &str) -> Option<Vec<Asked>> {
-    let parts = text.strip_prefix(START).filter(|_| text.len() <= LONGEST)?;
+/// The requests of a message in order, or `None` if any part is invalid.
+pub fn read(text: &str) -> Option<Vec<Request>> {
+    let parts = text
+        .strip_prefix(PREFIX)
+        .filter(|_| text.len() <= MAX_LENGTH)?;
     let found = query::parameters(&format!("?{parts}"));
-    if found.is_empty() || found.len() > MOST || found.len() != parts.split('&').count() {
+    if found.is_empty() || found.len() > MAX_PARTS || found.len() != parts.split('&').count() {
         return None;
     }
     found
         .iter()
         .map(|parameter| match parameter.utf8 {
-            true => asked(&parameter.name, &parameter.value),
+            true => request(&parameter.name, &parameter.value),
             false => None,
         })
         .collect()
 }
 
-fn asked(name: &str, value: &str) -> Option<Asked> {
+fn request(name: &str, value: &str) -> Option<Request> {
     Some(match name {
-        "theme" => Asked::Theme(THEMES.iter().find(|theme| **theme == value)?),
-        "lang" => Asked::Language(v1::language(value)?.to_owned()),
-        "at" => Asked::At(v1::playhead(value)?),
-        "play" => Asked::Play(switch(value)?),
-        _ => Asked::Set(names::find(name)?.name, value.to_owned()),
+        "theme" => Request::Theme(THEMES.iter().find(|theme| **theme == value)?),
+        "lang" => Request::Language(v1::language(value)?.to_owned()),
+        "at" => Request::At(v1::playhead(value)?),
+        "play" => Request::Play(switch(value)?),
+        _ => Request::Set(names::find(name)?.name, value.to_owned()),
     })
 }
 
@@ -63,26 +62,26 @@ fn switch(value: &str) -> Option<bool> {
     }
 }
 
-/// Holds a flood of messages back: so many are let through in each stretch of time.
+/// A fixed-window rate limiter for incoming messages.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Gate {
+pub struct RateLimiter {
     since: f64,
     passed: u32,
 }
 
-impl Gate {
-    /// The stretch, in ms.
+impl RateLimiter {
+    /// The length of a window.
     pub const STRETCH: u32 = 500;
-    /// Messages in it.
+    /// Messages allowed per window.
     pub const THROUGH: u32 = 20;
 
-    /// Whether a message that comes now (in ms, never going back) is let through.
-    pub fn lets_through(&mut self, now: f64) -> bool {
-        if now - self.since >= f64::from(Gate::STRETCH) {
+    /// Counts a message and returns whether it is within the limit. `now` is a monotonic time in ms.
+    pub fn allows(&mut self, now: f64) -> bool {
+        if now - self.since >= f64::from(RateLimiter::WINDOW_MS) {
             (self.since, self.passed) = (now, 0);
         }
         self.passed = self.passed.saturating_add(1);
-        self.passed <= Gate::THROUGH
+        self.passed <= RateLimiter::LIMIT
     }
 }
 

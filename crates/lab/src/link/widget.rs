@@ -1,29 +1,28 @@
-//! The query of `embed.html`: a link, and what the author of a page sets besides. The names are those of the attributes
-//! of `<highwater-lab>`; they are published, so they keep their meaning.
+//! Parses the query of `embed.html`: a lab link plus the attributes of `<highwater-lab>`, which are a public interface.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Counted, Expected, names, nearest, time};
 
 use super::{LinkError, query};
 
-/// The timelines by name, from left to right.
-pub const TIMELINES: &[&str] = &["acks", "lag", "visibility"];
-/// The toggles by the names that an author writes; every name of a setting is read.
-const TOGGLES: &[&str] = &["acks", "min.insync.replicas", "unclean", "elr"];
-/// What can be asked before the outcome is shown.
-const QUESTIONS: &[&str] = &["lost", "acknowledged", "visible", "leader"];
-/// The themes; the first follows the reader's system, and the host page where there is a script.
+/// The values of `show`: the three timelines from left to right, then the cluster view.
+pub const VIEWS: &[&str] = &["acks", "lag", "visibility", "cluster"];
+/// The values of `controls`. Every alias of these settings is accepted too.
+pub const TOGGLES: &[&str] = &["acks", "min.insync.replicas", "unclean", "elr"];
+/// The values of `question`.
+pub const QUESTIONS: &[&str] = &["lost", "acknowledged", "visible", "leader"];
+/// The values of `theme`.
 pub const THEMES: &[&str] = &["auto", "light", "dark"];
 /// The attributes of a widget that no link has.
 pub const NAMES: &[&str] = &[
     "show", "controls", "start", "end", "question", "caption", "theme", "autoplay", "height",
     "load",
 ];
-/// When the model comes to a widget that was not drawn beforehand: the page decides before this module is there.
+/// The values of `load`. The boot script acts on them; they are only validated here.
 const LOADS: &[&str] = &["near", "touch"];
-/// The longest caption and the longest question in words, in characters; what is longer is told.
+/// The longest caption or question, in characters.
 pub const LONGEST: usize = 600;
-/// A frame of fixed height has so many px.
+/// The range of a fixed `height`, in px.
 const HEIGHTS: (u64, u64) = (80, 4_000);
 
 /// What is asked before the outcome is shown.
@@ -41,23 +40,25 @@ pub enum Asks {
 
 impl Asks {
     /// All of them, in the order of their names.
-    const ALL: [Asks; 4] = [Asks::Lost, Asks::Acknowledged, Asks::Visible, Asks::Leader];
+    pub const ALL: [Asks; 4] = [Asks::Lost, Asks::Acknowledged, Asks::Visible, Asks::Leader];
 }
 
-/// What an author set.
+/// The options of a widget.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Options {
-    /// Which of [`TIMELINES`] are drawn; at least one is.
+    /// Which timelines are shown. At least one is, unless the cluster is shown.
     pub show: [bool; 3],
+    /// Whether the cluster view is shown.
+    pub cluster: bool,
     /// The toggles that the reader gets, by their full names.
     pub controls: Vec<&'static str>,
-    /// Where the clock begins.
+    /// The start of the time range.
     pub start: Option<Millis>,
-    /// Where it ends.
+    /// The end of the time range.
     pub end: Option<Millis>,
-    /// What is asked first, and in which words; without words it is asked in ours.
+    /// The kind of question and its wording, which is empty for the default.
     pub question: Option<(Asks, String)>,
-    /// What stands under the picture.
+    /// The caption below the diagram.
     pub caption: String,
     /// One of `auto`, `light` and `dark`.
     pub theme: &'static str,
@@ -67,7 +68,7 @@ pub struct Options {
     pub fits: bool,
     /// The rest of the query: a link.
     pub link: String,
-    /// What could not be read.
+    /// Invalid attributes.
     pub mistakes: Vec<LinkError>,
 }
 
@@ -75,6 +76,7 @@ impl Default for Options {
     fn default() -> Options {
         Options {
             show: [true; 3],
+            cluster: false,
             controls: TOGGLES.iter().filter_map(|name| full(name)).collect(),
             start: None,
             end: None,
@@ -94,7 +96,7 @@ fn full(name: &str) -> Option<&'static str> {
     names::find(name).map(|setting| setting.name)
 }
 
-/// Reads the query of `embed.html`: what could be read, and what could not. The rest of it is a link.
+/// Parses the query. Invalid attributes are reported in [`Options::mistakes`] and keep their defaults.
 pub fn read(address: &str) -> Options {
     let mut options = Options::default();
     let mut link: Vec<(String, String)> = Vec::new();
@@ -110,15 +112,17 @@ pub fn read(address: &str) -> Options {
             continue;
         };
         if seen.contains(name) {
-            refuse(&mut options, name, value, Expected::Once);
+            reject(&mut options, name, value, Expected::Once);
             continue;
         }
         seen.push(name);
         // A caption is a sentence: its signs stay as they are.
         match *name {
-            "caption" => options.caption = short(&mut options, name, &query::plain(address, name)),
+            "caption" => {
+                options.caption = truncate(&mut options, name, &query::plain(address, name))
+            }
             "question" => ask(&mut options, &query::plain(address, name)),
-            _ => take(&mut options, name, &value.trim().to_ascii_lowercase()),
+            _ => set_attribute(&mut options, name, &value.trim().to_ascii_lowercase()),
         }
     }
     options.link.push('?');
@@ -132,7 +136,7 @@ pub fn read(address: &str) -> Options {
 }
 
 /// Notes what could not be read, and what to write instead.
-fn refuse(options: &mut Options, name: &str, found: &str, expected: Expected) {
+fn reject(options: &mut Options, name: &str, found: &str, expected: Expected) {
     let near = match &expected {
         Expected::OneOf(words) => nearest(found, words.iter().copied()),
         Expected::Number { .. } => Some("auto"),
@@ -153,26 +157,27 @@ fn ask(options: &mut Options, value: &str) {
     let asks = known.and_then(|place| Asks::ALL.get(place));
     match asks {
         Some(asks) => {
-            let words = short(options, "question", words);
+            let words = truncate(options, "question", words);
             options.question = Some((*asks, words));
         }
-        None => refuse(options, "question", kind, Expected::OneOf(QUESTIONS)),
+        None => reject(options, "question", kind, Expected::OneOf(QUESTIONS)),
     }
 }
 
-fn take(options: &mut Options, name: &str, word: &str) {
+fn set_attribute(options: &mut Options, name: &str, word: &str) {
     match name {
         "show" => {
-            let mut show = [false; 3];
+            let mut show = [false; 4];
             for word in words(word) {
-                let place = TIMELINES.iter().position(|name| *name == word);
+                let place = VIEWS.iter().position(|name| *name == word);
                 match place.and_then(|place| show.get_mut(place)) {
                     Some(shown) => *shown = true,
-                    None => refuse(options, name, word, Expected::OneOf(TIMELINES)),
+                    None => reject(options, name, word, Expected::OneOf(VIEWS)),
                 }
             }
             if show.contains(&true) {
-                options.show = show;
+                let [timelines @ .., cluster] = show;
+                (options.show, options.cluster) = (timelines, cluster);
             }
         }
         "controls" => {
@@ -180,7 +185,7 @@ fn take(options: &mut Options, name: &str, word: &str) {
             for word in words(word).filter(|word| *word != "none") {
                 match full(word).filter(|name| all.contains(name)) {
                     Some(name) => options.controls.push(name),
-                    None => refuse(options, name, word, Expected::OneOf(TOGGLES)),
+                    None => reject(options, name, word, Expected::OneOf(TOGGLES)),
                 }
             }
         }
@@ -188,7 +193,7 @@ fn take(options: &mut Options, name: &str, word: &str) {
             let at = time::read(word).filter(|at| *at <= time::LONGEST);
             if at.is_none() {
                 let (min, max) = (Millis(0), time::LONGEST);
-                refuse(options, name, word, Expected::Time { min, max });
+                reject(options, name, word, Expected::Time { min, max });
             }
             match name {
                 "start" => options.start = at,
@@ -197,21 +202,21 @@ fn take(options: &mut Options, name: &str, word: &str) {
         }
         "theme" => match THEMES.iter().find(|theme| **theme == word) {
             Some(theme) => options.theme = theme,
-            None => refuse(options, name, word, Expected::OneOf(THEMES)),
+            None => reject(options, name, word, Expected::OneOf(THEMES)),
         },
         "load" if LOADS.contains(&word) => {}
-        "load" => refuse(options, name, word, Expected::OneOf(LOADS)),
+        "load" => reject(options, name, word, Expected::OneOf(LOADS)),
         "autoplay" => match word {
             "" | "on" | "true" | "autoplay" => options.autoplay = true,
             "off" | "false" => {}
-            _ => refuse(options, name, word, Expected::OneOf(&["on", "off"])),
+            _ => reject(options, name, word, Expected::OneOf(&["on", "off"])),
         },
         _ => {
             let (min, max) = HEIGHTS;
             match word.parse() {
                 _ if word == "auto" => options.fits = true,
                 Ok(px) if (min..=max).contains(&px) => {}
-                _ => refuse(options, name, word, Expected::Number { min, max }),
+                _ => reject(options, name, word, Expected::Number { min, max }),
             }
         }
     }
@@ -222,8 +227,8 @@ fn words(list: &str) -> impl Iterator<Item = &str> {
     list.split([',', ' ']).filter(|word| !word.is_empty())
 }
 
-/// The words of an author; of those that are too long the beginning, and that is told.
-fn short(options: &mut Options, name: &str, words: &str) -> String {
+/// Truncates text to [`LONGEST`] characters, reporting it if that removes any.
+fn truncate(options: &mut Options, name: &str, words: &str) -> String {
     let words = words.trim();
     if words.chars().nth(LONGEST).is_none() {
         return words.to_owned();
@@ -232,7 +237,7 @@ fn short(options: &mut Options, name: &str, words: &str) -> String {
         what: Counted::Characters,
         max: LONGEST as u64,
     };
-    refuse(options, name, words, expected);
+    reject(options, name, words, expected);
     words.chars().take(LONGEST).collect()
 }
 

@@ -106,12 +106,6 @@ impl Session {
                     matrix.step();
                 }
             }
-            Command::Choose(place) => {
-                if let Some(question) = &mut self.question {
-                    question.choose(place);
-                }
-            }
-            Command::Answer => self.answer_question(),
             Command::OpenPanel(panel) => self.panel = panel,
             Command::Resize(width) => self.width = width,
             // The commands that edit are handled above.
@@ -379,7 +373,5 @@ impl Session {
         }
         self.set_compared(self.compared.as_ref().map(|b| b.overrides.clone()));
         self.selected = self.selected.filter(|record| self.has_record(*record));
-        // What was answered was answered about another run.
-        self.question = self.question.take().filter(|question| !question.answered);
     }
 }

@@ -98,12 +98,6 @@ pub enum Command {
     /// Computes its next cell.
     MatrixStep,
 
-    // --- the question of a widget ---
-    /// Chooses what stands at that place, or takes it back.
-    Choose(usize),
-    /// What is chosen is the answer: the outcome is shown.
-    Answer,
-
     // --- time ---
     /// Puts the playhead there.
     Seek(Instant),

@@ -16,10 +16,9 @@ use super::link::Opened;
 use super::matrix::Matrix;
 use super::moments::after;
 use super::player::Player;
-use super::question::Question;
 use super::run_cache::RunCache;
 use super::run_result::RunResult;
-use super::widget::Window;
+use super::widget::{Prompt, Window};
 use crate::explain::NoEffect;
 use crate::recording::Recording;
 use highwater_diagram::clock::{Clock, Scale};
@@ -88,7 +87,8 @@ pub struct Session {
     pub(super) touched: Option<usize>,
     pub(super) opened: Option<Arc<Opened>>,
     pub(super) window: Window,
-    pub(super) question: Option<Question>,
+    pub(super) question: Option<Prompt>,
+    pub(super) until: Option<Instant>,
     /// Whether the messages stand where the timelines do.
     pub messages: bool,
 }
@@ -152,6 +152,7 @@ impl Session {
             opened: None,
             window: Window::default(),
             question: None,
+            until: None,
             messages: false,
         };
         session.focus_on_outcome();
@@ -264,17 +265,6 @@ impl Session {
     /// The step that was added or moved last: the drag goes on with it.
     pub fn touched(&self) -> Option<usize> {
         self.touched
-    }
-
-    /// The question that is asked before the outcome is shown, or was.
-    pub fn question(&self) -> Option<&Question> {
-        self.question.as_ref()
-    }
-
-    /// Up to where the run is shown while the question is not answered.
-    pub fn until(&self) -> Option<Instant> {
-        let open = self.question.as_ref().filter(|q| !q.answered);
-        open.map(|question| question.until)
     }
 
     /// Two numbers that change with every edit that is undone by itself.

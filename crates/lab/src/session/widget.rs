@@ -1,30 +1,49 @@
-//! A session in the page of somebody else: what its author set, resolved against the run.
+//! Applies a widget's options and its host page's requests to a session.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Expected, names, nearest, time};
 use highwater_core::sim::Instant;
 
 use super::command::Command;
-use super::question::Question;
 use super::state::Session;
+use crate::link::message::Request;
 use crate::link::{self, LinkError, Playhead, widget};
+use crate::question;
 use highwater_diagram::shape::Tenths;
 use highwater_diagram::view::Panel;
+use highwater_i18n::Text;
 
-pub use crate::link::message::{Asked, Gate, LONGEST as LONGEST_MESSAGE, START, read as message};
 pub use crate::link::widget::Options;
 
-/// The stretch of the clock that is shown; none = all of it.
+/// A question that the reader answers before seeing the outcome.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Prompt {
+    /// The kind of question.
+    pub asks: widget::Asks,
+    custom: String,
+}
+
+impl Prompt {
+    /// The author's wording, or else the default.
+    pub fn wording(&self, text: &Text) -> String {
+        match self.custom.as_str() {
+            "" => question::default_prompt(self.asks, text),
+            custom => custom.to_owned(),
+        }
+    }
+}
+
+/// The visible time range. The default is the whole run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Window {
-    /// It begins before everything of this instant.
+    /// The first millisecond.
     pub from: Millis,
-    /// It ends after everything of this one.
+    /// The last millisecond, inclusive.
     pub to: Option<Millis>,
 }
 
 impl Session {
-    /// The session of a widget, and what else its author set: from the query of `embed.html`.
+    /// Opens the query of `embed.html`.
     pub fn of_widget(query: &str) -> (Session, Options) {
         let mut options = widget::read(query);
         let mut session = Session::from_link(&options.link);
@@ -35,21 +54,25 @@ impl Session {
         (session, options)
     }
 
-    /// Resolves what depends on the run; for a recording once it is here.
+    /// Applies the options that depend on the run. Call it after loading a requested recording.
     pub fn finish_widget(&mut self, options: &mut Options) {
         self.take_window(options);
-        if let Some((asks, words)) = options.question.take() {
+        if let Some((asks, custom)) = options.question.take() {
             let given = link::read(&options.link).view.playhead;
-            let until = given.map(|_| self.playhead);
-            let question = Question::new(asks, words, until, &self.result);
-            // What is selected, and where the playhead stands, would be the answer.
-            (self.selected, self.playhead) = (None, question.until);
-            self.question = Some(question);
+            if given.is_none() {
+                self.playhead = question::default_pause(&self.result);
+            }
+            // The selected record would give the answer away.
+            self.selected = None;
+            self.until = Some(self.playhead);
+            self.question = Some(Prompt { asks, custom });
         }
         self.seek(self.playhead);
         self.history = Default::default();
         if let Some(opened) = self.opened.take() {
-            options.mistakes.extend(opened.mistakes.iter().map(meant));
+            options
+                .mistakes
+                .extend(opened.mistakes.iter().map(suggest_attribute));
         }
     }
 
@@ -74,41 +97,60 @@ impl Session {
         self.window = window;
     }
 
-    /// Whether every setting of a message can be so: of one with a wrong part nothing is done.
-    pub fn grants(&self, asked: &[Asked]) -> bool {
+    /// Whether all settings in a host message are valid. A message is applied whole or not at all.
+    pub fn accepts(&self, requests: &[Request]) -> bool {
         let mut settings = self.scenario.settings.clone();
-        asked.iter().all(|asked| match asked {
-            Asked::Set(name, value) => names::set(&mut settings, name, value).is_ok(),
+        requests.iter().all(|request| match request {
+            Request::Set(name, value) => names::set(&mut settings, name, value).is_ok(),
             _ => true,
         })
     }
 
-    /// What the page around a widget wishes, as a command; none for what is no matter of the session, or is so already.
-    pub fn wish(&self, asked: Asked) -> Option<Command> {
-        Some(match asked {
-            Asked::Theme(_) | Asked::Language(_) => return None,
-            Asked::At(Playhead::End) => Command::Last,
-            Asked::At(Playhead::At(at, position)) => {
-                let at = Millis(at);
-                Command::Seek(Instant { at, position })
-            }
-            Asked::Play(play) if play == self.playing() => return None,
-            Asked::Play(_) => Command::PlayPause,
-            Asked::Set(name, value) => {
-                let name = name.to_owned();
-                Command::SetSetting { name, value }
-            }
-        })
+    /// Applies a request of the host page. The theme and the language are not part of the session.
+    pub fn apply_request(&mut self, request: Request) {
+        self.apply(match request {
+            Request::At(Playhead::End) => Command::Last,
+            Request::At(Playhead::At(at, position)) => Command::Seek(Instant {
+                at: Millis(at),
+                position,
+            }),
+            Request::Play(play) if play != self.playing() => Command::PlayPause,
+            Request::Set(name, value) => Command::SetSetting {
+                name: name.to_owned(),
+                value,
+            },
+            Request::Play(_) | Request::Theme(_) | Request::Language(_) => return,
+        });
     }
 
-    /// The question is answered: the outcome is shown, and the playhead goes to its proof.
-    pub(super) fn answer_question(&mut self) {
-        let ready = |question: &&mut Question| question.is_ready() && !question.answered;
-        if let Some(question) = self.question.as_mut().filter(ready) {
-            question.answered = true;
-            self.focus_on_outcome();
-            self.seek(self.playhead);
+    /// The widget's question, until it is answered.
+    pub fn question(&self) -> Option<&Prompt> {
+        self.question.as_ref()
+    }
+
+    /// Closes the question and moves the playhead to the events that explain the outcome.
+    pub fn reveal_outcome(&mut self) {
+        if self.question.take().is_some() {
+            self.look_at_the_answer();
+            self.set_until(None);
         }
+    }
+
+    /// The instant after which the run is hidden from a reader who is asked to predict it.
+    pub fn until(&self) -> Option<Instant> {
+        self.until
+    }
+
+    /// Hides the run after an instant, or shows all of it for `None`.
+    pub fn set_until(&mut self, until: Option<Instant>) {
+        self.until = until;
+        self.seek(self.playhead);
+    }
+
+    /// Limits the diagrams and playback to a time range.
+    pub fn set_window(&mut self, window: Window) {
+        self.window = window;
+        self.seek(self.playhead);
     }
 
     /// The first instant that the clock shows.
@@ -119,7 +161,7 @@ impl Session {
         }
     }
 
-    /// The stretch that is shown when it is not all: from, to. What a question hides is not shown.
+    /// The visible time range, or `None` if the whole run is visible.
     pub fn shown(&self) -> Option<(Millis, Millis)> {
         let (from, to) = (self.window.from, self.last().at);
         let whole = from == Millis(0) && to >= self.result.end().at;
@@ -160,8 +202,8 @@ pub fn shown_panel(show: [bool; 3], open: Panel) -> Panel {
     Some(open).filter(is_shown).or(first).unwrap_or(open)
 }
 
-/// A mistake of the link as the author of a widget meant it: the name may have been meant for a widget's own.
-fn meant(mistake: &LinkError) -> LinkError {
+/// An unknown setting name may be a misspelled widget attribute.
+fn suggest_attribute(mistake: &LinkError) -> LinkError {
     let mut mistake = mistake.clone();
     if mistake.expected == Expected::SettingName {
         let near = nearest(&mistake.part, widget::NAMES.iter().copied());
@@ -173,7 +215,7 @@ fn meant(mistake: &LinkError) -> LinkError {
     mistake
 }
 
-/// What an author may write, in short.
+/// The attributes that an error message lists.
 const ATTRIBUTES: &[&str] = &[
     "scenario", "script", "show", "controls", "start", "end", "at", "question", "caption", "lang",
     "theme", "autoplay", "height", "acks",

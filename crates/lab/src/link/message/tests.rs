@@ -9,23 +9,23 @@ fn what_is_asked_for_in_order_is_read() {
     assert_eq!(
         read("highwater:1?theme=dark&lang=ko&at=530.2&play=on&elr=off"),
         Some(vec![
-            Asked::Theme("dark"),
-            Asked::Language("ko".to_owned()),
-            Asked::At(Playhead::At(530, 2)),
-            Asked::Play(true),
-            Asked::Set("eligible.leader.replicas", "off".to_owned()),
+            Request::Theme("dark"),
+            Request::Language("ko".to_owned()),
+            Request::At(Playhead::At(530, 2)),
+            Request::Play(true),
+            Request::Set("eligible.leader.replicas", "off".to_owned()),
         ])
     );
     assert_eq!(
         read("highwater:1?at=end"),
-        Some(vec![Asked::At(Playhead::End)])
+        Some(vec![Request::At(Playhead::End)])
     );
 }
 
 #[test]
 fn one_wrong_part_makes_it_no_message() {
-    let long = format!("{START}caption={}", "x".repeat(LONGEST));
-    let many = format!("{START}{}", "at=1&".repeat(MOST + 1));
+    let long = format!("{PREFIX}caption={}", "x".repeat(MAX_LENGTH));
+    let many = format!("{PREFIX}{}", "at=1&".repeat(MAX_PARTS + 1));
     for text in [
         "",
         "highwater:1?",
@@ -60,11 +60,11 @@ fn one_wrong_part_makes_it_no_message() {
 
 #[test]
 fn a_flood_is_held_back_and_the_gate_opens_again() {
-    let mut gate = Gate::default();
-    let through = (0..10_000).filter(|_| gate.lets_through(9_000.0)).count();
-    assert_eq!(through, Gate::THROUGH as usize);
-    assert!(!gate.lets_through(9_000.0 + f64::from(Gate::STRETCH) - 1.0));
-    assert!(gate.lets_through(9_000.0 + f64::from(Gate::STRETCH)));
+    let mut limiter = RateLimiter::default();
+    let through = (0..10_000).filter(|_| limiter.allows(9_000.0)).count();
+    assert_eq!(through, RateLimiter::LIMIT as usize);
+    assert!(!limiter.allows(9_000.0 + f64::from(RateLimiter::WINDOW_MS) - 1.0));
+    assert!(limiter.allows(9_000.0 + f64::from(RateLimiter::WINDOW_MS)));
 }
 
 proptest! {
@@ -73,10 +73,10 @@ proptest! {
     fn nothing_that_is_read_is_out_of_range(
         rest in "((theme|lang|at|play|acks|elr|__proto__|min.isr|\\PC{0,3})(=|%3D|)(dark|ko|on|end|[0-9.]{0,22}|%[0-9a-f]{2}|\\PC{0,3})&?){0,6}",
     ) {
-        for asked in read(&format!("{START}{rest}")).into_iter().flatten() {
-            match asked {
-                Asked::At(Playhead::At(at, _)) => prop_assert!(at <= 86_400_000),
-                Asked::Set(name, _) => prop_assert!(names::find(name).is_some()),
+        for request in read(&format!("{PREFIX}{rest}")).into_iter().flatten() {
+            match request {
+                Request::At(Playhead::At(at, _)) => prop_assert!(at <= 86_400_000),
+                Request::Set(name, _) => prop_assert!(names::find(name).is_some()),
                 _ => {}
             }
         }

@@ -104,11 +104,27 @@ fn what_is_wrong_is_named_with_what_to_write_instead() {
     assert_eq!(read("?theme=dark&theme=light").theme, "dark");
 }
 
+#[test]
+fn the_cluster_is_shown_only_on_request() {
+    for (query, timelines, cluster) in [
+        ("", [true; 3], false),
+        ("?show=cluster", [false; 3], true),
+        ("?show=Cluster,+lag", [false, true, false], true),
+    ] {
+        let options = read(query);
+        assert_eq!(
+            (options.show, options.cluster),
+            (timelines, cluster),
+            "{query}"
+        );
+    }
+}
+
 proptest! {
     #[test]
     fn anything_is_read(query in "(\\?|&|=|%|,|[a-z]{1,4}|show|end|caption|question|lost:|[0-9]{1,20}|\\PC){0,24}") {
         let options = read(&query);
-        prop_assert!(options.show.contains(&true));
+        prop_assert!(options.cluster || options.show.contains(&true));
         prop_assert!(options.caption.chars().count() <= LONGEST);
         for one in options.mistakes {
             prop_assert!(NAMES.contains(&one.part.as_str()), "{}", one.part);

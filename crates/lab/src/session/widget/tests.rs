@@ -1,8 +1,8 @@
-//! A widget's session: its clock, its question, what the page around it wishes.
+//! A widget's session: its clock, its question and host messages.
 
 use super::*;
 use crate::link::fuzz::{Harmed, Slowest};
-use crate::session::question::{Asks, NOBODY};
+use crate::link::message::{MAX_LENGTH, read as message};
 
 fn open(query: &str) -> (Session, Vec<(String, String)>) {
     let (session, options) = Session::of_widget(query);
@@ -98,64 +98,30 @@ fn a_question_hides_what_comes_after_it_until_it_is_answered() {
     assert_eq!((session.selected(), session.playhead()), (None, until));
     session.apply(Command::Last);
     assert_eq!(session.playhead(), until);
-    session.apply(Command::Choose(0));
-    session.apply(Command::Choose(99));
-    session.apply(Command::Choose(2));
-    session.apply(Command::Choose(0));
-    session.apply(Command::Answer);
-    let question = session.question().expect("a question");
-    assert!(question.answered && question.is_right());
+    session.reveal_outcome();
     assert_eq!(session.until(), None);
     assert_eq!(session.selected(), Some(3));
     session.apply(Command::Last);
     assert_eq!(session.playhead(), session.result().end());
-    // Another run is another question.
-    session.apply(Command::SetSetting {
-        name: "acks".to_owned(),
-        value: "all".to_owned(),
-    });
     assert!(session.question().is_none());
 }
 
 #[test]
-fn what_is_right_is_what_the_run_came_to() {
-    let asked = |query: &str| open(query).0.question().cloned().expect("a question");
-    let right = |query: &str| -> Vec<u64> {
-        let choices = asked(query).choices.into_iter();
-        choices
-            .filter(|(_, right)| *right)
-            .map(|(what, _)| what)
-            .collect()
-    };
-    assert_eq!(right("?scenario=acknowledged-by-one&question=lost"), [3]);
+fn an_author_can_word_and_place_the_question() {
+    let (session, _) = open("?scenario=acknowledged-by-one&at=12.1&question=leader:Who%3F");
+    let prompt = session.question().expect("a question");
+    assert_eq!(prompt.wording(&Text::english()), "Who?");
     assert_eq!(
-        right("?scenario=acknowledged-by-one&question=acknowledged"),
-        [1, 2, 3, 4]
-    );
-    assert_eq!(
-        right("?scenario=acknowledged-by-one&question=visible"),
-        [1, 2, 4]
-    );
-    assert_eq!(right("?scenario=acknowledged-by-one&question=leader"), [2]);
-    assert_eq!(right("?scenario=state-e&question=leader"), [NOBODY]);
-    let mut leader = asked("?scenario=state-e&question=leader:Who?");
-    assert_eq!((leader.asks, leader.words.as_str()), (Asks::Leader, "Who?"));
-    assert!(!leader.is_ready());
-    leader.choose(0);
-    leader.choose(1);
-    assert_eq!(leader.chosen, [false, true, false, false]);
-    let given = asked("?scenario=acknowledged-by-one&at=12.1&question=lost");
-    assert_eq!(
-        given.until,
-        Instant {
-            at: Millis(12),
-            position: 1
-        }
+        session.until(),
+        Some(Instant {
+            position: 1,
+            ..at(12)
+        })
     );
 }
 
 #[test]
-fn wishes_are_commands() {
+fn host_requests_change_the_session() {
     let (mut session, _) = open("?scenario=state-e");
     for text in [
         "highwater:1?at=10",
@@ -164,16 +130,14 @@ fn wishes_are_commands() {
         "highwater:1?play=off",
     ] {
         for asked in message(text).expect("a message") {
-            if let Some(command) = session.wish(asked) {
-                session.apply(command);
-            }
+            session.apply_request(asked);
         }
     }
     assert_eq!(session.playhead(), at(10));
     assert_eq!(session.result().verdict.acknowledged_lost().count(), 1);
 }
 
-/// `HIGHWATER_FUZZ=10000000 cargo test --release -p highwater widget::tests::fuzz -- --nocapture` sends so many.
+/// `HIGHWATER_FUZZ=10000000 cargo test --release -p highwater-lab widget::tests::fuzz -- --nocapture` sends so many.
 #[test]
 fn fuzzed_messages_are_obeyed_or_ignored() {
     let count = Harmed::count(20_000);
@@ -196,22 +160,16 @@ fn fuzzed_messages_are_obeyed_or_ignored() {
             continue;
         };
         obeyed += 1;
-        assert!(
-            text.len() <= LONGEST_MESSAGE && !asked.is_empty(),
-            "{text:?}"
-        );
+        assert!(text.len() <= MAX_LENGTH && !asked.is_empty(), "{text:?}");
         for asked in asked {
-            let is_setting = matches!(asked, Asked::Set(..));
+            let is_setting = matches!(asked, Request::Set(..));
             // A run for each setting would be a test of the model: it has its own.
             if is_setting && set >= 2_000 {
                 continue;
             }
             set += u64::from(is_setting);
-            let Some(command) = session.wish(asked) else {
-                continue;
-            };
             let mut session = session.clone();
-            session.apply(command);
+            session.apply_request(asked);
             moved += u64::from(session.playhead() != before);
             let (from, to) = (Millis(5), session.result().end().at);
             assert!((from..=to).contains(&session.playhead().at), "{text:?}");
@@ -229,9 +187,9 @@ fn fuzzed_messages_are_obeyed_or_ignored() {
 #[test]
 fn a_message_with_one_wrong_setting_is_not_granted() {
     let session = Session::default();
-    let grants = |text: &str| session.grants(&message(text).expect(text));
-    assert!(grants("highwater:1?acks=0&at=0"));
+    let accepts = |text: &str| session.accepts(&message(text).expect(text));
+    assert!(accepts("highwater:1?acks=0&at=0"));
     for wrong in ["highwater:1?acks=9&at=0", "highwater:1?at=10&acks=9"] {
-        assert!(!grants(wrong), "{wrong}");
+        assert!(!accepts(wrong), "{wrong}");
     }
 }

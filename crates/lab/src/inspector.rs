@@ -1,0 +1,127 @@
+//! The internal state of the cluster at an instant, and what an operator would see of it.
+
+mod broker;
+mod controller;
+mod table;
+#[cfg(test)]
+mod tests;
+
+use highwater_core::kafka::context::Context;
+use highwater_core::kafka::ids::MessageId;
+use highwater_core::operator::{self, Topic};
+use highwater_core::sim::{Instant, MessageRecord, Run};
+use highwater_i18n::Text;
+
+pub use table::Table;
+
+use crate::message_fields::{Field, fields, name, node};
+
+const RECENT_MESSAGES: usize = 16;
+const TAIL_LINES: usize = 200;
+
+/// The state of the replicas, then that of the controller.
+pub fn tables(text: &Text, run: &Run, instant: Instant) -> Vec<Table> {
+    let state = run.at(instant);
+    let cluster = state.cluster();
+    let context = Context {
+        settings: &cluster.settings,
+        now: state.simulation.now,
+    };
+    let assigned = &cluster.controller.partition.replicas;
+    let replicas: Vec<_> = cluster
+        .brokers
+        .iter()
+        .filter(|broker| assigned.contains(&broker.id))
+        .collect();
+    let mut tables = vec![broker::overview(&replicas, &context)];
+    tables.extend(replicas.iter().copied().map(broker::log));
+    for replica in replicas {
+        if let Some(leader) = replica.leader() {
+            tables.push(broker::followers(text, replica, leader, &context));
+            tables.push(broker::delayed_produce(replica, leader));
+        }
+        if replica.leader().is_some() || !replica.parked_fetches.is_empty() {
+            tables.push(broker::delayed_fetch(replica));
+        }
+    }
+    tables.extend([
+        controller::partition(cluster),
+        controller::sessions(cluster),
+    ]);
+    tables
+}
+
+/// A message as far as it is known at an instant.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RecentMessage {
+    /// Its id in the run.
+    pub id: MessageId,
+    /// Times, route and type. `×` marks a lost message and `…` one in flight.
+    pub summary: String,
+    /// Its protocol fields.
+    pub fields: Vec<Field>,
+}
+
+/// The last messages sent up to `instant`, newest first.
+pub fn recent_messages(run: &Run, instant: Instant) -> Vec<RecentMessage> {
+    let happened = run.events_before(instant);
+    let describe = |record: &MessageRecord| {
+        let ended = record
+            .end_event
+            .is_some_and(|end| (end.0 as usize) < happened);
+        let arrival = match record.arrived_at {
+            _ if !ended => "…".to_owned(),
+            Some(at) => format!("→ {at} ms"),
+            None => "×".to_owned(),
+        };
+        let message = &record.message;
+        let (from, to, kind) = (node(message.from), node(message.to), name(&message.body));
+        RecentMessage {
+            id: record.id,
+            summary: format!("{} ms {arrival} · {from} → {to}: {kind}", record.sent_at),
+            fields: fields(&message.body),
+        }
+    };
+    let sent = run
+        .messages
+        .partition_point(|record| (record.sent_event.0 as usize) < happened);
+    run.messages[..sent]
+        .iter()
+        .rev()
+        .take(RECENT_MESSAGES)
+        .map(describe)
+        .collect()
+}
+
+/// The output of a command, a file or a list of metrics, in Kafka's own format.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Output {
+    /// The command, or the process and the file.
+    pub title: String,
+    /// The complete text.
+    pub content: String,
+}
+
+impl Output {
+    /// The last lines, with an ellipsis for any that are left out.
+    pub fn tail(&self) -> String {
+        match self.content.rmatch_indices('\n').nth(TAIL_LINES) {
+            Some((cut, _)) => format!("…{}", &self.content[cut..]),
+            None => self.content.clone(),
+        }
+    }
+}
+
+/// Everything that an operator could look at.
+pub fn operator_outputs(run: &Run, instant: Instant) -> Vec<Output> {
+    let topic = Topic::default();
+    let sections = operator::sections(&operator::view(run, instant, &topic), &topic);
+    let outputs = sections.into_iter().map(|section| Output {
+        title: match section.origin {
+            Some(origin) => format!("{origin}: {}", section.name),
+            None => section.name,
+        },
+        content: section.text,
+    });
+    outputs.collect()
+}

@@ -1,0 +1,103 @@
+//! Tables of the controller's state.
+
+use highwater_core::kafka::cluster::Cluster;
+use highwater_core::kafka::ids::BrokerId;
+use highwater_i18n::Key;
+
+use super::table::Table;
+use crate::message_fields::or_minus_one;
+
+pub fn partition(cluster: &Cluster) -> Table {
+    let controller = &cluster.controller;
+    let (partition, config) = (&controller.partition, &controller.config);
+    let ids = |ids: &[BrokerId]| {
+        ids.iter()
+            .map(ToString::to_string)
+            .collect::<Vec<_>>()
+            .join(",")
+    };
+    let fields = [
+        (
+            "controller running",
+            controller.running.to_string(),
+            Key::MeansProcess,
+        ),
+        ("replicas", ids(&partition.replicas), Key::MeansReplicas),
+        ("isr", partition.isr.to_string(), Key::FieldIsr),
+        ("elr", partition.elr.to_string(), Key::FieldElr),
+        (
+            "lastKnownElr",
+            ids(&partition.last_known_elr),
+            Key::MeansLastKnownElr,
+        ),
+        ("leader", or_minus_one(partition.leader), Key::FieldLeaderId),
+        (
+            "leaderRecoveryState",
+            partition.recovery.name().to_owned(),
+            Key::FieldRecovery,
+        ),
+        (
+            "leaderEpoch",
+            partition.leader_epoch.to_string(),
+            Key::FieldLeaderEpoch,
+        ),
+        (
+            "partitionEpoch",
+            partition.partition_epoch.to_string(),
+            Key::FieldPartitionEpoch,
+        ),
+        (
+            "min.insync.replicas",
+            config.min_insync_replicas.to_string(),
+            Key::FieldMinIsr,
+        ),
+        (
+            "effective min ISR",
+            controller.effective_min_isr().to_string(),
+            Key::MeansEffectiveMin,
+        ),
+        (
+            "unclean.leader.election.enable",
+            config.unclean_leader_election.to_string(),
+            Key::MeansUnclean,
+        ),
+    ];
+    Table::from_fields(
+        "controller: PartitionRegistration",
+        Key::AboutPartition,
+        &fields,
+    )
+}
+
+pub fn sessions(cluster: &Cluster) -> Table {
+    let columns = [
+        ("broker", Key::FieldBrokerId),
+        ("state", Key::MeansState),
+        ("brokerEpoch", Key::FieldBrokerEpoch),
+        ("fenced", Key::FieldIsFenced),
+        ("inControlledShutdown", Key::MeansShutdown),
+        ("metadata offset", Key::FieldMetadataOffset),
+        ("lastContact ms", Key::MeansLastContact),
+        ("session ends ms", Key::MeansSessionEnd),
+    ];
+    let rows = cluster.controller.brokers.iter().map(|(id, broker)| {
+        let state = cluster.controller.broker_state(*id);
+        let expiry = broker.last_contact.plus(cluster.settings.session_timeout);
+        [
+            id.to_string(),
+            state.map_or("-", |state| state.name()).to_owned(),
+            broker.epoch.to_string(),
+            broker.fenced.to_string(),
+            broker.in_controlled_shutdown.to_string(),
+            broker.metadata_offset.to_string(),
+            broker.last_contact.to_string(),
+            if broker.fenced {
+                "-".to_owned()
+            } else {
+                expiry.to_string()
+            },
+        ]
+    });
+    let name = "controller: BrokerRegistration, BrokerHeartbeatManager";
+    Table::new(name, Key::AboutSessions, columns, rows)
+}

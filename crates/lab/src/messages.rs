@@ -1,0 +1,152 @@
+//! Describes the requests and responses of a run, and navigates between them.
+
+use highwater_core::kafka::event::{Event, EventKind, Loss};
+use highwater_core::kafka::ids::{MessageId, Millis};
+use highwater_core::sim::{MessageRecord, Run};
+use highwater_diagram::clock::significant;
+use highwater_diagram::messages::Diagram;
+use highwater_diagram::messages::idle::loss;
+use highwater_diagram::messages::says::says;
+use highwater_i18n::{Text, say};
+
+use crate::message_fields;
+
+const MAX_EFFECTS: usize = 8;
+
+/// Looks up a message.
+pub fn find(run: &Run, id: MessageId) -> Option<&MessageRecord> {
+    run.messages.get(id.0 as usize)
+}
+
+/// The response to a request, or the request of a response.
+pub fn counterpart(run: &Run, id: MessageId) -> Option<&MessageRecord> {
+    match find(run, id)?.message.reply_to {
+        Some(request) => find(run, request),
+        None => run
+            .messages
+            .iter()
+            .skip(id.0 as usize)
+            .find(|later| later.message.reply_to == Some(id)),
+    }
+}
+
+/// One line with the route, content and delivery of a message.
+pub fn summary(text: &Text, run: &Run, record: &MessageRecord) -> String {
+    let (label, _) = says(&record.message.body);
+    let name = message_fields::name(&record.message.body);
+    let content = if name.starts_with(&label) || label.starts_with(name) {
+        name.to_owned()
+    } else {
+        format!("{name} ({label})")
+    };
+    format!(
+        "{}: {content} · {}",
+        route(text, record),
+        delivery(text, run, record)
+    )
+}
+
+/// The sender and the receiver.
+pub fn route(text: &Text, record: &MessageRecord) -> String {
+    say!(
+        text,
+        MessageRoute,
+        from = record.message.from,
+        to = record.message.to
+    )
+}
+
+/// When a message was sent, and when it arrived or why it did not.
+pub fn delivery(text: &Text, run: &Run, record: &MessageRecord) -> String {
+    let sent = record.sent_at;
+    match (record.arrived_at, loss(run, record)) {
+        (Some(at), _) => say!(text, DeliveryArrived, sent = sent, at = at),
+        (None, None) => say!(text, DeliveryPending, sent = sent),
+        (None, Some(Loss::Dropped)) => say!(text, DeliveryDropped, sent = sent),
+        (None, Some(Loss::LinkCut)) => say!(text, DeliveryCut, sent = sent),
+        (None, Some(Loss::ReceiverDown)) => say!(text, DeliveryDown, sent = sent),
+        (None, Some(Loss::ConnectionClosed)) => say!(text, DeliveryClosed, sent = sent),
+    }
+}
+
+/// The first notable events that a message caused on arrival; `None` if it never arrived.
+pub fn effects<'a>(run: &'a Run, record: &MessageRecord) -> Option<Vec<&'a Event>> {
+    let arrival = record.arrived_at.and(record.end_event)?;
+    let mut causes = vec![arrival];
+    let mut effects = Vec::new();
+    for event in run.events.iter().skip(arrival.0 as usize + 1) {
+        if effects.len() == MAX_EFFECTS || matches!(event.kind, EventKind::MessageArrived { .. }) {
+            break;
+        }
+        if event
+            .cause
+            .trigger
+            .is_some_and(|trigger| causes.contains(&trigger))
+        {
+            causes.push(event.id);
+            effects.extend(is_notable(event).then_some(event));
+        }
+    }
+    Some(effects)
+}
+
+fn is_notable(event: &Event) -> bool {
+    significant(event)
+        || matches!(
+            event.kind,
+            EventKind::FollowerStateUpdated { .. }
+                | EventKind::FetchParked { .. }
+                | EventKind::HwHeld { .. }
+                | EventKind::MessageIgnored { .. }
+        )
+}
+
+/// A keyboard move between the messages of a diagram.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Move {
+    /// To the first message.
+    First,
+    /// To the previous message.
+    Previous,
+    /// To the next message.
+    Next,
+    /// To the last message.
+    Last,
+    /// Between a request and its response.
+    Counterpart,
+}
+
+impl Move {
+    /// The message that the move selects. Without a selection in the diagram, it starts at the playhead.
+    pub fn target(
+        self,
+        run: &Run,
+        diagram: &Diagram,
+        selected: Option<MessageId>,
+        playhead: Millis,
+    ) -> Option<MessageId> {
+        let bundles = diagram.arrows.iter();
+        let mut order = bundles
+            .flat_map(|arrow| [&arrow.message].into_iter().chain(&arrow.others))
+            .copied();
+        let is_drawn = |id: &MessageId| diagram.arrow(*id).is_some();
+        match (self, selected.filter(is_drawn)) {
+            (Move::First, _) => order.next(),
+            (Move::Last, _) => order.next_back(),
+            (Move::Next, Some(id)) => order.skip_while(|other| *other != id).nth(1),
+            (Move::Previous, Some(id)) => order.rev().skip_while(|other| *other != id).nth(1),
+            (Move::Counterpart, Some(id)) => {
+                counterpart(run, id).map(|other| other.id).filter(is_drawn)
+            }
+            (_, None) => {
+                let last = order.clone().next_back();
+                order
+                    .find(|id| find(run, *id).is_some_and(|record| record.sent_at >= playhead))
+                    .or(last)
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,113 @@
+use std::collections::BTreeSet;
+use std::iter::successors;
+
+use highwater_core::kafka::message::Body;
+use highwater_core::{scenario, sim};
+use highwater_diagram::messages::idle::Reading;
+use highwater_diagram::messages::{Names, Room};
+
+use super::*;
+
+fn failover() -> Run {
+    let script = include_str!("../../../../scenarios/acknowledged-by-one.hw");
+    sim::run(&scenario::parse(script).expect("a valid script"))
+}
+
+#[test]
+fn every_message_has_distinct_fields() {
+    let mut kinds = BTreeSet::new();
+    for record in &failover().messages {
+        let body = &record.message.body;
+        let fields = message_fields::fields(body);
+        assert_eq!(
+            fields.is_empty(),
+            matches!(body, Body::Disconnected),
+            "{body:?}"
+        );
+        let names: BTreeSet<_> = fields.iter().map(|field| field.name).collect();
+        assert_eq!(names.len(), fields.len(), "{body:?}");
+        kinds.insert(message_fields::name(body));
+    }
+    assert!(kinds.len() >= 11, "{kinds:?}");
+}
+
+#[test]
+fn only_followers_send_their_log_start_offset() {
+    let mut seen = BTreeSet::new();
+    for record in &failover().messages {
+        if let Body::FetchRequest(request) = &record.message.body {
+            let fields = message_fields::fields(&record.message.body);
+            let start = fields
+                .into_iter()
+                .find(|field| field.name == "logStartOffset");
+            seen.insert((request.replica.is_some(), start.expect("the field").value));
+        }
+    }
+    assert_eq!(
+        seen,
+        [(false, "-1".to_owned()), (true, "0".to_owned())].into()
+    );
+}
+
+#[test]
+fn a_produce_request_has_a_response_and_effects() {
+    let run = failover();
+    let is_produce =
+        |record: &&MessageRecord| matches!(record.message.body, Body::ProduceRequest(_));
+    let request = run.messages.iter().find(is_produce).expect("a request");
+    let line = summary(&Text::english(), &run, request);
+    assert!(
+        line.contains("broker 1: ProduceRequest") && line.ends_with("arrived at 1 ms"),
+        "{line}"
+    );
+    let response = counterpart(&run, request.id).expect("a response");
+    assert!(matches!(response.message.body, Body::ProduceResponse(_)));
+    assert_eq!(
+        counterpart(&run, response.id).map(|record| record.id),
+        Some(request.id)
+    );
+    let caused = effects(&run, request).expect("it arrived");
+    assert!(
+        caused
+            .iter()
+            .any(|event| matches!(event.kind, EventKind::Appended { .. }))
+    );
+    let lost = run
+        .messages
+        .iter()
+        .find(|record| loss(&run, record).is_some());
+    assert!(effects(&run, lost.expect("a lost message")).is_none());
+}
+
+#[test]
+fn moves_visit_every_drawn_message_in_both_directions() {
+    let run = failover();
+    let room = Room {
+        left: 3_780,
+        right: 10_720,
+        top: 1_040,
+        fold: 300,
+        ..Room::default()
+    };
+    let diagram = Diagram::new(&[&run], &Reading::new(&run), &room, &Names::default());
+    let go = |step: Move, from| step.target(&run, &diagram, from, Millis(522));
+    let walk =
+        |start, step| successors(go(start, None), |id| go(step, Some(*id))).collect::<Vec<_>>();
+    let forward = walk(Move::First, Move::Next);
+    assert_eq!(
+        forward.len(),
+        diagram
+            .arrows
+            .iter()
+            .map(|arrow| 1 + arrow.others.len())
+            .sum::<usize>()
+    );
+    assert!(
+        forward
+            .into_iter()
+            .rev()
+            .eq(walk(Move::Last, Move::Previous))
+    );
+    let at_playhead = go(Move::Next, None).and_then(|id| find(&run, id));
+    assert_eq!(at_playhead.map(|record| record.sent_at), Some(Millis(522)));
+}

@@ -1,0 +1,254 @@
+//! Generates the code that an author pastes into a post to embed a widget.
+
+mod form;
+mod platform;
+#[cfg(test)]
+mod tests;
+
+use highwater_i18n::{Key, Text, say};
+
+pub use form::EmbedForm;
+pub use platform::Platform;
+
+use crate::link::{self, query};
+use crate::session::Session;
+
+/// The view does not fit in a URL.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("the URL has {length} characters; the limit is {}", link::LONGEST)]
+pub struct UrlTooLong {
+    /// The length of the longest URL in the snippet.
+    pub length: usize,
+}
+
+/// A view of the lab with the author's choices for embedding it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Embed {
+    form: EmbedForm,
+    site: String,
+    query: String,
+    title: String,
+    file_stem: String,
+}
+
+impl Embed {
+    /// `site` is the URL of this copy of Highwater, with a trailing slash. `text` is the widget's language.
+    pub fn new(
+        session: &Session,
+        text: &Text,
+        site: &str,
+        form: EmbedForm,
+    ) -> Result<Embed, UrlTooLong> {
+        let query = session.link(Some(form.locale.folder()));
+        let name = match link::read(&query).view.content {
+            link::Content::Library(id) | link::Content::Recording(id) => id,
+            link::Content::Script(_) => session.scenario().title.clone(),
+        };
+        let embed = Embed {
+            form,
+            site: site.to_owned(),
+            query,
+            title: crate::session::query::name(text, session),
+            file_stem: file_stem(&name),
+        };
+        match embed.frame_url().len() {
+            length if length > link::LONGEST => Err(UrlTooLong { length }),
+            _ => Ok(embed),
+        }
+    }
+
+    /// The URL of the widget on its own.
+    pub fn frame_url(&self) -> String {
+        self.widget_url(self.form.attributes())
+    }
+
+    /// The URL of a preview that is sized to its content, inside a page with the given theme.
+    pub fn preview_url(&self, page_theme: Option<String>) -> String {
+        let mut attributes = self.form.attributes();
+        attributes.push(("height", "auto".to_owned()));
+        let inherited = page_theme.filter(|_| self.form.theme == "auto");
+        attributes.extend(inherited.map(|theme| ("theme", theme)));
+        self.widget_url(attributes)
+    }
+
+    /// The file name of the picture that the author has to publish, if the snippet needs one.
+    pub fn picture_file(&self) -> Option<String> {
+        let platform = self.form.platform;
+        let fallback = platform.runs_scripts() && (self.form.picture || self.form.load_on_touch);
+        let needed = fallback || (platform.needs_picture() && !self.is_netlify_embed());
+        let extension = if platform.accepts_svg() { "svg" } else { "png" };
+        needed.then(|| format!("{}.{extension}", self.file_stem))
+    }
+
+    /// The path and content of a file that the author adds to the site once.
+    pub fn setup(&self) -> Option<(&'static str, String)> {
+        // `relURL` keeps pictures working on a site below a sub-path.
+        const SHORTCODE: &str = r#"<highwater-lab {{ .Get 0 | safeHTMLAttr }}>
+  {{ replace .Inner `src="/highwater/` (printf `src="%s` (relURL "highwater/")) | safeHTML }}
+</highwater-lab>"#;
+        let content = format!("{}\n{SHORTCODE}", self.script_tag());
+        (self.form.platform == Platform::Hugo)
+            .then_some(("layouts/shortcodes/highwater.html", content))
+    }
+
+    /// The code for the post. `alt` describes the picture; `height` is that of a plain frame, in px.
+    pub fn code(&self, alt: &str, height: u32) -> String {
+        let platform = self.form.platform;
+        let (script, attributes, fallback) = (
+            self.script_tag(),
+            self.element_attributes(),
+            self.fallback(alt),
+        );
+        let element = format!("<highwater-lab {attributes}>\n  {fallback}\n</highwater-lab>");
+        match platform {
+            Platform::Html | Platform::WordPress => format!("{script}\n{element}"),
+            Platform::Frame | Platform::Tistory => format!(
+                r#"<iframe src="{}" title="{}" loading="lazy" style="width:100%;height:{height}px;border:0"></iframe>"#,
+                platform.escape_attribute(&self.frame_url()),
+                platform.escape_attribute(&self.title),
+            ),
+            Platform::Hugo => {
+                format!("{{{{< highwater `{attributes}` >}}}}{fallback}{{{{< /highwater >}}}}")
+            }
+            Platform::Jekyll => format!("<div>\n{script}\n{element}\n</div>"),
+            Platform::Mdx => format!("{script}\n\n{element}"),
+            Platform::Notion => format!("{}\n\n{}", self.frame_url(), self.lab_url()),
+            Platform::Medium => self.lab_url(),
+            Platform::DevTo if self.is_netlify_embed() => {
+                format!("{{% embed {} %}}", self.frame_url())
+            }
+            Platform::DevTo | Platform::Velog => self.markdown_picture(alt),
+        }
+    }
+
+    /// Where the code and the picture go.
+    pub fn instructions(&self, text: &Text) -> String {
+        let platform = self.form.platform;
+        let note = if self.is_netlify_embed() {
+            Key::EmbedNoteNetlify
+        } else {
+            platform.note()
+        };
+        let picture = self.picture_file().and_then(|file| match platform {
+            Platform::Html => Some(say!(text, EmbedPictureBeside, file = file)),
+            Platform::Hugo => Some(say!(
+                text,
+                EmbedPicturePath,
+                path = format!("static/highwater/{file}")
+            )),
+            Platform::Jekyll => Some(say!(
+                text,
+                EmbedPicturePath,
+                path = format!("assets/highwater/{file}")
+            )),
+            Platform::Mdx => Some(say!(text, EmbedPictureMdx, file = file)),
+            Platform::WordPress => Some(say!(text, EmbedPictureWordPress, file = file)),
+            Platform::Velog | Platform::DevTo => Some(say!(text, EmbedPictureUpload, file = file)),
+            Platform::Frame | Platform::Tistory | Platform::Notion | Platform::Medium => None,
+        });
+        let omits_messages = link::read(&self.query).view.messages && !platform.needs_picture();
+        let messages = omits_messages.then(|| say!(text, EmbedNoMessages));
+        text.sentences(
+            [text.fill(note, &[])]
+                .into_iter()
+                .chain(picture)
+                .chain(messages),
+        )
+    }
+
+    fn lab_url(&self) -> String {
+        format!("{}{}", self.site, self.query)
+    }
+
+    fn widget_url(&self, attributes: Vec<(&str, String)>) -> String {
+        // The version stays last, where it shields the other values from punctuation after a pasted link.
+        let (view, version) = self.query.rsplit_once('&').unwrap_or((&self.query, ""));
+        let mut url = format!("{}embed.html{view}", self.site);
+        for (name, value) in attributes {
+            url.extend(["&", name, "="]);
+            query::encode(&mut url, &value);
+        }
+        url + "&" + version
+    }
+
+    fn is_netlify_embed(&self) -> bool {
+        let host = self.site.split('/').nth(2).unwrap_or_default();
+        self.form.platform == Platform::DevTo && host.ends_with(".netlify.app")
+    }
+
+    fn script_tag(&self) -> String {
+        let site = self.form.platform.escape_attribute(&self.site);
+        format!(r#"<script async src="{site}embed.js"></script>"#)
+    }
+
+    fn element_attributes(&self) -> String {
+        let mut attributes = self.form.attributes();
+        attributes.push(("lang", self.form.locale.folder().to_owned()));
+        if self.form.load_on_touch {
+            attributes.push(("load", "touch".to_owned()));
+        }
+        let written = attributes.iter().map(|(name, value)| {
+            format!(r#"{name}="{}""#, self.form.platform.escape_attribute(value))
+        });
+        written.collect::<Vec<_>>().join(" ")
+    }
+
+    /// The link inside the element, for readers who get no widget.
+    fn fallback(&self, alt: &str) -> String {
+        let platform = self.form.platform;
+        let content = match self.picture_file() {
+            Some(file) => {
+                let source = match self.form.picture_url.trim() {
+                    "" => platform.picture_source(&file),
+                    url => platform.escape_attribute(url),
+                };
+                let end = match platform {
+                    Platform::Mdx => r#"style={{maxWidth: "100%"}} />"#,
+                    _ => r#"style="max-width:100%">"#,
+                };
+                format!(
+                    r#"<img src="{source}" alt="{}" {end}"#,
+                    platform.escape_attribute(alt)
+                )
+            }
+            None => platform.escape_text(&self.title),
+        };
+        format!(
+            r#"<a href="{}">{content}</a>"#,
+            platform.escape_attribute(&self.lab_url())
+        )
+    }
+
+    fn markdown_picture(&self, alt: &str) -> String {
+        let target = |url: &str| {
+            url.replace(' ', "%20")
+                .replace('(', "%28")
+                .replace(')', "%29")
+        };
+        let source = match self.form.picture_url.trim() {
+            "" => self.picture_file().unwrap_or_default(),
+            url => target(url),
+        };
+        let escape = |c| {
+            "[]\\`*_{}<>%&"
+                .contains(c)
+                .then_some('\\')
+                .into_iter()
+                .chain([c])
+        };
+        let alt: String = alt.chars().flat_map(escape).collect();
+        format!("[![{alt}]({source})]({})", target(&self.lab_url()))
+    }
+}
+
+/// A name that every file system and URL accepts unchanged.
+fn file_stem(name: &str) -> String {
+    let words = name
+        .split(|c: char| !c.is_ascii_alphanumeric())
+        .filter(|word| !word.is_empty());
+    let slug = words.collect::<Vec<_>>().join("-").to_ascii_lowercase();
+    format!(
+        "highwater-{}",
+        if slug.is_empty() { "script" } else { &slug }
+    )
+}

@@ -1,0 +1,102 @@
+//! The fields of the embed dialog.
+
+use highwater_i18n::Locale;
+
+use super::platform::Platform;
+use crate::link::widget::{TOGGLES, VIEWS};
+
+/// What a widget shows without a `show` attribute: the three timelines.
+const DEFAULT_VIEWS: [bool; 4] = [true, true, true, false];
+
+/// An author's choices. Text is kept as typed; the widget itself reports invalid values.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EmbedForm {
+    /// Where the snippet goes.
+    pub platform: Platform,
+    /// Which of [`VIEWS`] are shown.
+    pub views: [bool; 4],
+    /// Which of [`TOGGLES`] the reader gets.
+    pub toggles: [bool; 4],
+    /// The kind of question; empty for none.
+    pub question: &'static str,
+    /// The start of the time range.
+    pub start: String,
+    /// The end of the time range.
+    pub end: String,
+    /// The caption.
+    pub caption: String,
+    /// The widget's language.
+    pub locale: Locale,
+    /// `auto`, `light` or `dark`.
+    pub theme: &'static str,
+    /// Whether the fallback link holds a picture.
+    pub picture: bool,
+    /// Whether the picture stays until the reader interacts with it.
+    pub load_on_touch: bool,
+    /// The URL of the uploaded picture; empty for the platform's usual place.
+    pub picture_url: String,
+}
+
+impl EmbedForm {
+    /// The choices that match a widget without attributes.
+    pub fn new(locale: Locale) -> EmbedForm {
+        EmbedForm {
+            platform: Platform::Html,
+            views: DEFAULT_VIEWS,
+            toggles: [true; 4],
+            question: "",
+            start: String::new(),
+            end: String::new(),
+            caption: String::new(),
+            locale,
+            theme: "auto",
+            picture: false,
+            load_on_touch: false,
+            picture_url: String::new(),
+        }
+    }
+
+    /// Shows or hides one of [`VIEWS`]. The last visible view cannot be hidden.
+    pub fn set_view(&mut self, index: usize, shown: bool) {
+        self.views[index] = shown;
+        self.views[index] |= !self.views.contains(&true);
+    }
+
+    /// The widget attributes that differ from their defaults.
+    pub(super) fn attributes(&self) -> Vec<(&'static str, String)> {
+        let list = |names: &[&str], chosen: [bool; 4]| {
+            let names: Vec<_> = names
+                .iter()
+                .zip(chosen)
+                .filter_map(|(name, on)| on.then_some(*name))
+                .collect();
+            if names.is_empty() {
+                "none".to_owned()
+            } else {
+                names.join(",")
+            }
+        };
+        let unless =
+            |value: &str, default| (value.trim() != default).then(|| value.trim().to_owned());
+        [
+            (
+                "show",
+                (self.views != DEFAULT_VIEWS).then(|| list(VIEWS, self.views)),
+            ),
+            (
+                "controls",
+                self.toggles
+                    .contains(&false)
+                    .then(|| list(TOGGLES, self.toggles)),
+            ),
+            ("question", unless(self.question, "")),
+            ("start", unless(&self.start, "")),
+            ("end", unless(&self.end, "")),
+            ("caption", unless(&self.caption, "")),
+            ("theme", unless(self.theme, "auto")),
+        ]
+        .into_iter()
+        .filter_map(|(name, value)| Some((name, value?)))
+        .collect()
+    }
+}

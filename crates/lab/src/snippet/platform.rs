@@ -1,0 +1,143 @@
+//! Publishing platforms and what each allows in a post.
+
+use highwater_i18n::Key;
+
+/// Where a snippet is pasted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Platform {
+    /// Any page that may load scripts.
+    Html,
+    /// Any page that allows frames.
+    Frame,
+    /// Hugo, through a shortcode.
+    Hugo,
+    /// Jekyll, including GitHub Pages.
+    Jekyll,
+    /// MDX, as in Docusaurus, Astro and Next.js.
+    Mdx,
+    /// Tistory's HTML mode.
+    Tistory,
+    /// A Custom HTML block.
+    WordPress,
+    /// An embed block.
+    Notion,
+    /// Medium: a linked picture.
+    Medium,
+    /// velog: a linked picture.
+    Velog,
+    /// dev.to: a linked picture, or a frame from netlify.app.
+    DevTo,
+}
+
+impl Platform {
+    /// All platforms, in menu order.
+    pub const ALL: [Platform; 11] = [
+        Self::Html,
+        Self::Frame,
+        Self::Hugo,
+        Self::Jekyll,
+        Self::Mdx,
+        Self::Tistory,
+        Self::WordPress,
+        Self::Notion,
+        Self::Medium,
+        Self::Velog,
+        Self::DevTo,
+    ];
+
+    /// The name in the menu.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Html => "HTML",
+            Self::Frame => "HTML (iframe)",
+            Self::Hugo => "Hugo",
+            Self::Jekyll => "Jekyll",
+            Self::Mdx => "MDX",
+            Self::Tistory => "Tistory",
+            Self::WordPress => "WordPress",
+            Self::Notion => "Notion",
+            Self::Medium => "Medium",
+            Self::Velog => "velog",
+            Self::DevTo => "dev.to",
+        }
+    }
+
+    pub(super) fn note(self) -> Key {
+        match self {
+            Self::Html => Key::EmbedNoteHtml,
+            Self::Frame => Key::EmbedNoteFrame,
+            Self::Hugo => Key::EmbedNoteHugo,
+            Self::Jekyll => Key::EmbedNoteJekyll,
+            Self::Mdx => Key::EmbedNoteMdx,
+            Self::Tistory => Key::EmbedNoteTistory,
+            Self::WordPress => Key::EmbedNoteWordPress,
+            Self::Notion => Key::EmbedNoteNotion,
+            Self::Medium => Key::EmbedNoteMedium,
+            Self::Velog => Key::EmbedNoteVelog,
+            Self::DevTo => Key::EmbedNoteDevTo,
+        }
+    }
+
+    /// Whether a post can load `embed.js`.
+    pub fn runs_scripts(self) -> bool {
+        matches!(
+            self,
+            Self::Html | Self::Hugo | Self::Jekyll | Self::Mdx | Self::WordPress
+        )
+    }
+
+    /// Whether a linked picture has to stand in for the widget.
+    pub fn needs_picture(self) -> bool {
+        matches!(
+            self,
+            Self::Notion | Self::Medium | Self::Velog | Self::DevTo
+        )
+    }
+
+    /// Whether the snippet refers to the picture. Otherwise the author inserts it in the editor.
+    pub fn uses_picture_url(self) -> bool {
+        !matches!(self, Self::Notion | Self::Medium)
+    }
+
+    /// Whether SVG files can be published. WordPress rejects them by default.
+    pub fn accepts_svg(self) -> bool {
+        self.runs_scripts() && self != Self::WordPress
+    }
+
+    /// The `src` of a picture. Site generators move a post to its own URL, so a bare file name would not resolve.
+    pub(super) fn picture_source(self, file: &str) -> String {
+        match self {
+            Self::Hugo | Self::Mdx => format!("/highwater/{file}"),
+            Self::Jekyll => format!("{{{{ '/assets/highwater/{file}' | relative_url }}}}"),
+            _ => file.to_owned(),
+        }
+    }
+
+    /// Escapes HTML, and the characters that the platform would read as template or Markdown syntax.
+    pub(super) fn escape_text(self, text: &str) -> String {
+        let syntax = match self {
+            Self::Hugo => "`{}",
+            Self::Jekyll => "{}",
+            Self::Mdx => "`{}*_~\\[]",
+            Self::WordPress => "[]",
+            _ => "",
+        };
+        let escape = |c| match c {
+            '&' => "&amp;".to_owned(),
+            '"' => "&quot;".to_owned(),
+            '<' => "&lt;".to_owned(),
+            '>' => "&gt;".to_owned(),
+            _ if syntax.contains(c) => format!("&#{};", u32::from(c)),
+            _ => c.to_string(),
+        };
+        text.chars().map(escape).collect()
+    }
+
+    pub(super) fn escape_attribute(self, value: &str) -> String {
+        match self {
+            // MDX leaves quoted attributes alone.
+            Self::Mdx => Self::Html.escape_text(value),
+            _ => self.escape_text(value),
+        }
+    }
+}

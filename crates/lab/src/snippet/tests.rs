@@ -1,0 +1,161 @@
+use highwater_core::kafka::ids::Millis;
+use highwater_i18n::Locale;
+
+use super::*;
+use crate::link::widget;
+use crate::session::Command;
+
+const SITE: &str = "https://example.org/kafka/";
+const LAB: &str = "https://example.org/kafka/?scenario=state-e&acks=1&lang=en&v=1";
+
+fn embed(platform: Platform, change: impl FnOnce(&mut EmbedForm)) -> Embed {
+    let mut form = EmbedForm {
+        platform,
+        ..EmbedForm::new(Locale::En)
+    };
+    change(&mut form);
+    Embed::new(&Session::from_link(LAB), &Text::english(), SITE, form).expect("a short URL")
+}
+
+#[test]
+fn defaults_are_left_out() {
+    let code = embed(Platform::Html, |_| {}).code("", 0);
+    let link = LAB.replace('&', "&amp;");
+    let start = format!(
+        "<script async src=\"{SITE}embed.js\"></script>\n<highwater-lab lang=\"en\">\n  <a href=\"{link}\">"
+    );
+    assert!(code.starts_with(&start), "{code}");
+}
+
+#[test]
+fn the_widget_reads_back_every_choice() {
+    let caption = "50% + \"m3\" & #4? %41 啊.";
+    let embed = embed(Platform::Frame, |form| {
+        form.views = [false, true, false, true];
+        form.toggles = [false; 4];
+        (form.question, form.theme) = ("leader", "dark");
+        (form.start, form.end, form.caption) = (" 10ms ".into(), "1.5s".into(), caption.into());
+    });
+    let options = widget::read(&embed.preview_url(Some("light".into())));
+    assert_eq!(options.mistakes, []);
+    assert_eq!(
+        (options.show, options.cluster),
+        ([false, true, false], true)
+    );
+    assert_eq!(
+        (options.start, options.end),
+        (Some(Millis(10)), Some(Millis(1_500)))
+    );
+    assert_eq!((options.caption.as_str(), options.theme), (caption, "dark"));
+    assert!(options.controls.is_empty() && options.question.is_some() && options.fits);
+    assert_eq!(link::read(&options.link).view, link::read(LAB).view);
+    assert!(embed.code("", 612).contains("height:612px"));
+}
+
+#[test]
+fn pictures_go_where_the_platform_publishes_them() {
+    for (platform, source, place) in [
+        (Platform::Html, "highwater-state-e.svg", "same folder"),
+        (
+            Platform::Hugo,
+            "/highwater/highwater-state-e.svg",
+            "static/highwater/highwater-state-e.svg",
+        ),
+        (
+            Platform::Jekyll,
+            "{{ '/assets/highwater/highwater-state-e.svg' | relative_url }}",
+            "assets/highwater/highwater-state-e.svg",
+        ),
+        (
+            Platform::WordPress,
+            "highwater-state-e.png",
+            "Media Library",
+        ),
+    ] {
+        let embed = embed(platform, |form| form.picture = true);
+        let code = embed.code("A loss", 0);
+        assert!(
+            code.contains(&format!(r#"<img src="{source}" alt="A loss""#)),
+            "{code}"
+        );
+        assert!(
+            embed.instructions(&Text::english()).contains(place),
+            "{platform:?}"
+        );
+    }
+    assert_eq!(
+        embed(Platform::Tistory, |form| form.picture = true).picture_file(),
+        None
+    );
+}
+
+#[test]
+fn an_uploaded_picture_is_used_by_its_url() {
+    let upload = |form: &mut EmbedForm| {
+        (form.load_on_touch, form.picture_url) = (true, "/up/a (1).png?w=1&h=2".into())
+    };
+    let code = embed(Platform::WordPress, upload).code("", 0);
+    assert!(
+        code.contains(r#"load="touch""#) && code.contains("/up/a (1).png?w=1&amp;h=2"),
+        "{code}"
+    );
+    assert_eq!(
+        embed(Platform::Velog, upload).code("[a]", 0),
+        format!(r"[![\[a\]](/up/a%20%281%29.png?w=1&h=2)]({LAB})")
+    );
+}
+
+#[test]
+fn titles_are_not_read_as_template_syntax() {
+    for (platform, syntax) in [
+        (Platform::Html, "<b>\"x\""),
+        (Platform::Hugo, "`x`"),
+        (Platform::Jekyll, "{% x %}"),
+        (Platform::Mdx, "*x*"),
+        (Platform::WordPress, "[gallery]"),
+    ] {
+        let code = Embed {
+            title: syntax.into(),
+            ..embed(platform, |_| {})
+        }
+        .code("", 0);
+        assert!(!code.contains(syntax), "{code}");
+    }
+    let code = embed(Platform::Hugo, |form| form.caption = "`{a}`".into()).code("", 0);
+    assert!(
+        code.contains(r#"caption="&#96;&#123;a&#125;&#96;""#),
+        "{code}"
+    );
+}
+
+#[test]
+fn dev_to_gets_a_frame_only_from_netlify() {
+    let code = |site: &str| {
+        Embed {
+            site: site.into(),
+            ..embed(Platform::DevTo, |_| {})
+        }
+        .code("", 0)
+    };
+    assert!(
+        code("https://a.netlify.app/").starts_with("{% embed https://a.netlify.app/embed.html?")
+    );
+    assert!(code("https://example.org/a.netlify.app/").starts_with("[!["));
+}
+
+#[test]
+fn the_last_view_stays() {
+    let mut form = EmbedForm::new(Locale::En);
+    (0..4).for_each(|index| form.set_view(index, false));
+    assert_eq!(form.views, [false, false, true, false]);
+}
+
+#[test]
+fn a_script_that_does_not_fit_in_a_url_is_rejected() {
+    let mut session = Session::default();
+    session.apply(Command::OpenText(
+        format!("at 0ms produce # {}\n", "x".repeat(400)).repeat(25),
+    ));
+    let embed = Embed::new(&session, &Text::english(), SITE, EmbedForm::new(Locale::En));
+    assert!(embed.is_err_and(|error| error.length > 10_000));
+}
