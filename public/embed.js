@@ -201,6 +201,8 @@
     if (awake.size) late = setTimeout(recolour, 500);
   });
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", recolour);
+  // A theme switch made of a checkbox and CSS changes no attribute.
+  addEventListener("change", recolour);
 
   customElements.define("highwater-lab", Lab);
 })();
