@@ -147,7 +147,14 @@
   root.toggleAttribute("data-embed", embedded);
   setTheme(embedded ? query.get("theme") : stored("theme"));
   if (embedded && parent !== window) connectHost();
-  if (page === "embed") root.lang = language();
+  if (page === "embed") {
+    root.lang = language();
+    const widgetOnly = /^(show|controls|start|end|question|caption|theme|autoplay|height|load)(=|$)/;
+    const view = location.search.split(/[?&]/).filter((part) => part && !widgetOnly.test(part));
+    parsed.then(() => {
+      for (const link of document.links) link.search = view.join("&");
+    });
+  }
 
   if (page === "redirect") location.replace(`${language()}/${location.search}${location.hash}`);
   else if (page === "embed" && query.get("load") === "touch") {

@@ -4,6 +4,7 @@ pub mod clipboard;
 pub mod download;
 pub mod fetch;
 pub mod focus;
+pub mod host;
 pub mod observe;
 pub mod popover;
 pub mod raster;

@@ -3,9 +3,12 @@
 pub mod cluster;
 pub mod copy_button;
 pub mod export_buttons;
+pub mod field_list;
 pub mod header;
 pub mod playback;
 pub mod question;
+pub mod inspector;
+pub mod messages;
 pub mod records;
 pub mod segmented;
 pub mod term;

@@ -13,10 +13,13 @@ use crate::browser::root;
 
 static CATALOGUES: [OnceLock<Text>; Locale::ALL.len()] = [const { OnceLock::new() }; _];
 
+/// Why a language could not be loaded.
 #[derive(Debug, thiserror::Error)]
-enum LoadError {
+pub enum LoadError {
+    /// The request failed.
     #[error(transparent)]
     Fetch(#[from] FetchError),
+    /// The file belongs to another build.
     #[error(transparent)]
     Catalogue(#[from] CatalogueError),
 }
@@ -25,7 +28,8 @@ fn english() -> &'static Text {
     CATALOGUES[Locale::En as usize].get_or_init(Text::english)
 }
 
-async fn load(locale: Locale) -> Result<&'static Text, LoadError> {
+/// Loads the messages of a language without switching to it.
+pub async fn load(locale: Locale) -> Result<&'static Text, LoadError> {
     let Some(file) = locale.file() else {
         return Ok(english());
     };

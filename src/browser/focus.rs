@@ -14,3 +14,15 @@ pub fn after_render(id: impl Into<String>) {
         }
     });
 }
+
+/// Focuses the element `id` now and keeps the scroll position.
+pub fn without_scrolling(id: &str) {
+    if let Some(element) = document().get_element_by_id(id) {
+        let options = web_sys::FocusOptions::new();
+        options.set_prevent_scroll(true);
+        // SVG elements have the same method.
+        let _ = element
+            .unchecked_ref::<HtmlElement>()
+            .focus_with_options(&options);
+    }
+}

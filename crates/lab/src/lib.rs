@@ -12,5 +12,5 @@ pub mod question;
 pub mod record_table;
 pub mod recording;
 pub mod session;
-pub mod toggle;
 pub mod snippet;
+pub mod toggle;

@@ -44,6 +44,14 @@ pub fn read(text: &str) -> Option<Vec<Request>> {
         .collect()
 }
 
+/// The height in px that a widget reports to its host.
+pub fn read_height(text: &str) -> Option<u32> {
+    text.strip_prefix(PREFIX)?
+        .strip_prefix("height=")?
+        .parse()
+        .ok()
+}
+
 fn request(name: &str, value: &str) -> Option<Request> {
     Some(match name {
         "theme" => Request::Theme(THEMES.iter().find(|theme| **theme == value)?),

@@ -1,0 +1,45 @@
+//! Messages from the page that embeds this one. `boot.js` posts the height in the other direction.
+
+use gloo_timers::callback::Timeout;
+use highwater_lab::link::message::{self, RateLimiter, Request};
+use js_sys::{JsString, Object};
+use leptos::ev;
+use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+use web_sys::{MessageEvent, Window};
+
+use super::observe::on_window;
+
+/// The text of a message event, if `sender` posted it and it is short enough to be one of ours.
+pub fn text_from(sender: &Window, event: &MessageEvent) -> Option<String> {
+    event.source().filter(|source| Object::is(source, sender))?;
+    let text = event.data().dyn_into::<JsString>().ok()?;
+    (text.length() as usize <= message::MAX_LENGTH).then(|| text.into())
+}
+
+/// Passes each valid message from the parent window to `handle`. Above the rate limit, only the last one is kept.
+pub fn listen(handle: impl Fn(Vec<Request>) + Copy + 'static) {
+    let parent = window().parent().ok().flatten();
+    let Some(parent) = parent.filter(|parent| !Object::is(parent, &window())) else {
+        return;
+    };
+    let limiter = StoredValue::new(RateLimiter::default());
+    let deferred = StoredValue::new_local(None);
+    on_window(ev::message, move |event| {
+        let Some(requests) = text_from(&parent, &event)
+            .as_deref()
+            .and_then(message::read)
+        else {
+            return;
+        };
+        // Replacing the timeout cancels it, so an old message never overrides a newer one.
+        if limiter.write_value().allows(event.time_stamp()) {
+            deferred.set_value(None);
+            handle(requests);
+        } else {
+            deferred.set_value(Some(Timeout::new(RateLimiter::WINDOW_MS, move || {
+                handle(requests)
+            })));
+        }
+    });
+}

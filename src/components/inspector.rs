@@ -1,0 +1,69 @@
+//! The cluster at the playhead: its internal state, or the output of Kafka's own tools.
+
+mod operator;
+mod state;
+
+use std::time::Duration;
+
+use highwater_core::sim::Instant;
+use highwater_i18n::say;
+use leptos::prelude::*;
+
+use super::segmented::Segmented;
+use crate::i18n::use_text;
+use crate::store::{shared_memo, use_lab};
+use operator::OperatorView;
+use state::InternalState;
+
+const REFRESH: Duration = Duration::from_millis(100);
+
+/// Shows run A or B at the playhead.
+#[component]
+pub fn Inspector() -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let (operator, in_b) = (RwSignal::new(false), RwSignal::new(false));
+    let instant = use_throttled_playhead();
+    let result = shared_memo(move || match lab.run_b.get() {
+        Some(b) if in_b.get() => b.result.clone(),
+        _ => lab.run.get(),
+    });
+    let switch = |label: String, value: RwSignal<bool>, [off, on]: [String; 2]| {
+        let options = Signal::stored(vec![(false, off), (true, on)]);
+        view! { <Segmented label options value=Signal::from(value) on_change=Callback::new(move |on| value.set(on)) /> }
+    };
+    let views = [say!(text, InspectorState), say!(text, InspectorOperator)];
+    view! {
+        <div class="inspector">
+            <div class="inspector-tools">
+                {switch(say!(text, InspectorView), operator, views)}
+                <Show when=move || lab.run_b.read().is_some()>
+                    {switch(say!(text, InspectorRun), in_b, ["A", "B"].map(String::from))}
+                </Show>
+                <h2>{move || say!(text, InspectorAt, at = instant.get().at)}</h2>
+            </div>
+            <Show when=move || operator.get() fallback=move || view! { <InternalState result instant /> }>
+                <OperatorView result instant />
+            </Show>
+        </div>
+    }
+}
+
+/// Rebuilding the state and the logs of a long run takes too long to do in every frame.
+fn use_throttled_playhead() -> ReadSignal<Instant> {
+    let playhead = use_lab().playhead;
+    let (instant, set_instant) = signal(playhead.get_untracked());
+    let scheduled = StoredValue::new(false);
+    let refresh = move || {
+        if !scheduled.is_disposed() {
+            scheduled.set_value(false);
+            set_instant.set(playhead.get_untracked());
+        }
+    };
+    Effect::new(move || {
+        if playhead.get() != instant.get_untracked() && !scheduled.get_value() {
+            scheduled.set_value(true);
+            set_timeout(refresh, REFRESH);
+        }
+    });
+    instant
+}

@@ -1,0 +1,56 @@
+//! The message diagram, with a list as its text alternative and the details of the selected message.
+
+mod arrows;
+mod details;
+mod list;
+mod state;
+
+use highwater_i18n::say;
+use highwater_lab::messages;
+use leptos::ev::KeyboardEvent;
+use leptos::prelude::*;
+
+use super::timelines::{Layer, Timelines};
+use crate::i18n::use_text;
+use arrows::{Arrows, Heading};
+use details::MessageDetails;
+use list::MessageList;
+use state::MessagesState;
+
+/// Draws every request and response on the clock of the timelines.
+#[component]
+pub fn MessagesView() -> impl IntoView {
+    let (text, state) = (use_text(), MessagesState::new());
+    let beside_strip =
+        Callback::new(move |layer: Layer| view! { <Arrows layer state /> }.into_any());
+    let beside_heads =
+        Callback::new(move |layer: Layer| view! { <Heading layer state /> }.into_any());
+    let announcement = move || {
+        let result = state.active().result.get();
+        let record = messages::find(&result.run, state.selected.get()?)?;
+        Some(messages::summary(text, &result.run, record))
+    };
+    let close_on_escape = move |event: KeyboardEvent| {
+        if event.key() == "Escape" && state.selected.get().is_some() {
+            event.stop_propagation();
+            state.close();
+        }
+    };
+    view! {
+        <div class="messages-view" on:keydown=close_on_escape>
+            <div class="messages-tools">
+                <p>{say!(text, MessagesHint)}</p>
+                <label>
+                    <input type="checkbox" on:change=move |event| state.show_idle.set(event_target_checked(&event)) />
+                    {move || say!(text, IdleShow, n = state.active().reading.get().idle())}
+                </label>
+            </div>
+            <Timelines editable=true beside_strip beside_heads />
+            <MessageList state />
+            <Show when=move || state.selected.get().is_some()>
+                <MessageDetails state />
+            </Show>
+            <p class="unseen" role="status">{announcement}</p>
+        </div>
+    }
+}

@@ -1,0 +1,89 @@
+//! The purpose, fields, counterpart and effects of the selected message.
+
+use highwater_core::kafka::message::Body;
+use highwater_core::sim::{MessageRecord, Run};
+use highwater_i18n::because::Narrator;
+use highwater_i18n::say;
+use highwater_lab::message_fields::{fields, name, purpose};
+use highwater_lab::messages;
+use leptos::prelude::*;
+
+use super::state::MessagesState;
+use crate::browser::focus;
+use crate::components::field_list::FieldList;
+use crate::i18n::use_text;
+
+const PANEL_ID: &str = "message-details";
+
+#[component]
+pub fn MessageDetails(state: MessagesState) -> impl IntoView {
+    let text = use_text();
+    let panel = move |(is_b, id)| {
+        let result = state.side(is_b).result.get_untracked();
+        let (run, record) = (&result.run, messages::find(&result.run, id)?);
+        let body = &record.message.body;
+        let parked = match body {
+            Body::FetchResponse(response) if response.parked.0 > 0 => {
+                Some(say!(text, MessageParked, time = response.parked))
+            }
+            _ => None,
+        };
+        let about = text.sentences([text.fill(purpose(body), &[])].into_iter().chain(parked));
+        Some(view! {
+            <section id=PANEL_ID class="message-details" tabindex="0" aria-label=say!(text, MessageDetails)>
+                <div class="message-title">
+                    <h2 translate="no">{is_b.then_some("B: ")}{name(body)}</h2>
+                    <button type="button" class="btn plain" on:click=move |_| state.close()>{say!(text, Close)}</button>
+                </div>
+                <p><b>{messages::route(text, record)}</b>" · "{messages::delivery(text, run, record)}</p>
+                <p>{about}</p>
+                <FieldList fields=fields(body) />
+                {counterpart(state, run, record)}
+                <h3>{say!(text, MessageEffects)}</h3>
+                {effects(state, run, record)}
+            </section>
+        })
+    };
+    // Keyed, so that each message starts scrolled to the top.
+    let selection = move || state.selected.get().map(|id| (state.in_b.get(), id));
+    view! { <For each=selection key=|selection| *selection children=panel /> }
+}
+
+fn counterpart(state: MessagesState, run: &Run, record: &MessageRecord) -> Option<AnyView> {
+    let text = use_text();
+    let heading = match record.message.reply_to {
+        Some(_) => say!(text, MessageRequest),
+        None if matches!(record.message.body, Body::Metadata(_) | Body::Disconnected) => {
+            return None;
+        }
+        None => say!(text, MessageResponse),
+    };
+    let content = match messages::counterpart(run, record.id) {
+        Some(other) => {
+            let (id, summary) = (other.id, messages::summary(text, run, other));
+            let follow = move |_| {
+                state.select(id);
+                focus::after_render(PANEL_ID);
+            };
+            view! { <button type="button" class="link" on:click=follow>{summary}</button> }
+                .into_any()
+        }
+        None => say!(text, MessageNoResponse).into_any(),
+    };
+    Some(view! { <h3>{heading}</h3><p>{content}</p> }.into_any())
+}
+
+fn effects(state: MessagesState, run: &Run, record: &MessageRecord) -> AnyView {
+    let text = use_text();
+    let events = match messages::effects(run, record) {
+        None => return say!(text, MessageUndelivered).into_any(),
+        Some(events) if events.is_empty() => return say!(text, MessageNoEffects).into_any(),
+        Some(events) => events,
+    };
+    let narrator = Narrator::new(text, run);
+    let items = events.into_iter().map(|event| {
+        let (id, caption) = (event.id, narrator.caption(event));
+        view! { <li><button type="button" class="link" on:click=move |_| state.seek(id)>{caption}</button></li> }
+    });
+    view! { <ul>{items.collect_view()}</ul> }.into_any()
+}

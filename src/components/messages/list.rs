@@ -1,0 +1,106 @@
+//! The messages as a paged list. It includes those that the diagram folds away.
+
+use highwater_core::kafka::ids::MessageId;
+use highwater_i18n::arg::millis;
+use highwater_i18n::say;
+use highwater_lab::messages;
+use leptos::prelude::*;
+use web_sys::HtmlDetailsElement;
+
+use super::state::MessagesState;
+use crate::i18n::use_text;
+use crate::store::use_lab;
+
+const PAGE_SIZE: usize = 40;
+
+#[component]
+pub fn MessageList(state: MessagesState) -> impl IntoView {
+    let open = RwSignal::new(false);
+    let toggled = move |event| open.set(event_target::<HtmlDetailsElement>(&event).open());
+    view! {
+        <details class="message-list" on:toggle=toggled>
+            <summary>{say!(use_text(), MessageList)}{move || state.in_b.get().then_some(" (B)")}</summary>
+            <Show when=move || open.get()><Pages state /></Show>
+        </details>
+    }
+}
+
+#[component]
+fn Pages(state: MessagesState) -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let listed = Memo::new(move |_| {
+        let (side, idle) = (state.active(), state.show_idle.get());
+        let (result, reading) = (side.result.get(), side.reading.get());
+        let shown = result
+            .run
+            .messages
+            .iter()
+            .filter(|record| idle || !reading.is_idle(record.id));
+        shown
+            .map(|record| (record.id, record.sent_at))
+            .collect::<Vec<_>>()
+    });
+    let total = move || listed.read().len();
+    let last_page = move || total().saturating_sub(1) / PAGE_SIZE;
+    let page = RwSignal::new(0);
+    // Follow the selection, or else the playhead.
+    Effect::new(move || {
+        let (selected, now) = (state.selected.get(), lab.playhead.get().at);
+        let index = listed
+            .read()
+            .partition_point(|(id, sent)| selected.map_or(*sent < now, |selected| *id < selected));
+        page.set((index / PAGE_SIZE).min(last_page()));
+    });
+    let start = Memo::new(move |_| page.get() * PAGE_SIZE);
+    let rows = move || {
+        listed
+            .read()
+            .iter()
+            .skip(start.get())
+            .take(PAGE_SIZE)
+            .map(|(id, _)| *id)
+            .collect::<Vec<_>>()
+    };
+    let range = move || {
+        let (first, last) = (
+            total().min(start.get() + 1),
+            total().min(start.get() + PAGE_SIZE),
+        );
+        say!(
+            text,
+            MessageListRange,
+            first = first,
+            last = last,
+            total = total()
+        )
+    };
+    let turn = move |label: String, by: isize| {
+        let target = move || page.get().saturating_add_signed(by).min(last_page());
+        let at_end = move || (target() == page.get()).to_string();
+        view! { <button type="button" class="btn" aria-disabled=at_end on:click=move |_| page.set(target())>{label}</button> }
+    };
+    view! {
+        <p class="message-pages">
+            {turn(say!(text, MessageListEarlier), -1)}
+            {turn(say!(text, MessageListLater), 1)}
+            <span class="quiet">{range}</span>
+        </p>
+        <ol aria-label=say!(text, MessageList)>
+            <For each=rows key=|id| *id let:id><Row id state /></For>
+        </ol>
+    }
+}
+
+#[component]
+fn Row(id: MessageId, state: MessagesState) -> impl IntoView {
+    let text = use_text();
+    let content = move || {
+        let result = state.active().result.get();
+        let record = messages::find(&result.run, id)?;
+        Some(
+            view! { <b>{millis(record.sent_at)}</b><span>{messages::summary(text, &result.run, record)}</span> },
+        )
+    };
+    let current = move || (state.selected.get() == Some(id)).then_some("true");
+    view! { <li><button type="button" aria-current=current on:click=move |_| state.select(id)>{content}</button></li> }
+}

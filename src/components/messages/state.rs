@@ -1,0 +1,96 @@
+//! The selection that the diagram, the list and the details share.
+
+use std::sync::Arc;
+
+use highwater_core::kafka::ids::{EventId, MessageId};
+use highwater_diagram::messages::idle::Reading;
+use highwater_lab::messages;
+use highwater_lab::session::{Command, RunResult};
+use leptos::prelude::*;
+
+use crate::browser::focus;
+use crate::store::{Lab, shared_memo, use_lab};
+
+/// Run A or run B.
+#[derive(Clone, Copy)]
+pub struct Side {
+    /// The element id of its diagram.
+    pub id: &'static str,
+    pub result: Memo<Arc<RunResult>>,
+    pub reading: Memo<Arc<Reading>>,
+    /// The SVG of the lane names. The diagram lays them out, and its sticky heading shows them.
+    pub lane_names: RwSignal<String>,
+    /// How many nearby arrows are too dense to draw.
+    pub omitted: RwSignal<usize>,
+}
+
+#[derive(Clone, Copy)]
+pub struct MessagesState {
+    lab: Lab,
+    sides: [Side; 2],
+    /// Whether the selection and the list belong to run B.
+    pub in_b: RwSignal<bool>,
+    pub selected: RwSignal<Option<MessageId>>,
+    pub show_idle: RwSignal<bool>,
+}
+
+impl MessagesState {
+    pub fn new() -> Self {
+        let lab = use_lab();
+        let run_b = shared_memo(move || {
+            lab.run_b
+                .get()
+                .map_or_else(|| lab.run.get(), |b| b.result.clone())
+        });
+        let sides = [("messages-a", lab.run), ("messages-b", run_b)].map(|(id, result)| Side {
+            id,
+            result,
+            reading: shared_memo(move || Arc::new(Reading::new(&result.get().run))),
+            lane_names: RwSignal::default(),
+            omitted: RwSignal::default(),
+        });
+        let (in_b, selected) = (RwSignal::new(false), RwSignal::new(None));
+        // Message ids mean nothing in another run.
+        Effect::new(move || {
+            lab.with_content(|_| ());
+            in_b.set(false);
+            selected.set(None);
+        });
+        MessagesState {
+            lab,
+            sides,
+            in_b,
+            selected,
+            show_idle: RwSignal::new(false),
+        }
+    }
+
+    pub fn side(self, is_b: bool) -> Side {
+        self.sides[usize::from(is_b)]
+    }
+
+    pub fn active(self) -> Side {
+        self.side(self.in_b.get())
+    }
+
+    /// Selects a message of the active run and moves the playhead to its arrival.
+    pub fn select(self, id: MessageId) {
+        self.selected.set(Some(id));
+        if let Some(record) = messages::find(&self.active().result.get().run, id) {
+            self.seek(record.end_event.unwrap_or(record.sent_event));
+        }
+    }
+
+    /// Moves the playhead to an event of the active run.
+    pub fn seek(self, event: EventId) {
+        if let Some(instant) = self.active().result.get().after(event) {
+            self.lab.dispatch(Command::Seek(instant));
+        }
+    }
+
+    /// Clears the selection and returns the focus to the diagram.
+    pub fn close(self) {
+        self.selected.set(None);
+        focus::without_scrolling(self.active().id);
+    }
+}

@@ -1,0 +1,92 @@
+//! The widget that other sites show in a frame. It touches neither storage nor its own URL.
+
+mod errors;
+mod state;
+
+use highwater_i18n::say;
+use highwater_lab::question;
+use highwater_lab::session::{Session, query};
+use leptos::prelude::*;
+
+use crate::components::cluster::ClusterView;
+use crate::components::playback::Playback;
+use crate::components::question::Question;
+use crate::components::records::RecordsTable;
+use crate::components::timelines::Timelines;
+use crate::components::toggles::Toggles;
+use crate::components::verdict::{CauseChain, Verdict};
+use crate::i18n::{Localized, use_text};
+use crate::store::use_lab;
+use errors::Errors;
+pub use state::Widget;
+
+/// Shows a widget.
+#[component]
+pub fn EmbedPage(
+    /// From [`Widget::load`].
+    widget: Widget,
+) -> impl IntoView {
+    provide_context(widget.lab);
+    widget.connect();
+    view! {
+        <main id="main" class="widget">
+            <Localized>
+                <Errors widget />
+                // Without its recording the session holds an unrelated default scenario.
+                {widget.load_error.read_value().is_none().then(|| view! { <Content widget /> })}
+            </Localized>
+        </main>
+    }
+}
+
+#[component]
+fn Content(widget: Widget) -> impl IntoView {
+    let (lab, text, options) = (widget.lab, use_text(), widget.options.get_value());
+    let title = lab.peek(|session| query::name(text, session));
+    document().set_title(&format!("{title} · Highwater"));
+    let asking = lab.select(|session| session.question().is_some());
+    view! {
+        <h1>{title}</h1>
+        <Prediction widget />
+        {(!options.controls.is_empty()).then(|| view! { <Toggles which=options.controls attr:hidden=asking /> })}
+        <Verdict />
+        <div class="widget-diagrams" class:widget-pair=move || lab.run_b.read().is_some()>
+            {options.cluster.then(|| view! { <ClusterView /> })}
+            {options.show.contains(&true).then(|| view! { <Timelines panels=options.show /> })}
+        </div>
+        <Playback />
+        <details class="widget-details" hidden=asking>
+            <summary>{say!(text, WidgetDetails)}</summary>
+            <RecordsTable />
+            <CauseChain />
+        </details>
+        {(!options.caption.is_empty()).then(|| view! { <p class="widget-caption">{options.caption}</p> })}
+        <Footer />
+    }
+}
+
+#[component]
+fn Prediction(widget: Widget) -> impl IntoView {
+    let text = use_text();
+    move || {
+        let prompt = widget.prompt.get()?;
+        let question = question::Question::about_run(prompt.asks, &widget.lab.run.get(), text);
+        Some(view! { <Question id="prediction" question prompt=move || prompt.wording(text) response=widget.response /> })
+    }
+}
+
+#[component]
+fn Footer() -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    // Writing a link is too slow for every frame, so during playback it follows only the settings.
+    let href = move || {
+        let link = |session: &Session| format!("./{}", session.link(Some(text.locale().tag())));
+        if lab.playing.get() { lab.with_content(link) } else { lab.with(link) }
+    };
+    view! {
+        <p class="widget-footer">
+            <a href=href target="_blank" rel="noopener">{say!(text, OpenInLab)}</a>
+            <span>"Highwater · Kafka "{move || lab.settings.read().release_name().to_string()}</span>
+        </p>
+    }
+}

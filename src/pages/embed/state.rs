@@ -1,0 +1,95 @@
+//! The state of a widget, which outlives a change of language.
+
+use highwater_i18n::Locale;
+use highwater_lab::link::message::Request;
+use highwater_lab::question::Response;
+use highwater_lab::session::widget::{Options, Prompt};
+use highwater_lab::session::{Command, Session};
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+
+use crate::browser::{host, root};
+use crate::i18n::{Language, use_language};
+use crate::recordings::{self, LoadError};
+use crate::store::Lab;
+
+/// A session with its author's options.
+#[derive(Clone, Copy)]
+pub struct Widget {
+    pub(super) lab: Lab,
+    pub(super) options: StoredValue<Options>,
+    pub(super) load_error: StoredValue<Option<LoadError>>,
+    pub(super) prompt: RwSignal<Option<Prompt>>,
+    pub(super) response: RwSignal<Option<Response>>,
+}
+
+impl Widget {
+    /// Reads the page's query and fetches the recording that it names, if any.
+    pub async fn load() -> Widget {
+        let (session, mut options) = Session::of_widget(&location().search().unwrap_or_default());
+        let needs_recording = session.wanted_recording().is_some();
+        let lab = Lab::new(session);
+        let load_error = recordings::load_requested(lab).await.err();
+        if needs_recording && load_error.is_none() {
+            lab.update(|session| session.finish_widget(&mut options));
+        }
+        Widget {
+            lab,
+            options: StoredValue::new(options),
+            load_error: StoredValue::new(load_error),
+            prompt: RwSignal::new(lab.peek(|session| session.question().cloned())),
+            response: RwSignal::new(None),
+        }
+    }
+
+    /// Applies the page-level options and starts following the host page and the reader's answer.
+    pub(super) fn connect(self) {
+        let (lab, language, options) = (self.lab, use_language(), self.options.read_value());
+        set_theme(options.theme);
+        root::set_attribute("data-fits", options.fits.then_some(""));
+        host::listen(move |requests| self.apply(requests, language));
+        if options.autoplay && !prefers_reduced_motion() {
+            lab.dispatch(Command::First);
+            lab.dispatch(Command::PlayPause);
+        }
+        // The cluster view shows one instant, so it has to play to show the outcome.
+        let plays_outcome = options.cluster;
+        Effect::new(move || {
+            if let Some(pause) = self.response.get().and(lab.peek(Session::until)) {
+                lab.update(Session::reveal_outcome);
+                if plays_outcome {
+                    lab.dispatch(Command::Play { from: Some(pause), to: None });
+                }
+            }
+        });
+        // The feedback on an answer does not apply to another run.
+        Effect::new(move || {
+            lab.with_content(|_| ());
+            if self.response.read_untracked().is_some() {
+                self.prompt.set(None);
+            }
+        });
+    }
+
+    fn apply(self, requests: Vec<Request>, language: Language) {
+        if !self.lab.peek(|session| session.accepts(&requests)) {
+            return;
+        }
+        for request in requests {
+            match request {
+                Request::Theme(theme) => set_theme(theme),
+                Request::Language(tag) => spawn_local(language.switch(Locale::of_tag(&tag).unwrap_or_default())),
+                other => self.lab.update(|session| session.apply_request(other)),
+            }
+        }
+    }
+}
+
+fn set_theme(theme: &str) {
+    root::set_attribute("data-theme", (theme != "auto").then_some(theme));
+}
+
+fn prefers_reduced_motion() -> bool {
+    let query = window().match_media("(prefers-reduced-motion: reduce)");
+    query.ok().flatten().is_some_and(|query| query.matches())
+}
