@@ -8,6 +8,7 @@ use crate::browser::{root, storage};
 use crate::components::header::Header;
 use crate::components::term::TermTooltip;
 use crate::i18n::Language;
+use crate::pages::embed::{EmbedPage, Widget};
 use crate::route::Route;
 
 /// Mounts the page that `<html data-page>` names.
@@ -23,7 +24,10 @@ pub fn start() {
         match route {
             Route::Lab => {}
 
-            Route::Embed => {}
+            Route::Embed => {
+                let widget = Widget::load().await;
+                mount("app", language, move || view! { <EmbedPage widget /> });
+            }
 
             Route::Course => {}
             Route::Lesson(_slug) => {}

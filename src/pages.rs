@@ -1,1 +1,4 @@
 //! One module per page.
+
+#[cfg(target_arch = "wasm32")]
+pub mod embed;

@@ -71,7 +71,9 @@ fn Prediction(widget: Widget) -> impl IntoView {
     move || {
         let prompt = widget.prompt.get()?;
         let question = question::Question::about_run(prompt.asks, &widget.lab.run.get(), text);
-        Some(view! { <Question id="prediction" question prompt=move || prompt.wording(text) response=widget.response /> })
+        Some(
+            view! { <Question id="prediction" question prompt=move || prompt.wording(text) response=widget.response /> },
+        )
     }
 }
 
@@ -81,12 +83,16 @@ fn Footer() -> impl IntoView {
     // Writing a link is too slow for every frame, so during playback it follows only the settings.
     let href = move || {
         let link = |session: &Session| format!("./{}", session.link(Some(text.locale().tag())));
-        if lab.playing.get() { lab.with_content(link) } else { lab.with(link) }
+        if lab.playing.get() {
+            lab.with_content(link)
+        } else {
+            lab.with(link)
+        }
     };
     view! {
         <p class="widget-footer">
             <a href=href target="_blank" rel="noopener">{say!(text, OpenInLab)}</a>
-            <span>"Highwater · Kafka "{move || lab.settings.read().release_name().to_string()}</span>
+            <span>"Highwater · Kafka "{move || lab.settings.read().version.name()}</span>
         </p>
     }
 }

@@ -11,8 +11,16 @@ use crate::i18n::{use_language, use_text};
 #[component]
 pub fn Errors(widget: Widget) -> impl IntoView {
     let (text, language) = (use_text(), use_language());
-    let mut errors: Vec<_> = widget.options.read_value().mistakes.iter().map(|error| describe(text, error)).collect();
-    widget.lab.peek(|session| errors.extend(session.errors().iter().map(|error| mistake(text, error))));
+    let mut errors: Vec<_> = widget
+        .options
+        .read_value()
+        .mistakes
+        .iter()
+        .map(|error| describe(text, error))
+        .collect();
+    widget
+        .lab
+        .peek(|session| errors.extend(session.errors().iter().map(|error| mistake(text, error))));
     let invalid = (!errors.is_empty()).then(|| {
         view! {
             <div class="widget-errors" role="alert">
@@ -22,14 +30,29 @@ pub fn Errors(widget: Widget) -> impl IntoView {
         }
     });
     let failed = move || {
-        let recording = widget.load_error.read_value().as_ref().map(|error| error.message(text));
-        recording.or(language.error()).map(|error| view! { <p class="widget-errors" role="alert">{error}</p> })
+        let recording = widget
+            .load_error
+            .read_value()
+            .as_ref()
+            .map(|error| error.message(text));
+        recording
+            .or(language.error())
+            .map(|error| view! { <p class="widget-errors" role="alert">{error}</p> })
     };
     (invalid, failed)
 }
 
 fn describe(text: &Text, error: &LinkError) -> String {
-    let (found, expected) = (format!("`{}`", error.found), expected(text, &error.expected));
-    let message = say!(text, WidgetMistake, part = error.part, found = found, expected = expected);
+    let (found, expected) = (
+        format!("`{}`", error.found),
+        expected(text, &error.expected),
+    );
+    let message = say!(
+        text,
+        WidgetMistake,
+        part = error.part,
+        found = found,
+        expected = expected
+    );
     with_instead(text, message, error.instead.as_deref())
 }

@@ -58,7 +58,10 @@ impl Widget {
             if let Some(pause) = self.response.get().and(lab.peek(Session::until)) {
                 lab.update(Session::reveal_outcome);
                 if plays_outcome {
-                    lab.dispatch(Command::Play { from: Some(pause), to: None });
+                    lab.dispatch(Command::Play {
+                        from: Some(pause),
+                        to: None,
+                    });
                 }
             }
         });
@@ -78,7 +81,9 @@ impl Widget {
         for request in requests {
             match request {
                 Request::Theme(theme) => set_theme(theme),
-                Request::Language(tag) => spawn_local(language.switch(Locale::of_tag(&tag).unwrap_or_default())),
+                Request::Language(tag) => {
+                    spawn_local(language.switch(Locale::of_tag(&tag).unwrap_or_default()))
+                }
                 other => self.lab.update(|session| session.apply_request(other)),
             }
         }

@@ -79,9 +79,9 @@ pub struct RateLimiter {
 
 impl RateLimiter {
     /// The length of a window.
-    pub const STRETCH: u32 = 500;
+    pub const WINDOW_MS: u32 = 500;
     /// Messages allowed per window.
-    pub const THROUGH: u32 = 20;
+    pub const LIMIT: u32 = 20;
 
     /// Counts a message and returns whether it is within the limit. `now` is a monotonic time in ms.
     pub fn allows(&mut self, now: f64) -> bool {

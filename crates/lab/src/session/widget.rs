@@ -131,7 +131,7 @@ impl Session {
     /// Closes the question and moves the playhead to the events that explain the outcome.
     pub fn reveal_outcome(&mut self) {
         if self.question.take().is_some() {
-            self.look_at_the_answer();
+            self.focus_on_outcome();
             self.set_until(None);
         }
     }
