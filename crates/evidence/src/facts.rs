@@ -1,5 +1,4 @@
-//! What a history tells, found by rules that know no recording: records that were lost, logs that were cut, records that
-//! differ at one offset, refusals after an append, an ELR that was emptied.
+//! Derives facts from a history: lost records, truncations, diverged logs, errors after an append, an emptied ELR.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +12,7 @@ use crate::history::History;
 
 /// A follower's log became shorter although its disk lost nothing.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cut {
+pub struct Truncation {
     /// The follower.
     pub broker: BrokerId,
     /// Its LEO before.
@@ -60,7 +59,7 @@ pub struct Emptied {
     /// Who was in it.
     pub members: BTreeSet<BrokerId>,
     /// Members that came back after that, and were not elected.
-    pub back_in_vain: BTreeSet<BrokerId>,
+    pub returned_unelected: BTreeSet<BrokerId>,
     /// Somebody was elected uncleanly in the end.
     pub ended_uncleanly: bool,
 }
@@ -75,7 +74,7 @@ pub struct Facts {
     /// Acknowledged records that are not in the log that counts at the end.
     pub lost: BTreeSet<u64>,
     /// Logs that were cut.
-    pub cuts: Vec<Cut>,
+    pub truncations: Vec<Truncation>,
     /// Records that took the place of others between two states.
     pub replaced: Vec<Replaced>,
     /// An offset at which two in-sync, running replicas hold different records at the end.
@@ -105,7 +104,7 @@ impl Facts {
         }
         let kept = kept(last);
         facts.lost = facts.acknowledged.difference(&kept).copied().collect();
-        facts.cuts = cuts(history);
+        facts.truncations = truncations(history);
         facts.replaced = replaced(history);
         facts.different = different(last);
         facts.refused_after_append = refused_after_append(history, min_isr);
@@ -142,8 +141,8 @@ fn kept(state: &Observation) -> BTreeSet<u64> {
     logs.flat_map(|(_, log)| records(log)).collect()
 }
 
-fn cuts(history: &History) -> Vec<Cut> {
-    let mut cuts = Vec::new();
+fn truncations(history: &History) -> Vec<Truncation> {
+    let mut truncations = Vec::new();
     for (place, pair) in history.moments.windows(2).enumerate() {
         let [before, after] = pair else { continue };
         for (broker, to) in &after.state.leo {
@@ -157,7 +156,7 @@ fn cuts(history: &History) -> Vec<Cut> {
             let log = |state: &Observation| state.logs.get(broker).map(|log| records(log));
             let (had, has) = (log(&before.state), log(&after.state));
             let mut later = history.moments.iter().skip(place + 1);
-            cuts.push(Cut {
+            truncations.push(Truncation {
                 broker: *broker,
                 from: *from,
                 to: *to,
@@ -171,7 +170,7 @@ fn cuts(history: &History) -> Vec<Cut> {
             });
         }
     }
-    cuts
+    truncations
 }
 
 fn replaced(history: &History) -> Vec<Replaced> {
@@ -299,7 +298,7 @@ fn emptied(history: &History) -> Option<Emptied> {
         }
         return Some(Emptied {
             members,
-            back_in_vain: back,
+            returned_unelected: back,
             ended_uncleanly,
         });
     }

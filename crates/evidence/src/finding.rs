@@ -1,25 +1,31 @@
-//! The findings of the recorded clusters: which recordings each is about, and what must be so in them and in the model's run
-//! of them. What is told (versions, records, brokers) is taken from the recordings; a finding whose recordings say
-//! something else stops the build, and one whose recordings are not there is left out.
+//! The findings of the evidence page, each a rule that must hold in its recordings and in the model's replay of them.
+//!
+//! Versions, records and brokers in the text come from the recordings. A refuted finding fails the build; one without
+//! recordings is omitted.
 
 use std::collections::BTreeSet;
 
+use anyhow::{Context, Result, anyhow};
+use highwater_i18n::{Arg, Key, Text, keys};
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::trace::Observation;
 use highwater_core::scenario::value::Action;
 
 use crate::facts::{Facts, RefusedAfterAppend};
-use crate::history::Both;
+use crate::history::Replay;
 
 /// A finding.
 #[derive(Clone, Copy, Debug)]
 pub struct Finding {
-    /// Its name: in addresses, and in the keys of its words.
+    /// Its anchor on the page.
     pub name: &'static str,
+    /// Its heading.
+    pub title: Key,
+    body: Key,
     /// Its recordings: that name, or that name with a point and more after it.
     pub recordings: &'static [&'static str],
-    tell: fn(&[Recording<'_>]) -> Result<Slots, String>,
+    confirm: fn(&[Recording<'_>]) -> Result<Slots>,
 }
 
 /// What is filled into the words of a finding.
@@ -28,13 +34,13 @@ pub type Slots = Vec<(&'static str, String)>;
 /// A recording of a finding with what it tells.
 pub struct Recording<'a> {
     /// The recording, and the model's run.
-    pub both: &'a Both,
+    pub replay: &'a Replay,
     /// The facts, which are the same of both.
     pub facts: Facts,
 }
 
 /// A finding that holds.
-pub struct Told<'a> {
+pub struct Confirmed<'a> {
     /// Which.
     pub finding: Finding,
     /// What is filled into its words.
@@ -46,37 +52,37 @@ pub struct Told<'a> {
 /// The findings, in the order of the page.
 pub const FINDINGS: &[Finding] = &[
     Finding {
-        name: "TruncateToHw",
+        name: "TruncateToHw", title: Key::FindingTruncateToHwTitle, body: Key::FindingTruncateToHw,
         recordings: &["history-truncate-to-hw"],
-        tell: truncate_to_hw,
+        confirm: truncate_to_hw,
     },
     Finding {
-        name: "Divergence",
+        name: "Divergence", title: Key::FindingDivergenceTitle, body: Key::FindingDivergence,
         recordings: &["history-divergence"],
-        tell: divergence,
+        confirm: divergence,
     },
     Finding {
-        name: "LastStanding",
+        name: "LastStanding", title: Key::FindingLastStandingTitle, body: Key::FindingLastStanding,
         recordings: &["last-replica-standing"],
-        tell: last_standing,
+        confirm: last_standing,
     },
     Finding {
-        name: "LastStandingKept",
+        name: "LastStandingKept", title: Key::FindingLastStandingKeptTitle, body: Key::FindingLastStandingKept,
         recordings: &[
             "last-replica-standing-clean",
             "last-replica-standing-isolated",
         ],
-        tell: last_standing_kept,
+        confirm: last_standing_kept,
     },
     Finding {
-        name: "AfterAppend",
+        name: "AfterAppend", title: Key::FindingAfterAppendTitle, body: Key::FindingAfterAppend,
         recordings: &["history-after-append"],
-        tell: after_append,
+        confirm: after_append,
     },
     Finding {
-        name: "MinIsrChange",
+        name: "MinIsrChange", title: Key::FindingMinIsrChangeTitle, body: Key::FindingMinIsrChange,
         recordings: &["min-isr-change-leaderless"],
-        tell: min_isr_change,
+        confirm: min_isr_change,
     },
 ];
 
@@ -84,36 +90,35 @@ pub const FINDINGS: &[Finding] = &[
 ///
 /// # Errors
 /// What a recording, or the model's run of it, does not show although the finding says so.
-pub fn told(all: &[Both]) -> Result<Vec<Told<'_>>, Vec<String>> {
-    let (mut told, mut faults) = (Vec::new(), Vec::new());
-    for finding in FINDINGS {
-        match tell(*finding, all) {
-            Ok(Some(one)) => told.push(one),
-            Ok(None) => {}
-            Err(why) => faults.push(format!("{}: {why}", finding.name)),
-        }
-    }
-    if faults.is_empty() {
-        Ok(told)
-    } else {
-        Err(faults)
+pub fn confirm_all(all: &[Replay]) -> Result<Vec<Confirmed<'_>>> {
+    FINDINGS.iter().filter_map(|finding| confirm(*finding, all).context(finding.name).transpose()).collect()
+}
+
+impl Confirmed<'_> {
+    /// The finding's text, filled in from its recordings.
+    pub fn describe(&self, text: &Text) -> String {
+        let arguments: Vec<_> = (0..).zip(keys::SLOTS).filter_map(|(slot, name)| {
+            let (_, value) = self.slots.iter().find(|(own, _)| own == name)?;
+            Some((slot, Arg::from(value)))
+        }).collect();
+        text.fill(self.finding.body, &arguments)
     }
 }
 
-fn tell(finding: Finding, all: &[Both]) -> Result<Option<Told<'_>>, String> {
+fn confirm(finding: Finding, all: &[Replay]) -> Result<Option<Confirmed<'_>>> {
     let mut recordings = Vec::new();
-    for both in all.iter().filter(|both| finding.is_about(&both.trace.id)) {
+    for replay in all.iter().filter(|replay| finding.is_about(&replay.trace.id)) {
         recordings.push(Recording {
-            facts: facts(both)?,
-            both,
+            facts: facts(replay)?,
+            replay,
         });
     }
-    recordings.sort_by_key(|r| (version(&r.both.trace.kafka), r.both.trace.id.clone()));
+    recordings.sort_by_key(|r| (version(&r.replay.trace.kafka), r.replay.trace.id.clone()));
     if recordings.is_empty() {
         return Ok(None);
     }
-    let slots = (finding.tell)(&recordings)?;
-    Ok(Some(Told {
+    let slots = (finding.confirm)(&recordings)?;
+    Ok(Some(Confirmed {
         finding,
         slots,
         recordings,
@@ -124,16 +129,16 @@ fn tell(finding: Finding, all: &[Both]) -> Result<Option<Told<'_>>, String> {
 ///
 /// # Errors
 /// What is different.
-pub fn facts(both: &Both) -> Result<Facts, String> {
-    let min_isr = both.trace.settings.min_insync_replicas;
-    let recorded = Facts::of(&both.recorded, min_isr);
-    let model = Facts::of(&both.model, min_isr);
+pub fn facts(replay: &Replay) -> Result<Facts> {
+    let min_isr = replay.trace.settings.min_insync_replicas;
+    let recorded = Facts::of(&replay.recorded, min_isr);
+    let model = Facts::of(&replay.model, min_isr);
     if recorded == model {
         return Ok(recorded);
     }
-    Err(format!(
+    Err(anyhow!(
         "{}: the cluster showed {recorded:?}, the model {model:?}",
-        both.trace.id
+        replay.trace.id
     ))
 }
 
@@ -155,21 +160,21 @@ pub fn version(release: &str) -> Vec<u32> {
         .collect()
 }
 
-fn demand(holds: bool, what: impl FnOnce() -> String) -> Result<(), String> {
-    if holds { Ok(()) } else { Err(what()) }
+fn ensure(holds: bool, what: impl FnOnce() -> String) -> Result<()> {
+    if holds { Ok(()) } else { Err(anyhow!(what())) }
 }
 
 /// The recordings of old versions that show it, and those of newer ones that do not: no version in between.
 fn split<'r, 'a>(
     recordings: &'r [Recording<'a>],
     shows: impl Fn(&Facts) -> bool,
-) -> Result<(Vec<&'r Recording<'a>>, Vec<&'r Recording<'a>>), String> {
+) -> Result<(Vec<&'r Recording<'a>>, Vec<&'r Recording<'a>>)> {
     let (old, new): (Vec<_>, Vec<_>) = recordings.iter().partition(|r| shows(&r.facts));
-    demand(!old.is_empty(), || "no recording shows it".to_owned())?;
-    demand(!new.is_empty(), || "every recording shows it".to_owned())?;
-    let newest = old.iter().map(|r| version(&r.both.trace.kafka)).max();
-    let oldest = new.iter().map(|r| version(&r.both.trace.kafka)).min();
-    demand(newest < oldest, || {
+    ensure(!old.is_empty(), || "no recording shows it".to_owned())?;
+    ensure(!new.is_empty(), || "every recording shows it".to_owned())?;
+    let newest = old.iter().map(|r| version(&r.replay.trace.kafka)).max();
+    let oldest = new.iter().map(|r| version(&r.replay.trace.kafka)).min();
+    ensure(newest < oldest, || {
         "a version that shows it is newer than one that does not".to_owned()
     })?;
     Ok((old, new))
@@ -178,7 +183,7 @@ fn split<'r, 'a>(
 fn releases(recordings: &[&Recording<'_>]) -> String {
     let mut list: Vec<&str> = recordings
         .iter()
-        .map(|r| r.both.trace.kafka.as_str())
+        .map(|r| r.replay.trace.kafka.as_str())
         .collect();
     list.dedup();
     list.join(", ")
@@ -187,14 +192,14 @@ fn releases(recordings: &[&Recording<'_>]) -> String {
 fn first_release(recordings: &[&Recording<'_>]) -> String {
     recordings
         .first()
-        .map(|r| r.both.trace.kafka.clone())
+        .map(|r| r.replay.trace.kafka.clone())
         .unwrap_or_default()
 }
 
 fn last_release(recordings: &[&Recording<'_>]) -> String {
     recordings
         .last()
-        .map(|r| r.both.trace.kafka.clone())
+        .map(|r| r.replay.trace.kafka.clone())
         .unwrap_or_default()
 }
 
@@ -209,27 +214,27 @@ fn broker_names<'b>(brokers: impl IntoIterator<Item = &'b BrokerId>) -> String {
     names.join(", ")
 }
 
-fn truncate_to_hw(recordings: &[Recording<'_>]) -> Result<Slots, String> {
+fn truncate_to_hw(recordings: &[Recording<'_>]) -> Result<Slots> {
     let (old, new) = split(recordings, |facts| !facts.lost.is_empty())?;
     let mut slots = Vec::new();
-    for Recording { both, facts } in &old {
-        let id = &both.trace.id;
-        demand(!both.trace.settings.unclean_leader_election, || {
+    for Recording { replay, facts } in &old {
+        let id = &replay.trace.id;
+        ensure(!replay.trace.settings.unclean_leader_election, || {
             format!("{id}: unclean election is on")
         })?;
-        demand(facts.lost_by_all(), || {
+        ensure(facts.lost_by_all(), || {
             format!(
                 "{id}: lost {:?}, of which acks=all confirmed {:?}",
                 facts.lost, facts.by_all
             )
         })?;
-        let to_hw = |cut: &&crate::facts::Cut| {
+        let to_hw = |cut: &&crate::facts::Truncation| {
             cut.hw == Some(cut.to) && cut.led_later && facts.lost.is_subset(&cut.records)
         };
-        let cut = facts.cuts.iter().find(to_hw).ok_or_else(|| {
+        let cut = facts.truncations.iter().find(to_hw).with_context(|| {
             format!(
                 "{id}: no follower that led later cut what was lost at its own HW: {:?}",
-                facts.cuts
+                facts.truncations
             )
         })?;
         slots = vec![
@@ -239,9 +244,9 @@ fn truncate_to_hw(recordings: &[Recording<'_>]) -> Result<Slots, String> {
             ("hw", cut.to.to_string()),
         ];
     }
-    for Recording { both, facts } in &new {
-        demand(facts.lost.is_empty() && !facts.by_all.is_empty(), || {
-            format!("{}: lost {:?}", both.trace.id, facts.lost)
+    for Recording { replay, facts } in &new {
+        ensure(facts.lost.is_empty() && !facts.by_all.is_empty(), || {
+            format!("{}: lost {:?}", replay.trace.id, facts.lost)
         })?;
     }
     slots.push(("old", releases(&old)));
@@ -249,30 +254,30 @@ fn truncate_to_hw(recordings: &[Recording<'_>]) -> Result<Slots, String> {
     Ok(slots)
 }
 
-fn divergence(recordings: &[Recording<'_>]) -> Result<Slots, String> {
+fn divergence(recordings: &[Recording<'_>]) -> Result<Slots> {
     let (old, new) = split(recordings, |facts| facts.different.is_some())?;
-    for Recording { both, .. } in old.iter().chain(&new) {
-        let settings = &both.trace.settings;
-        demand(settings.unclean_leader_election, || {
-            format!("{}: unclean election is off", both.trace.id)
+    for Recording { replay, .. } in old.iter().chain(&new) {
+        let settings = &replay.trace.settings;
+        ensure(settings.unclean_leader_election, || {
+            format!("{}: unclean election is off", replay.trace.id)
         })?;
-        let power = count(both, |action| matches!(action, Action::PowerLoss { .. }));
-        demand(power > 0, || format!("{}: no power loss", both.trace.id))?;
+        let power = count(replay, |action| matches!(action, Action::PowerLoss { .. }));
+        ensure(power > 0, || format!("{}: no power loss", replay.trace.id))?;
     }
-    for Recording { both, facts } in &new {
+    for Recording { replay, facts } in &new {
         // Where the election took place (the ZooKeeper controller and KRaft since 4.0 heed the setting), the log that came
         // back was made to agree.
         let elected = !facts.lost.is_empty();
-        demand(!elected || !facts.replaced.is_empty(), || {
-            format!("{}: no record took the place of another", both.trace.id)
+        ensure(!elected || !facts.replaced.is_empty(), || {
+            format!("{}: no record took the place of another", replay.trace.id)
         })?;
     }
     let cut = new.iter().filter(|r| !r.facts.replaced.is_empty());
-    demand(cut.count() > 0, || {
+    ensure(cut.count() > 0, || {
         "no log was made to agree with another".to_owned()
     })?;
     let last = old.last().and_then(|r| r.facts.different.clone());
-    let (offset, records) = last.ok_or("nothing is different")?;
+    let (offset, records) = last.context("nothing is different")?;
     let kept: Vec<String> = records
         .values()
         .map(|record| format!("m{record}"))
@@ -287,98 +292,98 @@ fn divergence(recordings: &[Recording<'_>]) -> Result<Slots, String> {
 }
 
 /// Two of three in sync are asked for, and nobody outside is elected.
-fn safe_settings(both: &Both) -> Result<(), String> {
-    let settings = &both.trace.settings;
-    demand(
+fn safe_settings(replay: &Replay) -> Result<()> {
+    let settings = &replay.trace.settings;
+    ensure(
         settings.min_insync_replicas == 2 && !settings.unclean_leader_election,
         || {
             format!(
                 "{}: other settings than min.insync.replicas 2 without unclean election",
-                both.trace.id
+                replay.trace.id
             )
         },
     )
 }
 
-fn led_at_the_end(both: &Both) -> Option<BrokerId> {
-    let last = both.recorded.moments.last();
+fn led_at_the_end(replay: &Replay) -> Option<BrokerId> {
+    let last = replay.recorded.moments.last();
     last.and_then(|moment| moment.state.leader.flatten())
 }
 
-fn last_standing(recordings: &[Recording<'_>]) -> Result<Slots, String> {
+fn last_standing(recordings: &[Recording<'_>]) -> Result<Slots> {
     let with_elr: Vec<&Recording<'_>> = recordings
         .iter()
-        .filter(|r| r.both.trace.settings.elr_enabled())
+        .filter(|r| r.replay.trace.settings.elr_enabled())
         .collect();
-    demand(!with_elr.is_empty(), || "no recording with ELR".to_owned())?;
-    for Recording { both, facts } in recordings {
-        let (id, settings) = (&both.trace.id, &both.trace.settings);
-        safe_settings(both)?;
-        demand(!facts.lost.is_empty() && facts.lost_by_all(), || {
+    ensure(!with_elr.is_empty(), || "no recording with ELR".to_owned())?;
+    for Recording { replay, facts } in recordings {
+        let (id, settings) = (&replay.trace.id, &replay.trace.settings);
+        safe_settings(replay)?;
+        ensure(!facts.lost.is_empty() && facts.lost_by_all(), || {
             format!(
                 "{id}: lost {:?}, acks=all confirmed {:?}",
                 facts.lost, facts.by_all
             )
         })?;
-        let (killed, power) = (killed(both), lost_power(both));
-        demand(killed.len() == 2 && power.len() == 1, || {
+        let (killed, power) = (killed(replay), lost_power(replay));
+        ensure(killed.len() == 2 && power.len() == 1, || {
             format!("{id}: killed {killed:?}, lost power {power:?}")
         })?;
-        demand(!settings.elr_enabled() || left_elr_on_return(both), || {
+        ensure(!settings.elr_enabled() || left_elr_on_return(replay), || {
             format!("{id}: a killed member was in the ELR after it had come back")
         })?;
-        let led = led_at_the_end(both);
-        demand(led.is_some_and(|leader| power.contains(&leader)), || {
+        let led = led_at_the_end(replay);
+        ensure(led.is_some_and(|leader| power.contains(&leader)), || {
             format!("{id}: at the end {led:?} leads, power was lost by {power:?}")
         })?;
     }
-    let newest = with_elr.last().ok_or("no recording with ELR")?;
+    let newest = with_elr.last().context("no recording with ELR")?;
     let lost = &newest.facts.lost;
-    demand(recordings.iter().all(|r| r.facts.lost == *lost), || {
+    ensure(recordings.iter().all(|r| r.facts.lost == *lost), || {
         "the recordings lost different records".to_owned()
     })?;
     Ok(vec![
         ("elr", releases(&with_elr)),
         ("records", record_names(lost)),
         ("count", lost.len().to_string()),
-        ("crashed", broker_names(&killed(newest.both))),
-        ("power", broker_names(&lost_power(newest.both))),
+        ("crashed", broker_names(&killed(newest.replay))),
+        ("power", broker_names(&lost_power(newest.replay))),
         (
             "min",
-            newest.both.trace.settings.min_insync_replicas.to_string(),
+            newest.replay.trace.settings.min_insync_replicas.to_string(),
         ),
     ])
 }
 
-fn last_standing_kept(recordings: &[Recording<'_>]) -> Result<Slots, String> {
-    for Recording { both, facts } in recordings {
-        let (id, settings) = (&both.trace.id, &both.trace.settings);
-        safe_settings(both)?;
+fn last_standing_kept(recordings: &[Recording<'_>]) -> Result<Slots> {
+    for Recording { replay, facts } in recordings {
+        let (id, settings) = (&replay.trace.id, &replay.trace.settings);
+        safe_settings(replay)?;
         if settings.elr_enabled() {
-            demand(facts.lost.is_empty() && !facts.by_all.is_empty(), || {
+            ensure(facts.lost.is_empty() && !facts.by_all.is_empty(), || {
                 format!("{id}: lost {:?}", facts.lost)
             })?;
-            let led = led_at_the_end(both);
-            demand(
-                led.is_some_and(|leader| !lost_power(both).contains(&leader)),
+            let led = led_at_the_end(replay);
+            ensure(
+                led.is_some_and(|leader| !lost_power(replay).contains(&leader)),
                 || format!("{id}: at the end {led:?} leads"),
             )?;
         }
-        let gentle = count(both, |a| matches!(a, Action::Stop(_) | Action::Isolate(_)));
-        demand(gentle > 0 && lost_power(both).len() == 1, || {
+        let gentle = count(replay, |a| matches!(a, Action::Stop(_) | Action::Isolate(_)));
+        ensure(gentle > 0 && lost_power(replay).len() == 1, || {
             format!("{id}: nobody was stopped cleanly or cut off before the power loss")
         })?;
     }
     let elr: Vec<&Recording<'_>> = recordings
         .iter()
-        .filter(|r| r.both.trace.settings.elr_enabled())
+        .filter(|r| r.replay.trace.settings.elr_enabled())
         .collect();
     let without: Vec<&Recording<'_>> = recordings
         .iter()
-        .filter(|r| !r.both.trace.settings.elr_enabled())
+        .filter(|r| !r.replay.trace.settings.elr_enabled())
         .collect();
     let lost_without = without.iter().filter(|r| !r.facts.lost.is_empty());
-    let kept = elr.last().ok_or("no recording with ELR")?;
+    let kept = elr.last().context("no recording with ELR")?;
     Ok(vec![
         ("new", last_release(&elr)),
         ("kept", record_names(&kept.facts.by_all)),
@@ -387,23 +392,23 @@ fn last_standing_kept(recordings: &[Recording<'_>]) -> Result<Slots, String> {
     ])
 }
 
-fn after_append(recordings: &[Recording<'_>]) -> Result<Slots, String> {
+fn after_append(recordings: &[Recording<'_>]) -> Result<Slots> {
     let mut first = 0;
-    for Recording { both, facts } in recordings {
+    for Recording { replay, facts } in recordings {
         let [refused] = facts.refused_after_append.as_slice() else {
-            return Err(format!(
+            return Err(anyhow!(
                 "{}: {:?}",
-                both.trace.id, facts.refused_after_append
+                replay.trace.id, facts.refused_after_append
             ));
         };
-        demand(refused.isr_fell && refused.kept, || {
-            format!("{}: {refused:?}", both.trace.id)
+        ensure(refused.isr_fell && refused.kept, || {
+            format!("{}: {refused:?}", replay.trace.id)
         })?;
         let known = matches!(
             refused.error,
             KafkaError::NotEnoughReplicasAfterAppend | KafkaError::RequestTimedOut
         );
-        demand(known, || format!("{}: {refused:?}", both.trace.id))?;
+        ensure(known, || format!("{}: {refused:?}", replay.trace.id))?;
         first = refused.first;
     }
     let (old, new) = split(recordings, |facts| {
@@ -419,22 +424,22 @@ fn after_append(recordings: &[Recording<'_>]) -> Result<Slots, String> {
     ])
 }
 
-fn min_isr_change(recordings: &[Recording<'_>]) -> Result<Slots, String> {
+fn min_isr_change(recordings: &[Recording<'_>]) -> Result<Slots> {
     let mut slots = Vec::new();
-    for Recording { both, facts } in recordings {
-        let emptied = facts.emptied.as_ref().ok_or_else(|| {
+    for Recording { replay, facts } in recordings {
+        let emptied = facts.emptied.as_ref().with_context(|| {
             format!(
                 "{}: no ELR was emptied by a change of configuration",
-                both.trace.id
+                replay.trace.id
             )
         })?;
-        demand(
-            !emptied.back_in_vain.is_empty() && emptied.ended_uncleanly,
-            || format!("{}: {emptied:?}", both.trace.id),
+        ensure(
+            !emptied.returned_unelected.is_empty() && emptied.ended_uncleanly,
+            || format!("{}: {emptied:?}", replay.trace.id),
         )?;
         slots = vec![
             ("members", broker_names(&emptied.members)),
-            ("back", broker_names(&emptied.back_in_vain)),
+            ("back", broker_names(&emptied.returned_unelected)),
         ];
     }
     let all: Vec<&Recording<'_>> = recordings.iter().collect();
@@ -442,22 +447,22 @@ fn min_isr_change(recordings: &[Recording<'_>]) -> Result<Slots, String> {
     Ok(slots)
 }
 
-fn actions(both: &Both) -> impl Iterator<Item = &Action> {
-    both.recorded
+fn actions(replay: &Replay) -> impl Iterator<Item = &Action> {
+    replay.recorded
         .moments
         .iter()
         .flat_map(|moment| &moment.actions)
 }
 
-fn count(both: &Both, wanted: impl Fn(&Action) -> bool) -> usize {
-    actions(both).filter(|action| wanted(action)).count()
+fn count(replay: &Replay, wanted: impl Fn(&Action) -> bool) -> usize {
+    actions(replay).filter(|action| wanted(action)).count()
 }
 
 /// Every killed member that was in the ELR was in it no more when it had come back, and there was one.
-fn left_elr_on_return(both: &Both) -> bool {
-    let killed = killed(both);
+fn left_elr_on_return(replay: &Replay) -> bool {
+    let killed = killed(replay);
     let mut left = Vec::new();
-    for pair in both.recorded.moments.windows(2) {
+    for pair in replay.recorded.moments.windows(2) {
         let [before, after] = pair else { continue };
         let starts = after.actions.iter().filter_map(|action| match action {
             Action::Start { broker, .. } if killed.contains(broker) => Some(*broker),
@@ -475,16 +480,16 @@ fn left_elr_on_return(both: &Both) -> bool {
     !left.is_empty() && left.iter().all(|left| *left)
 }
 
-fn killed(both: &Both) -> BTreeSet<BrokerId> {
-    let killed = actions(both).filter_map(|action| match action {
+fn killed(replay: &Replay) -> BTreeSet<BrokerId> {
+    let killed = actions(replay).filter_map(|action| match action {
         Action::Kill(broker) => Some(*broker),
         _ => None,
     });
     killed.collect()
 }
 
-fn lost_power(both: &Both) -> BTreeSet<BrokerId> {
-    let lost = actions(both).filter_map(|action| match action {
+fn lost_power(replay: &Replay) -> BTreeSet<BrokerId> {
+    let lost = actions(replay).filter_map(|action| match action {
         Action::PowerLoss { broker, .. } => Some(*broker),
         _ => None,
     });

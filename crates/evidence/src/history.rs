@@ -1,4 +1,4 @@
-//! A recording as a row of states: as the cluster showed them, and as the model has them.
+//! A recording as a sequence of states, as the cluster reported them and as the model computes them.
 
 use std::collections::BTreeMap;
 
@@ -37,7 +37,7 @@ pub struct History {
 }
 
 /// A recording with both histories.
-pub struct Both {
+pub struct Replay {
     /// The recording.
     pub trace: Trace,
     /// As the cluster showed it.
@@ -50,9 +50,9 @@ pub struct Both {
     pub wrong: usize,
 }
 
-impl Both {
+impl Replay {
     /// Replays a recording.
-    pub fn of(trace: Trace) -> Both {
+    pub fn of(trace: Trace) -> Replay {
         let (_, comparisons) = replay_best(&trace);
         let mut known = Known::at_start(&trace);
         let mut recorded = vec![Moment {
@@ -71,10 +71,10 @@ impl Both {
         let model = comparisons.iter().zip(&told).zip(&recorded);
         let model = model.map(|((comparison, known), moment)| Moment {
             actions: moment.actions.clone(),
-            state: as_told(&comparison.model, known),
+            state: as_recorded(&comparison.model, known),
         });
         let sent = sent(&trace);
-        Both {
+        Replay {
             values: comparisons.iter().map(|c| c.compared).sum(),
             wrong: comparisons.iter().map(|c| c.differences.len()).sum(),
             model: History {
@@ -132,7 +132,7 @@ impl<T> Forget for Option<T> {
 }
 
 /// The model's state in the values that the recording has: the same names, and logs without epochs where it has none.
-fn as_told(model: &Observation, known: &Known) -> Observation {
+fn as_recorded(model: &Observation, known: &Known) -> Observation {
     let mut state = without_unknown(model, known);
     let told = &known.state;
     fn like<T, U>(value: &mut Option<T>, told: &Option<U>) {

@@ -36,7 +36,7 @@ mod tests {
     #[test]
     fn every_recording_of_the_list_has_a_line_of_its_own() {
         let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-        let recordings = crate::render::recordings(&root).expect("the recordings can be read");
+        let recordings = crate::files::recordings(&root).expect("the recordings can be read");
         let (_, index) = super::index(&recordings);
         let lines = index.lines().filter_map(|line| line.split_once('\t'));
         let mut shown: Vec<&str> = lines.map(|(_, shown)| shown).collect();
@@ -51,7 +51,7 @@ mod tests {
     fn the_page_shows_every_recorded_value_and_the_model_has_it() {
         let (mut values, mut wrong) = (0, Vec::new());
         let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-        for recording in crate::render::recordings(&root).expect("the recordings can be read") {
+        for recording in crate::files::recordings(&root).expect("the recordings can be read") {
             let file = super::file(&recording);
             let mut session = Session::default();
             session.apply(Command::LoadTrace {

@@ -6,21 +6,21 @@ use std::path::{Path, PathBuf};
 use highwater_core::kafka::ids::{BrokerId, Offset};
 use highwater_core::scenario::trace::{Ack, LogEntry, Trace};
 use highwater_evidence::facts::Facts;
-use highwater_evidence::finding::{FINDINGS, facts, told};
-use highwater_evidence::history::{Both, History};
-use highwater_evidence::render;
+use highwater_evidence::finding::{FINDINGS, confirm_all, facts};
+use highwater_evidence::history::{Replay, History};
+use highwater_evidence::files;
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
-fn recordings() -> Vec<Both> {
-    let recordings = render::recordings(&root()).unwrap();
-    recordings.into_iter().map(Both::of).collect()
+fn recordings() -> Vec<Replay> {
+    let recordings = files::recordings(&root()).unwrap();
+    recordings.into_iter().map(Replay::of).collect()
 }
 
 fn named(id: &str) -> Trace {
-    let all = render::recordings(&root()).unwrap();
+    let all = files::recordings(&root()).unwrap();
     all.into_iter().find(|trace| trace.id == id).unwrap()
 }
 
@@ -29,11 +29,11 @@ fn every_recording_tells_the_same_as_its_run() {
     let all = recordings();
     assert!(all.len() > 100);
     let (mut lost, mut cut, mut refused) = (0, 0, 0);
-    for both in &all {
-        assert_eq!(both.wrong, 0, "{}", both.trace.id);
-        let facts = facts(both).unwrap();
+    for replay in &all {
+        assert_eq!(replay.wrong, 0, "{}", replay.trace.id);
+        let facts = facts(replay).unwrap();
         lost += usize::from(!facts.lost.is_empty());
-        cut += facts.cuts.len();
+        cut += facts.truncations.len();
         refused += facts.refused_after_append.len();
     }
     // The rules find something, and not everywhere.
@@ -45,29 +45,29 @@ fn every_recording_tells_the_same_as_its_run() {
 #[test]
 fn every_finding_holds_and_has_its_recordings() {
     let all = recordings();
-    let told = told(&all).unwrap();
-    assert_eq!(told.len(), FINDINGS.len(), "a finding has no recordings");
-    for one in &told {
-        println!("{}: {:?}", one.finding.name, one.slots);
+    let confirmed = confirm_all(&all).unwrap();
+    assert_eq!(confirmed.len(), FINDINGS.len(), "a finding has no recordings");
+    for one in &confirmed {
+        for text in highwater_i18n::every_language() { let sentence = one.describe(&text); assert!(!sentence.contains('{'), "{sentence}"); }
         assert!(one.slots.iter().all(|(_, value)| !value.is_empty()));
     }
 }
 
 #[test]
 fn a_finding_without_recordings_is_left_out() {
-    let all: Vec<Both> = [named("last-replica-standing.elr")]
+    let all: Vec<Replay> = [named("last-replica-standing.elr")]
         .into_iter()
-        .map(Both::of)
+        .map(Replay::of)
         .collect();
-    let told = told(&all).unwrap();
-    let names: Vec<&str> = told.iter().map(|one| one.finding.name).collect();
+    let confirmed = confirm_all(&all).unwrap();
+    let names: Vec<&str> = confirmed.iter().map(|one| one.finding.name).collect();
     assert_eq!(names, ["LastStanding"]);
 }
 
 /// A recording in which nothing is lost refutes the finding, as does a model that disagrees.
 #[test]
 fn what_a_recording_does_not_show_is_refused() {
-    let mut kept = Both::of(named("last-replica-standing.elr"));
+    let mut kept = Replay::of(named("last-replica-standing.elr"));
     for history in [&mut kept.recorded, &mut kept.model] {
         let last = history.moments.last_mut().unwrap();
         let all: Vec<LogEntry> = (1..=5)
@@ -78,24 +78,24 @@ fn what_a_recording_does_not_show_is_refused() {
             .collect();
         last.state.logs.insert(BrokerId(1), all);
     }
-    let refused = told(&[kept]).err().unwrap();
+    let refused = confirm_all(&[kept]).map_err(|error| format!("{error:#}")).err().unwrap();
     assert!(
-        refused[0].starts_with("LastStanding: last-replica-standing.elr: lost {}"),
+        refused.starts_with("LastStanding: last-replica-standing.elr: lost {}"),
         "{refused:?}"
     );
-    let mut other = Both::of(named("last-replica-standing.elr"));
+    let mut other = Replay::of(named("last-replica-standing.elr"));
     other.model.moments.last_mut().unwrap().state.logs.clear();
-    let refused = told(&[other]).err().unwrap();
-    assert!(refused[0].contains("the cluster showed"), "{refused:?}");
+    let refused = confirm_all(&[other]).map_err(|error| format!("{error:#}")).err().unwrap();
+    assert!(refused.contains("the cluster showed"), "{refused:?}");
 }
 
 fn changed(id: &str, change: impl Fn(&mut History)) -> (Facts, Facts) {
-    let both = Both::of(named(id));
-    let mut history = both.recorded.clone();
+    let replay = Replay::of(named(id));
+    let mut history = replay.recorded.clone();
     change(&mut history);
-    let min_isr = both.trace.settings.min_insync_replicas;
+    let min_isr = replay.trace.settings.min_insync_replicas;
     (
-        Facts::of(&both.recorded, min_isr),
+        Facts::of(&replay.recorded, min_isr),
         Facts::of(&history, min_isr),
     )
 }
@@ -109,7 +109,7 @@ fn the_rules_look_at_what_they_name() {
         }
     });
     assert_eq!(was.lost.iter().copied().collect::<Vec<_>>(), [2]);
-    assert!(is.lost.is_empty() && was.cuts == is.cuts);
+    assert!(is.lost.is_empty() && was.truncations == is.truncations);
     let (was, is) = changed("history-divergence.kafka-0.10.2.2", |history| {
         history.moments.last_mut().unwrap().state.isr = Some([BrokerId(2)].into_iter().collect());
     });

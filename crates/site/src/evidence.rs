@@ -1,9 +1,61 @@
-//! Writes `evidence/`.
+//! Writes the evidence page. It has no interactive parts, so its components stay out of the wasm module.
+
+mod findings;
+mod layout;
+mod sources;
+mod summary;
+
+use std::path::Path;
 
 use anyhow::Result;
+use highwater::route::Route;
+use highwater_evidence::history::Replay;
+use highwater_evidence::measured::{self, Measured, source};
+use highwater_evidence::sources::{Search, UnitCase, UserCases};
+use highwater_evidence::{files, finding};
+use highwater_i18n::{Locale, say};
+use leptos::prelude::*;
 
-use crate::site::Site;
+use crate::document::Page;
+use crate::site::{self, Site};
+use findings::Findings;
+use sources::{Incidents, RandomRuns, Recordings, Searches, UnitTests};
+use summary::{Limits, Summary};
 
-pub fn write(_site: &Site) -> Result<()> {
-    Ok(())
+pub fn write(site: &Site) -> Result<()> {
+    let (root, cases) = (Path::new("."), Path::new(files::CASES));
+    let measured = &Measured::load(root)?;
+    let replays: Vec<Replay> = files::recordings(root)?.into_iter().map(Replay::of).collect();
+    let findings = finding::confirm_all(&replays)?;
+    let unit_cases: Vec<UnitCase> = files::json(&cases.join(source::UNIT_CASES))?;
+    let incidents: UserCases = files::json(&cases.join(source::USER_CASES))?;
+    let searches: Vec<Search> = files::json(&cases.join(source::SEARCHES))?;
+
+    for locale in Locale::ALL {
+        let text = site::text(locale);
+        let page = Page {
+            route: Route::Evidence,
+            locale,
+            title: say!(text, EvidenceTitle),
+            description: say!(text, EvidenceIntro),
+            preview: None,
+        };
+        site.write_page(page, || {
+            view! {
+                <main class="evidence" id="main">
+                    <h1>{say!(text, EvidenceTitle)}</h1>
+                    <p>{say!(text, EvidenceIntro)}</p>
+                    <Summary measured />
+                    <Limits />
+                    <Findings findings=&findings />
+                    <UnitTests cases=&unit_cases />
+                    <Recordings replays=&replays />
+                    <Incidents cases=&incidents.cases />
+                    <Searches searches=&searches measured />
+                    <RandomRuns measured />
+                </main>
+            }
+        })?;
+    }
+    site.write("evidence/checked.json", std::fs::read(measured::FILE)?)
 }

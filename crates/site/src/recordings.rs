@@ -2,14 +2,14 @@
 
 use std::path::Path;
 
-use anyhow::{Error, Result};
-use highwater_evidence::render;
+use anyhow::Result;
+use highwater_evidence::files;
 use highwater_lab::recording;
 
 use crate::site::Site;
 
 pub fn write(site: &Site) -> Result<()> {
-    let recordings = render::recordings(Path::new(".")).map_err(Error::msg)?;
+    let recordings = files::recordings(Path::new("."))?;
     for trace in &recordings {
         site.write(&recording::path(&trace.id), recording::file(trace))?;
     }

@@ -1,0 +1,32 @@
+//! Writes `evidence/checked.json` from test reports. Usage: `highwater-evidence COMMIT REPORT...`
+
+use std::hash::Hasher;
+use std::path::Path;
+use std::{env, fs};
+
+use anyhow::{Context, Result};
+use highwater_evidence::files;
+use highwater_evidence::measured::{Checked, FILE, Measured};
+
+#[derive(serde::Deserialize)]
+struct Report {
+    checked: Vec<Checked>,
+}
+
+fn main() -> Result<()> {
+    let mut arguments = env::args().skip(1);
+    let commit = arguments.next().context("expected a commit")?;
+    let mut checked = Vec::new();
+    for path in arguments {
+        checked.extend(files::json::<Report>(Path::new(&path))?.checked);
+    }
+    let mut digest = fnv::FnvHasher::default();
+    for path in files::below(Path::new(files::CASES))? {
+        digest.write(&fs::read(path)?);
+    }
+    let measured = Measured { commit, cases: format!("{:016x}", digest.finish()), checked };
+    measured.validate()?;
+    fs::write(FILE, serde_json::to_string_pretty(&measured)? + "\n")?;
+    println!("Wrote {FILE}");
+    Ok(())
+}

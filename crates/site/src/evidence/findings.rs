@@ -1,0 +1,61 @@
+//! Notable outcomes of the recordings.
+
+use highwater::i18n::use_text;
+use highwater_evidence::facts::Facts;
+use highwater_evidence::finding::{Confirmed, record_names};
+use highwater_i18n::{Key, Text, say};
+use leptos::prelude::*;
+
+use super::layout::{RecordingLink, Section, Table};
+
+#[component]
+pub fn Findings<'a>(findings: &'a [Confirmed<'a>]) -> impl IntoView + use<> {
+    let text = use_text();
+    let findings = findings.iter().map(|confirmed| view! { <Finding confirmed /> }).collect_view();
+    view! {
+        <Section id="findings" title=say!(text, EvidenceFindings) about=say!(text, EvidenceFindingsAbout)>
+            {findings}
+        </Section>
+    }
+}
+
+#[component]
+fn Finding<'a>(confirmed: &'a Confirmed<'a>) -> impl IntoView + use<> {
+    let text = use_text();
+    let title = text.fill(confirmed.finding.title, &[]);
+    let rows = confirmed.recordings.iter().map(|recording| {
+        let trace = &recording.replay.trace;
+        let (outcome, harmful) = outcome(text, confirmed.finding.title, &recording.facts);
+        view! {
+            <tr>
+                <th scope="row">{trace.kafka.clone()} {trace.settings.elr_enabled().then_some(" + ELR")}</th>
+                <td class:harmful=harmful>{outcome}</td>
+                <td><RecordingLink id=trace.id.clone() /></td>
+            </tr>
+        }
+    }).collect_view();
+    let columns = vec!["Kafka".to_owned(), say!(text, EvidenceOutcome), say!(text, EvidenceRecording)];
+    view! {
+        <h3 id=confirmed.finding.name>{title.clone()}</h3>
+        <p>{confirmed.describe(text)}</p>
+        <Table label=title columns>{rows}</Table>
+    }
+}
+
+/// The part of a recording's outcome that the finding is about, and whether it harmed data.
+fn outcome(text: &Text, finding: Key, facts: &Facts) -> (String, bool) {
+    match (finding, &facts.different, facts.refused_after_append.first()) {
+        (Key::FindingDivergenceTitle, Some((offset, records)), _) => {
+            let records: Vec<_> = records.values().map(|record| format!("m{record}")).collect();
+            (say!(text, EvidenceDiverged, offset = *offset, records = records.join(" ≠ ")), true)
+        }
+        (Key::FindingDivergenceTitle, None, _) => (say!(text, EvidenceLogsAgree), false),
+        (Key::FindingAfterAppendTitle, _, Some(refused)) => {
+            let record = format!("m{}", refused.first);
+            (say!(text, EvidenceStillInLog, record = record, error = refused.error.name()), false)
+        }
+        (Key::FindingMinIsrChangeTitle, ..) => (say!(text, EvidenceNoCandidate), false),
+        _ if facts.lost.is_empty() => (say!(text, EvidenceKept), false),
+        _ => (say!(text, EvidenceLost, records = record_names(&facts.lost)), true),
+    }
+}
