@@ -7,13 +7,18 @@ pub mod error;
 #[cfg(feature = "json")]
 pub mod file;
 mod form;
+mod informal;
 #[cfg(feature = "json")]
 pub mod json;
 #[cfg(feature = "json")]
 mod json_item;
+#[cfg(feature = "json")]
+mod json_repair;
+mod leader_alias;
 mod lexer;
 mod lists;
 pub mod names;
+pub mod normalize;
 pub mod parser;
 pub mod printer;
 pub mod time;

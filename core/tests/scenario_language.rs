@@ -7,6 +7,8 @@ mod support;
 
 use std::collections::BTreeSet;
 
+use highwater_core::scenario::normalize;
+use highwater_core::scenario::normalize;
 use highwater_core::scenario::{
     Scenario, check, from_json, names, parse, parse_bytes, parse_with_lines, print, print_step,
     to_json,
@@ -53,7 +55,7 @@ proptest! {
         }
         let text: String = letters.into_iter().collect();
         if let Err(errors) = from_json(&text) {
-            let lines = text.lines().count().max(1);
+            let lines = normalize::line_ends(&text).split('\n').count();
             prop_assert!(errors.iter().all(|e| (1..=lines).contains(&(e.line as usize)) && e.column >= 1));
         }
     }
@@ -91,7 +93,9 @@ fn refused_with_places(bytes: &[u8]) -> Result<(), TestCaseError> {
         }
         Err(errors) => {
             prop_assert!(!errors.is_empty() && errors.len() <= 20);
-            let lines = bytes.split(|b| *b == b'\n').count();
+            let lines = normalize::line_ends(&normalize::decode(bytes))
+                .split('\n')
+                .count();
             for error in errors {
                 prop_assert!(error.line >= 1 && error.line as usize <= lines);
                 prop_assert!(error.column >= 1);
@@ -150,18 +154,6 @@ fn mistakes_say_where_what_and_what_instead() {
         (
             "at 5ms kil 1",
             "line 1, column 8: found `kil`, expected an action such as produce, kill or pause-fetch; write `kill`?",
-        ),
-        (
-            "then pause fetch 1",
-            "line 1, column 6: found `pause`, expected an action such as produce, kill or pause-fetch; write `pause-fetch`?",
-        ),
-        (
-            "kill 1",
-            "line 1, column 1: found `kill`, expected a line that begins with title, set, start, broker, at, after or then; write `then kill`?",
-        ),
-        (
-            "acks=1",
-            "line 1, column 1: found `acks=1`, expected a line that begins with title, set, start, broker, at, after or then; write `set acks=1`?",
         ),
         (
             "set acks 1",

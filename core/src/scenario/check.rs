@@ -83,6 +83,7 @@ pub(crate) fn valid_title(title: &str) -> bool {
     title.trim() == title
         && title.chars().take(MAX_TITLE + 1).count() <= MAX_TITLE
         && !title.chars().any(char::is_control)
+        && !title.contains(super::normalize::LINE_ENDS)
 }
 
 impl Checker<'_> {

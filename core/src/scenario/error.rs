@@ -39,6 +39,8 @@ pub enum Expected {
         /// The most.
         max: Millis,
     },
+    /// A number without a comma, which could be a decimal point or a thousands separator.
+    NumberWithoutComma,
     /// A broker id.
     BrokerId,
     /// Broker ids with commas between them, each once, or `none`.
@@ -217,6 +219,7 @@ impl fmt::Display for Expected {
                 time::print(*min),
                 time::print(*max)
             ),
+            Expected::NumberWithoutComma => f.write_str("a number without a comma, which is ambiguous: write 1500 or 1.5"),
             Expected::BrokerId => f.write_str("a broker id from 0 to 2147483647"),
             Expected::BrokerList { min, max } => write!(
                 f,

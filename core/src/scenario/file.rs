@@ -2,9 +2,11 @@
 
 use super::error::ScriptError;
 use super::json::from_json;
-use super::parser::{self, not_utf8, parse_bytes, too_long};
+use super::json_repair::repair;
+use super::parser::{self, too_long};
 use super::trace::{self, Trace};
 use super::value::Scenario;
+use super::{json_item, normalize};
 
 /// The longest file that is read, in bytes; a scenario's own limit is lower.
 pub const MAX_BYTES: usize = trace::MAX_BYTES;
@@ -20,15 +22,14 @@ pub enum File {
 
 /// Reads a file by its content: what begins with `{` is JSON, and JSON that names `kafka` or `config` is a recording.
 pub fn read(bytes: &[u8]) -> Result<File, Vec<ScriptError>> {
-    let content = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
-    if content.trim_ascii_start().first() != Some(&b'{') {
-        let parsed = parse_bytes(bytes)?;
-        return Ok(File::Scenario(Box::new(parsed.scenario)));
+    if bytes.len() > MAX_BYTES {
+        return Err(vec![too_long(bytes.len(), MAX_BYTES)]);
     }
-    if content.len() > MAX_BYTES {
-        return Err(vec![too_long(content.len(), MAX_BYTES)]);
+    let typed = parser::decode(bytes).map_err(|error| vec![error])?;
+    let text = &repair(&typed);
+    if !text.trim_start().starts_with('{') {
+        return Ok(File::Scenario(Box::new(parser::parse(&typed)?)));
     }
-    let text = core::str::from_utf8(content).map_err(|error| vec![not_utf8(content, error)])?;
     if is_recording(text) {
         return trace::read(text).map(|trace| File::Trace(Box::new(trace)));
     }
@@ -36,6 +37,16 @@ pub fn read(bytes: &[u8]) -> Result<File, Vec<ScriptError>> {
         return Err(vec![too_long(text.len(), parser::MAX_BYTES)]);
     }
     from_json(text).map(|scenario| File::Scenario(Box::new(scenario)))
+}
+
+/// Whether [`read`] takes this text as JSON.
+pub fn is_json(text: &str) -> bool {
+    repair(text).trim_start().starts_with('{')
+}
+
+/// Settings that a JSON scenario gives more than once. The file still opens, and the last value wins.
+pub fn duplicate_settings(bytes: &[u8]) -> Vec<ScriptError> {
+    json_item::duplicate_keys(&repair(&normalize::decode(bytes)), "settings").unwrap_or_default()
 }
 
 /// Only the keys of the outermost object are looked at.

@@ -144,7 +144,10 @@ fn print_pairs(pairs: &[(u32, u64)], mark: char) -> String {
 
 /// Whether a name may be given: 1 to 64 characters, none of them a control character.
 pub(crate) fn valid_name(name: &str) -> bool {
-    !name.is_empty() && name.chars().take(65).count() <= 64 && !name.chars().any(char::is_control)
+    !name.is_empty()
+        && name.chars().take(65).count() <= 64
+        && !name.chars().any(char::is_control)
+        && !name.contains(super::normalize::LINE_ENDS)
 }
 
 /// The name as a script writes it: in quotation marks where it could be taken for something else.

@@ -17,11 +17,11 @@ use super::convert::{action_of, form_of, form_of_replica, form_of_start, replica
 use super::error::{Counted, Expected, ScriptError};
 use super::form::{Form, Kind, Place as Stands, Value};
 use super::json_item::{Item, Read, Segment, Wrong, as_text, document};
-use super::names;
 use super::parser::{MAX_BYTES, MAX_ERRORS, with_records};
 use super::value::{Scenario, Step, When};
 use super::verbs::{self, BROKER_LINE, START, VERBS, Verb};
 use super::words::nearest;
+use super::{names, normalize};
 
 /// Reads a scenario. Errors have line, column and the path in the document.
 pub fn from_json(text: &str) -> Result<Scenario, Vec<ScriptError>> {
@@ -71,7 +71,7 @@ fn scenario(root: &Item<'_>, faults: &mut Vec<Wrong>) -> Read<Scenario> {
     root.only(&["title", "settings", "start", "steps"])?;
     let mut scenario = Scenario::default();
     if let Some(title) = root.maybe("title") {
-        scenario.title = title.text()?.to_owned();
+        scenario.title = title.text()?.replace(['\u{2028}', '\u{2029}'], " ");
     }
     if let Some(settings) = root.maybe("settings") {
         read_settings(&settings, &mut scenario, faults)?;
@@ -97,13 +97,20 @@ fn read_settings(item: &Item<'_>, scenario: &mut Scenario, faults: &mut Vec<Wron
     let entries = item.entries()?;
     let mut texts = Vec::new();
     for (name, value) in &entries {
-        let text = as_text(value.value, ':');
-        texts.push((
-            *name,
-            text.ok_or_else(|| value.wrong(Expected::NameAndValue))?,
-        ));
+        let text = as_text(value.value, ':').ok_or_else(|| value.wrong(Expected::NameAndValue))?;
+        let name = normalize::keyword(name);
+        // Rack names are case-sensitive.
+        let text = if name.ends_with("rack") {
+            text
+        } else {
+            normalize::keyword(&text)
+        };
+        texts.push((name, text));
     }
-    let pairs: Vec<(&str, &str)> = texts.iter().map(|(n, v)| (*n, v.as_str())).collect();
+    let pairs: Vec<(&str, &str)> = texts
+        .iter()
+        .map(|(n, v)| (n.as_str(), v.as_str()))
+        .collect();
     for (place, error) in names::set_all(&mut scenario.settings, &pairs)
         .err()
         .unwrap_or_default()
@@ -152,7 +159,7 @@ fn read_start(item: &Item<'_>) -> Read<super::value::Start> {
 fn read_step(item: &Item<'_>, before: &[Step]) -> Read<Step> {
     let what = item.need("do")?;
     let word = what.text()?;
-    let verb = verbs::find(word).ok_or_else(|| Wrong {
+    let verb = verbs::find(&normalize::keyword(word)).ok_or_else(|| Wrong {
         instead: nearest(word, VERBS.iter().map(|v| v.word)).map(str::to_owned),
         ..what.wrong(Expected::Action)
     })?;

@@ -41,13 +41,23 @@ pub(crate) fn document<T>(
     if text.len() > max {
         return Err(vec![too_long(text.len(), max)]);
     }
+    let text = &super::json_repair::repair(text);
     let value: Json = serde_json::from_str(text).map_err(|error| {
         let words = error.to_string();
         let words = words.split(" at line ").next().unwrap_or("").to_owned();
         let place = |n: usize| u32::try_from(n.max(1)).unwrap_or(u32::MAX);
+        // serde_json counts columns in bytes.
+        let line = text
+            .lines()
+            .nth(error.line().saturating_sub(1))
+            .unwrap_or("");
+        let column = line
+            .char_indices()
+            .take_while(|(at, _)| *at < error.column())
+            .count();
         let mark = Mark {
             line: place(error.line()),
-            column: place(error.column()),
+            column: place(column),
             length: 0,
         };
         vec![mark.error("", Expected::JsonSyntax(words))]
@@ -185,7 +195,9 @@ impl<'a> Item<'a> {
         let mark = if kind == Kind::Starts { '@' } else { ':' };
         let text = as_text(self.value, mark);
         let text = text.ok_or_else(|| self.wrong(kind.expected()))?;
-        kind.read(&text).map_err(|expected| self.wrong(expected))
+        kind.read(&text)
+            .or_else(|_| kind.read(&super::normalize::keyword(&text)))
+            .map_err(|expected| self.wrong(expected))
     }
 }
 
@@ -207,6 +219,7 @@ pub(crate) fn as_text(value: &Json, mark: char) -> Option<String> {
             _ => None,
         },
         // A string with commas would be taken for several members.
+        Json::String(text) if !text.contains(',') => Some(text.clone()),
         Json::Number(number) => Some(number.to_string()),
         _ => None,
     };
@@ -254,6 +267,30 @@ fn walk(text: &str, path: &[Segment], place: &mut usize) -> Option<()> {
         }
     }
     Some(())
+}
+
+/// The repeated keys of the object under a top-level key. `None` if there is no such object.
+pub(crate) fn duplicate_keys(text: &str, object: &str) -> Option<Vec<ScriptError>> {
+    serde_json::from_str::<Json>(text)
+        .ok()?
+        .get(object)?
+        .as_object()?;
+    let bytes = text.as_bytes();
+    // Skips a key or a value, and the `:`, `,` or `}` after it.
+    let next = |at| Some(space(bytes, space(bytes, skip(bytes, at)?) + 1));
+    let mut at = space(
+        bytes,
+        next(find(text, &[Segment::Key(object.to_owned())]))? + 1,
+    );
+    let (mut seen, mut duplicates) = (std::collections::BTreeSet::new(), Vec::new());
+    while bytes.get(at) == Some(&b'"') && duplicates.len() < super::parser::MAX_ERRORS {
+        let key: String = serde_json::from_str(text.get(at..skip(bytes, at)?)?).ok()?;
+        if let Some(key) = seen.replace(key) {
+            duplicates.push(place_after(text.get(..at)?).error(&key, Expected::Once));
+        }
+        at = next(next(at)?)?;
+    }
+    Some(duplicates)
 }
 
 fn space(bytes: &[u8], mut at: usize) -> usize {

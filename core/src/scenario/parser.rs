@@ -6,12 +6,12 @@ use super::convert::{action_of, replica_of, start_of};
 use super::error::{Counted, Expected, ScriptError};
 use super::form::Kind;
 use super::lexer::{Mark, Token, words};
-use super::lists;
 use super::names;
 use super::time;
 use super::value::{Action, Scenario, Start, Step, When};
 use super::verbs::{self, BROKER_LINE, START, VERBS};
 use super::words::nearest;
+use super::{informal, leader_alias, lists, normalize};
 use crate::kafka::sort;
 
 /// The longest text that is read, in bytes.
@@ -38,22 +38,35 @@ pub fn parse_bytes(bytes: &[u8]) -> Result<Parsed, Vec<ScriptError>> {
     if bytes.len() > MAX_BYTES {
         return Err(vec![too_long(bytes.len(), MAX_BYTES)]);
     }
-    match core::str::from_utf8(bytes) {
-        Ok(text) => parse_with_lines(text),
-        Err(error) => Err(vec![not_utf8(bytes, error)]),
-    }
+    parse_with_lines(&decode(bytes).map_err(|error| vec![error])?)
 }
 
-/// The refusal of bytes that are not UTF-8, at the first that is not.
-pub(crate) fn not_utf8(bytes: &[u8], error: core::str::Utf8Error) -> ScriptError {
-    let (good, bad) = bytes
-        .split_at_checked(error.valid_up_to())
-        .unwrap_or((bytes, &[]));
-    let found = bad
-        .first()
-        .map(|b| format!("byte 0x{b:02x}"))
-        .unwrap_or_default();
-    place_after(core::str::from_utf8(good).unwrap_or("")).error(&found, Expected::Utf8)
+/// Decodes a file. Bytes of an unknown encoding are an error, except in a comment.
+pub fn decode(bytes: &[u8]) -> Result<String, ScriptError> {
+    if let Some(text) = normalize::utf16(bytes) {
+        return Ok(text);
+    }
+    let (mut text, mut in_comment) = (String::new(), false);
+    for chunk in bytes
+        .strip_prefix(b"\xef\xbb\xbf")
+        .unwrap_or(bytes)
+        .utf8_chunks()
+    {
+        text += chunk.valid();
+        let Some(byte) = chunk.invalid().first() else {
+            break;
+        };
+        let line = chunk.valid().rsplit(['\n', '\r']).next().unwrap_or("");
+        in_comment &= line.len() == chunk.valid().len();
+        in_comment |= line
+            .split_whitespace()
+            .any(|word| word.starts_with('#') || word.starts_with("//"));
+        if !in_comment {
+            return Err(place_after(&text).error(&format!("byte 0x{byte:02x}"), Expected::Utf8));
+        }
+        text.push(char::REPLACEMENT_CHARACTER);
+    }
+    Ok(text)
 }
 
 /// The place directly after a text.
@@ -87,10 +100,52 @@ pub fn parse_with_lines(text: &str) -> Result<Parsed, Vec<ScriptError>> {
     if text.len() > MAX_BYTES {
         return Err(vec![too_long(text.len(), MAX_BYTES)]);
     }
+    let text = normalize::line_ends(text.strip_prefix('\u{feff}').unwrap_or(text));
+    // The exact syntax goes first, so tolerance never changes the meaning of a valid script.
+    parse_exact(text.lines()).or_else(|_| parse_informal(&text))
+}
+
+fn parse_informal(text: &str) -> Result<Parsed, Vec<ScriptError>> {
+    let mut lines: Vec<informal::Word> = Vec::new();
+    let (mut in_steps, mut aliases) = (false, 0);
+    for line in text.lines() {
+        let mut words = informal::rewrite(line, in_steps);
+        in_steps |= informal::verb_index(&words).is_some();
+        if let Some(index) =
+            leader_alias::position(&words).filter(|_| aliases < leader_alias::MAX_USES)
+        {
+            aliases += 1;
+            let placeholder = leader_alias::placeholder(&words);
+            match parse_exact(lines.iter().map(|line| &line.text).chain([&placeholder])) {
+                Ok(before) => {
+                    if let Some(leader) = leader_alias::at_last_step(&before.scenario) {
+                        words[index] = words[index].replaced(&leader);
+                    }
+                }
+                // Report the earlier error alone.
+                Err(_) => words[index] = words[index].replaced("1"),
+            }
+        }
+        lines.push(informal::join(&words));
+    }
+    parse_exact(lines.iter().map(|line| &line.text)).map_err(|mut errors| {
+        for error in &mut errors {
+            if let Some(line) = lines.get(error.line.saturating_sub(1) as usize) {
+                line.locate(error);
+            }
+            informal::explain_comma(error);
+        }
+        errors.dedup_by(|a, b| {
+            a.expected == b.expected && a.expected == Expected::NumberWithoutComma
+        });
+        errors
+    })
+}
+
+fn parse_exact(lines: impl Iterator<Item = impl AsRef<str>>) -> Result<Parsed, Vec<ScriptError>> {
     let mut parser = Parser::default();
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    for (line, number) in text.lines().zip(1u32..) {
-        if let Err(error) = parser.line(line, number) {
+    for (line, number) in lines.zip(1u32..) {
+        if let Err(error) = parser.line(line.as_ref(), number) {
             parser.errors.push(error);
         }
         if parser.errors.len() >= MAX_ERRORS || parser.full {
@@ -253,7 +308,7 @@ impl Parser {
             return Err(end.error("", Expected::Action));
         };
         let Some(verb) = verbs::find(word.text) else {
-            return Err(unknown_action(word, rest));
+            return Err(unknown_action(word));
         };
         let (form, marks) = arguments(verb, rest, end)?;
         let action = action_of(verb.word, &form).map_err(|expected| end.error("", expected))?;
@@ -364,25 +419,12 @@ fn when<'t, 'a>(first: &Token<'a>, rest: &'t [Token<'a>], end: Mark) -> Line<Tim
 fn unknown_statement(token: &Token<'_>) -> ScriptError {
     let mut error = token.mark.error(token.text, Expected::Statement);
     let statements = ["title", "set", "start", "broker", "at", "after", "then"];
-    error.instead = if verbs::find(token.text).is_some() {
-        Some(format!("then {}", token.text))
-    } else if token.key.is_some_and(|key| names::find(key).is_some()) {
-        Some(format!("set {}", token.text))
-    } else {
-        nearest(token.text, statements.into_iter()).map(str::to_owned)
-    };
+    error.instead = nearest(token.text, statements.into_iter()).map(str::to_owned);
     error
 }
 
-fn unknown_action(token: &Token<'_>, rest: &[Token<'_>]) -> ScriptError {
+fn unknown_action(token: &Token<'_>) -> ScriptError {
     let mut error = token.mark.error(token.text, Expected::Action);
-    let joined = rest
-        .first()
-        .map(|next| format!("{}-{}", token.text, next.text));
-    let joined = joined.and_then(|word| verbs::find(&word));
-    error.instead = match joined {
-        Some(verb) => Some(verb.word.to_owned()),
-        None => nearest(token.text, VERBS.iter().map(|v| v.word)).map(str::to_owned),
-    };
+    error.instead = nearest(token.text, VERBS.iter().map(|v| v.word)).map(str::to_owned);
     error
 }

@@ -33,7 +33,10 @@ pub fn below(folder: &Path) -> Result<Vec<PathBuf>> {
 pub fn recordings(root: &Path) -> Result<Vec<Trace>> {
     let mut recordings = Vec::new();
     for path in below(&root.join(CASES).join("cluster-traces"))? {
-        if path.extension().is_some_and(|extension| extension == "json") {
+        if path
+            .extension()
+            .is_some_and(|extension| extension == "json")
+        {
             recordings.push(trace::read(&read(&path)?).map_err(|errors| {
                 let errors: Vec<_> = errors.iter().map(ToString::to_string).collect();
                 anyhow!("{}: {}", path.display(), errors.join("; "))

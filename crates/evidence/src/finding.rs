@@ -6,11 +6,11 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context, Result, anyhow};
-use highwater_i18n::{Arg, Key, Text, keys};
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::trace::Observation;
 use highwater_core::scenario::value::Action;
+use highwater_i18n::{Arg, Key, Text, keys};
 
 use crate::facts::{Facts, RefusedAfterAppend};
 use crate::history::Replay;
@@ -52,22 +52,30 @@ pub struct Confirmed<'a> {
 /// The findings, in the order of the page.
 pub const FINDINGS: &[Finding] = &[
     Finding {
-        name: "TruncateToHw", title: Key::FindingTruncateToHwTitle, body: Key::FindingTruncateToHw,
+        name: "TruncateToHw",
+        title: Key::FindingTruncateToHwTitle,
+        body: Key::FindingTruncateToHw,
         recordings: &["history-truncate-to-hw"],
         confirm: truncate_to_hw,
     },
     Finding {
-        name: "Divergence", title: Key::FindingDivergenceTitle, body: Key::FindingDivergence,
+        name: "Divergence",
+        title: Key::FindingDivergenceTitle,
+        body: Key::FindingDivergence,
         recordings: &["history-divergence"],
         confirm: divergence,
     },
     Finding {
-        name: "LastStanding", title: Key::FindingLastStandingTitle, body: Key::FindingLastStanding,
+        name: "LastStanding",
+        title: Key::FindingLastStandingTitle,
+        body: Key::FindingLastStanding,
         recordings: &["last-replica-standing"],
         confirm: last_standing,
     },
     Finding {
-        name: "LastStandingKept", title: Key::FindingLastStandingKeptTitle, body: Key::FindingLastStandingKept,
+        name: "LastStandingKept",
+        title: Key::FindingLastStandingKeptTitle,
+        body: Key::FindingLastStandingKept,
         recordings: &[
             "last-replica-standing-clean",
             "last-replica-standing-isolated",
@@ -75,12 +83,16 @@ pub const FINDINGS: &[Finding] = &[
         confirm: last_standing_kept,
     },
     Finding {
-        name: "AfterAppend", title: Key::FindingAfterAppendTitle, body: Key::FindingAfterAppend,
+        name: "AfterAppend",
+        title: Key::FindingAfterAppendTitle,
+        body: Key::FindingAfterAppend,
         recordings: &["history-after-append"],
         confirm: after_append,
     },
     Finding {
-        name: "MinIsrChange", title: Key::FindingMinIsrChangeTitle, body: Key::FindingMinIsrChange,
+        name: "MinIsrChange",
+        title: Key::FindingMinIsrChangeTitle,
+        body: Key::FindingMinIsrChange,
         recordings: &["min-isr-change-leaderless"],
         confirm: min_isr_change,
     },
@@ -91,23 +103,32 @@ pub const FINDINGS: &[Finding] = &[
 /// # Errors
 /// What a recording, or the model's run of it, does not show although the finding says so.
 pub fn confirm_all(all: &[Replay]) -> Result<Vec<Confirmed<'_>>> {
-    FINDINGS.iter().filter_map(|finding| confirm(*finding, all).context(finding.name).transpose()).collect()
+    FINDINGS
+        .iter()
+        .filter_map(|finding| confirm(*finding, all).context(finding.name).transpose())
+        .collect()
 }
 
 impl Confirmed<'_> {
     /// The finding's text, filled in from its recordings.
     pub fn describe(&self, text: &Text) -> String {
-        let arguments: Vec<_> = (0..).zip(keys::SLOTS).filter_map(|(slot, name)| {
-            let (_, value) = self.slots.iter().find(|(own, _)| own == name)?;
-            Some((slot, Arg::from(value)))
-        }).collect();
+        let arguments: Vec<_> = (0..)
+            .zip(keys::SLOTS)
+            .filter_map(|(slot, name)| {
+                let (_, value) = self.slots.iter().find(|(own, _)| own == name)?;
+                Some((slot, Arg::from(value)))
+            })
+            .collect();
         text.fill(self.finding.body, &arguments)
     }
 }
 
 fn confirm(finding: Finding, all: &[Replay]) -> Result<Option<Confirmed<'_>>> {
     let mut recordings = Vec::new();
-    for replay in all.iter().filter(|replay| finding.is_about(&replay.trace.id)) {
+    for replay in all
+        .iter()
+        .filter(|replay| finding.is_about(&replay.trace.id))
+    {
         recordings.push(Recording {
             facts: facts(replay)?,
             replay,
@@ -329,9 +350,10 @@ fn last_standing(recordings: &[Recording<'_>]) -> Result<Slots> {
         ensure(killed.len() == 2 && power.len() == 1, || {
             format!("{id}: killed {killed:?}, lost power {power:?}")
         })?;
-        ensure(!settings.elr_enabled() || left_elr_on_return(replay), || {
-            format!("{id}: a killed member was in the ELR after it had come back")
-        })?;
+        ensure(
+            !settings.elr_enabled() || left_elr_on_return(replay),
+            || format!("{id}: a killed member was in the ELR after it had come back"),
+        )?;
         let led = led_at_the_end(replay);
         ensure(led.is_some_and(|leader| power.contains(&leader)), || {
             format!("{id}: at the end {led:?} leads, power was lost by {power:?}")
@@ -369,7 +391,9 @@ fn last_standing_kept(recordings: &[Recording<'_>]) -> Result<Slots> {
                 || format!("{id}: at the end {led:?} leads"),
             )?;
         }
-        let gentle = count(replay, |a| matches!(a, Action::Stop(_) | Action::Isolate(_)));
+        let gentle = count(replay, |a| {
+            matches!(a, Action::Stop(_) | Action::Isolate(_))
+        });
         ensure(gentle > 0 && lost_power(replay).len() == 1, || {
             format!("{id}: nobody was stopped cleanly or cut off before the power loss")
         })?;
@@ -398,7 +422,8 @@ fn after_append(recordings: &[Recording<'_>]) -> Result<Slots> {
         let [refused] = facts.refused_after_append.as_slice() else {
             return Err(anyhow!(
                 "{}: {:?}",
-                replay.trace.id, facts.refused_after_append
+                replay.trace.id,
+                facts.refused_after_append
             ));
         };
         ensure(refused.isr_fell && refused.kept, || {
@@ -448,7 +473,8 @@ fn min_isr_change(recordings: &[Recording<'_>]) -> Result<Slots> {
 }
 
 fn actions(replay: &Replay) -> impl Iterator<Item = &Action> {
-    replay.recorded
+    replay
+        .recorded
         .moments
         .iter()
         .flat_map(|moment| &moment.actions)

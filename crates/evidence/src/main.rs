@@ -24,7 +24,11 @@ fn main() -> Result<()> {
     for path in files::below(Path::new(files::CASES))? {
         digest.write(&fs::read(path)?);
     }
-    let measured = Measured { commit, cases: format!("{:016x}", digest.finish()), checked };
+    let measured = Measured {
+        commit,
+        cases: format!("{:016x}", digest.finish()),
+        checked,
+    };
     measured.validate()?;
     fs::write(FILE, serde_json::to_string_pretty(&measured)? + "\n")?;
     println!("Wrote {FILE}");

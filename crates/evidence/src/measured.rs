@@ -82,7 +82,15 @@ impl Measured {
 
     /// Fails unless every case either passed or was skipped.
     pub fn validate(&self) -> Result<()> {
-        for Checked { source, count, passed, failed, skipped, .. } in &self.checked {
+        for Checked {
+            source,
+            count,
+            passed,
+            failed,
+            skipped,
+            ..
+        } in &self.checked
+        {
             ensure!(
                 *failed == 0 && passed + skipped == *count,
                 "{source}: found {passed} passed, {failed} failed and {skipped} skipped; expected {count} cases and no failure"

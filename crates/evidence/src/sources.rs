@@ -69,24 +69,41 @@ impl Search {
     /// The allowed faults, such as `1 × power loss, ∞ × crash`.
     pub fn fault_budget(&self) -> String {
         let faults = self.faults.iter().map(|(name, times)| {
-            let times = times.as_u64().map_or("∞".to_owned(), |times| times.to_string());
+            let times = times
+                .as_u64()
+                .map_or("∞".to_owned(), |times| times.to_string());
             format!("{times} × {}", name.replace('_', " "))
         });
-        faults.reduce(|a, b| format!("{a}, {b}")).unwrap_or_else(|| "0".to_owned())
+        faults
+            .reduce(|a, b| format!("{a}, {b}"))
+            .unwrap_or_else(|| "0".to_owned())
     }
 }
 
 impl std::fmt::Display for Searched {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let Searched { acks, rf, min_isr, records, .. } = self;
+        let Searched {
+            acks,
+            rf,
+            min_isr,
+            records,
+            ..
+        } = self;
         let elr = if self.elr { ", ELR" } else { "" };
-        let unclean = if self.unclean { ", unclean election" } else { "" };
+        let unclean = if self.unclean {
+            ", unclean election"
+        } else {
+            ""
+        };
         let truncation = match self.truncation.as_str() {
             "hw" => "truncate to HW",
             "kip101" => "KIP-101",
             _ => "KIP-279",
         };
-        write!(f, "acks={acks}, RF {rf}, min ISR {min_isr}{elr}{unclean}, {truncation}, records={records}")
+        write!(
+            f,
+            "acks={acks}, RF {rf}, min ISR {min_isr}{elr}{unclean}, {truncation}, records={records}"
+        )
     }
 }
 

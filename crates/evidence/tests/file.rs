@@ -12,13 +12,24 @@ fn root() -> PathBuf {
 #[test]
 fn results_cover_every_case() {
     let measured = Measured::load(&root()).unwrap();
-    let cases = |name| files::json::<Vec<serde_json::Value>>(&root().join(files::CASES).join(name)).unwrap().len();
+    let cases = |name| {
+        files::json::<Vec<serde_json::Value>>(&root().join(files::CASES).join(name))
+            .unwrap()
+            .len()
+    };
     for (name, count) in [
         (source::UNIT_CASES, cases(source::UNIT_CASES)),
         (source::SEARCHES, cases(source::SEARCHES)),
-        (source::RECORDINGS, files::recordings(&root()).unwrap().len()),
+        (
+            source::RECORDINGS,
+            files::recordings(&root()).unwrap().len(),
+        ),
     ] {
-        assert_eq!(measured.of(name).unwrap().passed, count as u64, "{name}: run `cargo xtask evidence`");
+        assert_eq!(
+            measured.of(name).unwrap().passed,
+            count as u64,
+            "{name}: run `cargo xtask evidence`"
+        );
     }
 }
 

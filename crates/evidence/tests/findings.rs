@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 use highwater_core::kafka::ids::{BrokerId, Offset};
 use highwater_core::scenario::trace::{Ack, LogEntry, Trace};
 use highwater_evidence::facts::Facts;
-use highwater_evidence::finding::{FINDINGS, confirm_all, facts};
-use highwater_evidence::history::{Replay, History};
 use highwater_evidence::files;
+use highwater_evidence::finding::{FINDINGS, confirm_all, facts};
+use highwater_evidence::history::{History, Replay};
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
@@ -46,9 +46,16 @@ fn every_recording_tells_the_same_as_its_run() {
 fn every_finding_holds_and_has_its_recordings() {
     let all = recordings();
     let confirmed = confirm_all(&all).unwrap();
-    assert_eq!(confirmed.len(), FINDINGS.len(), "a finding has no recordings");
+    assert_eq!(
+        confirmed.len(),
+        FINDINGS.len(),
+        "a finding has no recordings"
+    );
     for one in &confirmed {
-        for text in highwater_i18n::every_language() { let sentence = one.describe(&text); assert!(!sentence.contains('{'), "{sentence}"); }
+        for text in highwater_i18n::every_language() {
+            let sentence = one.describe(&text);
+            assert!(!sentence.contains('{'), "{sentence}");
+        }
         assert!(one.slots.iter().all(|(_, value)| !value.is_empty()));
     }
 }
@@ -78,14 +85,20 @@ fn what_a_recording_does_not_show_is_refused() {
             .collect();
         last.state.logs.insert(BrokerId(1), all);
     }
-    let refused = confirm_all(&[kept]).map_err(|error| format!("{error:#}")).err().unwrap();
+    let refused = confirm_all(&[kept])
+        .map_err(|error| format!("{error:#}"))
+        .err()
+        .unwrap();
     assert!(
         refused.starts_with("LastStanding: last-replica-standing.elr: lost {}"),
         "{refused:?}"
     );
     let mut other = Replay::of(named("last-replica-standing.elr"));
     other.model.moments.last_mut().unwrap().state.logs.clear();
-    let refused = confirm_all(&[other]).map_err(|error| format!("{error:#}")).err().unwrap();
+    let refused = confirm_all(&[other])
+        .map_err(|error| format!("{error:#}"))
+        .err()
+        .unwrap();
     assert!(refused.contains("the cluster showed"), "{refused:?}");
 }
 

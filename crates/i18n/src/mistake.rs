@@ -80,6 +80,7 @@ pub fn expected(text: &Text, expected: &Expected) -> String {
 
 fn expected_broker(text: &Text, expected: &Expected) -> Option<String> {
     Some(match expected {
+        Expected::NumberWithoutComma => say!(text, ExpectNoComma),
         Expected::BrokerId => say!(text, ExpectBrokerId),
         Expected::BrokerList { min, max } => say!(text, ExpectBrokerList, min = *min, max = *max),
         Expected::Node => say!(text, ExpectNode),

@@ -25,7 +25,10 @@ use summary::{Limits, Summary};
 pub fn write(site: &Site) -> Result<()> {
     let (root, cases) = (Path::new("."), Path::new(files::CASES));
     let measured = &Measured::load(root)?;
-    let replays: Vec<Replay> = files::recordings(root)?.into_iter().map(Replay::of).collect();
+    let replays: Vec<Replay> = files::recordings(root)?
+        .into_iter()
+        .map(Replay::of)
+        .collect();
     let findings = finding::confirm_all(&replays)?;
     let unit_cases: Vec<UnitCase> = files::json(&cases.join(source::UNIT_CASES))?;
     let incidents: UserCases = files::json(&cases.join(source::USER_CASES))?;

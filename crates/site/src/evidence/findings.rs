@@ -11,7 +11,10 @@ use super::layout::{RecordingLink, Section, Table};
 #[component]
 pub fn Findings<'a>(findings: &'a [Confirmed<'a>]) -> impl IntoView + use<> {
     let text = use_text();
-    let findings = findings.iter().map(|confirmed| view! { <Finding confirmed /> }).collect_view();
+    let findings = findings
+        .iter()
+        .map(|confirmed| view! { <Finding confirmed /> })
+        .collect_view();
     view! {
         <Section id="findings" title=say!(text, EvidenceFindings) about=say!(text, EvidenceFindingsAbout)>
             {findings}
@@ -34,7 +37,11 @@ fn Finding<'a>(confirmed: &'a Confirmed<'a>) -> impl IntoView + use<> {
             </tr>
         }
     }).collect_view();
-    let columns = vec!["Kafka".to_owned(), say!(text, EvidenceOutcome), say!(text, EvidenceRecording)];
+    let columns = vec![
+        "Kafka".to_owned(),
+        say!(text, EvidenceOutcome),
+        say!(text, EvidenceRecording),
+    ];
     view! {
         <h3 id=confirmed.finding.name>{title.clone()}</h3>
         <p>{confirmed.describe(text)}</p>
@@ -44,18 +51,44 @@ fn Finding<'a>(confirmed: &'a Confirmed<'a>) -> impl IntoView + use<> {
 
 /// The part of a recording's outcome that the finding is about, and whether it harmed data.
 fn outcome(text: &Text, finding: Key, facts: &Facts) -> (String, bool) {
-    match (finding, &facts.different, facts.refused_after_append.first()) {
+    match (
+        finding,
+        &facts.different,
+        facts.refused_after_append.first(),
+    ) {
         (Key::FindingDivergenceTitle, Some((offset, records)), _) => {
-            let records: Vec<_> = records.values().map(|record| format!("m{record}")).collect();
-            (say!(text, EvidenceDiverged, offset = *offset, records = records.join(" ≠ ")), true)
+            let records: Vec<_> = records
+                .values()
+                .map(|record| format!("m{record}"))
+                .collect();
+            (
+                say!(
+                    text,
+                    EvidenceDiverged,
+                    offset = *offset,
+                    records = records.join(" ≠ ")
+                ),
+                true,
+            )
         }
         (Key::FindingDivergenceTitle, None, _) => (say!(text, EvidenceLogsAgree), false),
         (Key::FindingAfterAppendTitle, _, Some(refused)) => {
             let record = format!("m{}", refused.first);
-            (say!(text, EvidenceStillInLog, record = record, error = refused.error.name()), false)
+            (
+                say!(
+                    text,
+                    EvidenceStillInLog,
+                    record = record,
+                    error = refused.error.name()
+                ),
+                false,
+            )
         }
         (Key::FindingMinIsrChangeTitle, ..) => (say!(text, EvidenceNoCandidate), false),
         _ if facts.lost.is_empty() => (say!(text, EvidenceKept), false),
-        _ => (say!(text, EvidenceLost, records = record_names(&facts.lost)), true),
+        _ => (
+            say!(text, EvidenceLost, records = record_names(&facts.lost)),
+            true,
+        ),
     }
 }

@@ -7,7 +7,12 @@ use leptos::prelude::*;
 use thousands::Separable;
 
 #[component]
-pub fn Section(id: &'static str, title: String, about: String, children: Children) -> impl IntoView {
+pub fn Section(
+    id: &'static str,
+    title: String,
+    about: String,
+    children: Children,
+) -> impl IntoView {
     view! {
         <h2 id=id>{title}</h2>
         <p>{about}</p>
@@ -17,7 +22,12 @@ pub fn Section(id: &'static str, title: String, about: String, children: Childre
 
 /// A table that scrolls sideways on a narrow screen. The `numbers` columns follow the text `columns`.
 #[component]
-pub fn Table(label: String, columns: Vec<String>, #[prop(optional)] numbers: Vec<String>, children: Children) -> impl IntoView {
+pub fn Table(
+    label: String,
+    columns: Vec<String>,
+    #[prop(optional)] numbers: Vec<String>,
+    children: Children,
+) -> impl IntoView {
     view! {
         <div class="table" role="region" tabindex="0" aria-label=label>
             <table>
@@ -46,6 +56,10 @@ pub fn RecordingLink(id: String) -> impl IntoView {
         language: Some(use_text().locale().folder().to_owned()),
         ..View::default()
     });
-    let href = format!("{}?{}", Route::Evidence.root(), query.trim_start_matches('?'));
+    let href = format!(
+        "{}?{}",
+        Route::Evidence.root(),
+        query.trim_start_matches('?')
+    );
     view! { <a href=href>{id}</a> }
 }

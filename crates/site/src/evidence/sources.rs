@@ -20,8 +20,14 @@ fn CountRow(#[prop(into)] name: String, count: u64) -> impl IntoView {
 #[component]
 pub fn UnitTests<'a>(cases: &'a [UnitCase]) -> impl IntoView + use<> {
     let text = use_text();
-    let rows = classes(cases).into_iter().map(|(name, count)| view! { <CountRow name count=count as u64 /> }).collect_view();
-    let (columns, numbers) = (vec![say!(text, EvidenceClass)], vec![say!(text, EvidenceCases)]);
+    let rows = classes(cases)
+        .into_iter()
+        .map(|(name, count)| view! { <CountRow name count=count as u64 /> })
+        .collect_view();
+    let (columns, numbers) = (
+        vec![say!(text, EvidenceClass)],
+        vec![say!(text, EvidenceCases)],
+    );
     view! {
         <Section id="unit-tests" title=say!(text, EvidenceUnit) about=say!(text, EvidenceUnitAbout)>
             <Table label=say!(text, EvidenceUnit) columns numbers>{rows}</Table>
@@ -33,28 +39,41 @@ pub fn UnitTests<'a>(cases: &'a [UnitCase]) -> impl IntoView + use<> {
 pub fn Recordings<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
     let text = use_text();
     let mut releases: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for Replay { trace, values, wrong, .. } in replays {
-        releases.entry((version(&trace.kafka), trace.kafka.clone())).or_default().push(view! {
-            <tr>
-                <th scope="row">
-                    <RecordingLink id=trace.id.clone() />
-                    <span class="quiet" lang="en">{trace.title.clone()}</span>
-                </th>
-                <NumberCell value=*values as u64 />
-                <NumberCell value=values.saturating_sub(*wrong) as u64 />
-            </tr>
-        });
+    for Replay {
+        trace,
+        values,
+        wrong,
+        ..
+    } in replays
+    {
+        releases
+            .entry((version(&trace.kafka), trace.kafka.clone()))
+            .or_default()
+            .push(view! {
+                <tr>
+                    <th scope="row">
+                        <RecordingLink id=trace.id.clone() />
+                        <span class="quiet" lang="en">{trace.title.clone()}</span>
+                    </th>
+                    <NumberCell value=*values as u64 />
+                    <NumberCell value=values.saturating_sub(*wrong) as u64 />
+                </tr>
+            });
     }
-    let groups = releases.into_iter().rev().map(|((_, release), rows)| {
-        let label = say!(text, EvidenceOfVersion, version = release, n = rows.len());
-        let numbers = vec![say!(text, EvidenceValues), say!(text, EvidencePassed)];
-        view! {
-            <details>
-                <summary>{label.clone()}</summary>
-                <Table label columns=vec![say!(text, EvidenceRecording)] numbers>{rows}</Table>
-            </details>
-        }
-    }).collect_view();
+    let groups = releases
+        .into_iter()
+        .rev()
+        .map(|((_, release), rows)| {
+            let label = say!(text, EvidenceOfVersion, version = release, n = rows.len());
+            let numbers = vec![say!(text, EvidenceValues), say!(text, EvidencePassed)];
+            view! {
+                <details>
+                    <summary>{label.clone()}</summary>
+                    <Table label columns=vec![say!(text, EvidenceRecording)] numbers>{rows}</Table>
+                </details>
+            }
+        })
+        .collect_view();
     view! {
         <Section id="recordings" title=say!(text, EvidenceRecordings) about=say!(text, EvidenceRecordingsAbout)>
             {groups}
@@ -71,7 +90,10 @@ pub fn Incidents<'a>(cases: &'a [UserCase]) -> impl IntoView + use<> {
         (say!(text, EvidenceWithoutScript, n = prose.len()), prose),
     ]
     .map(|(label, cases)| {
-        let items = cases.into_iter().map(|case| view! { <Incident case /> }).collect_view();
+        let items = cases
+            .into_iter()
+            .map(|case| view! { <Incident case /> })
+            .collect_view();
         view! { <details><summary>{label}</summary><ul lang="en">{items}</ul></details> }
     });
     view! {
@@ -81,9 +103,16 @@ pub fn Incidents<'a>(cases: &'a [UserCase]) -> impl IntoView + use<> {
 
 #[component]
 fn Incident<'a>(case: &'a UserCase) -> impl IntoView + use<> {
-    let urls: BTreeSet<String> = case.sources.iter().filter_map(|source| address(source)).collect();
+    let urls: BTreeSet<String> = case
+        .sources
+        .iter()
+        .filter_map(|source| address(source))
+        .collect();
     let links = urls.into_iter().map(|url| {
-        let label = url.trim_start_matches("https://").trim_start_matches("github.com/").to_owned();
+        let label = url
+            .trim_start_matches("https://")
+            .trim_start_matches("github.com/")
+            .to_owned();
         view! { " " <a href=url>{label}</a> }
     });
     view! { <li><code>{case.id.clone()}</code> " " {case.title.clone()} {links.collect_view()}</li> }
@@ -92,23 +121,32 @@ fn Incident<'a>(case: &'a UserCase) -> impl IntoView + use<> {
 #[component]
 pub fn Searches<'a>(searches: &'a [Search], measured: &'a Measured) -> impl IntoView + use<> {
     let text = use_text();
-    let rows = searches.iter().map(|search| {
-        let loss = search.expect.get("AckedDurable").copied().flatten();
-        let verdict = match loss {
-            Some(length) => say!(text, EvidenceCanLose, n = length),
-            None => say!(text, EvidenceCannotLose),
-        };
-        let states = measured.of(source::SEARCHES).and_then(|results| results.figures.get(&search.id));
-        view! {
-            <tr>
-                <th scope="row">{search.settings.to_string()}</th>
-                <td>{search.fault_budget()}</td>
-                <td class:harmful=loss.is_some()>{verdict}</td>
-                <NumberCell value=states.copied().unwrap_or_default() />
-            </tr>
-        }
-    }).collect_view();
-    let columns = vec![say!(text, EvidenceSettings), say!(text, EvidenceFaults), say!(text, EvidenceVerdict)];
+    let rows = searches
+        .iter()
+        .map(|search| {
+            let loss = search.expect.get("AckedDurable").copied().flatten();
+            let verdict = match loss {
+                Some(length) => say!(text, EvidenceCanLose, n = length),
+                None => say!(text, EvidenceCannotLose),
+            };
+            let states = measured
+                .of(source::SEARCHES)
+                .and_then(|results| results.figures.get(&search.id));
+            view! {
+                <tr>
+                    <th scope="row">{search.settings.to_string()}</th>
+                    <td>{search.fault_budget()}</td>
+                    <td class:harmful=loss.is_some()>{verdict}</td>
+                    <NumberCell value=states.copied().unwrap_or_default() />
+                </tr>
+            }
+        })
+        .collect_view();
+    let columns = vec![
+        say!(text, EvidenceSettings),
+        say!(text, EvidenceFaults),
+        say!(text, EvidenceVerdict),
+    ];
     view! {
         <Section id="searches" title=say!(text, EvidenceSearches) about=say!(text, EvidenceSearchesAbout)>
             <Table label=say!(text, EvidenceSearches) columns numbers=vec![say!(text, EvidenceStates)]>{rows}</Table>
@@ -119,11 +157,17 @@ pub fn Searches<'a>(searches: &'a [Search], measured: &'a Measured) -> impl Into
 #[component]
 pub fn RandomRuns<'a>(measured: &'a Measured) -> impl IntoView + use<> {
     let text = use_text();
-    let rows = measured.of(source::RANDOM).into_iter().flat_map(|results| results.figures.clone())
+    let rows = measured
+        .of(source::RANDOM)
+        .into_iter()
+        .flat_map(|results| results.figures.clone())
         .filter(|(name, _)| name != "events")
         .map(|(name, count)| view! { <CountRow name count /> })
         .collect_view();
-    let (columns, numbers) = (vec![say!(text, EvidenceProperty)], vec![say!(text, EvidenceViolations)]);
+    let (columns, numbers) = (
+        vec![say!(text, EvidenceProperty)],
+        vec![say!(text, EvidenceViolations)],
+    );
     view! {
         <Section id="random-runs" title=say!(text, EvidenceRandom) about=say!(text, EvidenceRandomAbout)>
             <Table label=say!(text, EvidenceRandom) columns numbers>{rows}</Table>

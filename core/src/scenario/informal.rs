@@ -1,0 +1,293 @@
+//! Rewrites a line as people type it (`Kill broker 1`, `acks = all`, `500 ms`) into the exact syntax.
+//!
+//! Every character keeps its original column, so errors point at what the user wrote.
+
+use super::error::{Expected, ScriptError};
+use super::form::{Kind, Place};
+use super::verbs::{self, Verb};
+use super::{lists, names, normalize, time};
+
+/// Text whose characters remember their columns in the input.
+#[derive(Clone, Default)]
+pub(super) struct Word {
+    pub text: String,
+    columns: Vec<u32>,
+}
+
+impl Word {
+    fn push(&mut self, c: char, column: u32) {
+        self.text.push(c);
+        self.columns.push(column);
+    }
+
+    fn append(&mut self, other: &Word) {
+        self.text += &other.text;
+        self.columns.extend(&other.columns);
+    }
+
+    /// Other text in the same place.
+    pub(super) fn replaced(&self, text: &str) -> Word {
+        let last = self.columns.last().copied().unwrap_or(1);
+        let mut columns = self.columns.clone();
+        columns.resize(text.chars().count(), last);
+        if let [_, .., end] = columns.as_mut_slice() {
+            *end = last;
+        }
+        Word {
+            text: text.to_owned(),
+            columns,
+        }
+    }
+
+    fn is(&self, keyword: &str) -> bool {
+        self.text.eq_ignore_ascii_case(keyword)
+    }
+
+    /// Moves an error in this text to its place in the input.
+    pub(super) fn locate(&self, error: &mut ScriptError) {
+        let end = self.columns.last().map_or(1, |last| last + 1);
+        let original = |column: u32| {
+            self.columns
+                .get(column.saturating_sub(1) as usize)
+                .copied()
+                .unwrap_or(end)
+        };
+        let start = original(error.column);
+        if error.length > 0 {
+            error.length = original(error.column + error.length - 1).saturating_sub(start) + 1;
+        }
+        error.column = start;
+    }
+}
+
+/// Joins words into a line.
+pub(super) fn join(words: &[Word]) -> Word {
+    let mut line = Word::default();
+    for word in words {
+        if let Some(last) = line.columns.last() {
+            line.push(' ', last + 1);
+        }
+        line.append(word);
+    }
+    line
+}
+
+/// The words of a line in the exact syntax. `in_steps` tells the action `start 1` from the start section.
+pub(super) fn rewrite(line: &str, in_steps: bool) -> Vec<Word> {
+    if normalize::is_fence(line) {
+        return Vec::new();
+    }
+    if let Some(title) = title(line) {
+        return title;
+    }
+    let mut words = merge(split(line));
+    let Some(first) = words.first_mut() else {
+        return words;
+    };
+    *first = first.replaced(&spell_pair(&first.text, None));
+    let key = first.text.split_once('=').map(|(key, _)| key);
+    if key.is_some_and(|key| names::find(key).is_some()) {
+        let set = first.replaced("set");
+        words.insert(0, set);
+    } else if verbs::find(&first.text).is_some() && (in_steps || !first.is("start")) {
+        let then = first.replaced("then");
+        words.insert(0, then);
+    }
+    let (verb, arguments) = match verb_index(&words) {
+        Some(index) => (spell_step(&mut words, index), index + 1),
+        None if words[0].is("start") => (Some(&verbs::START), 1),
+        None if words[0].is("broker") => (Some(&verbs::BROKER_LINE), 1),
+        None => (None, 1),
+    };
+    let rest = words.split_off(arguments.min(words.len()));
+    words.extend(spell_arguments(verb, &rest));
+    words
+}
+
+/// The position of the action in a step, or `None` for any other line.
+pub(super) fn verb_index(words: &[Word]) -> Option<usize> {
+    match words.first()?.text.as_str() {
+        "then" => Some(1),
+        "at" | "after" => Some(2),
+        _ => None,
+    }
+}
+
+/// Names the cause of `1,5s` or `1,500ms`, where the comma could be a decimal point or a thousands separator.
+pub(super) fn explain_comma(error: &mut ScriptError) {
+    let numeric = matches!(
+        error.expected,
+        Expected::Time { .. } | Expected::Number { .. }
+    );
+    if numeric && error.found.contains(',') && time::read(&error.found.replace(',', "")).is_some() {
+        error.expected = Expected::NumberWithoutComma;
+    }
+}
+
+/// A title line. Its text is the user's own and stays as typed.
+fn title(line: &str) -> Option<Vec<Word>> {
+    let mut letters = line.chars().zip(1..).peekable();
+    let blank = |c: char| normalize::character(c).is_none_or(char::is_whitespace);
+    let separator = |c: char| blank(c) || matches!(normalize::character(c), Some(':' | '='));
+    let (mut keyword, mut text) = (Word::default(), Word::default());
+    while letters.next_if(|(c, _)| blank(*c)).is_some() {}
+    while let Some((c, column)) = letters.next_if(|(c, _)| !separator(*c)) {
+        keyword.push(c, column);
+    }
+    if normalize::keyword(&keyword.text) != "title" {
+        return None;
+    }
+    letters
+        .skip_while(|(c, _)| separator(*c))
+        .for_each(|(c, column)| text.push(c, column));
+    Some(vec![keyword.replaced("title"), text])
+}
+
+/// Splits at spaces, unifies quotation marks, and drops comments and the brackets of lists.
+fn split(line: &str) -> Vec<Word> {
+    let (mut words, mut word) = (Vec::new(), Word::default());
+    let mut letters = line.chars().zip(1..).peekable();
+    while let Some((typed, column)) = letters.next() {
+        let next = letters.peek().and_then(|(c, _)| normalize::character(*c));
+        match normalize::character(typed) {
+            None | Some('[' | ']' | '{' | '}' | '`') => {}
+            Some('#') if word.text.is_empty() => break,
+            Some('/') if word.text.is_empty() && next == Some('/') => break,
+            Some(quote @ ('"' | '\'')) if word.text.is_empty() || word.text.ends_with('=') => {
+                word.push('"', column);
+                while let Some((c, column)) = letters.next() {
+                    if c == quote || (typed != quote && normalize::character(c) == Some(quote)) {
+                        word.push('"', column);
+                        break;
+                    }
+                    if c == '"' {
+                        word.push('\\', column);
+                    }
+                    word.push(c, column);
+                    if let Some((escaped, column)) = letters.next_if(|_| c == '\\') {
+                        word.push(escaped, column);
+                    }
+                }
+            }
+            // `acks: all`, but not `log=0:3` or `at 5s:`.
+            Some(':') if names::find(&word.text.to_ascii_lowercase()).is_some() => {
+                word.push('=', column)
+            }
+            Some(c) if c.is_whitespace() || c == ';' => words.push(std::mem::take(&mut word)),
+            Some(c) => word.push(c, column),
+        }
+    }
+    words.push(word);
+    words.retain(|word| !word.text.is_empty());
+    words
+}
+
+/// Joins `acks = all`, `1, 2, 3` and `500 ms`, and drops the punctuation after a word.
+fn merge(parts: Vec<Word>) -> Vec<Word> {
+    let is_digit = |c: char| c.is_ascii_digit();
+    let mut words: Vec<Word> = Vec::new();
+    for part in parts {
+        let continues = |before: &str| {
+            part.text.starts_with(['=', ','])
+                || (before.ends_with('=') && !part.text.contains('='))
+                || (before.ends_with(',') && part.text.starts_with(is_digit))
+                || (before.ends_with(is_digit)
+                    && unit(part.text.trim_end_matches([',', ':'])).is_some())
+        };
+        match words.last_mut() {
+            Some(before)
+                if part.is(":") && names::find(&before.text.to_ascii_lowercase()).is_some() =>
+            {
+                before.append(&part.replaced("="))
+            }
+            Some(before) if continues(&before.text) => before.append(&part),
+            _ => words.push(part),
+        }
+    }
+    for word in &mut words {
+        if word.text.ends_with([',', ':']) {
+            word.text.pop();
+            word.columns.pop();
+        }
+    }
+    words.retain(|word| !word.text.is_empty());
+    words
+}
+
+fn unit(word: &str) -> Option<&'static str> {
+    Some(match word.to_ascii_lowercase().as_str() {
+        "ms" | "msec" | "millis" | "millisecond" | "milliseconds" | "밀리초" | "毫秒" => "ms",
+        "s" | "sec" | "secs" | "second" | "seconds" | "초" | "秒" => "s",
+        "m" | "min" | "mins" | "minute" | "minutes" | "분" | "分钟" => "m",
+        "h" | "hr" | "hour" | "hours" | "시간" | "小时" => "h",
+        _ => return None,
+    })
+}
+
+/// Spells the time and the action of a step, which may be typed as two words.
+fn spell_step(words: &mut Vec<Word>, index: usize) -> Option<&'static Verb> {
+    if let (2, Some(time)) = (index, words.get_mut(1)) {
+        *time = time.replaced(&spell_value(&time.text));
+    }
+    let find = |word: &Word| verbs::find(&word.text.to_ascii_lowercase().replace(['_', ' '], "-"));
+    let (count, word, verb) = [2, 1].into_iter().find_map(|count| {
+        let word = join(words.get(index..index + count)?);
+        let verb = find(&word)?;
+        // `cut controller 1` names the two ends of a link.
+        (count == 1 || verb.word != "cut-controller").then_some((count, word, verb))
+    })?;
+    words.splice(index..index + count, [word.replaced(verb.word)]);
+    Some(verb)
+}
+
+fn spell_arguments(verb: Option<&Verb>, words: &[Word]) -> Vec<Word> {
+    let params = verb.map_or(&[][..], |verb| verb.params);
+    let positional = params
+        .iter()
+        .find(|param| matches!(param.place, Place::Needed | Place::Maybe));
+    let mut spelled = Vec::new();
+    for word in words {
+        let param = match word.text.split_once('=') {
+            Some((key, _)) => params
+                .iter()
+                .find(|param| param.name.eq_ignore_ascii_case(key)),
+            None => positional,
+        };
+        let kind = param.map(|param| param.kind);
+        // The diagram itself says "kill broker 1" and "pause fetch of 2".
+        let filler = ["broker", "brokers", "the", "of", "record", "records"]
+            .iter()
+            .any(|filler| word.is(filler));
+        if !filler || kind.is_none_or(|kind| kind == Kind::Name) {
+            spelled.push(word.replaced(&spell_pair(&word.text, kind)));
+        }
+    }
+    spelled
+}
+
+/// Spells `key=value` or a bare value. Names of calls and racks are case-sensitive.
+fn spell_pair(word: &str, kind: Option<Kind>) -> String {
+    let split = word
+        .find('=')
+        .filter(|_| !word.starts_with('"'))
+        .map_or(0, |at| at + 1);
+    let (key, value) = word.split_at(split);
+    let key = key.to_ascii_lowercase();
+    if kind == Some(Kind::Name) || key.ends_with("rack=") {
+        key + value
+    } else {
+        key + &spell_value(value)
+    }
+}
+
+fn spell_value(value: &str) -> String {
+    let value = value.to_ascii_lowercase();
+    let suffix = value.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.' || c == ',');
+    if let Some(unit) = unit(suffix).filter(|_| suffix.len() < value.len()) {
+        return value.replace(suffix, unit);
+    }
+    let broker = ["broker-", "broker", "b"]
+        .iter()
+        .find_map(|prefix| lists::read_broker(value.strip_prefix(prefix)?));
+    broker.map_or(value, |broker| broker.to_string())
+}

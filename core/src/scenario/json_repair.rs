@@ -1,0 +1,69 @@
+//! Repairs hand-edited JSON: comments, trailing commas, code fences, other quotation marks and look-alike characters.
+//!
+//! Each character is replaced by exactly one, so error positions stay true.
+
+use super::normalize;
+
+/// Valid JSON passes through with its meaning unchanged.
+pub(super) fn repair(text: &str) -> String {
+    if serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok() {
+        return text.to_owned();
+    }
+    let text = normalize::line_ends(text.trim_start_matches('\u{feff}'));
+    let mut letters: Vec<char> = text.chars().collect();
+    let (mut at, mut comma) = (0, None);
+    while let Some(&typed) = letters.get(at) {
+        let rest = &mut letters[at..];
+        if let Some(length) = comment_length(rest) {
+            rest.iter_mut()
+                .take(length)
+                .filter(|c| **c != '\n')
+                .for_each(|c| *c = ' ');
+            at += length;
+            continue;
+        }
+        let c = normalize::character(typed).unwrap_or(' ');
+        rest[0] = c.to_ascii_lowercase();
+        let length = if matches!(c, '"' | '\'') {
+            requote(rest, typed != c)
+        } else {
+            1
+        };
+        if let (']' | '}', Some(trailing)) = (c, comma) {
+            letters[trailing] = ' ';
+        }
+        if !c.is_whitespace() {
+            comma = (c == ',').then_some(at);
+        }
+        at += length;
+    }
+    letters.into_iter().collect()
+}
+
+fn comment_length(rest: &[char]) -> Option<usize> {
+    let end = match rest {
+        ['/', '/', ..] | ['#', ..] | ['`', '`', '`', ..] | ['~', '~', '~', ..] => {
+            rest.iter().position(|c| *c == '\n')
+        }
+        ['/', '*', body @ ..] => body
+            .windows(2)
+            .position(|pair| pair == ['*', '/'])
+            .map(|at| at + 4),
+        _ => return None,
+    };
+    Some(end.unwrap_or(rest.len()))
+}
+
+/// Puts the string at the start of `rest` in double quotes and returns its length.
+fn requote(rest: &mut [char], typographic: bool) -> usize {
+    let quote = std::mem::replace(&mut rest[0], '"');
+    let mut at = 1;
+    while let Some(c) = rest.get_mut(at) {
+        if *c == quote || (typographic && normalize::character(*c) == Some(quote)) {
+            *c = '"';
+            break;
+        }
+        at += if *c == '\\' { 2 } else { 1 };
+    }
+    at + 1
+}

@@ -1,0 +1,39 @@
+//! Resolves `leader` in a step such as `kill leader` by running the steps before it.
+
+use super::form::Kind;
+use super::informal::{self, Word};
+use super::value::Scenario;
+use super::verbs;
+use crate::sim::{self, Instant};
+
+/// Each use costs one run, so later ones are reported as invalid broker ids.
+pub(super) const MAX_USES: usize = 32;
+
+/// The position of `leader` where a step expects a broker.
+pub(super) fn position(words: &[Word]) -> Option<usize> {
+    let index = informal::verb_index(words)?;
+    // After `kill leader`, `start leader` would mean the former leader.
+    let verb = verbs::find(&words.get(index)?.text).filter(|verb| verb.word != "start")?;
+    let takes_broker = matches!(verb.params.first()?.kind, Kind::Broker | Kind::Node);
+    words
+        .iter()
+        .position(|word| takes_broker && word.text == "leader")
+}
+
+/// A step that does nothing at the same time as this one.
+pub(super) fn placeholder(words: &[Word]) -> String {
+    let when = words.iter().take(informal::verb_index(words).unwrap_or(0));
+    when.map(|word| format!("{} ", word.text))
+        .collect::<String>()
+        + "check"
+}
+
+/// The id of the leader, as the controller sees it, when the last step runs.
+pub(super) fn at_last_step(scenario: &Scenario) -> Option<String> {
+    let run = sim::run(scenario);
+    let state = run.at(Instant {
+        at: run.steps.last()?.began?,
+        position: u32::MAX,
+    });
+    Some(state.cluster().controller.partition.leader?.to_string())
+}

@@ -1,0 +1,100 @@
+//! Undoes what keyboards, editors and chat tools do to text: encodings, line ends, look-alike and invisible characters.
+//!
+//! Scripts, JSON and imported Kafka output all go through these functions. None of them changes a line number.
+
+use std::borrow::Cow;
+
+/// Decodes UTF-8 or UTF-16 and drops a byte order mark. Invalid bytes become U+FFFD.
+pub fn decode(bytes: &[u8]) -> Cow<'_, str> {
+    utf16(bytes).map_or_else(
+        || String::from_utf8_lossy(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes)),
+        Cow::Owned,
+    )
+}
+
+/// Decodes the bytes if a byte order mark or the zero bytes of ASCII letters show that they are UTF-16.
+pub(super) fn utf16(bytes: &[u8]) -> Option<String> {
+    let unit = match bytes {
+        [0xff, 0xfe, ..] | [1..=127, 0, 1..=127, 0, ..] => u16::from_le_bytes,
+        [0xfe, 0xff, ..] | [0, 1..=127, 0, 1..=127, ..] => u16::from_be_bytes,
+        _ => return None,
+    };
+    let (pairs, []) = bytes.as_chunks() else {
+        return None;
+    };
+    let units: Vec<u16> = pairs.iter().copied().map(unit).collect();
+    Some(String::from_utf16_lossy(
+        units.strip_prefix(&[0xfeff]).unwrap_or(&units),
+    ))
+}
+
+/// The characters other than `\n` that end a line.
+pub(super) const LINE_ENDS: [char; 4] = ['\r', '\u{85}', '\u{2028}', '\u{2029}'];
+
+/// Turns every kind of line end into `\n`.
+pub fn line_ends(text: &str) -> Cow<'_, str> {
+    if text.contains(LINE_ENDS) {
+        Cow::Owned(text.replace("\r\n", "\n").replace(LINE_ENDS, "\n"))
+    } else {
+        Cow::Borrowed(text)
+    }
+}
+
+/// The ASCII character that `c` looks like, or `c` itself. `None` for an invisible character.
+pub fn character(c: char) -> Option<char> {
+    Some(match c {
+        '\u{1a}'
+        | '\u{ad}'
+        | '\u{200b}'..='\u{200f}'
+        | '\u{202a}'..='\u{202e}'
+        | '\u{2060}'..='\u{2069}'
+        | '\u{fe0f}'
+        | '\u{feff}' => return None,
+        '！'..='～' => char::from_u32(u32::from(c) - u32::from('！') + u32::from('!'))?,
+        '\u{2010}'..='\u{2015}' | '\u{2212}' => '-',
+        '“' | '”' | '„' | '«' | '»' | '「' | '」' => '"',
+        '‘' | '’' => '\'',
+        '、' => ',',
+        '。' => '.',
+        '【' => '[',
+        '】' => ']',
+        _ if !c.is_ascii() && c.is_whitespace() => ' ',
+        _ => c,
+    })
+}
+
+/// Whether a line opens or closes a Markdown code block.
+pub fn is_fence(line: &str) -> bool {
+    let line = line.trim();
+    (line.starts_with("```") || line.starts_with("~~~"))
+        && line
+            .trim_start_matches(['`', '~', ' '])
+            .chars()
+            .all(|c| c.is_ascii_alphanumeric() || c == '-')
+}
+
+/// Applies [`line_ends`] and [`character`] to a whole text, and empties the lines of code fences.
+pub fn text(text: &str) -> String {
+    let mut plain = String::with_capacity(text.len());
+    for line in line_ends(text).lines() {
+        if !is_fence(line) {
+            plain.extend(line.chars().filter_map(character));
+        }
+        plain.push('\n');
+    }
+    plain
+}
+
+/// A keyword or a value in its canonical spelling: ASCII, lower case, and no spaces except between digits.
+pub fn keyword(text: &str) -> String {
+    let plain: String = text.chars().filter_map(character).collect();
+    let is_digit = |c: char| c.is_ascii_digit();
+    plain.split_whitespace().fold(String::new(), |word, part| {
+        let gap = if word.ends_with(is_digit) && part.starts_with(is_digit) {
+            " "
+        } else {
+            ""
+        };
+        word + gap + &part.to_ascii_lowercase()
+    })
+}

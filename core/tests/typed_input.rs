@@ -1,0 +1,105 @@
+//! Scripts as people type and save them.
+
+use highwater_core::scenario::{Expected, file, parse};
+use proptest::prelude::*;
+
+#[test]
+fn every_variant_reads_as_the_clean_script() {
+    let clean = file::read(include_bytes!("typed/clean.hw")).unwrap();
+    let files: Vec<_> = std::fs::read_dir("tests/typed")
+        .unwrap()
+        .map(|entry| entry.unwrap().path())
+        .collect();
+    assert!(files.len() > 40);
+    for path in files {
+        let read = file::read(&std::fs::read(&path).unwrap());
+        if path.ends_with("decimal-comma.hw") || path.ends_with("thousands-comma.hw") {
+            let errors: Vec<_> = read
+                .unwrap_err()
+                .into_iter()
+                .map(|e| (e.line, e.column, e.expected))
+                .collect();
+            assert_eq!(errors, [(7, 4, Expected::NumberWithoutComma)]);
+        } else {
+            assert_eq!(read.as_ref(), Ok(&clean), "{}", path.display());
+        }
+    }
+}
+
+#[test]
+fn informal_forms_combine() {
+    for (typed, exact) in [
+        (
+            "ＳＥＴ　replicas ＝ 【１，２、３】; Acks : 1",
+            "set replicas=1,2,3 acks=1",
+        ),
+        (
+            "At 2 Seconds: Pause fetch of broker 2 // slow",
+            "at 2s pause-fetch 2",
+        ),
+        (
+            "Title： “Ａ” # b\nPRODUCE ID='My Call'",
+            "title “Ａ” # b\nthen produce id=\"My Call\"",
+        ),
+        ("client.rack = East", "set client.rack=East"),
+        (
+            "kill broker-1\nstart B1 No-Wait\nwait 1 초",
+            "then kill 1\nthen start 1 no-wait\nthen wait 1s",
+        ),
+        ("cut controller 1", "then cut controller 1"),
+        (
+            "kill leader\nawait-fenced 1\nkill the leader",
+            "then kill 1\nthen await-fenced 1\nthen kill 2",
+        ),
+    ] {
+        assert_eq!(parse(typed), Ok(parse(exact).unwrap()), "{typed}");
+    }
+}
+
+#[test]
+fn errors_point_into_the_original_text() {
+    for (typed, place) in [
+        (
+            "```\u{2028}AFTER  5 sec\u{200b} Kill broker  77",
+            (2, 28, 2),
+        ),
+        ("acks  =  many", (1, 10, 4)),
+        ("set rf=1\nkill 1\nawait-fenced 1\nkill leader", (4, 6, 6)),
+    ] {
+        let errors = parse(typed).unwrap_err();
+        assert_eq!(
+            errors
+                .iter()
+                .map(|e| (e.line, e.column, e.length))
+                .collect::<Vec<_>>(),
+            [place],
+            "{typed}"
+        );
+    }
+    let errors = file::read("/* 주석 */ {“title”: \"제목\" x}".as_bytes()).unwrap_err();
+    assert_eq!((errors[0].line, errors[0].column), (1, 25));
+}
+
+#[test]
+fn a_duplicate_json_setting_is_a_warning() {
+    let json = b"{\"settings\": {\"acks\": 0, \"rf\": 3,\n \"acks\": 1}, \"steps\": []}";
+    assert_eq!(file::read(json), file::read(b"set acks=1"));
+    let warnings: Vec<_> = file::duplicate_settings(json)
+        .into_iter()
+        .map(|w| (w.line, w.column, w.found))
+        .collect();
+    assert_eq!(warnings, [(2, 2, "acks".to_owned())]);
+    assert_eq!(
+        file::duplicate_settings(include_bytes!("typed/clean.json")),
+        []
+    );
+}
+
+proptest! {
+    #[test]
+    fn errors_stay_inside_their_line(line in r#"(at|then|set|Kill|title|broker|leader|acks|sec|[ ,:=1１“”"'\\#/*{}\[\]한\u{200b}]){0,12}"#) {
+        for error in file::read(line.as_bytes()).err().unwrap_or_default() {
+            prop_assert!((error.column + error.length) as usize <= line.chars().count() + 2, "{error:?}");
+        }
+    }
+}
