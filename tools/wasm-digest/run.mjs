@@ -18,6 +18,6 @@ const evaluate = async (name, index) => {
 for (let index = 0; index < exports.count(); index += 1) {
   await evaluate("digest", index);
 }
-for (let index = 0; index < exports.random_chunks(); index += 1) {
+for (let index = 0; index < Number(process.argv[3]); index += 1) {
   await evaluate("random_digest", index);
 }

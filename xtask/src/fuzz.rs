@@ -1,78 +1,77 @@
-//! `cargo xtask fuzz`: random runs of the model from a seed, as many as wanted; or inputs for what reads texts.
+//! `cargo xtask fuzz`.
 
-use crate::options::Options;
-use crate::step::{cargo, run};
-use crate::{Failure, Outcome, coverage};
+use anyhow::{Context, Result};
+use clap::{ArgGroup, Args, value_parser};
+use xshell::{Shell, cmd};
 
-/// Overflow checks stay on, panics can be caught, and it is fast: see the profile in `Cargo.toml`.
-pub const PROFILE: &str = "fuzz";
+/// The targets in `tools/fuzz`, and the longest input for each.
+const TARGETS: [(&str, &str); 5] = [
+    ("scenario", "512"),
+    ("json", "768"),
+    ("trace", "1536"),
+    ("message", "256"),
+    ("import", "2048"),
+];
 
-/// Inputs for a target when none are asked for.
-const EXECUTIONS: u64 = 100_000;
-
-/// Reads the command line and makes the runs; one that fails is shrunk, printed as a scenario, and ends the command with 1.
-pub fn command(arguments: &[String]) -> Outcome {
-    let mut options = Options::new("fuzz", arguments);
-    let runs = number(&mut options, "--runs")?;
-    let seed = number(&mut options, "--seed")?.unwrap_or(1);
-    let threads = number(&mut options, "--threads")?;
-    let target = options.value("--target", "a name")?;
-    let executions = number(&mut options, "--executions")?;
-    options.finish("--runs N, --seed S and --threads N, or --target NAME and --executions N")?;
-    if let Some(target) = target {
-        if runs.is_some() {
-            return Err(Failure::Usage(
-                "`--runs` is for random runs, and `--target` for inputs; choose one".to_owned(),
-            ));
-        }
-        return coverage::fuzz(&target, executions.unwrap_or(EXECUTIONS));
-    }
-    let Some(runs) = runs.filter(|runs| *runs > 0) else {
-        return Err(Failure::Usage(
-            "`fuzz` needs how many runs to make; write `fuzz --runs 20000 --seed 1`".to_owned(),
-        ));
-    };
-    let mut command = cargo();
-    command
-        .args(["run", "--locked", "--quiet", "--profile", PROFILE])
-        .args(["--package", "random-runs", "--", "runs"])
-        .args([runs.to_string(), seed.to_string()])
-        .args(threads.map(|threads| threads.to_string()));
-    run(&mut command)
+#[derive(Args)]
+#[command(group(ArgGroup::new("mode").required(true)))]
+pub struct Options {
+    /// Run this many random scenarios; a failing one is shrunk and printed
+    #[arg(long, group = "mode", value_parser = value_parser!(u64).range(1..))]
+    runs: Option<u64>,
+    /// The first seed
+    #[arg(long, default_value_t = 1)]
+    seed: u64,
+    /// [default: one per core]
+    #[arg(long)]
+    threads: Option<u64>,
+    /// Fuzz a reader instead (needs cargo-fuzz and a nightly toolchain)
+    #[arg(long, group = "mode", value_parser = TARGETS.map(|(name, _)| name))]
+    target: Option<String>,
+    /// The number of inputs for --target
+    #[arg(long, default_value_t = 100_000)]
+    executions: u64,
 }
 
-fn number(options: &mut Options, name: &str) -> Outcome<Option<u64>> {
-    let Some(text) = options.value(name, "a number")? else {
-        return Ok(None);
-    };
-    let found = text.parse();
-    found.map(Some).map_err(|_| {
-        Failure::Usage(format!(
-            "`{name}` needs a number from 0 to 18446744073709551615; found `{text}`"
-        ))
-    })
+pub fn run(sh: &Shell, options: &Options) -> Result<()> {
+    if let Some((target, longest)) = TARGETS
+        .iter()
+        .find(|(name, _)| options.target.as_deref() == Some(name))
+    {
+        return reader(sh, target, longest, &options.executions.to_string());
+    }
+    let numbers = [options.runs, Some(options.seed), options.threads]
+        .into_iter()
+        .flatten()
+        .map(|n| n.to_string());
+    Ok(cmd!(
+        sh,
+        "cargo run --quiet --locked --profile fuzz --package random-runs -- runs {numbers...}"
+    )
+    .run()?)
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_wrong_command_line_is_refused_with_what_is_expected() {
-        for (line, expected) in [
-            ("", "how many runs"),
-            ("--runs 0", "how many runs"),
-            ("--runs many", "found `many`"),
-            ("--runs 5 --seeds 1", "`--seeds`"),
-            ("--runs 5 --target json", "choose one"),
-            ("--target none", "`none`"),
-        ] {
-            let arguments: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
-            let refused = command(&arguments);
-            assert!(
-                matches!(&refused, Err(Failure::Usage(reason)) if reason.contains(expected)),
-                "{line}: {refused:?}"
-            );
-        }
-    }
+fn reader(sh: &Shell, target: &str, longest: &str, executions: &str) -> Result<()> {
+    let _dir = sh.push_dir("tools/fuzz");
+    let pin = sh.read_file("rust-toolchain.toml")?;
+    let pinned = pin
+        .lines()
+        .find_map(|line| line.strip_prefix("channel = "))
+        .context("no toolchain is pinned")?
+        .trim_matches('"');
+    let toolchain = [pinned, "nightly"]
+        .into_iter()
+        .find(|name| cmd!(sh, "rustup run {name} cargo fuzz --version").ignore_stderr().read().is_ok())
+        .with_context(|| format!("run `rustup toolchain install {pinned}` and `cargo install cargo-fuzz --locked` first"))?;
+    sh.create_dir(format!("found/{target}"))?;
+    // Safe Rust needs no sanitizer, and branch coverage alone runs twice as fast.
+    cmd!(
+        sh,
+        "rustup run {toolchain} cargo fuzz run --fuzz-dir . --sanitizer none --no-trace-compares
+         {target} found/{target} corpus/{target}
+         -- -runs={executions} -max_len={longest} -timeout=20 -dict=words.dict -print_final_stats=1"
+    )
+    .env_remove("CARGO")
+    .run()?;
+    Ok(())
 }

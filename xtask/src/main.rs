@@ -1,116 +1,197 @@
-//! Commands of the project. `cargo xtask help` lists them.
-
-use std::process::ExitCode;
+//! Development commands. `cargo xtask help` lists them.
 
 mod bench;
 mod browser;
 mod build;
-mod check;
-mod checker;
-mod compress;
-mod coverage;
-mod delta;
-mod early;
 mod evidence;
-mod finish;
-mod first;
+mod figures;
 mod fuzz;
-mod help;
-mod joined;
-mod lesson;
-mod nginx;
-mod node;
-mod options;
-mod pages;
-mod picture;
-mod raster;
-mod run;
+mod package;
+mod paths;
+mod report;
 mod serve;
 mod server;
 mod size;
-mod step;
 mod test;
 mod tools;
-mod traces;
-mod unchanged;
-mod wasm;
-mod watch;
-mod widgets;
-mod workspace;
 
-/// Why a command did not succeed; decides the exit code and whether the usage is pointed to.
-#[derive(Debug)]
-pub enum Failure {
-    /// The command line was wrong: exit code 2.
-    Usage(String),
-    /// What was given to read is wrong: exit code 2; the message says where and what was expected.
-    Input(String),
-    /// The work went wrong: exit code 1.
-    Work(String),
-    /// The command has already printed everything there is to say: exit code 1.
-    Reported,
+use std::ffi::OsString;
+use std::process::{self, ExitCode};
+
+use anyhow::Result;
+use clap::{Args, Parser, Subcommand};
+use xshell::Shell;
+
+/// Builds, serves, tests and measures Highwater.
+///
+/// Exit status: 0 success, 1 failure, 2 invalid arguments or input. See docs/development.md.
+#[derive(Parser)]
+#[command(bin_name = "cargo xtask")]
+enum Command {
+    /// Build the site and serve it on 127.0.0.1
+    Serve(serve::Options),
+    /// Run the lints and tests
+    Test(test::Options),
+    /// Build the site into dist/, with compressed copies
+    Build,
+    /// Write an archive of the site for any static server
+    Package,
+    /// Compare the lab's download size with its budget
+    Size,
+    /// Compare speed and memory with their budgets
+    Bench(bench::Options),
+    /// Run random scenarios, or fuzz an input reader
+    Fuzz(fuzz::Options),
+    /// Measure the figures of the evidence page and write evidence/checked.json
+    Evidence {
+        /// Reuse the results of the last `test --full` of this commit
+        #[arg(long)]
+        as_tested: bool,
+    },
+    /// Check or preview the lessons
+    #[command(subcommand)]
+    Lesson(Lesson),
+    /// Run a scenario or a recording
+    Run(Forwarded),
+    /// Search every order of events for a lost record
+    Check(Forwarded),
+    /// Export a view as SVG or PNG
+    Picture(Forwarded),
+    /// Turn a script into a link
+    Link(Forwarded),
+    /// Assess a cluster from Kafka tool output and config files
+    Import(Forwarded),
+    /// Run a scenario on real Kafka (needs Java and Maven)
+    Record(Forwarded),
 }
 
-impl Failure {
-    /// A failure of the work, with the reason.
-    pub fn work(reason: impl Into<String>) -> Self {
-        Failure::Work(reason.into())
-    }
+#[derive(Subcommand)]
+enum Lesson {
+    /// Check the lessons, or one of them, against the model
+    Check { slug: Option<OsString> },
+    /// Serve the site and reload it when a lesson changes
+    Serve(serve::Port),
 }
 
-/// What every command returns.
-pub type Outcome<T = ()> = Result<T, Failure>;
+#[derive(Args)]
+#[command(disable_help_flag = true)]
+struct Forwarded {
+    /// Pass --help to list the options
+    #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
+    arguments: Vec<OsString>,
+}
 
 fn main() -> ExitCode {
-    let mut arguments = std::env::args().skip(1);
-    let command = arguments.next();
-    let rest: Vec<String> = arguments.collect();
-    match dispatch(command.as_deref(), &rest) {
+    match run(Command::parse()) {
         Ok(()) => ExitCode::SUCCESS,
-        Err(Failure::Usage(reason)) => {
-            eprintln!(
-                "xtask: {reason}\nxtask: `cargo xtask help` lists the commands and their options"
-            );
-            ExitCode::from(2)
-        }
-        Err(Failure::Input(reason)) => {
-            eprintln!("{reason}");
-            ExitCode::from(2)
-        }
-        Err(Failure::Work(reason)) => {
-            eprintln!("xtask: {reason}");
+        Err(error) => {
+            eprintln!("error: {error:#}");
             ExitCode::FAILURE
         }
-        Err(Failure::Reported) => ExitCode::FAILURE,
     }
 }
 
-fn dispatch(command: Option<&str>, arguments: &[String]) -> Outcome {
-    let mut options = options::Options::new("help", arguments);
-    let asks = ["--help", "-h"]
-        .map(|name| options.switch(name))
-        .contains(&true);
+fn run(command: Command) -> Result<()> {
+    let sh = &Shell::new()?;
+    sh.change_dir(paths::root());
+    let cli = |name, rest: Forwarded| forward("highwater-cli", &[name], &rest.arguments);
     match command {
-        Some(name) if asks && help::NAMES.contains(&name) => help::of(name),
-        Some("serve") => serve::command(arguments),
-        Some("build") => build::command(arguments),
-        Some("test") => test::command(arguments),
-        Some("size") => size::command(arguments),
-        Some("bench") => bench::command(arguments),
-        Some("check") => check::command(arguments),
-        Some("run") => run::command(arguments),
-        Some("fuzz") => fuzz::command(arguments),
-        Some("evidence") => evidence::command(arguments),
-        Some("picture") => picture::command(arguments),
-        Some("lesson") => lesson::command(arguments),
-        Some("help" | "--help" | "-h") => help::command(arguments),
-        Some(other) => Err(Failure::Usage(format!(
-            "there is no command `{other}`; expected one of {}",
-            help::NAMES.join(", ")
-        ))),
-        None => Err(Failure::Usage(format!(
-            "a command is missing; expected one of {}",
-            help::NAMES.join(", ")
-        ))),
+        Command::Serve(options) => serve::run(sh, &options),
+        Command::Test(options) => test::run(sh, &options),
+        Command::Build => build::compressed(sh),
+        Command::Package => build::release(sh).and_then(|()| package::archive(sh).map(drop)),
+        Command::Size => size::run(sh),
+        Command::Bench(options) => bench::run(sh, &options),
+        Command::Fuzz(options) => fuzz::run(sh, &options),
+        Command::Evidence { as_tested } => evidence::run(sh, as_tested),
+        Command::Lesson(Lesson::Serve(port)) => serve::watch(sh, &port, "lessons/"),
+        Command::Lesson(Lesson::Check { slug }) => {
+            std::env::set_current_dir(paths::root())?;
+            forward("highwater-cli", &["lesson", "check"], slug.as_slice())
+        }
+        Command::Run(rest) => cli("run", rest),
+        Command::Check(rest) => cli("check", rest),
+        Command::Picture(rest) => cli("picture", rest),
+        Command::Link(rest) => cli("link", rest),
+        Command::Import(rest) => cli("import", rest),
+        Command::Record(rest) => forward("highwater-recorder", &[], &rest.arguments),
+    }
+}
+
+/// Runs a workspace binary with the caller's directory and standard streams, and exits with its status.
+fn forward(package: &str, command: &[&str], arguments: &[OsString]) -> Result<()> {
+    let status = process::Command::new("cargo")
+        .args([
+            "run",
+            "--quiet",
+            "--locked",
+            "--package",
+            package,
+            "--manifest-path",
+        ])
+        .arg(paths::root().join("Cargo.toml"))
+        .arg("--")
+        .args(command)
+        .args(arguments)
+        .status()?;
+    process::exit(status.code().unwrap_or(1))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn parse(line: &str) -> Result<Command, clap::Error> {
+        Command::try_parse_from(["xtask"].into_iter().chain(line.split(' ')))
+    }
+
+    #[test]
+    fn released_command_lines_are_accepted() {
+        for line in [
+            "serve --port 9000 --watch",
+            "build",
+            "size",
+            "lesson check",
+            "lesson check five-states",
+            "lesson serve --port=9000",
+            "test --native",
+            "test --cases",
+            "test --wasm",
+            "test --browser --as-built -- --project=phone lab",
+            "fuzz --runs 5 --seed 2 --threads 1",
+            "fuzz --target json --executions 9",
+            "bench --model --check --lighthouse",
+            "evidence --as-tested",
+            "picture ?v=1 -o a.svg",
+            "check --json",
+        ] {
+            assert!(parse(line).is_ok(), "{line}");
+        }
+    }
+
+    #[test]
+    fn invalid_command_lines_exit_with_2() {
+        for line in [
+            "nothing",
+            "serve --port 0",
+            "test --native --wasm",
+            "fuzz",
+            "fuzz --runs 0",
+            "fuzz --runs 1 --target json",
+        ] {
+            assert_eq!(
+                parse(line).err().map(|error| error.exit_code()),
+                Some(2),
+                "{line}"
+            );
+        }
+    }
+
+    #[test]
+    fn forwarded_arguments_are_untouched() {
+        let Ok(Command::Run(rest)) = parse("run --help - --set acks=1") else {
+            panic!("expected `run`")
+        };
+        assert_eq!(rest.arguments, ["--help", "-", "--set", "acks=1"]);
     }
 }

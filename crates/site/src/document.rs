@@ -55,6 +55,7 @@ pub fn Document(
             <body>
                 {(!embedded).then(|| view! { <div id="header"><Header /></div> })}
                 <div id="app">{children()}</div>
+                {shell.live_reload.map(|script| view! { <script inner_html=script></script> })}
             </body>
         </html>
     }

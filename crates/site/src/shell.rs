@@ -9,6 +9,8 @@ pub struct Shell {
     pub stylesheets: Vec<String>,
     pub js: String,
     pub wasm: String,
+    /// The inline script that `trunk serve` adds to reload the page.
+    pub live_reload: Option<String>,
 }
 
 impl Shell {
@@ -37,7 +39,11 @@ impl Shell {
                 .pop()
                 .with_context(|| format!("index.html: expected `{selector}` with `{attribute}`"))
         };
+        let live_reload = html
+            .split_once("<script>")
+            .and_then(|(_, rest)| rest.split_once("</script>"));
         Ok(Shell {
+            live_reload: live_reload.map(|(script, _)| script.to_owned()),
             policy: one("meta[http-equiv]", "content")?,
             stylesheets: all("link[rel=stylesheet]", "href"),
             js: one("script", "data-js")?,

@@ -35,9 +35,17 @@ impl Site {
             .ok()
             .filter(|address| !address.is_empty())
             .map(|address| format!("{}/", address.trim_end_matches('/')));
+        let mut shell = Shell::parse(&html)?;
+        if shell.live_reload.is_some() {
+            let relaxed = shell
+                .policy
+                .replace("script-src", "script-src 'unsafe-inline'");
+            fs::write(&index, html.replace(&shell.policy, &relaxed))?;
+            shell.policy = relaxed;
+        }
         Ok(Site {
             output,
-            shell: Shell::parse(&html)?,
+            shell,
             address,
         })
     }

@@ -3,8 +3,12 @@
 use highwater_core::check::{Property, PropertySet};
 use random_runs::{Tally, run_seeds};
 
-/// The runs of every test; `cargo xtask fuzz --runs N --seed S` makes more.
-const RUNS: u64 = 20_000;
+/// `cargo xtask test --full` runs the optimized build.
+const RUNS: u64 = if cfg!(debug_assertions) {
+    1_000
+} else {
+    20_000
+};
 
 #[test]
 fn random_runs_keep_what_any_run_must() {

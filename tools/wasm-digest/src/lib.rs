@@ -11,9 +11,7 @@ use highwater_core::scenario::trace;
 use highwater_core::scenario::{Scenario, ScriptError, parse};
 use highwater_core::sim::{json, replay, run};
 
-pub mod bench;
 pub mod random;
-pub mod search;
 
 /// One golden run: a name for the report, and what is run.
 pub struct Case {
@@ -29,8 +27,6 @@ pub enum Input {
     Bytes(&'static [u8]),
     /// A scenario as text.
     Scenario(&'static str),
-    /// A scenario whose text is made.
-    Made(fn() -> String),
     /// The examples between the fences of a description of the language.
     Examples(&'static str),
     /// A recording of a real cluster as JSON: run, and replayed step by step.
@@ -49,11 +45,11 @@ const OWN: &[Case] = &[
     },
     Case {
         name: "the run of the benchmarks",
-        input: Input::Made(bench::long),
+        input: Input::Scenario(include_str!("../../../core/examples/long-run.hw")),
     },
     Case {
-        name: "the script of the benchmarks",
-        input: Input::Scenario(bench::THIRTY),
+        name: "thirty steps",
+        input: Input::Scenario(include_str!("thirty.hw")),
     },
 ];
 
@@ -75,7 +71,6 @@ impl Case {
         let told = match self.input {
             Input::Bytes(bytes) => return bytes.to_vec(),
             Input::Scenario(text) => parse(text).map(|scenario| of_scenario(&scenario)),
-            Input::Made(text) => parse(&text()).map(|scenario| of_scenario(&scenario)),
             Input::Examples(text) => examples(text)
                 .map(|example| Ok(of_scenario(&parse(example)?)))
                 .collect(),

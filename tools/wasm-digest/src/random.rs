@@ -6,19 +6,11 @@ use highwater_core::check::random;
 use highwater_core::scenario::print;
 use highwater_core::sim::{Run, json, message_is_idle, run_watched};
 
-/// So many runs are compared.
-pub const RUNS: u64 = 10_000;
-
-/// So many of them have one digest.
-const CHUNK: u64 = 100;
+/// The number of runs in one digest.
+pub const CHUNK: u64 = 100;
 
 /// Each takes at most so many events, most of which are idle polling.
 const MOST_EVENTS: u32 = 2_000;
-
-/// How many digests there are.
-pub fn chunks() -> u64 {
-    RUNS / CHUNK
-}
 
 /// The digest of a chunk: every run's script, every event and message with its time, and with all that it tells when it
 /// is more than idle polling, and the whole state at the end. Of the first run everything, in the form that `--json` prints.
@@ -73,13 +65,6 @@ impl Write for Digest {
     }
 }
 
-/// How many chunks the module has.
-#[allow(unsafe_code, reason = "an exported name; the function itself is safe")]
-#[unsafe(no_mangle)]
-pub extern "C" fn random_chunks() -> u32 {
-    chunks() as u32
-}
-
 /// The digest of one chunk.
 #[allow(unsafe_code, reason = "an exported name; the function itself is safe")]
 #[unsafe(no_mangle)]
@@ -93,7 +78,6 @@ mod tests {
 
     #[test]
     fn a_chunk_has_its_own_digest_and_always_the_same() {
-        assert_eq!(chunks() * CHUNK, RUNS);
         assert_ne!(digest_of_chunk(0), digest_of_chunk(1));
         assert_eq!(digest_of_chunk(2), digest_of_chunk(2));
     }

@@ -1,0 +1,63 @@
+//! `cargo xtask package`, and the tests of what users get outside a checkout.
+
+use std::path::PathBuf;
+
+use anyhow::{Result, ensure};
+use xshell::{Shell, cmd};
+
+use crate::report::Counts;
+use crate::{browser, paths};
+
+/// Packs `dist/` and the licences.
+pub fn archive(sh: &Shell) -> Result<PathBuf> {
+    let archive = paths::target().join("highwater-site.tar.gz");
+    cmd!(
+        sh,
+        "tar -czf {archive} --exclude=*.br --exclude=*.gz LICENSE-APACHE LICENSE-MIT -C dist ."
+    )
+    .run()?;
+    println!("Wrote {}", archive.display());
+    Ok(archive)
+}
+
+/// Unpacks the archive in a temporary folder and opens every kind of page from there.
+pub fn test_archive(sh: &Shell) -> Result<Counts> {
+    let (archive, temporary) = (archive(sh)?, sh.create_temp_dir()?);
+    let folder = temporary.path();
+    cmd!(sh, "tar -xzf {archive} -C {folder}").run()?;
+    browser::test(sh, folder, &["site.spec".to_owned()])
+}
+
+/// Installs the CLI from the working tree and from the last commit, and runs both in a temporary folder.
+pub fn test_installs(sh: &Shell) -> Result<()> {
+    let url = format!("file://{}", paths::root().display());
+    let build = paths::target();
+    for source in [
+        &["--path", "crates/cli"][..],
+        &["--git", &url, "highwater-cli"],
+    ] {
+        let temporary = sh.create_temp_dir()?;
+        let folder = temporary.path();
+        cmd!(sh, "cargo install --quiet --locked --debug {source...} --root {folder} --target-dir {build}").run()?;
+        let (cli, script) = (
+            folder.join("bin/highwater"),
+            sh.read_file("scenarios/acknowledged-by-one.hw")?,
+        );
+        let _dir = sh.push_dir(folder);
+        let output = cmd!(sh, "{cli} run -").stdin(script).read()?;
+        ensure!(
+            output.contains("1 acknowledged record was lost"),
+            "unexpected output:\n{output}"
+        );
+        cmd!(
+            sh,
+            "{cli} picture ?recording=acks-1-lost-on-crash.elr&lang=ko&v=1 -o out.svg"
+        )
+        .run()?;
+        ensure!(
+            sh.read_file("out.svg")?.contains("레코드"),
+            "expected a picture in Korean"
+        );
+    }
+    Ok(())
+}
