@@ -1,9 +1,9 @@
-//! What a real cluster showed, step by step, beside what the model shows.
+//! Compares a recording of a real cluster with the model, step by step.
 
 use highwater_core::scenario::trace::Trace;
 use highwater_core::sim::replay::StepComparison;
 
-/// One line a step, and one line a value that differs.
+/// One line per step, and one per value that differs.
 pub fn text(trace: &Trace, comparisons: &[StepComparison]) -> String {
     let compared: usize = comparisons.iter().map(|step| step.compared).sum();
     let different: usize = comparisons.iter().map(|step| step.differences.len()).sum();

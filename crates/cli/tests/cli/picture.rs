@@ -1,22 +1,13 @@
-//! `cargo xtask picture` through the real binary: the files it writes carry their view, and wrong links are named.
+//! `highwater picture`.
 
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output};
+use std::process::Output;
 
 use highwater_lab::export::found;
 use highwater_lab::session::Session;
 
 fn picture(arguments: &[&str]) -> Output {
-    let package = std::env::var_os("CARGO_MANIFEST_DIR").expect("cargo names the package");
-    let repository = Path::new(&package)
-        .parent()
-        .expect("xtask is in the repository");
-    Command::new(env!("CARGO_BIN_EXE_xtask"))
-        .arg("picture")
-        .args(arguments)
-        .current_dir(repository)
-        .output()
-        .expect("xtask starts")
+    crate::support::highwater("picture", arguments, "")
 }
 
 fn place(name: &str) -> PathBuf {
@@ -91,7 +82,7 @@ fn a_picture_opens_the_view_that_it_shows() {
                 (again.text(), again.playhead()),
                 (first.text(), first.playhead())
             );
-            assert_eq!(again.beside().is_some(), first.beside().is_some());
+            assert_eq!(again.compared().is_some(), first.compared().is_some());
             assert_eq!(again.messages, first.messages);
         }
         let svg = String::from_utf8(svg).expect("UTF-8");
@@ -156,6 +147,7 @@ fn a_bad_link_is_refused_by_its_part() {
             "`ack` at character 22: found `ack`",
         ),
         ("?scenario=state-f&v=1", "perhaps `state-"),
+        ("?THEME=dark&ack=2&show=acks&v=1", "`ack` at character 13"),
         ("?at=99h&v=1", "`at` at character 2"),
         (
             "?theme=blue&v=1",
@@ -173,7 +165,7 @@ fn a_bad_link_is_refused_by_its_part() {
         ("?script=0_prod", "`v`"),
         (
             "scenarios/no-such.hw",
-            "found `scenarios/no-such.hw`, which is no file; expected a link",
+            "found `scenarios/no-such.hw`, which is not a file; expected a link",
         ),
     ] {
         let said = refused(&[link]);
@@ -184,18 +176,15 @@ fn a_bad_link_is_refused_by_its_part() {
 #[test]
 fn a_wrong_command_line_is_refused() {
     for (arguments, says) in [
-        (&[][..], "needs a link"),
+        (&[][..], "<LINK>"),
         (
             &["?v=1", "-o", "out.gif"],
-            "found `out.gif`, expected a file that ends in .svg or .png",
+            "expected a file that ends in .svg or .png",
         ),
-        (
-            &["?v=1", "--width", "10"],
-            "`--width`: found `10`, expected a number from 280 to 4000",
-        ),
-        (&["?v=1", "--scale", "9"], "`--scale`"),
-        (&["?v=1", "--theme", "blue"], "`--theme`: found `blue`"),
-        (&["?v=1", "--fast"], "`--fast`"),
+        (&["?v=1", "--width", "10"], "10 is not in 280..=4000"),
+        (&["?v=1", "--scale", "9"], "--scale"),
+        (&["?v=1", "--theme", "blue"], "expected auto, light or dark"),
+        (&["?v=1", "--fast"], "--fast"),
     ] {
         let said = refused(arguments);
         assert!(said.contains(says), "{arguments:?}: {said}");

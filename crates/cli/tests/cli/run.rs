@@ -1,44 +1,17 @@
-//! `cargo xtask run` through the real binary: what it prints, and what wrong input gets.
+//! `highwater run`.
+
+use std::path::Path;
 
 use serde_json::Value;
-use std::path::{Path, PathBuf};
-use std::process::{Command, Output};
 
-fn repository() -> PathBuf {
-    let package = std::env::var_os("CARGO_MANIFEST_DIR").expect("cargo names the package");
-    Path::new(&package)
-        .parent()
-        .expect("xtask is in the repository")
-        .to_path_buf()
-}
+use crate::support::{highwater, rejection, repository, success};
 
-/// Runs the binary in the root of the repository.
-fn run(arguments: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_xtask"))
-        .arg("run")
-        .args(arguments)
-        .current_dir(repository())
-        .output()
-        .expect("xtask starts")
-}
-
-/// What a successful run prints.
 fn printed(arguments: &[&str]) -> String {
-    let output = run(arguments);
-    let errors = String::from_utf8_lossy(&output.stderr);
-    assert_eq!(output.status.code(), Some(0), "{arguments:?}: {errors}");
-    assert_eq!(errors, "", "{arguments:?}");
-    String::from_utf8(output.stdout).expect("UTF-8")
+    success(highwater("run", arguments, ""))
 }
 
-/// What a refused run says; it prints nothing to standard output and ends with exit status 2.
 fn refused(arguments: &[&str]) -> String {
-    let output = run(arguments);
-    let said = String::from_utf8(output.stderr).expect("UTF-8");
-    assert_eq!(output.status.code(), Some(2), "{arguments:?}: {said}");
-    assert!(output.stdout.is_empty(), "{arguments:?}");
-    assert!(!said.contains("panicked"), "{said}");
-    said
+    rejection(highwater("run", arguments, ""))
 }
 
 /// A file for one test; removed by the next build only, so that a failure can be looked at.
@@ -273,7 +246,7 @@ fn wrong_settings_are_refused() {
             "{name} with --set: step 3 (`at 500ms pause-fetch 3`): found `3`, expected a broker of the cluster: 1 or 2\n"
         )
     );
-    assert!(refused(&[&name, "--set", "acks"]).contains("`--set` needs NAME=VALUE; found `acks`"));
+    assert!(refused(&[&name, "--set", "acks"]).contains("expected NAME=VALUE"));
 }
 
 #[test]
@@ -283,100 +256,14 @@ fn what_cannot_be_read_is_refused() {
         refused(&["core"]),
         "core: cannot be read: it is a directory, expected a file\n"
     );
-    assert!(refused(&[]).contains("`run` needs a scenario file"));
-}
-
-/// The consoles of the readme: the arguments after `cargo xtask run`, and the lines under it.
-fn consoles(readme: &str) -> Vec<(Vec<&str>, Vec<&str>)> {
-    let blocks = readme.split("\n```console\n").skip(1);
-    let block = |text: &'_ str| text.find("\n```").map(|end| end + 1);
-    blocks
-        .filter_map(|text| {
-            let mut lines = text.get(..block(text)?)?.lines();
-            let command = lines.next()?.strip_prefix("$ cargo xtask run ")?;
-            Some((command.split(' ').collect(), lines.collect()))
-        })
-        .collect()
-}
-
-/// Whether `shown` is what was printed, in order, where each `…` stands for lines that are left out.
-fn shows(shown: &[&str], printed: &[&str]) -> Result<(), String> {
-    let mut rest = printed;
-    for (index, part) in shown.split(|line| *line == "…").enumerate() {
-        let Some(place) = (0..=rest.len().saturating_sub(part.len()))
-            .find(|place| rest[*place..].starts_with(part))
-        else {
-            return Err(format!("not printed there: {part:#?}"));
-        };
-        if index == 0 && place > 0 {
-            return Err(format!("lines before it are not shown: {part:#?}"));
-        }
-        rest = &rest[place + part.len()..];
-    }
-    if shown.last() == Some(&"…") || rest.is_empty() {
-        return Ok(());
-    }
-    Err(format!("lines after it are not shown: {rest:#?}"))
-}
-
-#[test]
-fn the_readme_shows_what_is_printed() {
-    let readme = std::fs::read_to_string(repository().join("README.md")).expect("the readme");
-    let consoles = consoles(&readme);
-    assert_eq!(consoles.len(), 4);
-    for (arguments, shown) in consoles {
-        let out = printed(&arguments);
-        let lines: Vec<&str> = out.lines().collect();
-        let said = shown
-            .iter()
-            .filter(|line| **line != "…" && !line.is_empty());
-        assert!(said.count() >= 3, "{arguments:?}");
-        shows(&shown, &lines).unwrap_or_else(|fault| panic!("{arguments:?}: {fault}"));
-    }
-}
-
-#[test]
-fn what_was_not_printed_is_not_shown() {
-    let printed = ["a", "b", "c", "d"];
-    for right in [
-        &["a", "b", "c", "d"] as &[&str],
-        &["…", "b", "…", "d"],
-        &["a", "…"],
-        &["…"],
-    ] {
-        assert_eq!(shows(right, &printed), Ok(()), "{right:?}");
-    }
-    for wrong in [
-        &["b", "…"] as &[&str],
-        &["…", "b", "d"],
-        &["…", "c"],
-        &["…", "c", "…", "b", "…"],
-    ] {
-        assert!(shows(wrong, &printed).is_err(), "{wrong:?}");
-    }
-}
-
-#[test]
-fn every_command_tells_its_options_when_asked_and_does_nothing_else() {
-    for asked in [["run", "--help"], ["run", "-h"]] {
-        let output = Command::new(env!("CARGO_BIN_EXE_xtask"))
-            .args(asked)
-            .current_dir(repository())
-            .output()
-            .expect("xtask starts");
-        let out = String::from_utf8(output.stdout).expect("UTF-8");
-        assert_eq!(output.status.code(), Some(0));
-        assert!(out.starts_with("cargo xtask run FILE"), "{out}");
-        assert!(
-            out.contains("--operator") && !out.contains("picture"),
-            "{out}"
-        );
-    }
+    assert!(refused(&[]).contains("<FILE>"));
+    assert!(refused(&[TRACE, "--at", "5ms"]).contains("--operator"));
+    assert!(refused(&[TRACE, "--operator", "--at", "soon"]).contains("expected a time"));
 }
 
 #[test]
 fn what_an_operator_sees_is_json_too() {
-    let path = file("operator.scenario", LOST);
+    let path = file("operator-json.scenario", LOST);
     let told = printed(&[&path, "--operator", "--at", "11ms"]);
     let out = printed(&[&path, "--operator", "--at", "11ms", "--json"]);
     let seen: Value = serde_json::from_str(&out).expect("JSON");

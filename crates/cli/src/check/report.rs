@@ -1,35 +1,38 @@
-//! What `cargo xtask check` prints: for people, or as JSON.
+//! The output of `highwater check`, as text or JSON.
 
-use highwater_core::check::{Answer, Budget, Checker, Fault, Progress, Property};
+use highwater_core::check::{Answer, Budget, Checker, Counterexample, Difference, Fault, Property};
 use serde_json::{Value, json};
 
-use super::{Request, Way};
-
-/// Figures of speed are those of the profile that xtask is built with.
-const PROFILE: &str = match cfg!(debug_assertions) {
-    true => " (test profile; `cargo xtask bench` has the figure of a release)",
-    false => "",
+const PROFILE: &str = if cfg!(debug_assertions) {
+    " (debug build)"
+} else {
+    ""
 };
 
-/// A search that ended, and what is told of it.
-pub(super) struct Report<'a> {
-    pub request: &'a Request,
-    pub checker: &'a Checker,
-    pub progress: Progress,
+/// A finished search.
+pub struct Report {
+    pub checker: Checker,
     pub seconds: f64,
-    pub ways: Vec<Way>,
+    pub violations: Vec<Violation>,
 }
 
-impl Report<'_> {
+pub struct Violation {
+    pub counterexample: Counterexample,
+    pub fewest_faults: u8,
+    /// The script that replays the counterexample, or where the replay diverges.
+    pub script: Result<String, Difference>,
+}
+
+impl Report {
     /// The report for people.
-    pub fn text(&self) -> String {
-        let question = &self.request.question;
+    pub fn text(&self, with_script: bool) -> String {
+        let question = self.checker.question();
         let mut out = format!(
             "{} replicas, {} records, {} leader epochs, faults: {}\n\n",
             question.settings.replicas.len(),
             question.bounds.records,
             question.bounds.epochs,
-            told_faults(question.faults)
+            describe_faults(question.faults)
         );
         for property in question.properties.iter() {
             out.push_str(&format!(
@@ -38,29 +41,30 @@ impl Report<'_> {
                 self.verdict(property)
             ));
         }
-        for way in &self.ways {
-            let found = &way.counterexample;
+        for violation in &self.violations {
+            let found = &violation.counterexample;
             out.push_str(&format!(
                 "\n{}: {} Violated by {} events; it takes {} faults at least.\n",
                 found.property.name(),
                 found.property.meaning(),
                 found.events.len(),
-                way.fewest
+                violation.fewest_faults
             ));
             for (place, event) in found.events.iter().enumerate() {
                 out.push_str(&format!("{:>4}. {event}\n", place + 1));
             }
-            match &way.scenario {
-                Ok(text) if self.request.scenario => out.push_str(&format!("\n{text}")),
+            match &violation.script {
+                Ok(text) if with_script => out.push_str(&format!("\n{text}")),
                 Ok(_) => {
                     out.push_str("      The lab replays it to the same state after every event.\n")
                 }
-                Err(why) => {
-                    out.push_str(&format!("      No scenario replays it in the lab: {why}\n"))
-                }
+                Err(why) => out.push_str(&format!(
+                    "      No scenario replays it in the lab: {}\n",
+                    describe_difference(why)
+                )),
             }
         }
-        let progress = self.progress;
+        let progress = self.checker.progress();
         out.push_str(&format!(
             "\n{} distinct states, {} generated, depth {}, widest level {}\n",
             progress.states, progress.generated, progress.depth, progress.widest
@@ -99,16 +103,16 @@ impl Report<'_> {
     }
 
     fn per_second(&self) -> f64 {
-        self.progress.states as f64 / self.seconds.max(1e-6)
+        self.checker.progress().states as f64 / self.seconds.max(1e-6)
     }
 
     fn bytes_per_state(&self) -> f64 {
-        self.progress.peak_bytes as f64 / (self.progress.states.max(1)) as f64
+        self.checker.progress().peak_bytes as f64 / (self.checker.progress().states.max(1)) as f64
     }
 
     /// The report as JSON.
-    pub fn json(&self) -> Value {
-        let question = &self.request.question;
+    pub fn json(&self, overrides: &[(String, String)]) -> Value {
+        let question = self.checker.question();
         let faults: serde_json::Map<String, Value> = Fault::ALL
             .into_iter()
             .filter(|fault| question.faults.budget(*fault) != Some(0))
@@ -125,13 +129,11 @@ impl Report<'_> {
             .iter()
             .map(|property| self.json_of(property))
             .collect();
-        let set: serde_json::Map<String, Value> = self
-            .request
-            .changed
+        let set: serde_json::Map<String, Value> = overrides
             .iter()
             .map(|(name, value)| (name.clone(), json!(value)))
             .collect();
-        let progress = self.progress;
+        let progress = self.checker.progress();
         json!({
             "set": set,
             "faults": faults,
@@ -152,7 +154,7 @@ impl Report<'_> {
 
     fn json_of(&self, property: Property) -> Value {
         let name = property.name();
-        let mut said = match self.checker.answer(property) {
+        let mut result = match self.checker.answer(property) {
             Answer::Violated { length } => {
                 json!({"name": name, "verdict": "violated", "length": length})
             }
@@ -164,30 +166,32 @@ impl Report<'_> {
                 json!({"name": name, "verdict": "unknown", "none_up_to": none_up_to})
             }
         };
-        let way = self
-            .ways
+        let violation = self
+            .violations
             .iter()
-            .find(|way| way.counterexample.property == property);
-        if let (Some(way), Some(object)) = (way, said.as_object_mut()) {
-            let events: Vec<String> = way
+            .find(|violation| violation.counterexample.property == property);
+        if let (Some(violation), Some(object)) = (violation, result.as_object_mut()) {
+            let events: Vec<String> = violation
                 .counterexample
                 .events
                 .iter()
                 .map(ToString::to_string)
                 .collect();
-            object.insert("fewest_faults".to_owned(), json!(way.fewest));
+            object.insert("fewest_faults".to_owned(), json!(violation.fewest_faults));
             object.insert("events".to_owned(), json!(events));
-            match &way.scenario {
+            match &violation.script {
                 Ok(text) => object.insert("scenario".to_owned(), json!(text)),
-                Err(why) => object.insert("no_scenario".to_owned(), json!(why)),
+                Err(why) => {
+                    object.insert("no_scenario".to_owned(), json!(describe_difference(why)))
+                }
             };
         }
-        said
+        result
     }
 }
 
-fn told_faults(faults: Budget) -> String {
-    let told: Vec<String> = Fault::ALL
+fn describe_faults(faults: Budget) -> String {
+    let parts: Vec<String> = Fault::ALL
         .into_iter()
         .filter_map(|fault| match faults.budget(fault) {
             Some(0) => None,
@@ -195,42 +199,12 @@ fn told_faults(faults: Budget) -> String {
             None => Some(format!("{} unbounded", fault.name())),
         })
         .collect();
-    match told.is_empty() {
+    match parts.is_empty() {
         true => "none".to_owned(),
-        false => told.join(", "),
+        false => parts.join(", "),
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_violation_is_told_with_its_way() {
-        let line = "--set acks=1 --set min.isr=1 --set elr=off --faults crash=1 --records 1";
-        let arguments: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
-        let request = Request::read(&arguments).expect("a request");
-        let mut checker = Checker::new(request.question.clone()).expect("a checker");
-        let progress = checker.run();
-        let report = Report {
-            ways: request.ways(&checker),
-            request: &request,
-            checker: &checker,
-            progress,
-            seconds: 0.1,
-        };
-        let text = report.text();
-        assert!(
-            text.contains("AckedDurable        violated, shortest way 3 events"),
-            "{text}"
-        );
-        assert!(text.contains("   1. record 1 is produced to 1"), "{text}");
-        assert!(text.contains("it takes 1 faults at least"), "{text}");
-        assert!(text.contains("The lab replays it"), "{text}");
-        assert!(text.contains("VisibleSurvives     holds"), "{text}");
-        let json = report.json();
-        assert_eq!(json["properties"][0]["length"], 3);
-        assert_eq!(json["properties"][0]["fewest_faults"], 1);
-        assert_eq!(json["exhausted"], true);
-    }
+fn describe_difference(difference: &Difference) -> String {
+    format!("after {} events: {}", difference.events, difference.what)
 }

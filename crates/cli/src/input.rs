@@ -1,0 +1,78 @@
+//! Reads a file, or standard input for `-`.
+
+use std::ffi::OsString;
+use std::io::{self, Read};
+use std::path::PathBuf;
+use std::{fmt, fs};
+
+use highwater_core::scenario::file::{self, File};
+
+use crate::error::{Error, Result};
+
+#[derive(Clone)]
+pub enum Input {
+    Stdin,
+    Path(PathBuf),
+}
+
+impl From<OsString> for Input {
+    fn from(argument: OsString) -> Input {
+        if argument == "-" {
+            Input::Stdin
+        } else {
+            Input::Path(argument.into())
+        }
+    }
+}
+
+impl fmt::Display for Input {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Input::Stdin => f.write_str("standard input"),
+            Input::Path(path) => write!(f, "{}", path.display()),
+        }
+    }
+}
+
+impl Input {
+    /// Reads the input, and stops as soon as it exceeds `limit` bytes.
+    pub fn read(&self, limit: usize) -> Result<Vec<u8>> {
+        let unreadable =
+            |error: io::Error| Error::Input(format!("{self}: cannot be read: {error}"));
+        let too_large = |size: String| {
+            Error::Input(format!(
+                "{self}: line 1, column 1: found {size} bytes, expected a file of at most {limit} bytes"
+            ))
+        };
+        let reader: Box<dyn Read> = match self {
+            Input::Stdin => Box::new(io::stdin()),
+            Input::Path(path) => {
+                let metadata = fs::metadata(path).map_err(unreadable)?;
+                if metadata.is_dir() {
+                    return Err(unreadable(io::Error::other(
+                        "it is a directory, expected a file",
+                    )));
+                }
+                if metadata.len() > limit as u64 {
+                    return Err(too_large(metadata.len().to_string()));
+                }
+                Box::new(fs::File::open(path).map_err(unreadable)?)
+            }
+        };
+        let mut bytes = Vec::new();
+        reader
+            .take(limit as u64 + 1)
+            .read_to_end(&mut bytes)
+            .map_err(unreadable)?;
+        if bytes.len() > limit {
+            return Err(too_large(format!("more than {limit}")));
+        }
+        Ok(bytes)
+    }
+
+    /// Parses this input's bytes as a script, a JSON scenario or a recording.
+    pub fn parse(&self, bytes: &[u8]) -> Result<File> {
+        file::read(bytes)
+            .map_err(|errors| Error::lines(errors.iter().map(|error| format!("{self}: {error}"))))
+    }
+}

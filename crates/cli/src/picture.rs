@@ -1,0 +1,216 @@
+//! `highwater picture`: draws a view as SVG or PNG with the page's renderer.
+
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+
+use clap::value_parser;
+use highwater_cli::raster::Rasterizer;
+use highwater_core::scenario::{nearest, trace};
+use highwater_diagram::style::Theme;
+use highwater_i18n::mistake::{expected, mistake};
+use highwater_i18n::{Locale, Text};
+use highwater_lab::export::{Export, WIDTHS, Wanted, png};
+use highwater_lab::link::widget::{self, Options as Widget};
+use highwater_lab::link::{self, LinkError, query};
+use highwater_lab::session::{Command, Session};
+use include_dir::{Dir, include_dir};
+
+use crate::error::{Error, Result, reject};
+use crate::input::Input;
+use crate::link::view_of;
+use crate::overrides::Overrides;
+
+static RECORDINGS: Dir = include_dir!("$CARGO_MANIFEST_DIR/../../core/cases/cluster-traces");
+
+#[derive(clap::Args)]
+pub struct Args {
+    /// A link, its query, or a scenario file; `-` reads a scenario from standard input
+    link: String,
+    /// The file to write, ending in .svg or .png
+    #[arg(short, long, value_parser = parse_output)]
+    out: PathBuf,
+    /// The width of the drawing [default: 1072, or 1456 for A beside B]
+    #[arg(long, value_name = "PX")]
+    #[arg(value_parser = value_parser!(u32).range(i64::from(*WIDTHS.start())..=i64::from(*WIDTHS.end())))]
+    width: Option<u32>,
+    /// PNG pixels per pixel of the drawing, 1 to 4
+    #[arg(long, value_name = "N", default_value_t = 2, value_parser = value_parser!(u32).range(1..=4))]
+    scale: u32,
+    /// auto, light or dark; overrides the link's theme. In a PNG, auto is light
+    #[arg(long, value_name = "NAME", value_parser = parse_theme)]
+    theme: Option<Theme>,
+}
+
+impl Args {
+    pub fn execute(self) -> Result {
+        let export = self.export()?;
+        let bytes = if has_extension(&self.out, "png") {
+            let image = Rasterizer::new()?.draw(&export.svg, export.size, self.scale)?;
+            let texts = [
+                (png::LINK, export.link.as_str()),
+                ("Title", &export.title),
+                ("Description", &export.about),
+            ];
+            png::with_texts(&image, &texts)
+        } else {
+            export.svg.into_bytes()
+        };
+        std::fs::write(&self.out, bytes).map_err(|source| Error::Write {
+            target: self.out.display().to_string(),
+            source,
+        })
+    }
+
+    fn export(&self) -> Result<Export> {
+        let original = self.resolve_link()?;
+        let (link, mut widget) = split_widget_options(&original)?;
+        let mut session = open(&link)?;
+        // `start` and `end` can only be checked against the run.
+        session.finish_widget(&mut widget);
+        check_widget_options(&widget, &original)?;
+        let locale = link::read(&link)
+            .view
+            .language
+            .and_then(|tag| Locale::of_tag(&tag));
+        let options = Wanted {
+            width: self.width,
+            theme: self.theme.or(Theme::of(widget.theme)).unwrap_or_default(),
+            page: link.split_once('?').map_or("", |(page, _)| page),
+            hidden: widget.show.map(|shown| !shown),
+            caption: &widget.caption,
+        };
+        Ok(Export::of(
+            &session,
+            &Text::bundled(locale.unwrap_or_default()),
+            &options,
+        ))
+    }
+
+    fn resolve_link(&self) -> Result<String> {
+        let argument = &self.link;
+        if argument == "-" || Path::new(argument).exists() {
+            let input = Input::from(OsString::from(argument));
+            Ok(link::write(&view_of(&input, &Overrides::default())?))
+        } else if argument.contains('=') {
+            Ok(argument.clone())
+        } else {
+            Err(Error::Input(format!(
+                "found `{argument}`, which is not a file; expected a link, its query, or a scenario file"
+            )))
+        }
+    }
+}
+
+fn has_extension(path: &Path, extension: &str) -> bool {
+    path.extension()
+        .is_some_and(|found| found.eq_ignore_ascii_case(extension))
+}
+
+fn parse_output(name: &str) -> Result<PathBuf> {
+    Some(PathBuf::from(name))
+        .filter(|path| has_extension(path, "svg") || has_extension(path, "png"))
+        .ok_or_else(|| Error::expected("a file that ends in .svg or .png"))
+}
+
+fn parse_theme(name: &str) -> Result<Theme> {
+    Theme::of(name).ok_or_else(|| Error::expected("auto, light or dark"))
+}
+
+/// Takes the widget options out of a link. They are overwritten with `&`, so that error positions stay true.
+fn split_widget_options(link: &str) -> Result<(String, Widget)> {
+    let options = widget::read(link);
+    check_widget_options(&options, link)?;
+    let parameters = query::parameters(link);
+    let mut rest: Vec<char> = link.chars().collect();
+    for parameter in parameters {
+        if widget::NAMES
+            .iter()
+            .any(|name| parameter.name.eq_ignore_ascii_case(name))
+        {
+            let own = rest.iter_mut().skip(parameter.place - 1);
+            own.take_while(|c| !['&', '#'].contains(c))
+                .for_each(|c| *c = '&');
+        }
+    }
+    Ok((rest.into_iter().collect(), options))
+}
+
+fn check_widget_options(options: &Widget, link: &str) -> Result {
+    let parameters = query::parameters(link);
+    let errors = options.mistakes.iter().map(|error| {
+        // Widget errors carry no position, because they usually come from attributes.
+        let own = parameters
+            .iter()
+            .find(|p| p.name.eq_ignore_ascii_case(&error.part));
+        let place = own.map_or(error.place, |parameter| parameter.place);
+        describe(&LinkError {
+            place,
+            ..error.clone()
+        })
+    });
+    reject(errors)
+}
+
+fn describe(error: &LinkError) -> String {
+    if error.is_of_a_newer_page() {
+        return format!(
+            "`v` at character {}: found `{}`: the link was made by a newer Highwater than this one, which reads `1`",
+            error.place, error.found
+        );
+    }
+    if error.part == "v" && error.found.is_empty() {
+        return "`v`: found no `v=1` at the end, expected it in a link with a script: the link was cut off".to_owned();
+    }
+    let instead = error.instead.as_ref();
+    let instead = instead.map_or_else(String::new, |word| format!("; perhaps `{word}`"));
+    format!(
+        "`{}` at character {}: found `{}`, expected {}{instead}",
+        error.part,
+        error.place,
+        error.found,
+        expected(&Text::english(), &error.expected)
+    )
+}
+
+/// Opens a link. Unlike the page, this fails if any part of it is invalid.
+fn open(link: &str) -> Result<Session> {
+    let mut session = Session::from_link(link);
+    if let Some(id) = session.wanted_recording().map(str::to_owned) {
+        let file = recording(&id).ok_or_else(|| unknown_recording(link, &id))?;
+        session.apply(Command::LoadTrace { id, file });
+    }
+    let text = Text::english();
+    let link_errors = session
+        .opened()
+        .into_iter()
+        .flat_map(|opened| &opened.mistakes);
+    let script_errors = session
+        .errors()
+        .iter()
+        .map(|error| format!("`script`: {}", mistake(&text, error)));
+    reject(link_errors.map(describe).chain(script_errors))?;
+    Ok(session)
+}
+
+fn recording(id: &str) -> Option<String> {
+    let json = RECORDINGS.get_file(format!("{id}.json"))?.contents_utf8()?;
+    Some(highwater_lab::recording::file(&trace::read(json).ok()?))
+}
+
+fn unknown_recording(link: &str, id: &str) -> Error {
+    let parameter = query::parameters(link)
+        .into_iter()
+        .find(|parameter| parameter.name.eq_ignore_ascii_case("recording"));
+    let ids: Vec<&str> = RECORDINGS
+        .files()
+        .filter_map(|file| file.path().to_str()?.strip_suffix(".json"))
+        .collect();
+    let expected = match nearest(id, ids.iter().copied()) {
+        Some(similar) => format!("the id of a recording; perhaps `{similar}`"),
+        None => format!("one of {}", ids.join(", ")),
+    };
+    Error::Input(format!(
+        "`recording` at character {}: found `{id}`, expected {expected}",
+        parameter.map_or(0, |parameter| parameter.place)
+    ))
+}

@@ -1,0 +1,110 @@
+//! Renders SVG to PNG with resvg and the system's fonts.
+
+use std::collections::BTreeSet;
+use std::sync::{Arc, mpsc};
+
+use resvg::tiny_skia::{Pixmap, Transform};
+use resvg::usvg::fontdb::Database;
+use resvg::usvg::{FontResolver, Options, Tree};
+
+/// The longest side of a PNG, in pixels.
+const MAX_SIDE: u32 = 16_000;
+
+const FONT_HINT: &str = "on Debian, run `apt-get install fonts-dejavu-core fonts-noto-cjk`";
+
+/// Why a PNG could not be rendered.
+#[derive(Debug, thiserror::Error)]
+pub enum RasterError {
+    /// The system has no fonts.
+    #[error("PNG output needs system fonts; {FONT_HINT}")]
+    NoFonts,
+    /// No font has these characters.
+    #[error("no installed font has the characters {0}; {FONT_HINT}")]
+    MissingGlyphs(String),
+    /// The width or the height exceeds the limit.
+    #[error(
+        "the picture would be {0} × {1} px, expected at most {MAX_SIDE} each; use a lower --scale, or SVG"
+    )]
+    TooLarge(u32, u32),
+    /// The SVG is invalid.
+    #[error("cannot render the picture: {0}")]
+    Svg(#[from] resvg::usvg::Error),
+    /// The PNG encoder failed.
+    #[error("cannot encode the picture: {0}")]
+    Png(#[from] std::io::Error),
+}
+
+/// A renderer that loads the system's fonts once.
+pub struct Rasterizer {
+    fonts: Arc<Database>,
+    /// The preferred fallbacks, under the same ids.
+    sans_serif: Arc<Database>,
+}
+
+impl Rasterizer {
+    /// Loads the fonts.
+    pub fn new() -> Result<Rasterizer, RasterError> {
+        let mut fonts = Database::new();
+        fonts.load_system_fonts();
+        if fonts.is_empty() {
+            return Err(RasterError::NoFonts);
+        }
+        Ok(Rasterizer {
+            sans_serif: Arc::new(without_serifs(&fonts)),
+            fonts: Arc::new(fonts),
+        })
+    }
+
+    /// Renders an SVG of the given size, enlarged by `scale`.
+    pub fn draw(&self, svg: &str, size: (u32, u32), scale: u32) -> Result<Vec<u8>, RasterError> {
+        let (width, height) = (size.0.saturating_mul(scale), size.1.saturating_mul(scale));
+        if width.max(height) > MAX_SIDE {
+            return Err(RasterError::TooLarge(width, height));
+        }
+        let tree = self.parse(svg)?;
+        let mut pixmap = Pixmap::new(width, height).ok_or(resvg::usvg::Error::InvalidSize)?;
+        let transform = Transform::from_scale(scale as f32, scale as f32);
+        resvg::render(&tree, transform, &mut pixmap.as_mut());
+        Ok(pixmap.encode_png().map_err(std::io::Error::other)?)
+    }
+
+    /// Fails on characters that no font has, which resvg would silently leave out.
+    fn parse(&self, svg: &str) -> Result<Tree, RasterError> {
+        let (report_missing, missing) = mpsc::channel();
+        let select = FontResolver::default_fallback_selector();
+        let options = Options {
+            fontdb: Arc::clone(&self.fonts),
+            font_resolver: FontResolver {
+                select_font: FontResolver::default_font_selector(),
+                select_fallback: Box::new(move |c, used, fonts| {
+                    let font = select(c, used, &mut Arc::clone(&self.sans_serif))
+                        .or_else(|| select(c, used, fonts));
+                    if font.is_none() && !c.is_whitespace() && !c.is_control() {
+                        report_missing.send(c).ok()?;
+                    }
+                    font
+                }),
+            },
+            ..Options::default()
+        };
+        // resvg treats weights between the hundreds as normal.
+        let tree = Tree::from_str(&svg.replace("font-weight:650", "font-weight:600"), &options)?;
+        let missing: BTreeSet<char> = missing.try_iter().collect();
+        if !missing.is_empty() {
+            return Err(RasterError::MissingGlyphs(
+                missing.iter().take(12).collect(),
+            ));
+        }
+        Ok(tree)
+    }
+}
+
+fn without_serifs(fonts: &Database) -> Database {
+    let mut sans = fonts.clone();
+    let is_sans = |name: &str| !name.contains("Serif") && !name.contains("Mono");
+    let others = fonts
+        .faces()
+        .filter(|face| !face.families.iter().any(|(name, _)| is_sans(name)));
+    others.for_each(|face| sans.remove_face(face.id));
+    sans
+}

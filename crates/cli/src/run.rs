@@ -1,0 +1,148 @@
+//! `highwater run`: runs a scenario or a recording and prints what happened.
+
+mod comparison;
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::operator::{self, Section, Topic};
+use highwater_core::scenario::file::{self, File};
+use highwater_core::scenario::trace::Trace;
+use highwater_core::scenario::{Scenario, time};
+use highwater_core::sim::{self, json as run_json, replay};
+use highwater_i18n::Text;
+use highwater_i18n::in_force::not_in_force;
+use highwater_i18n::transcript::{Detail, transcript, verdict_text};
+use serde_json::{Value, json};
+
+use crate::error::{Error, Result};
+use crate::input::Input;
+use crate::overrides::Overrides;
+use crate::terminal;
+
+#[derive(clap::Args)]
+pub struct Args {
+    /// A script, a JSON scenario or a recording; `-` reads standard input
+    file: Input,
+    #[command(flatten)]
+    overrides: Overrides,
+    /// Include messages and idle events
+    #[arg(long)]
+    all: bool,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+    /// Print what an operator would see: --describe output, logs, checkpoint files and metrics
+    #[arg(long)]
+    operator: bool,
+    /// The time of the operator's view, such as 528ms or 10.2s [default: the end]
+    #[arg(long, value_name = "TIME", requires = "operator", value_parser = parse_time)]
+    at: Option<Millis>,
+}
+
+impl Args {
+    pub fn execute(self) -> Result {
+        let output = match self.file.parse(&self.file.read(file::MAX_BYTES)?)? {
+            File::Scenario(mut scenario) => {
+                self.overrides
+                    .apply_to_scenario(&mut scenario, &self.file)?;
+                self.scenario(&scenario)
+            }
+            File::Trace(mut trace) => {
+                self.overrides
+                    .apply_to_scenario(&mut trace.scenario(), &self.file)?;
+                self.overrides.apply(&mut trace.settings)?;
+                self.trace(&trace)
+            }
+        };
+        terminal::print(&output)
+    }
+
+    fn scenario(&self, scenario: &Scenario) -> String {
+        let run = sim::run(scenario);
+        if self.operator {
+            return self.operator_view(&run);
+        }
+        if self.json {
+            return run_json::to_json(&run) + "\n";
+        }
+        self.transcript(&run)
+    }
+
+    fn trace(&self, trace: &Trace) -> String {
+        let (isr_tick_phase, comparisons) = replay::replay_best(trace);
+        let mut scenario = trace.scenario();
+        scenario.settings.isr_tick_phase = isr_tick_phase;
+        let run = sim::run(&scenario);
+        if self.operator {
+            return self.operator_view(&run);
+        }
+        if self.json {
+            return run_json::recording_to_json(&run, trace, &comparisons) + "\n";
+        }
+        format!(
+            "{}\n{}",
+            self.transcript(&run),
+            comparison::text(trace, &comparisons)
+        )
+    }
+
+    /// The transcript, then the verdict.
+    fn transcript(&self, run: &sim::Run) -> String {
+        let text = Text::english();
+        let title = &run.scenario.title;
+        let mut out = String::new();
+        if !title.is_empty() {
+            out.push_str(&format!("{title}\n\n"));
+        }
+        out.push_str(&transcript(
+            &text,
+            run,
+            if self.all {
+                Detail::Everything
+            } else {
+                Detail::Plain
+            },
+        ));
+        out.push('\n');
+        out.push_str(&verdict_text(&text, &sim::verdict(run)));
+        for sentence in not_in_force(&text, &run.scenario) {
+            out.push_str(&format!("{sentence}\n"));
+        }
+        if run.cut_off {
+            let at = run.end;
+            out.push_str(&format!(
+                "The run was cut off at {at} ms with something still due.\n"
+            ));
+        }
+        out
+    }
+
+    /// The tool output, logs and metrics after every event up to `--at`.
+    fn operator_view(&self, run: &sim::Run) -> String {
+        let topic = Topic::default();
+        let instant = self.at.map_or(run.end(), |at| sim::Instant {
+            at,
+            position: u32::MAX,
+        });
+        let sections = operator::sections(&operator::view(run, instant, &topic), &topic);
+        if self.json {
+            let origin_name = |section: &Section| section.origin.map(|origin| origin.to_string());
+            let parts: Vec<Value> = sections
+                .iter()
+                .map(|section| json!({ "origin": origin_name(section), "name": section.name, "text": section.text }))
+                .collect();
+            let view =
+                json!({ "form": "highwater-operator/1", "at": instant.at.0, "sections": parts });
+            return format!("{view}\n");
+        }
+        let parts = sections.iter().map(|section| {
+            let origin_name = section.origin.map(|origin| format!("{origin}: "));
+            let heading = format!("# {}{}\n", origin_name.unwrap_or_default(), section.name);
+            heading + &section.text
+        });
+        parts.collect::<Vec<_>>().join("\n")
+    }
+}
+
+fn parse_time(text: &str) -> Result<Millis> {
+    time::read(text).ok_or_else(|| Error::expected("a time such as 528ms or 10.2s"))
+}

@@ -1,0 +1,92 @@
+//! All output goes through this module, which escapes control characters.
+
+use std::io::{self, ErrorKind, IsTerminal, Write};
+use std::time::{Duration, Instant};
+
+use crate::error::{Error, Result};
+
+/// Writes to standard output. A closed pipe (`| head`) is not an error.
+pub fn print(text: &str) -> Result {
+    let mut out = io::stdout().lock();
+    match out
+        .write_all(escape(text).as_bytes())
+        .and_then(|()| out.flush())
+    {
+        Err(source) if source.kind() != ErrorKind::BrokenPipe => Err(Error::Write {
+            target: "standard output".to_owned(),
+            source,
+        }),
+        _ => Ok(()),
+    }
+}
+
+/// Writes a value to standard output as indented JSON.
+pub fn print_json(value: &impl serde::Serialize) -> Result {
+    print(&(serde_json::to_string_pretty(value)? + "\n"))
+}
+
+/// Writes a message to standard error.
+pub fn warn(message: &str) {
+    write_stderr(&(escape(message.trim_end()) + "\n"));
+}
+
+fn write_stderr(text: &str) {
+    // There is nowhere left to report a failure.
+    let _ = io::stderr().write_all(text.as_bytes());
+}
+
+/// Uses JSON's escape syntax, so that JSON output keeps its meaning.
+fn escape(text: &str) -> String {
+    let mut escaped = String::with_capacity(text.len());
+    for c in text.chars() {
+        let reorders_text = matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+        if reorders_text || (c.is_control() && !matches!(c, '\n' | '\t')) {
+            escaped += &format!("\\u{:04x}", u32::from(c));
+        } else {
+            escaped.push(c);
+        }
+    }
+    escaped
+}
+
+/// Shows progress on standard error: one updating line in a terminal, an occasional line in a log.
+pub struct ProgressLine {
+    due: Instant,
+    /// The width of the line that is on the screen.
+    width: usize,
+}
+
+impl ProgressLine {
+    /// Work that finishes sooner prints nothing.
+    const DELAY: Duration = Duration::from_secs(2);
+
+    pub fn start() -> Self {
+        ProgressLine {
+            due: Instant::now() + Self::DELAY,
+            width: 0,
+        }
+    }
+
+    pub fn update(&mut self, message: &str) {
+        let now = Instant::now();
+        if now < self.due {
+            return;
+        }
+        if io::stderr().is_terminal() {
+            self.width = self.width.max(message.len());
+            write_stderr(&format!("\r{message:0$}", self.width));
+            self.due = now + Duration::from_millis(200);
+        } else {
+            warn(message);
+            self.due = now + Duration::from_secs(5);
+        }
+    }
+}
+
+impl Drop for ProgressLine {
+    fn drop(&mut self) {
+        if self.width > 0 {
+            write_stderr(&format!("\r{}\r", " ".repeat(self.width)));
+        }
+    }
+}

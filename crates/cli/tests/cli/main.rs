@@ -1,0 +1,8 @@
+//! Tests of the `highwater` binary.
+
+mod check;
+mod docs;
+mod general;
+mod picture;
+mod run;
+mod support;
