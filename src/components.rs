@@ -2,6 +2,7 @@
 
 pub mod cluster;
 pub mod copy_button;
+pub mod embed_dialog;
 pub mod export_buttons;
 pub mod field_list;
 pub mod header;

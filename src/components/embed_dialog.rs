@@ -11,6 +11,7 @@ use highwater_lab::snippet::{Embed, EmbedForm};
 use leptos::prelude::*;
 use leptos::{html, task};
 
+use crate::browser::download;
 use crate::i18n::{self, use_text};
 use crate::store::use_lab;
 use options::WidgetOptions;
@@ -25,22 +26,31 @@ pub fn EmbedDialog(
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let dialog = NodeRef::<html::Dialog>::new();
-    Effect::new(move || dialog.get().map(|dialog| dialog.show_modal()));
+    Effect::new(move |_| dialog.get().map(|dialog| dialog.show_modal()));
     let close = move |_| dialog.get().iter().for_each(|dialog| dialog.close());
 
     // A copy, so that playback behind the dialog does not change the snippet.
     let session = StoredValue::new(lab.peek(Clone::clone));
     let form = RwSignal::new(EmbedForm::new(text.locale()));
     let widget_text = use_widget_text(form);
-    let checked = Memo::new(move |_| Embed::new(&session.read_value(), widget_text.get(), &site_url(), form.get()));
+    let checked = Memo::new(move |_| {
+        Embed::new(
+            &session.read_value(),
+            widget_text.get(),
+            &site_url(),
+            form.get(),
+        )
+    });
     let embed = Memo::new(move |_| checked.get().ok());
     let height = RwSignal::new(None);
+    let save_script =
+        move |_| download::save("highwater.hw", "text/plain", lab.script.get().as_bytes());
     let too_long = move || {
         let error = checked.get().err()?;
         Some(view! {
             <div class="embed-error" role="alert">
                 <p>{say!(text, LinkTooLong, n = error.length, max = link::LONGEST)}</p>
-                <SaveScript />
+                <button type="button" class="btn" on:click=save_script>{say!(text, SaveScript)}</button>
             </div>
         })
     };
@@ -70,7 +80,9 @@ fn use_widget_text(form: RwSignal<EmbedForm>) -> ReadSignal<&'static Text> {
         let requested = locale.get();
         task::spawn_local(async move {
             // The preview loads the same file and reports a failure.
-            if let Ok(loaded) = i18n::load(requested).await && locale.try_get_untracked() == Some(requested) {
+            if let Ok(loaded) = i18n::load(requested).await
+                && locale.try_get_untracked() == Some(requested)
+            {
                 set_text.set(loaded);
             }
         });

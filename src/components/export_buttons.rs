@@ -54,32 +54,30 @@ pub fn ExportButtons() -> impl IntoView {
     view! {
         <div class="export-buttons">
             <Segmented label=say!(text, ExportContent) options=choices value=content.into() on_change />
-            <SaveButtons export name="highwater" />
+            <SaveButton export file="highwater.svg" label=say!(text, ExportSave, format = "SVG") />
+            <SaveButton export file="highwater.png" label=say!(text, ExportSave, format = "PNG") />
         </div>
     }
 }
 
-/// One button per file format.
+/// Saves a picture.
 #[component]
-pub fn SaveButtons(
+pub fn SaveButton(
     /// Draws the picture.
     export: Callback<(), Export>,
-    /// The file name, without an extension.
+    /// The file name. Its extension, `.svg` or `.png`, selects the format.
     #[prop(into)]
-    name: Signal<String>,
+    file: String,
+    /// The text of the button.
+    label: String,
 ) -> impl IntoView {
     let text = use_text();
     let error = RwSignal::new(None);
-    let svg = move |_| {
-        error.set(None);
-        download::save(
-            &format!("{}.svg", name.get()),
-            "image/svg+xml",
-            export.run(()).svg.as_bytes(),
-        );
-    };
-    let png = move |_| {
-        let (export, name) = (export.run(()), format!("{}.png", name.get()));
+    let save = move |_| {
+        let (export, name) = (export.run(()), file.clone());
+        if name.ends_with(".svg") {
+            return download::save(&name, "image/svg+xml", export.svg.as_bytes());
+        }
         wasm_bindgen_futures::spawn_local(async move {
             let failure = save_png(&export, &name).await.err();
             error.try_set(
@@ -88,8 +86,7 @@ pub fn SaveButtons(
         });
     };
     view! {
-        <button type="button" class="btn" on:click=svg>{say!(text, ExportSave, format = "SVG")}</button>
-        <button type="button" class="btn" on:click=png>{say!(text, ExportSave, format = "PNG")}</button>
+        <button type="button" class="btn" on:click=save>{label}</button>
         {move || error.get().map(|message| view! { <p class="export-error" role="alert">{message}</p> })}
     }
 }

@@ -5,12 +5,14 @@ mod platform;
 #[cfg(test)]
 mod tests;
 
+use highwater_diagram::style::Theme;
 use highwater_i18n::{Key, Text, say};
 
 pub use form::EmbedForm;
 pub use platform::Platform;
 
-use crate::link::{self, query};
+use crate::export::{Export, ExportOptions};
+use crate::link::{self, query, widget};
 use crate::session::Session;
 
 /// The view does not fit in a URL.
@@ -78,6 +80,23 @@ impl Embed {
         let needed = fallback || (platform.needs_picture() && !self.is_netlify_embed());
         let extension = if platform.accepts_svg() { "svg" } else { "png" };
         needed.then(|| format!("{}.{extension}", self.file_stem))
+    }
+
+    /// Draws `session` as the widget will show it.
+    pub fn picture(&self, session: &Session, text: &Text) -> Export {
+        let (mut session, mut options) = (session.clone(), widget::read(&self.frame_url()));
+        session.finish_widget(&mut options);
+        // A fallback picture must match its widget, which has no message diagram.
+        session.messages &= self.form.platform.needs_picture();
+        let export = ExportOptions {
+            theme: Theme::of(options.theme).unwrap_or_default(),
+            page: &self.site,
+            hidden: options.show.map(|shown| !shown),
+            cluster: options.cluster,
+            caption: &options.caption,
+            ..ExportOptions::default()
+        };
+        Export::of(&session, text, &export)
     }
 
     /// The path and content of a file that the author adds to the site once.

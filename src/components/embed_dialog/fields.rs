@@ -39,7 +39,9 @@ pub fn Dropdown<T: Copy + PartialEq + 'static>(
     initial: T,
     on_change: impl Fn(T) + 'static,
 ) -> impl IntoView {
-    let items = options.iter().map(|(value, label)| view! { <option selected={*value == initial}>{label.clone()}</option> });
+    let items = options.iter().map(
+        |(value, label)| view! { <option selected={*value == initial}>{label.clone()}</option> },
+    );
     let items = items.collect_view();
     let change = move |event| {
         let index = event_target::<web_sys::HtmlSelectElement>(&event).selected_index();

@@ -12,19 +12,39 @@ use crate::i18n::use_text;
 #[component]
 pub fn WidgetOptions(form: RwSignal<EmbedForm>) -> impl IntoView {
     let (text, initial) = (use_text(), form.get_untracked());
-    let views = [say!(text, PanelAcks), say!(text, PanelLag), say!(text, PanelVisibility), say!(text, EmbedCluster)];
+    let views = [
+        say!(text, PanelAcks),
+        say!(text, PanelLag),
+        say!(text, PanelVisibility),
+        say!(text, ClusterName),
+    ];
     let views = views.into_iter().enumerate().map(|(index, label)| {
         let checked = Signal::derive(move || form.read().views[index]);
         view! { <Checkbox label checked on_change=move |on| form.write().set_view(index, on) /> }
     });
-    let toggles = ["acks", "min.insync.replicas", &say!(text, SettingUnclean), "ELR"].map(String::from);
+    let toggles = [
+        "acks",
+        "min.insync.replicas",
+        &say!(text, SettingUnclean),
+        "ELR",
+    ]
+    .map(String::from);
     let toggles = toggles.into_iter().enumerate().map(|(index, label)| {
         let checked = Signal::derive(move || form.read().toggles[index]);
         view! { <Checkbox label checked on_change=move |on| form.write().toggles[index] = on /> }
     });
     let mut questions = vec![("", say!(text, EmbedNoQuestion))];
-    questions.extend(QUESTIONS.iter().copied().zip(Asks::ALL.map(|asks| default_prompt(asks, text))));
-    let themes = [say!(text, EmbedThemeAuto), say!(text, ThemeLight), say!(text, ThemeDark)];
+    questions.extend(
+        QUESTIONS
+            .iter()
+            .copied()
+            .zip(Asks::ALL.map(|asks| default_prompt(asks, text))),
+    );
+    let themes = [
+        say!(text, EmbedThemeAuto),
+        say!(text, ThemeLight),
+        say!(text, ThemeDark),
+    ];
     view! {
         <div class="embed-options">
             <fieldset><legend>{say!(text, EmbedViews)}</legend>{views.collect_view()}</fieldset>

@@ -7,6 +7,7 @@ use leptos::prelude::*;
 
 use super::fields::{Checkbox, Dropdown, TextField};
 use crate::components::copy_button::CopyButton;
+use crate::components::export_buttons::SaveButton;
 use crate::i18n::use_text;
 
 /// The height of a plain frame until the preview has reported one.
@@ -27,10 +28,18 @@ pub fn Output(
         Some(embed.picture(&session.read_value(), widget_text.get()))
     });
     let code = Signal::derive(move || {
-        let alt = picture.read().as_ref().map(|picture| picture.alt.clone()).unwrap_or_default();
+        let alt = picture
+            .read()
+            .as_ref()
+            .map(|picture| picture.alt.clone())
+            .unwrap_or_default();
         let height = height.get().unwrap_or(DEFAULT_HEIGHT);
-        embed.get().map(|embed| embed.code(&alt, height)).unwrap_or_default()
+        embed
+            .get()
+            .map(|embed| embed.code(&alt, height))
+            .unwrap_or_default()
     });
+    let export = Callback::new(move |()| picture.get().unwrap_or_default());
     let setup = Memo::new(move |_| embed.get()?.setup());
     view! {
         <div class="embed-output">
@@ -42,7 +51,7 @@ pub fn Output(
             />
             <Show when=move || form.read().platform.runs_scripts()><FallbackOptions form /></Show>
             <p class="quiet" aria-live="polite">{move || embed.get().map(|embed| embed.instructions(text))}</p>
-            {move || file.get().map(|file| view! { <SavePicture file picture /> })}
+            {move || file.get().map(|file| view! { <SaveButton export label=say!(text, EmbedSave, file = file) file /> })}
             <Show when=move || file.read().is_some() && form.read().platform.uses_picture_url()>
                 <TextField
                     label=say!(text, EmbedPictureUrl)

@@ -26,7 +26,7 @@ pub fn Preview(
     let frame_window = move || frame.try_get_untracked()??.content_window();
     let url = Memo::new(move |_| Some(embed.get()?.preview_url(root::attribute("data-theme"))));
     // Each run drops the previous timeout, which cancels it.
-    Effect::new(move || {
+    Effect::new(move |_| {
         let url = url.get()?;
         Some(Timeout::new(DEBOUNCE_MS, move || {
             // Setting `src` would add an entry to the lab's history.
@@ -41,7 +41,11 @@ pub fn Preview(
     });
 
     let width = RwSignal::new(720_u32);
-    let options = Signal::stored(vec![(360, say!(text, EmbedWidthPhone)), (720, say!(text, EmbedWidthBlog)), (1040, say!(text, EmbedWidthWide))]);
+    let options = Signal::stored(vec![
+        (360, say!(text, EmbedWidthPhone)),
+        (720, say!(text, EmbedWidthBlog)),
+        (1040, say!(text, EmbedWidthWide)),
+    ]);
     let on_change = Callback::new(move |chosen| width.set(chosen));
     let status = move || match height.get() {
         Some(height) => say!(text, EmbedHeight, height = height),

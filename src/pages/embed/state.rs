@@ -52,18 +52,28 @@ impl Widget {
             lab.dispatch(Command::First);
             lab.dispatch(Command::PlayPause);
         }
-        // The cluster view shows one instant, so it has to play to show the outcome.
-        let plays_outcome = options.cluster;
+        self.follow_answer();
+    }
+
+    fn follow_answer(self) {
+        let lab = self.lab;
+        let unanswered = StoredValue::new(None);
         Effect::new(move || {
-            if let Some(pause) = self.response.get().and(lab.peek(Session::until)) {
-                lab.update(Session::reveal_outcome);
-                if plays_outcome {
-                    lab.dispatch(Command::Play {
-                        from: Some(pause),
-                        to: None,
-                    });
+            let answered = self.response.read().is_some();
+            lab.update(|session| match session.until() {
+                from @ Some(_) if answered => {
+                    unanswered.set_value(Some(session.clone()));
+                    session.reveal_outcome();
+                    session.apply(Command::Play { from, to: None });
                 }
-            }
+                // The reader wants to be asked again.
+                None if !answered => {
+                    if let Some(before) = unanswered.write_value().take() {
+                        *session = before;
+                    }
+                }
+                _ => {}
+            });
         });
         // The feedback on an answer does not apply to another run.
         Effect::new(move || {

@@ -2,7 +2,6 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::Locale;
 
 use super::*;
-use crate::link::widget;
 use crate::session::Command;
 
 const SITE: &str = "https://example.org/kafka/";
@@ -86,6 +85,28 @@ fn pictures_go_where_the_platform_publishes_them() {
     assert_eq!(
         embed(Platform::Tistory, |form| form.picture = true).picture_file(),
         None
+    );
+}
+
+#[test]
+fn the_picture_follows_the_options_and_links_to_the_lab() {
+    let text = Text::english();
+    let embed = embed(Platform::Html, |form| {
+        (form.views[1], form.question) = (false, "leader")
+    });
+    let picture = embed.picture(&Session::from_link(LAB), &text);
+    assert!(
+        picture.svg.contains(&say!(text, PanelAcks))
+            && !picture.svg.contains(&say!(text, PanelLag))
+    );
+    assert!(
+        picture.alt.contains(&say!(text, QuestionLeader)),
+        "{}",
+        picture.alt
+    );
+    assert_eq!(
+        link::read(&picture.link).view.content,
+        link::read(LAB).view.content
     );
 }
 
