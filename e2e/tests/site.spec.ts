@@ -1,0 +1,64 @@
+// The site as a whole: its routes, header, stored preferences and start-up errors.
+import { expectAccessible } from "../helpers/axe";
+import { expect, fits, open, ready, test } from "../helpers/page";
+
+test("every released route is a file, and there is no fallback page", async ({ request }) => {
+  const paths = ["", "embed.html", "embed.js", "embed-examples/", "lessons", "evidence/checked.json"];
+  for (const language of ["en", "ko", "zh"]) {
+    paths.push(...["lessons", "check", "evidence"].map((folder) => `${folder}/${language}/`));
+    paths.push(`lessons/${language}/five-states/`, `lessons/${language}/five-states/step-1.svg`);
+  }
+  for (const path of paths) expect((await request.get(`./${path}`)).status(), path).toBe(200);
+  expect((await request.get("./no-such-page/")).status()).toBe(404);
+  const results = await (await request.get("./evidence/checked.json")).json();
+  expect(Object.keys(results)).toEqual(["commit", "cases", "checked"]);
+});
+
+test("the header leads to every page @phone", async ({ page, isMobile }) => {
+  await open(page);
+  for (const name of ["Lessons", "Checker", "My cluster", "Evidence", "Lab"]) {
+    if (isMobile) await page.getByRole("button", { name: "Menu", exact: true }).click();
+    const link = page.getByRole("banner").getByRole("link", { name, exact: true, includeHidden: true });
+    await expect(link).toBeInViewport();
+    await link.click();
+    await expect(link).toHaveAttribute("aria-current", "page");
+    await ready(page);
+    await fits(page);
+  }
+});
+
+test("language and theme are stored in the released format and apply to every page", async ({ page }) => {
+  await open(page);
+  await page.getByRole("button", { name: "language and theme" }).click();
+  await page.getByRole("radio", { name: "Dark" }).check();
+  await page.getByRole("link", { name: "中文" }).click();
+  await expect(page.getByRole("link", { name: "课程", exact: true })).toBeVisible();
+  expect(await page.evaluate(() => ({ ...localStorage }))).toMatchObject({
+    "highwater.language": "zh-Hans",
+    "highwater.theme": "dark",
+  });
+  await page.goto("./evidence/#limits");
+  await expect(page).toHaveURL(/evidence\/zh\/#limits$/);
+  await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
+});
+
+test("a failed download is reported, with a way to retry", async ({ page, watched }) => {
+  watched.expected.push(/ERR_FAILED|preload/);
+  await page.route("**/*.wasm", (route) => route.abort());
+  await page.goto("./?lang=ko");
+  await expect(page.getByRole("alert")).toContainText("불러오지 못했습니다");
+  await page.unrouteAll();
+  await page.getByRole("button", { name: "새로 고침" }).click();
+  await ready(page);
+});
+
+test("the evidence page separates Kafka from self-checks and opens a recording", async ({ page }) => {
+  await open(page, "evidence/en/");
+  const kafka = page.getByRole("region", { name: "Compared with Kafka" });
+  await expect(kafka).toContainText("Recorded clusters");
+  await expect(kafka).not.toContainText("Random runs");
+  await expect(page.getByRole("region", { name: "Internal consistency" })).toContainText("Random runs");
+  await expectAccessible(page);
+  await page.getByRole("link", { name: "history-truncate-to-hw.kafka-0.10.2.2" }).click();
+  await expect(page.getByText("1 acknowledged record was lost").first()).toBeInViewport();
+});
