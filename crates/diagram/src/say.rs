@@ -248,7 +248,7 @@ mod tests {
             (Word::NeverReadable(3), "m3 is never readable"),
             (
                 Word::FoldedFor(Millis(5000), FoldReason::BrokerSilent(BrokerId(1))),
-                "5.00 s folded: broker 1 is silent",
+                "5.00 s skipped: broker 1 is silent",
             ),
             (
                 Word::AnsweredAt(3, Outcome::Ok(Offset(2)), Millis(524)),
@@ -282,7 +282,7 @@ mod tests {
         assert_eq!(say(Word::StepObject(&Action::HealAll, None)), "all links");
         assert_eq!(
             say(Word::StepShort(&Action::HealAll, None)),
-            "heal all links"
+            "restore all links"
         );
     }
 }

@@ -145,7 +145,7 @@ pub enum Word<'a> {
     AnsweredAt(u64, Outcome, Millis),
     /// "m3 is lost at 5.530 s".
     LostAt(u64, Millis),
-    /// "5.00 s folded: broker 1 is silent".
+    /// "5.00 s skipped: broker 1 is silent".
     FoldedFor(Millis, FoldReason),
 }
 

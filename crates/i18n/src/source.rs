@@ -381,7 +381,7 @@ mod tests {
             "    Gone,\n",
             "        pub hw: (),",
             "        pub names: (),",
-            "    pub const hw: u8 = 0;",
+            "    pub const hw: u16 = 0;",
             "pub const FINGERPRINT: u32 = ",
         ] {
             assert!(table.contains(part), "{part} in {table}");

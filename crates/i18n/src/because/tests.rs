@@ -137,7 +137,7 @@ fn an_append_says_where_and_what_the_leo_is() {
     };
     assert_eq!(
         said(kind, Cause::of(Rule::LeaderAppend)),
-        "Leader 1 appended m3 at offset 2, so its LEO is 3."
+        "Leader 1 appends m3 to its log (offset 2, LEO 3)."
     );
 }
 
@@ -175,18 +175,21 @@ fn the_hw_names_the_isr_and_who_was_last() {
             hw_moves(),
             followers_at(isr(&[1, 2, 3]), &[(2, 3, 20), (3, 3, 24)])
         ),
-        "HW moves from 2 to 3. It is the lowest LEO of ISR {1, 2, 3}; follower 3 was last."
+        "The leader advances the HW from 2 to 3. \
+         Every replica in ISR {1, 2, 3} has the log up to that point, and follower 3 was the last to confirm."
     );
     assert_eq!(
         said(hw_moves(), isr(&[1])),
-        "HW moves from 2 to 3. The leader is alone in the ISR, so its own LEO counts."
+        "The leader advances the HW from 2 to 3. \
+         The leader is the only in-sync replica, so it has no followers to wait for."
     );
     assert_eq!(
         said(
             hw_moves(),
             followers_at(isr(&[1, 2]), &[(2, 3, 20), (3, 3, 24)])
         ),
-        "HW moves from 2 to 3. It is the lowest LEO of ISR {1, 2} and of broker 3, caught up and about to join."
+        "The leader advances the HW from 2 to 3. \
+         Every replica in ISR {1, 2} has the log up to that point, as does broker 3, which may soon join the ISR."
     );
 }
 
@@ -197,7 +200,7 @@ fn a_shrunk_isr_moves_the_hw_and_no_follower_was_last() {
     cause.numbers[0].set_by = Some(EventId(30));
     assert_eq!(
         said(hw_moves(), followers_at(cause, &[(2, 3, 20)])),
-        "HW moves from 2 to 3. It is the lowest LEO of ISR {1, 2}."
+        "The leader advances the HW from 2 to 3. Every replica in ISR {1, 2} has the log up to that point."
     );
 }
 
@@ -211,15 +214,15 @@ fn a_held_hw_says_what_holds_it() {
     let freeze = Cause::of(Rule::HwFreeze).number(Quantity::CommittedIsr(BrokerId(1)), set(&[1]));
     assert_eq!(
         said(held(HwHold::BelowMinIsr { isr: 1, min: 2 }), freeze),
-        "HW stays at 2: the ISR {1} is smaller than min.insync.replicas 2. \
-         Below min.insync.replicas the HW stands still, with ELR on or off (since Kafka 3.7)."
+        "The HW stays at 2 because ISR {1} has fewer than the required 2 replicas. \
+         Since Kafka 3.7, nothing new is committed while the ISR is below min.insync.replicas, with or without ELR."
     );
     assert_eq!(
         said(
             held(HwHold::Replicas(set(&[2, 3]))),
             Cause::of(Rule::LeaderHw)
         ),
-        "HW stays at 2: brokers 2 and 3 have not fetched further."
+        "The HW stays at 2 while the leader waits for brokers 2 and 3 to fetch further."
     );
 }
 
@@ -242,8 +245,8 @@ fn an_election_says_whose_session_ended_and_why_that_broker() {
     let cause = Cause::of(Rule::ElectFromIsr).number(Quantity::Waited, Millis(9_000));
     assert_eq!(
         said(kind, cause),
-        "Broker 2 is elected leader in epoch 1 with ISR {2, 3}: broker 1's session ended after 9.00 s of silence. \
-         It is the first live ISR member in replica order."
+        "Broker 2 is elected leader (epoch 1, ISR {2, 3}): broker 1's session expired after 9.00 s without a heartbeat. \
+         The controller picks the first available ISR member in the replica list, without comparing logs."
     );
 }
 
@@ -260,8 +263,8 @@ fn an_answer_with_a_retry_says_when_it_comes() {
             kind,
             Cause::of(Rule::ProducerRetry).number(Quantity::Backoff, Millis(100))
         ),
-        "The producer is told NOT_ENOUGH_REPLICAS for m3. \
-         The error can pass and retries are left; the next attempt comes after 100 ms."
+        "The producer receives NOT_ENOUGH_REPLICAS for m3. \
+         The failure may be temporary, so the producer will retry in 100 ms."
     );
 }
 
@@ -292,15 +295,21 @@ fn the_producer_is_told_why_and_what_the_script_does_is_kafkas_too() {
         (said.text, link.unwrap_or_default())
     };
     assert_eq!(
-        said("The producer is told ok").0,
-        "The producer is told ok for m2 at offset 1. \
-         With acks=1 the leader's own append is enough; no follower is waited for."
+        said("The producer receives an acknowledgment for m2 (").0,
+        "The producer receives an acknowledgment for m2 (offset 1). \
+         With acks=1 the leader responds without waiting for any follower."
     );
     for (event, source) in [
-        ("The producer is given m1", "KafkaProducer.send"),
-        ("The answer ok for m1", "NetworkClient.processDisconnection"),
         (
-            "Broker 1 was killed",
+            "The application asks the producer to send m1",
+            "KafkaProducer.send",
+        ),
+        (
+            "The script drops an acknowledgment for m1",
+            "NetworkClient.processDisconnection",
+        ),
+        (
+            "Broker 1 crashes",
             "ReplicationControlManager.maybeFenceOneStaleBroker",
         ),
         ("Script: kill", ""),

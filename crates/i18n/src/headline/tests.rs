@@ -55,7 +55,7 @@ fn lost_comes_first_and_names_the_records() {
     assert_eq!(title, "1 acknowledged record was lost: m3.");
     assert_eq!(
         line,
-        "The producer was told ok, so nobody will send it again."
+        "The producer believes the write succeeded, so it will not resend the record."
     );
     assert!(also.is_empty());
 
@@ -70,9 +70,9 @@ fn lost_comes_first_and_names_the_records() {
     );
     assert_eq!(
         line,
-        "The producer was told ok, so nobody will send them again."
+        "The producer believes the write succeeded, so it will not resend the records."
     );
-    assert_eq!(also, ["And the partition is unavailable at the end."]);
+    assert_eq!(also, ["The partition also ends up unavailable."]);
 }
 
 #[test]
@@ -84,7 +84,7 @@ fn a_lost_record_that_was_only_readable_is_told_as_that() {
     };
     assert_eq!(
         answer(vec![seen], None).0,
-        "1 record that could be read was lost: m7."
+        "1 record that consumers could read was lost: m7."
     );
 }
 
@@ -108,12 +108,15 @@ fn unavailable_says_why() {
         elr: BrokerSet::new(),
     };
     let (title, line, _) = answer(vec![record(1)], Some(none));
-    assert_eq!(title, "The partition is unavailable: nobody may lead.");
-    assert_eq!(line, "No live broker is in ISR {1} or ELR {}.");
+    assert_eq!(title, "The partition is unavailable: it has no leader.");
+    assert_eq!(
+        line,
+        "The controller has no available broker to elect from ISR {1} or ELR {}."
+    );
     let below = Unavailable::BelowMinIsr { isr: 1, min: 2 };
     assert_eq!(
         answer(vec![record(1)], Some(below)).1,
-        "The ISR has 1 member; 2 are needed."
+        "The ISR has 1 replica, and min.insync.replicas requires 2."
     );
 }
 
@@ -132,18 +135,21 @@ fn refused_and_unknown_are_told_apart() {
         ..record(number)
     };
     let (title, line, also) = answer(vec![refused(1), refused(2), unknown(3, true)], None);
-    assert_eq!(title, "2 records were refused: m1 and m2.");
+    assert_eq!(title, "2 records were rejected: m1 and m2.");
     assert_eq!(
         line,
-        "The producer was told NOT_ENOUGH_REPLICAS, so it knows."
+        "The producer received NOT_ENOUGH_REPLICAS, so the application can handle the failure."
     );
-    assert_eq!(also, ["The outcome of m3 is unknown to the producer."]);
+    assert_eq!(also, ["The producer cannot tell what happened to m3."]);
     let (title, line, _) = answer(vec![unknown(3, true)], None);
     assert_eq!(
         title,
-        "The outcome of 1 record is unknown to the producer: m3."
+        "The producer cannot tell whether 1 record was written: m3."
     );
-    assert_eq!(line, "It is in the log all the same.");
+    assert_eq!(
+        line,
+        "It is in the log, even though no acknowledgment arrived."
+    );
     let (_, line, _) = answer(vec![unknown(3, true), unknown(4, false)], None);
     assert_eq!(line, "Some are in the log and some are not.");
 }
@@ -158,7 +164,7 @@ fn acks_0_promises_nothing() {
         ..record(number)
     };
     let (title, line, _) = answer(vec![sent(1, true), sent(2, false)], None);
-    assert_eq!(title, "Nothing was promised: acks=0.");
+    assert_eq!(title, "With acks=0, delivery is never confirmed.");
     assert_eq!(
         line,
         "1 of 2 records sent with acks=0 is not in the log: m2."
@@ -172,7 +178,7 @@ fn a_duplicate_comes_before_unavailability() {
         ..record(3)
     };
     let (title, _, also) = answer(vec![twice], Some(Unavailable::LeaderDown(BrokerId(2))));
-    assert_eq!(title, "1 record is in the log twice: m3.");
+    assert_eq!(title, "1 record was duplicated: m3.");
     assert_eq!(also.len(), 1);
 }
 

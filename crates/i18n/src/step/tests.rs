@@ -108,7 +108,7 @@ fn the_verb_comes_first_but_in_korean() {
         [
             expect(Locale::En, "kill", "broker 3", "kill 3"),
             expect(Locale::Ko, "", "브로커 3 강제 종료", "3 강제 종료"),
-            expect(Locale::Zh, "杀掉", "broker 3", "杀掉 3"),
+            expect(Locale::Zh, "强杀", "broker 3", "强杀 3"),
         ]
     );
 }
@@ -123,8 +123,8 @@ fn records_are_numbered_through_the_script_and_a_retry_keeps_its_own() {
             "produce m1",
             "produce m2–m6 to broker 1 with acks=all, lose the request",
             "produce m7 with acks=1",
-            "produce m8 to broker 2, lose the answer",
-            "send again the batch of b",
+            "produce m8 to broker 2, lose the response",
+            "resend batch b",
             "begin a transaction",
             "produce m9, in the transaction",
         ]

@@ -29,14 +29,14 @@ fn the_member_of_the_isr_that_lacks_it_is_named() {
     assert_eq!(
         said(LATE, 2, 530),
         [
-            "m2 is not acknowledged: broker 3 of ISR {1, 2, 3} has not fetched it, so HW is 1 and not 2.",
-            "m2 is not committed: broker 3 of ISR {1, 2, 3} has not fetched it, so HW is 1 and not 2.",
-            "m2 is not visible: consumers read below HW only.",
+            "m2 is not acknowledged: broker 3 has not fetched it yet (ISR {1, 2, 3}, HW 1, needed 2).",
+            "m2 is not committed: broker 3 has not fetched it yet (ISR {1, 2, 3}, HW 1, needed 2).",
+            "m2 is not visible: consumers can read only records below the HW.",
         ]
     );
     assert_eq!(
         said(LATE, 1, 530),
-        ["m1 waits for nothing: it is acknowledged, committed and visible."]
+        ["m1 is acknowledged, committed and visible."]
     );
 }
 
@@ -45,19 +45,19 @@ fn a_leader_that_has_not_heard_of_its_followers_says_so() {
     let script = "set fetch=manual\nat 5ms produce\n";
     assert_eq!(
         said(script, 1, 20)[1],
-        "m1 is not committed: leader 1 of epoch 0, which starts at offset 0, does not know yet how far brokers 2 and 3 are."
+        "m1 is not committed: leader 1 has not learned the position of brokers 2 and 3 since epoch 0 began at offset 0."
     );
 }
 
 #[test]
 fn before_it_is_sent_and_on_the_way() {
-    assert_eq!(said(LATE, 2, 100), ["The script produces m2 at 520 ms."]);
+    assert_eq!(said(LATE, 2, 100), ["m2 is not sent until 520 ms."]);
     let way = said(LATE, 2, 520);
     assert_eq!(
         way[0],
         "m2 is not acknowledged: the request has not reached broker 1 yet."
     );
-    assert_eq!(way[1], "m2 is not committed: it is in no log.");
+    assert_eq!(way[1], "m2 is not committed: no broker has it.");
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn a_follower_that_has_it_tells_with_its_next_fetch() {
     let found = (1520..2200).any(|at| {
         said(script, 2, at)
             .iter()
-            .any(|line| line.contains("the leader learns that with the next fetch"))
+            .any(|line| line.contains("the leader will not know until the next fetch"))
     });
     assert!(found);
 }
@@ -78,17 +78,17 @@ fn below_min_isr_the_hw_stays() {
     assert_eq!(
         lines,
         [
-            "m2 is not committed: HW stays at 1 while ISR {1} has fewer members than min.insync.replicas=2.",
-            "m2 is not visible: consumers read below HW only.",
+            "m2 is not committed: the HW stays at 1 while ISR {1} is smaller than min.insync.replicas=2.",
+            "m2 is not visible: consumers can read only records below the HW.",
         ]
     );
     let refused = script.replace("acks=1", "acks=all");
     let lines = said(&refused, 2, 30_010);
     assert_eq!(
         lines[0],
-        "m2 is not acknowledged: the producer was told NOT_ENOUGH_REPLICAS and sends it no more."
+        "m2 is not acknowledged: the producer received NOT_ENOUGH_REPLICAS and will not retry."
     );
-    assert_eq!(lines[1], "m2 is not committed: it is in no log.");
+    assert_eq!(lines[1], "m2 is not committed: no broker has it.");
 }
 
 #[test]
@@ -98,12 +98,12 @@ fn without_a_leader_nothing_is_committed() {
     let down = said(script, 1, 30);
     assert_eq!(
         down[0],
-        "m1 is not committed: leader 1 is down, and the controller has not ended its session yet."
+        "m1 is not committed: leader 1 is down, and the controller has not noticed yet."
     );
     let lost = said(script, 1, 15_000);
     assert_eq!(
         lost[0],
-        "m1 is not committed: leader 2 does not have it; broker 1 does."
+        "m1 is not committed: it is on broker 1 but not on leader 2."
     );
 }
 
@@ -112,7 +112,7 @@ fn a_record_that_was_never_sent_is_not_sent_again() {
     let script = include_str!("../../../../scenarios/state-e.hw");
     assert_eq!(
         said(script, 2, 19_135)[0],
-        "m2 is not acknowledged: the producer waits for a leader that it can reach."
+        "m2 is not acknowledged: the producer is waiting for a reachable leader."
     );
 }
 
@@ -121,7 +121,7 @@ fn acks_zero_promises_nothing() {
     let lines = said("set acks=0\nat 0ms pause-fetch 2\nat 5ms produce\n", 1, 20);
     assert_eq!(
         lines[0],
-        "m1 is not acknowledged: with acks=0 the producer awaits no answer."
+        "m1 is not acknowledged: with acks=0 the broker sends no response."
     );
 }
 
@@ -132,7 +132,7 @@ fn an_open_transaction_hides_it_from_read_committed() {
     assert_eq!(
         lines,
         [
-            "m1 is not visible: a transaction is open since offset 0, and a read_committed consumer reads below LSO 0 only."
+            "m1 is not visible: the transaction that began at offset 0 is still pending, so a read_committed consumer stops at LSO 0."
         ]
     );
 }
@@ -217,6 +217,6 @@ fn every_language_says_every_wait() {
     let korean = &every_language()[1];
     assert_eq!(
         in_language(korean, LATE, 2, 530)[0],
-        "m2는 아직 ack되지 않았다: ISR {1, 2, 3}의 브로커 3이 아직 fetch하지 않아서 HW는 2가 아니라 1이다."
+        "m2는 ack를 받지 못했습니다: 브로커 3이 아직 가져가지 않았습니다(ISR {1, 2, 3}, HW 1, 필요한 값 2)."
     );
 }

@@ -248,10 +248,13 @@ fn an_alt_has_the_answer_and_the_turns_of_the_run_and_is_short() {
     let english = Text::english();
     assert_eq!(
         told(&english, "?acks=1&v=1"),
-        "Acknowledged by one: 1 acknowledged record was lost: m3. 530 ms: Broker 1 was killed: its log stays as written, up \
-         to LEO 3, and its checkpoint says HW 0. 10.125 s: Broker 2 is elected leader in epoch 1 with ISR {2, 3}: broker 1's \
-         session ended after 10.124 s of silence. 10.643 s: Broker 1 is back without proof of a clean shutdown, with LEO 3 \
-         and HW 0. 10.647 s: Broker 1 truncated its log from LEO 3 to 2; its HW is 0."
+        "Acknowledged by one: 1 acknowledged record was lost: m3. \
+         530 ms: Broker 1 crashes, but its log is intact (LEO 3, last saved HW 0). \
+         10.125 s: Broker 2 is elected leader (epoch 1, ISR {2, 3}): \
+         broker 1's session expired after 10.124 s without a heartbeat. \
+         10.643 s: Broker 1 restarts after an unclean shutdown (LEO 3, HW 0). \
+         10.647 s: Broker 1 truncates its log from LEO 3 to 2 (HW 0). \
+         m1: sent at 0 ms, appended at offset 0 in epoch 0, acknowledged at 2 ms, committed at 3 ms, visible at 3 ms."
     );
     for text in every_language() {
         for link in links() {
