@@ -1,8 +1,10 @@
 //! What each command does, and that every edit can be taken back.
 #![allow(clippy::unwrap_used)]
 
+mod cluster;
 mod comparison;
 mod matrix;
+mod playback;
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Acks;

@@ -1,0 +1,288 @@
+//! The cluster view against the engine.
+
+use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
+use highwater_core::kafka::message::Node;
+use highwater_core::scenario::parse;
+use highwater_core::sim::{Instant, Run, run, verdict};
+use highwater_diagram::cluster::{
+    COLUMNS, CellState, FlightState, Parts, SendState, Snapshot, labels,
+};
+use highwater_i18n::Text;
+
+use crate::session::library;
+use crate::session::moments::end_of;
+
+fn simulate(script: &str) -> Run {
+    run(&parse(script).unwrap())
+}
+
+fn status(snapshot: &Snapshot, node: Node) -> Vec<String> {
+    let labels = labels::status(&Text::english(), snapshot, node, Parts::ALL);
+    labels.into_iter().map(|label| label.text).collect()
+}
+
+fn names(snapshot: &Snapshot, row: usize) -> String {
+    let cells = labels::cells(snapshot, &snapshot.brokers[row], Parts::ALL);
+    cells
+        .into_iter()
+        .map(|cell| cell.name + " ")
+        .collect::<String>()
+        .trim()
+        .to_owned()
+}
+
+/// Takes a snapshot and compares its brokers and controller with the engine's state.
+fn checked(run: &Run, instant: Instant) -> Snapshot {
+    let (snapshot, state) = (Snapshot::new(run, instant, COLUMNS), run.at(instant));
+    let cluster = state.cluster();
+    let place = format!("{} at {instant:?}", run.scenario.title);
+    assert_eq!(snapshot.partition, cluster.controller.partition, "{place}");
+    let order: Vec<_> = snapshot.brokers.iter().map(|replica| replica.id).collect();
+    assert!(
+        order.starts_with(&run.scenario.settings.replicas),
+        "{place}"
+    );
+    assert!(
+        snapshot
+            .partition
+            .replicas
+            .iter()
+            .all(|id| order.contains(id)),
+        "{place}"
+    );
+    for replica in &snapshot.brokers {
+        let broker = cluster.broker(replica.id).unwrap();
+        let fenced = cluster
+            .controller
+            .brokers
+            .get(&replica.id)
+            .is_none_or(|known| known.fenced);
+        assert_eq!(
+            (replica.is_up(), replica.fenced),
+            (broker.is_up(), fenced),
+            "{place}"
+        );
+        let markers = [replica.lso, replica.hw, replica.leo]
+            .map(|offset| replica.cells[replica.column(offset)].offsets.start);
+        assert_eq!(
+            markers,
+            [broker.log.lso(), broker.hw(), broker.leo()],
+            "{place}"
+        );
+        let count = |state| {
+            replica
+                .cells
+                .iter()
+                .filter(|cell| cell.state == state)
+                .map(|cell| cell.count())
+                .sum::<u64>()
+        };
+        assert_eq!(
+            count(CellState::Committed),
+            broker.hw().since(broker.log.log_start()),
+            "{place}"
+        );
+        assert_eq!(
+            count(CellState::Uncommitted),
+            broker.leo().since(broker.hw()),
+            "{place}"
+        );
+        for (cell, above) in replica.cells.iter().zip(&snapshot.brokers[0].cells) {
+            assert_eq!(cell.offsets, above.offsets, "{place}");
+            if let (Some(record), CellState::Committed | CellState::Uncommitted) =
+                (cell.record(), cell.state)
+            {
+                assert!(
+                    broker
+                        .log
+                        .offsets_of_record(record)
+                        .any(|offset| offset == cell.offsets.start),
+                    "{place}"
+                );
+                assert_eq!(
+                    cell.epoch,
+                    broker.log.epoch_at(cell.offsets.start),
+                    "{place}"
+                );
+            }
+        }
+    }
+    snapshot
+}
+
+#[test]
+fn the_view_matches_the_engine_at_every_event_of_every_built_in_scenario() {
+    for entry in library::entries() {
+        let run = simulate(entry.text);
+        let verdict = verdict(&run);
+        let mut consumed = 0;
+        for event in &run.events {
+            let snapshot = checked(&run, run.after(event.id));
+            let place = (entry.id, event);
+            match event.kind {
+                EventKind::Consumed {
+                    from, to, skipped, ..
+                } => {
+                    consumed += to.since(from) - skipped;
+                    assert_eq!(
+                        snapshot
+                            .consumer
+                            .read
+                            .iter()
+                            .map(|range| range.count)
+                            .sum::<u64>(),
+                        consumed,
+                        "{place:?}"
+                    );
+                }
+                EventKind::MessageArrived { message } => assert!(
+                    snapshot.flights.iter().all(|flight| flight.id != message),
+                    "{place:?}"
+                ),
+                EventKind::MessageSent { message } if !event.idle => {
+                    let sent = &run.messages[message.0 as usize].message;
+                    let mut routes = snapshot
+                        .flights
+                        .iter()
+                        .map(|flight| (flight.message.from, flight.message.to));
+                    assert!(
+                        routes.any(|route| route == (sent.from, sent.to)),
+                        "{place:?}"
+                    );
+                }
+                _ => {}
+            }
+            for sent in &snapshot.sends {
+                let record = verdict
+                    .records
+                    .iter()
+                    .find(|record| Some(record.record) == sent.records.first)
+                    .unwrap();
+                if record.acknowledged.is_none_or(|since| since.at != event.at) {
+                    // A script can send the same records twice.
+                    let shown = snapshot
+                        .sends
+                        .iter()
+                        .filter(|other| other.records == sent.records)
+                        .any(|sent| {
+                            matches!(sent.state, SendState::Acknowledged(_) | SendState::Missing)
+                        });
+                    assert_eq!(
+                        shown,
+                        record.acknowledged.is_some_and(|since| since.at < event.at),
+                        "{place:?}"
+                    );
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn messages_show_what_they_carry_and_an_idle_fetch_waits_at_the_leader() {
+    let run = simulate("at 100ms produce");
+    let at = |ms| checked(&run, end_of(Millis(ms)));
+    let flights = |ms| -> Vec<_> {
+        at(ms)
+            .flights
+            .iter()
+            .map(|flight| labels::flight(&Text::english(), flight, Parts::ALL).text)
+            .collect()
+    };
+    assert_eq!(
+        status(&at(99), Node::Broker(BrokerId(1))),
+        ["fetches waiting: 2, 3, consumer"]
+    );
+    assert_eq!(flights(100), ["m1"]);
+    assert_eq!(flights(101), ["m1, HW 0", "m1, HW 0"]);
+    assert_eq!(status(&at(101), Node::Consumer), ["m1 not visible yet"]);
+    assert_eq!(flights(102), ["fetch from 1", "fetch from 1"]);
+    assert_eq!(flights(103), ["✓ ack", "m1, HW 1"]);
+    assert_eq!(status(&at(103), Node::Producer), ["m1 waiting…"]);
+    assert_eq!(status(&at(104), Node::Producer), ["✓ m1"]);
+}
+
+#[test]
+fn held_and_lost_messages_are_marked() {
+    for (script, ms, state) in [
+        ("at 100ms produce lose=request", 100, FlightState::Lost),
+        (
+            "at 99ms hold producer 1\nat 100ms produce\nat 300ms release producer 1",
+            200,
+            FlightState::Held,
+        ),
+    ] {
+        assert_eq!(
+            checked(&simulate(script), end_of(Millis(ms))).flights[0].state,
+            state
+        );
+    }
+}
+
+#[test]
+fn a_truncated_record_stays_visible_as_removed() {
+    let run = simulate(
+        "set acks=1\nat 0ms pause-fetch 2\nthen pause-fetch 3\nthen produce\nthen kill 1\nthen await-fenced 1\nthen start 1",
+    );
+    let end = checked(&run, run.end());
+    let cell = &end.brokers[0].cells[0];
+    assert_eq!((cell.record(), cell.state), (Some(1), CellState::Removed));
+    assert_eq!(end.brokers[1].cells[0].state, CellState::Empty);
+    assert_eq!(status(&end, Node::Producer), ["✓ m1 not on leader"]);
+}
+
+#[test]
+fn long_logs_fold_around_every_marker() {
+    let run = simulate(
+        "start leader=1 isr=1\n  broker 1 log=0:1239742830 hw=1239742800\n  broker 2 log=0:7 hw=5\nat 0ms check",
+    );
+    let start = checked(&run, Instant::default());
+    assert_eq!(start.brokers[0].cells.len() as u64, COLUMNS);
+    assert_eq!(start.brokers[0].leo, Offset(1_239_742_830));
+    assert_eq!(names(&start, 1), "×5 ×2");
+}
+
+#[test]
+fn every_replication_factor_has_a_row_per_replica() {
+    for factor in 1..=5 {
+        let run = simulate(&format!(
+            "set replication.factor={factor}\nat 0ms produce 20"
+        ));
+        let end = checked(&run, run.end());
+        assert_eq!(end.brokers.len(), factor);
+        assert_eq!(names(&end, factor - 1), "×14 m15 m16 m17 m18 m19 m20");
+        assert_eq!(end.rows(Parts::NONE), [Node::Broker(BrokerId(1))]);
+    }
+}
+
+#[test]
+fn a_read_committed_consumer_stops_at_the_lso_and_skips_aborted_records() {
+    let run = simulate(
+        "set isolation.level=read_committed\nat 0ms begin-transaction\nat 100ms produce transactional\nat 200ms produce\nat 2s abort-transaction",
+    );
+    let open = checked(&run, end_of(Millis(1_900)));
+    assert!(open.in_transaction);
+    assert_eq!(status(&open, Node::Consumer), ["m1–m2 not visible yet"]);
+    let end = checked(&run, run.end());
+    assert_eq!(names(&end, 0), "m1 m2 A");
+    assert!(end.brokers[0].cells[0].aborted && !end.brokers[0].cells[1].aborted);
+    assert_eq!(status(&end, Node::Consumer), ["read m2"]);
+}
+
+#[test]
+fn parts_are_selected_by_name() {
+    assert_eq!(
+        Parts::from_names(["hw"]),
+        Ok(Parts {
+            hw: true,
+            ..Parts::NONE
+        })
+    );
+    assert!(
+        Parts::from_names(["hv"])
+            .unwrap_err()
+            .to_string()
+            .contains("`hv`, expected one of: producer")
+    );
+}
