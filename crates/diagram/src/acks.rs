@@ -1,18 +1,17 @@
-//! Producer acks: tick = sent, bar = waiting, mark = the answer; after an ok the promise runs on until it is kept or
-//! broken. Attempts stand one after another in the same column.
+//! The producer acks panel. The attempts of a call follow each other in one column.
 
 use highwater_core::kafka::ids::EventId;
 
 use super::class::Look;
 use super::frame::WORDS;
-use super::homes::Home;
 use super::label::{Label, Rank};
+use super::send_columns::SendColumn;
 use super::sends::Send;
 use super::shape::{Glyph, Subject, Tenths, at, glyph, line, px};
 use super::sheet::{Scene, Sheet, id};
 use super::view::Panel;
 use super::words::Word;
-use super::{attempts, promise, together};
+use super::{acknowledged, attempts, merged_labels};
 
 /// A column of the panel that holds one or more records of a call.
 pub struct Place {
@@ -63,18 +62,18 @@ pub fn draw(scene: &Scene<'_>, sheet: &mut Sheet) {
         for place in places(scene, send) {
             draw_call(scene, sheet, send, &place);
         }
-        promise::copies(scene, sheet, send);
+        acknowledged::copies(scene, sheet, send);
         tell(scene, sheet, send);
     }
-    together::draw(scene, sheet);
+    merged_labels::draw(scene, sheet);
 }
 
 /// The columns that a call's records stand in.
 pub fn places(scene: &Scene<'_>, send: &Send) -> Vec<Place> {
     let frame = scene.panel(Panel::Acks);
     let base = match scene.homes.of(send.id) {
-        Some(Home::At(base)) => base,
-        Some(Home::Nowhere(place)) => {
+        Some(SendColumn::At(base)) => base,
+        Some(SendColumn::Nowhere(place)) => {
             let column = frame.homeless(place).map(|(left, right)| Place {
                 left,
                 right,
@@ -149,7 +148,7 @@ fn draw_call(scene: &Scene<'_>, sheet: &mut Sheet, send: &Send, place: &Place) {
     }
     let verdict = scene.verdict_of(number);
     if let Some(verdict) = verdict {
-        promise::draw(scene, sheet, verdict, (x, place.right, place.words, &size));
+        acknowledged::draw(scene, sheet, verdict, (x, place.right, place.words, &size));
     }
     if let Some((when, event)) = send
         .timed_out

@@ -1,4 +1,4 @@
-//! One attempt in the producer's panel: tick = sent, bar = waiting, mark = the answer, and the answer's name.
+//! Draws one produce attempt: a tick when it is sent, a bar while it waits, and a labelled mark for the response.
 
 use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::{EventId, Millis};
@@ -8,10 +8,10 @@ use super::acks::{Place, Sizes, name, subject};
 use super::class::Look;
 use super::label::{Label, Rank};
 use super::measure;
+use super::merged_labels;
 use super::sends::{Attempt, Send};
 use super::shape::{Anchor, Glyph, Tenths, at, edges, glyph, line, path, px, rect};
 use super::sheet::{Scene, Sheet, id};
-use super::together;
 use super::view::{Half, Panel};
 use super::words::Word;
 
@@ -127,7 +127,7 @@ fn draw_answer(
     (kind, mark): (Look, Glyph),
 ) {
     let number = place.records.0;
-    let words = place.words && !together::shared(scene, send, outcome);
+    let words = place.words && !merged_labels::shared(scene, send, outcome);
     let y = scene.y(when);
     let of = subject(number, Some(event));
     let ok = mark == Glyph::Ok;

@@ -1,4 +1,4 @@
-//! The numbered chain: the moments that prove the headline, each a badge where it happens.
+//! Numbered badges for the events in the verdict's chain of causes.
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, Offset};

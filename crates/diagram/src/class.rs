@@ -1,4 +1,4 @@
-//! What a shape means. `style/picture.css` gives each class its look from the tokens; there is no colour here.
+//! The CSS classes of shapes. `style/picture.css` defines their appearance.
 
 /// Whose hue a shape has. Hue belongs to a broker for the whole run, ink to leadership.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

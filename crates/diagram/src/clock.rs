@@ -1,9 +1,8 @@
-//! Time to y and back: linear spans around the events, folded pauses between them.
+//! Maps time to y and back, with linear spans around events and folded idle time between them.
 //!
-//! Inside a span the scale is the same everywhere: 7.4 px a ms at first. A run that would be taller than
-//! [`TALL`] gets the next smaller scale of [`RATES`] until it fits or the list ends; so a short run is always drawn at
-//! 7.4 px and a long one never overflows an integer. A pause of more than 20 ms (or of more than twice the fold's own
-//! height, when the scale is small) folds into a band. A fold that was opened has a linear scale of its own.
+//! All spans share one scale, normally 7.4 px per ms. A run taller than `TALL` uses the first smaller scale in `RATES`
+//! that fits. Idle time folds when it exceeds both 20 ms and twice the height of a fold. An expanded fold has its own
+//! linear scale.
 
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::sort;

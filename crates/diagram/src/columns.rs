@@ -1,9 +1,8 @@
-//! Offset to column. A record of the script has a column of its own; offsets that nothing tells apart share one.
+//! Maps offsets to columns. Each record of the script has its own column.
 //!
-//! Points that tell offsets apart are every LEO, HW and epoch start of the start section, every batch's ends and every
-//! cut of a log. Between two neighbouring points of what was there before the script, at most [`FEW`] offsets get
-//! columns of their own; more collapse into one, so that a log of a billion records costs one column. Past [`MOST`]
-//! columns neighbours are joined.
+//! Boundaries come from the start section's LEOs, HWs and epochs, from batches and from truncations. More than `FEW`
+//! initial records between two boundaries share a column, so a billion records cost no more than ten. Beyond `MOST`
+//! columns, neighbours are merged.
 
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::sort;

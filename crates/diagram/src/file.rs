@@ -1,6 +1,5 @@
-//! A picture as a file of its own: words above and below it, one drawing or two side by side, its alternative in words, and
-//! the link of what it shows, so that the file can be opened on the page again. The lab, the lessons and the command line all
-//! write their files here.
+//! Standalone SVG files: one or two drawings with headings, notes, a text alternative and the link that reopens the
+//! view.
 
 use core::fmt::Write;
 

@@ -1,4 +1,4 @@
-//! Why nothing happens for a while: read off the event that ends the pause.
+//! Explains a stretch of idle time from the event that ends it.
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{ChangeReason, Event, EventKind};

@@ -1,4 +1,4 @@
-//! The frame: where rail, strip and panels stand at a width, and how wide each column is.
+//! The horizontal layout of the script column, partition strip and panels at a given width.
 
 use highwater_core::kafka::ids::Offset;
 

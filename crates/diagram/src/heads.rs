@@ -1,4 +1,4 @@
-//! Over the panels: names, what they tell, keys, numbers of offsets and lanes. And the borders of the columns.
+//! The panels' headers (titles, legends, offsets and broker ids) and column borders.
 
 use super::class::{Class, Look};
 use super::columns::Column;

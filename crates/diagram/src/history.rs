@@ -1,4 +1,5 @@
-//! A run read once: replicas, leaders, produce calls and reads over time. The panels draw from this, not from events.
+//! Indexes a run's replicas, leaders, produce calls and reads by time. The panels draw from this instead of from
+//! events.
 
 use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis, Offset};

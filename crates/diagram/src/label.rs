@@ -1,4 +1,4 @@
-//! Where words go when marks crowd: higher ranks first, a lower one moves down a line, then goes.
+//! Places labels by priority. A label that collides moves down a line, and is dropped if it still does not fit.
 
 use highwater_core::kafka::map::Map;
 

@@ -1,4 +1,4 @@
-//! Follower HW lag: the water left of the leader's HW, lanes or the folded gap, and the leader's LEO and HW stairs.
+//! The follower HW lag panel: the committed area, each broker's lag, and the leader's LEO and HW as step lines.
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{Millis, Offset};

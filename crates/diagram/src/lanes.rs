@@ -1,5 +1,5 @@
-//! Inside every column of the lag panel each broker has a lane: open from its LEO step, hatched from the instant the
-//! leader's HW passes until this broker is told, a slim line from its own HW step.
+//! Per-broker lanes in the lag panel. A lane is hollow once the broker has the record, hatched once the leader's HW
+//! passes it, and a thin line once the broker's own HW does.
 
 use highwater_core::kafka::ids::{Millis, Offset};
 use highwater_core::kafka::sort;

@@ -1,47 +1,49 @@
-//! The picture: a run as shapes with ids, classes and labels. No colours, no DOM; the page, an SVG file and the table
-//! are made of the same shapes.
+//! Lays out a run as shapes with ids, classes and labels. The page, exported SVG and the text table all use the same
+//! shapes.
 //!
-//! Time runs down, the offset across; a record is one column in every panel, an instant one line.
-//! Paint order: `grounds`, then [`overlay::under`], `shapes`, [`overlay::over`]. `heads` stand above the clock and may
-//! be drawn apart, so that they stay while the picture scrolls.
+//! In the timelines, time runs down and offsets run across, so a record is one column in every panel. The paint order
+//! is `grounds`, [`overlay::under`], `shapes`, [`overlay::over`]. `heads` is the header, which can stay fixed while the
+//! rest scrolls.
+//!
+//! [`cluster`] shows a single instant instead, and [`messages`] a sequence diagram.
 
+mod acknowledged;
 mod acks;
+mod annotations;
 mod attempts;
 mod chain;
 pub mod class;
 pub mod clock;
 pub mod cluster;
 pub mod columns;
-mod crowd;
 pub mod file;
 mod fold;
 pub mod frame;
 mod heads;
 mod history;
-mod homes;
 mod label;
 mod lag;
 mod lanes;
 mod measure;
+mod merged_labels;
 pub mod messages;
 pub mod overlay;
-mod promise;
 mod rail;
 mod replica;
 mod say;
+mod send_columns;
 mod sends;
 mod series;
 pub mod shape;
 mod sheet;
 pub mod spans;
-mod story;
+mod step_labels;
 mod strip;
 pub mod style;
 pub mod svg;
 pub mod table;
 #[cfg(test)]
 mod tests;
-mod together;
 pub mod view;
 mod visibility;
 pub mod words;
@@ -54,7 +56,7 @@ use clock::{Clock, Scale};
 use columns::Columns;
 use frame::{Frame, Room};
 use history::History;
-use homes::Homes;
+use send_columns::SendColumns;
 use shape::{Bounds, Form, Point, Shape, Subject, Tenths, px};
 use sheet::{Scene, Sheet};
 use spans::RecordSpan;
@@ -220,7 +222,7 @@ impl Picture {
         columns: Columns,
     ) -> Picture {
         let whole = History::new(run, None);
-        let homes = Homes::new(&whole, &clock);
+        let homes = SendColumns::new(&whole, &clock);
         let spans = spans::spans(&whole, verdict, &homes);
         let history = match view.until {
             Some(_) => History::new(run, view.until),
@@ -383,7 +385,7 @@ fn draw(scene: &Scene<'_>) -> Sheet {
         visibility::draw(scene, &mut sheet);
     }
     if !scene.panel(Panel::Lag).gone() {
-        story::draw(scene, &mut sheet);
+        annotations::draw(scene, &mut sheet);
     }
     let edges = std::mem::take(&mut sheet.edges);
     sheet.shapes.extend(edges);

@@ -1,4 +1,4 @@
-//! How wide words are, without a font: averages of common sans fonts, a little too wide rather than too narrow.
+//! Estimates text widths without a font, erring on the wide side.
 
 use super::class::Look;
 use super::shape::Tenths;

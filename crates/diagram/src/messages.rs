@@ -1,8 +1,7 @@
-//! The messages view: a space-time diagram of producer, brokers, consumer and controller. Time runs down on the clock that
-//! the timelines have (same spans, same folds, same scale); every request and answer is an arrow from lane to lane.
+//! The messages view: a sequence diagram on the same time axis as the timelines.
 //!
-//! Idle polling and heartbeats (see [`idle`]) are left out unless they are asked for. The diagram is laid out once for a
-//! run; only what touches the visible stretch is written ([`Diagram::markup`]), so a long run costs no more than a short one.
+//! Idle polling and heartbeats (see [`idle`]) are hidden by default. A run is laid out once, and [`Diagram::markup`]
+//! serializes only the visible range.
 
 pub mod arrow;
 mod fold;

@@ -1,4 +1,4 @@
-//! What changes without the run: selection, hover, focus and playhead. A handful of shapes, made anew for every frame.
+//! The selection, hover, focus and playhead: the few shapes that change without a new layout.
 
 use highwater_core::kafka::ids::Millis;
 

@@ -1,4 +1,4 @@
-//! The rail: the script's steps at their times, the ruler, the folds. A dotted line carries each step through all panels.
+//! The script column: steps, the time axis and folds. A dotted line extends each step across the panels.
 
 use highwater_core::kafka::map::Map;
 
@@ -9,7 +9,6 @@ use highwater_core::scenario::value::Action;
 use super::TargetArea;
 use super::class::Look;
 use super::clock::{Segment, SegmentKind};
-use super::crowd::{self, Line};
 use super::frame::Room;
 use super::label::{Label, Rank};
 use super::measure;
@@ -17,6 +16,7 @@ use super::shape::{
     Anchor, Bounds, Form, Glyph, Shape, ShapeId, Subject, Tenths, at, edges, glyph, line, px, rect,
 };
 use super::sheet::{Scene, Sheet, id};
+use super::step_labels::{self, Line};
 use super::view::{Half, Target};
 use super::words::Word;
 
@@ -188,7 +188,7 @@ fn steps(scene: &Scene<'_>, sheet: &mut Sheet) {
         yields: matches!(step.action, Action::Produce(_)),
         y: scene.y(step.when),
     });
-    let lines = crowd::lines(wanted, scene.clock, scene.frame.fold);
+    let lines = step_labels::lines(wanted, scene.clock, scene.frame.fold);
     let mut lines = lines.into_iter().peekable();
     let mut before = None;
     for step in &steps {
@@ -318,7 +318,7 @@ pub fn rows(scene: &Scene<'_>, sheet: &mut Sheet, words: &[Shape]) {
         }
         before = Some(area);
     }
-    crowd::share(&mut sheet.targets, &rows, scene.frame.ruler);
+    step_labels::share(&mut sheet.targets, &rows, scene.frame.ruler);
 }
 
 /// Verb and object as they fit the rail: long, short, or cut. A time that has no room beside the long form goes.

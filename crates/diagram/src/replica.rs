@@ -1,4 +1,4 @@
-//! One replica over time: its process, its LEO and HW, when it led, and what its log held.
+//! The history of one replica: its process, LEO, HW, leadership and log.
 
 use highwater_core::kafka::event::{EventKind, Stop};
 use highwater_core::kafka::ids::{BrokerId, EventId, LeaderEpoch, Millis, Offset};

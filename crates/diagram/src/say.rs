@@ -1,4 +1,4 @@
-//! The picture's words in the languages of `text/`.
+//! Translates diagram labels with the message catalogue.
 
 use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet};

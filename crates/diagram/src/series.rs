@@ -1,4 +1,4 @@
-//! A value over time that holds until it changes, and intervals of time.
+//! Step functions of time, and time intervals.
 
 use highwater_core::kafka::ids::{Millis, Offset};
 

@@ -1,4 +1,4 @@
-//! Shapes: what a picture is made of. Integers only (tenths of a px), classes instead of colours, no DOM.
+//! Drawing primitives, in integer tenths of a pixel.
 
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 

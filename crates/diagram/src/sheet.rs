@@ -1,4 +1,4 @@
-//! What panels draw on, and what they draw from.
+//! The shared input of the panels, and the buffer that collects their shapes.
 
 use highwater_core::kafka::ids::{EventId, Millis, Offset};
 use highwater_core::sim::Run;
@@ -9,9 +9,9 @@ use super::clock::Clock;
 use super::columns::Columns;
 use super::frame::{Frame, PanelFrame};
 use super::history::History;
-use super::homes::Homes;
 use super::label::{Label, Taken};
 use super::measure;
+use super::send_columns::SendColumns;
 use super::shape::{Anchor, Form, Point, Shape, ShapeId, Subject, Tenths, at, path};
 use super::view::{Panel, View};
 use super::words::{Word, Words};
@@ -36,7 +36,7 @@ pub struct Scene<'a> {
     /// Where everything stands.
     pub frame: &'a Frame,
     /// The column of each produce call.
-    pub homes: &'a Homes,
+    pub homes: &'a SendColumns,
 }
 
 impl Scene<'_> {

@@ -1,4 +1,4 @@
-//! How long each record's column segment is: from when it was sent until it left the partition, and its last log.
+//! The lifetime of each record, from its send until it leaves the partition and the last log that held it.
 
 use highwater_core::kafka::map::Map;
 
@@ -7,7 +7,7 @@ use highwater_core::kafka::record::Payload;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
 use super::history::History;
-use super::homes::{Home, Homes};
+use super::send_columns::{SendColumn, SendColumns};
 use super::sends::Send;
 
 /// A record's segment.
@@ -31,7 +31,7 @@ pub struct RecordSpan {
 type Index = Map<u64, Vec<(usize, usize)>>;
 
 /// The segments of all records that were sent.
-pub fn spans(history: &History, verdict: &Verdict, homes: &Homes) -> Vec<RecordSpan> {
+pub fn spans(history: &History, verdict: &Verdict, homes: &SendColumns) -> Vec<RecordSpan> {
     let index = index(history);
     let mut list = Vec::new();
     for send in &history.sends {
@@ -40,11 +40,11 @@ pub fn spans(history: &History, verdict: &Verdict, homes: &Homes) -> Vec<RecordS
         let records = verdict.records.iter().skip(from);
         for record in records.take_while(|r| r.record <= send.last()) {
             match homes.of(send.id) {
-                Some(Home::At(base)) => {
+                Some(SendColumn::At(base)) => {
                     let offset = base.plus(record.record.saturating_sub(send.first));
                     list.push(appended(history, &index, send, record, offset));
                 }
-                Some(Home::Nowhere(homeless)) => {
+                Some(SendColumn::Nowhere(homeless)) => {
                     let last = send.last_mark(history.end).min(history.end);
                     list.push(RecordSpan {
                         record: record.record,

@@ -1,5 +1,5 @@
-//! Partition strip: one lane a broker. Thick ink = leads, hue = in the ISR, hollow = in the ELR, dots = neither,
-//! cross = down. Words stand beside the lanes where something changed.
+//! The partition strip, with one lane per broker: thick while it leads, coloured in the ISR, hollow in the ELR and
+//! dotted otherwise. A cross marks a stop, and labels describe each change.
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerSet, Millis};

@@ -1,5 +1,5 @@
-//! The style sheet of a picture that is a file of its own: the rules of the page with every token replaced by its value,
-//! because a file cannot ask the page for them, and few viewers of SVG but browsers know variables or queries.
+//! Builds the style sheet of an exported SVG from the page's CSS. Variables are resolved, because few viewers other
+//! than browsers support them.
 
 use core::fmt::Write;
 

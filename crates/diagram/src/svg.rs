@@ -1,4 +1,4 @@
-//! Shapes as SVG markup, for the page and for a file. Integers are written as decimals; no float is involved.
+//! Serializes shapes to SVG markup, for the page and for export.
 
 use core::fmt::Write;
 

@@ -1,4 +1,4 @@
-//! The picture as rows: the text alternative of everything that is drawn, drawn or not.
+//! The diagram as table rows, for screen readers.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::sort;

@@ -1,4 +1,4 @@
-//! How a picture is looked at: the room it has, which panel is open, what is selected.
+//! Display options: the available width, the open panel and the selection.
 
 use highwater_core::kafka::map::Set;
 

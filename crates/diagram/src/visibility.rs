@@ -1,5 +1,5 @@
-//! Consumer visibility: dots = in the log, hidden; blue = readable; the heavy edge is the bound (HW or LSO); a triangle
-//! where the consumer reads. Without a broker to read from the edge is dotted.
+//! The consumer visibility panel. Hidden records are dotted, readable ones are blue, and a triangle marks each read.
+//! The heavy edge is the HW or LSO; it is dotted while there is no broker to read from.
 
 use highwater_core::kafka::ids::{Millis, Offset};
 use highwater_core::kafka::record::Payload;

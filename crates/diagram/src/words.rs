@@ -1,4 +1,4 @@
-//! The words that a picture needs, as data. The languages are in `text/`; the picture never builds a sentence itself.
+//! Diagram labels as data, so that the layout is independent of the language.
 
 use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset};

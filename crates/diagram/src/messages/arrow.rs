@@ -1,4 +1,4 @@
-//! One arrow: from the lane of the sender at the instant of sending to the lane of the receiver at that of arrival.
+//! The arrow of one message, from its departure to its arrival.
 
 use highwater_core::kafka::event::Loss;
 use highwater_core::kafka::ids::{EventId, MessageId, Millis};

@@ -1,4 +1,4 @@
-//! Folded time: messages that begin and end inside of one pause are counted on it, not drawn.
+//! Counts the messages inside folded time instead of drawing them.
 
 use highwater_core::kafka::ids::{MessageId, Millis};
 use highwater_core::sim::{MessageRecord, Run};

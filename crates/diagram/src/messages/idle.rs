@@ -1,8 +1,7 @@
-//! Which messages matter: idle polling and heartbeats are hundreds, and tell nothing.
+//! Separates significant messages from idle polling and heartbeats.
 //!
-//! A message matters when something came of its arrival, when it is the other half of an exchange that matters, or when it
-//! is a request of a kind that is only sent for a reason. A message that is lost matters, but not each time anew: of a
-//! request that is tried again and again against the same wall only the first is kept.
+//! A message is significant if its arrival had an effect, if it is the other half of a significant exchange, or if its
+//! kind is never sent routinely. Of a request that is lost repeatedly, only the first attempt counts.
 
 use highwater_core::kafka::event::{Event, EventKind, Loss};
 use highwater_core::kafka::ids::MessageId;

@@ -1,5 +1,4 @@
-//! The lanes: producer, brokers in the order of the replica list, consumer, controller. A broker's lane is in its hue, thick
-//! ink while it leads, dots while it is down.
+//! One lane per node. A broker's lane is thick while it leads and dotted while it is down.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::Node;

@@ -1,4 +1,4 @@
-//! The names over the lanes. Where they have no room beside each other they stand in two rows.
+//! Lane headings, on two rows when one is too narrow.
 
 use highwater_core::kafka::message::Node;
 

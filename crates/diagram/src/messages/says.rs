@@ -1,4 +1,4 @@
-//! What stands beside an arrow: the message in a few words of the protocol, which are the same in every language.
+//! Arrow labels. They use protocol terms and are not translated.
 
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::message::{Body, FetchResponse};

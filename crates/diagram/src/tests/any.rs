@@ -1,4 +1,4 @@
-//! Any run is drawn without a panic: generated scripts, and runs whose events were torn apart.
+//! Generated scripts and corrupted runs are drawn without a panic. Set `PROPTEST_RNG_SEED` to repeat a run.
 
 use highwater_core::check::trial;
 use highwater_core::kafka::event::EventKind;

@@ -1,4 +1,4 @@
-//! The whole picture of one small run, as text. `UPDATE_EXPECT=1` writes it anew; a person explains the difference.
+//! Text snapshots of a small run. `UPDATE_EXPECT=1` rewrites them.
 
 use core::fmt::Write;
 

@@ -1,4 +1,4 @@
-//! Neighbours of one look as one element.
+//! Adjacent shapes of one class are merged into one element.
 
 use super::super::svg;
 use super::super::view::View;

@@ -1,4 +1,4 @@
-//! What is drawn where: the marks that must not be missed.
+//! The essential marks are drawn in the right places.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::{Instant, verdict};

@@ -1,4 +1,4 @@
-//! The third panel says of each record what its verdict says.
+//! The consumer panel agrees with the verdict on every record.
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::sim::{Instant, verdict};

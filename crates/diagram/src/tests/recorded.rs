@@ -1,4 +1,4 @@
-//! Every recorded trace of a real cluster is drawn: inside of its bounds, and without words on words.
+//! Every recording is drawn within bounds and without overlapping labels.
 
 use highwater_core::scenario::trace;
 use highwater_core::sim::{run, verdict};

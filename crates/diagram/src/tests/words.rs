@@ -1,4 +1,4 @@
-//! Words in other languages find their places too.
+//! Labels fit in every language.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Instant;

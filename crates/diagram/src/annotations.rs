@@ -1,5 +1,5 @@
-//! The few words that tell the headline on the picture: who alone had the lost record, who never had it, who cut off
-//! the last copy, and the first time that followers learned the HW only with a fetch much later.
+//! Annotations that explain the verdict: which broker had the only copy of a lost record, which never had it, which
+//! truncated it, and when followers first learned the HW late.
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Millis, Offset};

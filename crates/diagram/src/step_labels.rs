@@ -1,4 +1,4 @@
-//! Steps that come close together: which of them have words, on which lines, and where each is taken by hand.
+//! Places the labels and drag handles of script steps that are close together.
 
 use super::TargetArea;
 use super::clock::{Clock, SegmentKind};

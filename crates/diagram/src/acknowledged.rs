@@ -1,4 +1,4 @@
-//! After an ok: what the producer believes, until it is kept or broken; and second copies of the same call.
+//! Draws the fate of an acknowledged record: kept, lost or duplicated.
 
 use highwater_core::kafka::ids::EventId;
 use highwater_core::sim::RecordVerdict;

@@ -1,4 +1,4 @@
-//! Which column a produce call's marks stand in: that of its first append, or one without an offset.
+//! Assigns each produce call a column: that of its first append, or an extra one if it has no offset.
 
 use highwater_core::kafka::map::Map;
 
@@ -13,7 +13,7 @@ const MOST: usize = 5;
 
 /// Where a produce call's marks stand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Home {
+pub enum SendColumn {
     /// In the columns from this offset on.
     At(Offset),
     /// In a column without offset, counted from 0.
@@ -22,20 +22,20 @@ pub enum Home {
 
 /// The home of each produce call.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Homes {
-    list: Map<SendId, Home>,
+pub struct SendColumns {
+    list: Map<SendId, SendColumn>,
     /// How many columns without offset there are.
     pub homeless: usize,
 }
 
-impl Homes {
-    /// Homes for the calls of a whole run. Calls without an append share a column when their marks do not meet.
-    pub fn new(history: &History, clock: &Clock) -> Homes {
-        let mut homes = Homes::default();
+impl SendColumns {
+    /// SendColumns for the calls of a whole run. Calls without an append share a column when their marks do not meet.
+    pub fn new(history: &History, clock: &Clock) -> SendColumns {
+        let mut homes = SendColumns::default();
         let mut bottoms: Vec<Tenths> = Vec::new();
         for send in &history.sends {
             if let Some(base) = send.base() {
-                homes.list.insert(send.id, Home::At(base));
+                homes.list.insert(send.id, SendColumn::At(base));
                 continue;
             }
             let top = clock.y(send.called).saturating_sub(px(14));
@@ -46,14 +46,14 @@ impl Homes {
                 Some(b) => *b = bottom.max(*b),
                 None => bottoms.push(bottom),
             }
-            homes.list.insert(send.id, Home::Nowhere(place));
+            homes.list.insert(send.id, SendColumn::Nowhere(place));
         }
         homes.homeless = bottoms.len();
         homes
     }
 
     /// The home of a call.
-    pub fn of(&self, send: SendId) -> Option<Home> {
+    pub fn of(&self, send: SendId) -> Option<SendColumn> {
         self.list.get(&send).copied()
     }
 }

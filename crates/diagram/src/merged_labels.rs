@@ -1,14 +1,13 @@
-//! Words that neighbours share: "m5–m9 ok" where columns are too narrow for names of their own, and one name of an
-//! error for calls that were refused at nearly the same time.
+//! Merges neighbouring labels, such as "m5–m9 ok" for narrow columns, or one error name for several rejected calls.
 
 use highwater_core::kafka::event::Outcome;
 
 use super::acks::{middle, places, sizes, subject};
 use super::attempts::{late, marks};
 use super::class::Look;
-use super::homes::Home;
 use super::label::{LINE, Label, Rank};
 use super::measure;
+use super::send_columns::SendColumn;
 use super::sends::Send;
 use super::shape::{Anchor, Tenths, at, px};
 use super::sheet::{Scene, Sheet, id};
@@ -46,7 +45,7 @@ struct Run {
 /// Whether the words of this attempt's answer are said here and not beside its mark.
 pub fn shared(scene: &Scene<'_>, send: &Send, outcome: Outcome) -> bool {
     let ok = matches!(outcome, Outcome::Ok(_) | Outcome::NoAnswerExpected);
-    let homeless = matches!(scene.homes.of(send.id), Some(Home::Nowhere(_)));
+    let homeless = matches!(scene.homes.of(send.id), Some(SendColumn::Nowhere(_)));
     !ok && homeless && send.attempts.len() == 1
 }
 
