@@ -12,7 +12,7 @@ mod parts;
 mod snapshot;
 
 pub use clients::{Consumer, Records, SendState, Sent};
-pub use drawing::{SvgOptions, figure, svg};
+pub use drawing::{Figure, SvgOptions, figure, svg};
 pub use log::{Cell, CellState};
 pub use network::{Flight, FlightState, Link, LinkState, Motion};
 pub use parts::{Parts, UnknownPart};

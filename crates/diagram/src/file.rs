@@ -71,8 +71,8 @@ pub struct Part {
     pub layers: Layers,
     /// The arrows of the messages view over them, as markup; empty = there are none.
     pub arrows: String,
-    /// The markup of a cluster view, if the part is one.
-    pub cluster: String,
+    /// The markup and height of a cluster view above the layers.
+    pub cluster: Option<(String, Tenths)>,
     /// What stands above it.
     pub lines: Vec<Line>,
     /// Of a part of the clock: the height of the heads, and how far what is under them is moved up ([`Picture::crop`]).
@@ -103,8 +103,13 @@ pub struct File<'a> {
 }
 
 impl Part {
+    /// Puts a cluster view above the layers.
+    pub fn set_cluster(&mut self, markup: String, (width, height): (Tenths, Tenths)) {
+        self.size.0 = self.size.0.max(width);
+        self.cluster = Some((markup, height));
+    }
+
     fn draw(&self, out: &mut String) {
-        out.push_str(&self.cluster);
         let [heads, rest @ ..] = &self.layers;
         out.push_str(&markup(heads));
         if let Some((head, moved)) = self.crop {
@@ -186,7 +191,7 @@ impl File<'_> {
         let with_arrows = self.parts.iter().any(|part| !part.arrows.is_empty());
         let chinese = self.language.starts_with("zh");
         escape(&mut out, &sheet(self.theme, chinese, with_arrows));
-        if self.parts.iter().any(|part| !part.cluster.is_empty()) {
+        if self.parts.iter().any(|part| part.cluster.is_some()) {
             escape(&mut out, &cluster_sheet(self.theme));
         }
         out.push_str("</style>");
@@ -204,6 +209,11 @@ impl File<'_> {
             moved(out, placed.left, placed.lines_top);
             lines(out, &placed.lines, 0);
             out.push_str("</g>");
+            if let Some((markup, _)) = &placed.part.cluster {
+                moved(out, placed.left, placed.top - self.cluster_height());
+                out.push_str(markup);
+                out.push_str("</g>");
+            }
             moved(out, placed.left, placed.top);
             placed.part.draw(out);
             out.push_str("</g>");
@@ -214,6 +224,15 @@ impl File<'_> {
             lines(out, &caption, 0);
             out.push_str("</g>");
         }
+    }
+
+    /// The height of the tallest cluster view, so that the timelines below start level.
+    fn cluster_height(&self) -> Tenths {
+        let clusters = self.parts.iter().flat_map(|part| &part.cluster);
+        clusters
+            .map(|(_, height)| height + UNDER)
+            .max()
+            .unwrap_or(0)
     }
 
     /// Where the drawings end.
@@ -266,7 +285,9 @@ impl File<'_> {
         let most = placed.iter().map(|p| p.lines.len()).max().unwrap_or(0);
         let top = lines_top + tall(most);
         let gap = if top > MARGIN { UNDER } else { 0 };
-        placed.iter_mut().for_each(|p| p.top = top + gap);
+        placed
+            .iter_mut()
+            .for_each(|p| p.top = top + gap + self.cluster_height());
         placed
     }
 }

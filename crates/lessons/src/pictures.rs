@@ -167,7 +167,7 @@ impl Drawn {
             size: (self.picture.width, self.picture.height),
             layers: layers(&self.picture, &self.view, text, true),
             arrows: String::new(),
-            cluster: String::new(),
+            cluster: None,
             lines: Vec::new(),
             crop: None,
         };

@@ -13,7 +13,7 @@ use super::snapshot::{COLUMNS, Replica, Snapshot};
 use crate::class::Look;
 use crate::file::{File, Part};
 use crate::measure;
-use crate::shape::px;
+use crate::shape::{Tenths, px};
 use crate::style::Theme;
 use crate::svg::escape;
 
@@ -48,11 +48,13 @@ impl Default for SvgOptions {
 
 /// The cluster at `instant` as a standalone SVG file.
 pub fn svg(text: &Text, run: &Run, instant: Instant, options: &SvgOptions) -> String {
-    let (figure, description) = figure(text, run, instant, options);
+    let figure = figure(text, run, instant, options);
+    let mut part = Part::default();
+    part.set_cluster(figure.markup, figure.size);
     let file = File {
-        parts: vec![figure],
+        parts: vec![part],
         title: &say!(text, ClusterAt, time = millis(instant.at)),
-        about: &description,
+        about: &figure.description,
         language: text.locale().tag(),
         theme: options.theme,
         ..File::default()
@@ -60,8 +62,19 @@ pub fn svg(text: &Text, run: &Run, instant: Instant, options: &SvgOptions) -> St
     file.svg()
 }
 
-/// The cluster at `instant` as one drawing of a [`File`], and its description.
-pub fn figure(text: &Text, run: &Run, instant: Instant, options: &SvgOptions) -> (Part, String) {
+/// A cluster view for [`Part::set_cluster`].
+#[derive(Clone, Debug)]
+pub struct Figure {
+    /// Its SVG elements.
+    pub markup: String,
+    /// Its width and height.
+    pub size: (Tenths, Tenths),
+    /// Its text alternative.
+    pub description: String,
+}
+
+/// Draws the cluster at `instant`.
+pub fn figure(text: &Text, run: &Run, instant: Instant, options: &SvgOptions) -> Figure {
     let (width, parts) = (options.width.clamp(280, 4000) as i32, options.parts);
     let left = if parts.messages {
         GUTTER.min(width / 4)
@@ -95,12 +108,11 @@ pub fn figure(text: &Text, run: &Run, instant: Instant, options: &SvgOptions) ->
     if parts.legend {
         y = canvas.legend(y);
     }
-    let part = Part {
+    Figure {
+        markup: canvas.out,
         size: (px(width), px(y)),
-        cluster: canvas.out,
-        ..Part::default()
-    };
-    (part, labels::describe(text, &snapshot, parts))
+        description: labels::describe(text, &snapshot, parts),
+    }
 }
 
 fn text_width(look: Look, words: &str) -> i32 {

@@ -328,7 +328,7 @@ fn the_file_is_well_formed() {
         size: (picture.width, picture.height),
         layers: file::layers(&picture, &View::wide(1072), &Text::english(), true),
         arrows: String::new(),
-        cluster: String::new(),
+        cluster: None,
         lines: Vec::new(),
         crop: None,
     };

@@ -1,4 +1,4 @@
-//! What a picture shows, short enough for the `alt` of an image.
+//! A short text alternative for an image's `alt` attribute.
 
 use highwater_core::kafka::event::{Event, EventKind};
 
@@ -9,40 +9,44 @@ use highwater_i18n::because::Narrator;
 use highwater_i18n::describe::record_line;
 use highwater_i18n::say;
 
-/// The most letters: software that reads an `alt` aloud reads it in one go.
+/// The limit in characters. Screen readers read an `alt` without a break.
 pub const LONGEST: usize = 500;
 
-/// The title, which has the answer; the turns of the run, and then what became of its records, as far as there is room.
+/// The title, then the run's turning points and its records, as far as they fit.
 pub fn alt(text: &Text, session: &Session, title: &str) -> String {
     let mut alt = title.to_owned();
-    // Of two runs the answers are told, and not whose turn is whose.
+    // The title of a comparison already has both verdicts.
     if session.compared().is_some() {
         return alt;
     }
     let ran = session.result();
     let run = &ran.run;
     let narrator = Narrator::new(text, run);
-    // What comes after an open question would answer it.
+    // Later events would give away the answer to an open question.
     let (seen, known) = match session.until() {
         Some(until) => (run.events_before(until), 0),
         None => (run.events.len(), ran.verdict.records.len()),
     };
-    let turns = run.events.iter().take(seen).filter(|event| is_turn(event));
+    let turns = run
+        .events
+        .iter()
+        .take(seen)
+        .filter(|event| is_turning_point(event));
     let turns = turns.map(|event| format!(" {}: {}", millis(event.at), narrator.caption(event)));
     let records = ran.verdict.records.iter().take(known);
     let records = records.map(|record| record_line(text, record));
     let records = records.map(|line| format!(" {}", say!(text, FullStop, sentence = line)));
-    for told in turns.chain(records) {
-        if alt.chars().count() + told.chars().count() > LONGEST {
+    for sentence in turns.chain(records) {
+        if alt.chars().count() + sentence.chars().count() > LONGEST {
             break;
         }
-        alt.push_str(&told);
+        alt.push_str(&sentence);
     }
     alt
 }
 
-/// Whether it turns the run: a broker goes or comes back, another one leads or none does, a log is cut.
-fn is_turn(event: &Event) -> bool {
+/// Whether a broker stops or starts, the leader changes or a log is truncated.
+fn is_turning_point(event: &Event) -> bool {
     match &event.kind {
         EventKind::BrokerStopped { .. }
         | EventKind::BrokerStarted { .. }

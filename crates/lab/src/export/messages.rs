@@ -10,7 +10,7 @@ use highwater_diagram::view::View;
 use highwater_i18n::say;
 use highwater_i18n::{Arg, Text, arg};
 
-/// The names over the lanes.
+/// The lane headings.
 pub fn names(text: &Text) -> Names {
     Names {
         producer: say!(text, NameProducer),
@@ -19,7 +19,7 @@ pub fn names(text: &Text) -> Names {
     }
 }
 
-/// Who has a lane, as a list in words.
+/// The nodes that have a lane, as a list.
 pub fn lanes(text: &Text, diagram: &Diagram) -> String {
     let lanes = diagram.lanes.list.iter();
     arg::list(
@@ -31,14 +31,14 @@ pub fn lanes(text: &Text, diagram: &Diagram) -> String {
 }
 
 /// The messages of a run beside the strip of its picture.
-pub struct ComparedRun {
+pub struct MessageLayer {
     room: Room,
     diagram: Diagram,
 }
 
-impl ComparedRun {
-    /// Those of the first run, on the clock of all of them.
-    pub fn new(runs: &[&Run], picture: &Picture, text: &Text, view: &View) -> ComparedRun {
+impl MessageLayer {
+    /// Lays out the first run's messages on the time axis that all runs share.
+    pub fn new(runs: &[&Run], picture: &Picture, text: &Text, view: &View) -> MessageLayer {
         let (left, right) = picture.beside_strip();
         let room = Room {
             left,
@@ -53,19 +53,19 @@ impl ComparedRun {
             .first()
             .map(|run| Reading::new(run))
             .unwrap_or_default();
-        ComparedRun {
+        MessageLayer {
             diagram: Diagram::new(runs, &reading, &room, &names(text)),
             room,
         }
     }
 
-    /// What it shows, in words.
+    /// The text alternative.
     pub fn in_words(&self, text: &Text) -> String {
         let (n, lanes) = (self.diagram.arrows.len(), lanes(text, &self.diagram));
         say!(text, MessagesInWords, n = n, lanes = lanes)
     }
 
-    /// What stands over the lanes, and the arrows between them in that stretch as markup.
+    /// The headings, and the markup of the arrows in a vertical range.
     pub fn draw(&self, text: &Text, stretch: (Tenths, Tenths)) -> (Vec<Shape>, String) {
         let holds = |n: usize| say!(text, FoldHolds, n = n);
         let marks = Marks {

@@ -1,7 +1,8 @@
-//! A twin is the view: what is inside opens the same, for every published link.
+//! Exported pictures show the view and reopen it.
 #![allow(clippy::unwrap_used)]
 
 use super::*;
+use highwater_diagram::style::Theme;
 use highwater_i18n::every_language;
 
 fn links() -> Vec<&'static str> {
@@ -46,25 +47,28 @@ fn every_published_link_comes_back_out_of_its_picture() {
     for (place, link) in links.into_iter().enumerate() {
         let session = Session::from_link(link);
         let text = &texts[place % texts.len()];
-        let wanted = ExportOptions {
+        let options = ExportOptions {
             page: "https://example.org/lab/",
             ..ExportOptions::default()
         };
-        let twin = Export::of(&session, text, &wanted);
-        well_formed(&twin.svg);
+        let export = Export::of(&session, text, &options);
+        well_formed(&export.svg);
         assert_eq!(
-            metadata::link(twin.svg.as_bytes()).as_deref(),
-            Some(&*twin.link)
+            metadata::link(export.svg.as_bytes()).as_deref(),
+            Some(&*export.link)
         );
-        assert!(twin.link.starts_with("https://example.org/lab/?"), "{link}");
-        let again = Session::from_link(&twin.link);
-        assert_eq!(again.opened().unwrap().mistakes, [], "{}", twin.link);
+        assert!(
+            export.link.starts_with("https://example.org/lab/?"),
+            "{link}"
+        );
+        let again = Session::from_link(&export.link);
+        assert_eq!(again.opened().unwrap().mistakes, [], "{}", export.link);
         assert_eq!(looks_like(&again), looks_like(&session), "{link}");
     }
 }
 
 #[test]
-fn a_twin_asks_for_nothing_and_says_what_it_shows() {
+fn an_export_asks_for_nothing_and_says_what_it_shows() {
     for text in every_language() {
         for link in [
             "?v=1",
@@ -72,13 +76,13 @@ fn a_twin_asks_for_nothing_and_says_what_it_shows() {
             "?scenario=state-e&unclean=true&v=1",
         ] {
             for theme in Theme::ALL {
-                let wanted = ExportOptions {
+                let options = ExportOptions {
                     theme,
                     ..ExportOptions::default()
                 };
                 let session = Session::from_link(link);
-                let twin = Export::of(&session, &text, &wanted);
-                let svg = &twin.svg;
+                let export = Export::of(&session, &text, &options);
+                let svg = &export.svg;
                 for sign in [
                     "href",
                     "src=",
@@ -111,21 +115,21 @@ fn a_twin_asks_for_nothing_and_says_what_it_shows() {
 }
 
 #[test]
-fn a_twin_shows_the_stretch_the_pauses_and_no_more_than_the_view() {
+fn an_export_shows_the_stretch_the_pauses_and_no_more_than_the_view() {
     let text = Text::english();
-    let twin = |query: &str| {
+    let export = |query: &str| {
         let (session, options) = Session::of_widget(query);
         assert_eq!(options.mistakes, [], "{query}");
-        let wanted = ExportOptions {
+        let options = ExportOptions {
             hidden: options.show.map(|shown| !shown),
             ..ExportOptions::default()
         };
-        let twin = Export::of(&session, &text, &wanted);
-        well_formed(&twin.svg);
-        twin
+        let export = Export::of(&session, &text, &options);
+        well_formed(&export.svg);
+        export
     };
-    let whole = twin("?scenario=acknowledged-by-one&v=1");
-    let part = twin("?scenario=acknowledged-by-one&start=520ms&end=560ms&v=1");
+    let whole = export("?scenario=acknowledged-by-one&v=1");
+    let part = export("?scenario=acknowledged-by-one&start=520ms&end=560ms&v=1");
     assert_eq!(part.size.0, whole.size.0);
     assert!(
         part.size.1 + 200 < whole.size.1,
@@ -134,11 +138,11 @@ fn a_twin_shows_the_stretch_the_pauses_and_no_more_than_the_view() {
         whole.size
     );
     // A timeline that is left out takes no other's name with it.
-    let two = twin("?scenario=state-e&show=acks,visibility&v=1");
+    let two = export("?scenario=state-e&show=acks,visibility&v=1");
     assert!(two.svg.contains("Consumer visibility") && two.svg.contains("Producer acks"));
     assert!(!two.svg.contains("Follower HW lag"));
     assert!(part.svg.contains("<svg x=\"-16\"") && !whole.svg.contains("<svg x="));
-    let open = twin("?scenario=acknowledged-by-one&open=100&v=1");
+    let open = export("?scenario=acknowledged-by-one&open=100&v=1");
     assert!(
         open.size.1 > whole.size.1 + 50,
         "{:?} {:?}",
@@ -147,12 +151,12 @@ fn a_twin_shows_the_stretch_the_pauses_and_no_more_than_the_view() {
     );
     assert!(open.link.contains("&open="), "{}", open.link);
     // A question is asked and not answered, neither in the drawing nor in words.
-    let asked = twin("?scenario=acknowledged-by-one&question=lost:Which+is+gone%3F&v=1");
+    let asked = export("?scenario=acknowledged-by-one&question=lost:Which+is+gone%3F&v=1");
     assert!(asked.title.ends_with(": Which is gone?"), "{}", asked.title);
     assert_eq!(asked.about, "Which is gone?");
     // The style sheet has looks for what is lost; words are between tags.
-    let says = |twin: &Export, what: &str| {
-        let (_, drawn) = twin.svg.split_once("</style>").unwrap();
+    let says = |export: &Export, what: &str| {
+        let (_, drawn) = export.svg.split_once("</style>").unwrap();
         drawn.split('<').any(|tag| {
             tag.split_once('>')
                 .is_some_and(|(_, words)| words.contains(what))
@@ -161,10 +165,10 @@ fn a_twin_shows_the_stretch_the_pauses_and_no_more_than_the_view() {
     assert!(says(&whole, "lost") && !says(&asked, "lost"));
     assert!(asked.size.1 < whole.size.1);
     // Words of the first instant reach over it: they are cut only where more of the clock is.
-    let begins = twin("?scenario=state-e&end=1s&v=1");
+    let begins = export("?scenario=state-e&end=1s&v=1");
     assert!(begins.svg.contains("<svg x=\"-16\" y=\"0\""));
     assert!(!part.svg.contains("<svg x=\"-16\" y=\"0\""));
-    let two = twin("?acks=1&b.acks=all&start=520ms&question=lost:Which+is+gone%3F&v=1");
+    let two = export("?acks=1&b.acks=all&start=520ms&question=lost:Which+is+gone%3F&v=1");
     assert_eq!(two.svg.matches("<svg x=").count(), 2);
     assert!(!says(&two, "lost"));
     assert_eq!(two.svg.matches(">Which is gone?<").count(), 2);
@@ -177,17 +181,17 @@ fn a_caption_stands_under_the_drawing_and_in_the_words_for_those_who_do_not_see_
         ("?acks=1&b.acks=all&question=lost&v=1", 900),
     ] {
         let session = Session::of_widget(link).0;
-        let twin = |caption| {
-            let wanted = ExportOptions {
+        let export = |caption| {
+            let options = ExportOptions {
                 width: Some(width),
                 caption,
                 ..ExportOptions::default()
             };
-            let twin = Export::of(&session, &Text::english(), &wanted);
-            well_formed(&twin.svg);
-            twin
+            let export = Export::of(&session, &Text::english(), &options);
+            well_formed(&export.svg);
+            export
         };
-        let (without, short) = (twin(""), twin("Wait & see:\n who is told ok?"));
+        let (without, short) = (export(""), export("Wait & see:\n who is told ok?"));
         assert_eq!(
             short.about,
             format!("{} Wait & see:\n who is told ok?", without.about)
@@ -206,7 +210,7 @@ fn a_caption_stands_under_the_drawing_and_in_the_words_for_those_who_do_not_see_
         );
         assert_eq!(short.size.0, without.size.0);
         // A long one takes more lines and no more width.
-        let long = twin(
+        let long = export(
             "기다릴 것인가, 잃을 것인가. 스위치 하나로 비교해 보자. "
                 .repeat(8)
                 .leak(),
@@ -225,16 +229,16 @@ fn a_caption_stands_under_the_drawing_and_in_the_words_for_those_who_do_not_see_
 fn every_width_that_can_be_asked_for_is_drawn() {
     let session = Session::from_link("?acks=1&b.acks=all&v=1");
     for width in [280, 320, 600, 900, 1200, 4_000] {
-        let wanted = ExportOptions {
+        let options = ExportOptions {
             width: Some(width),
             ..ExportOptions::default()
         };
-        let twin = Export::of(&session, &Text::english(), &wanted);
-        well_formed(&twin.svg);
+        let export = Export::of(&session, &Text::english(), &options);
+        well_formed(&export.svg);
         assert!(
-            twin.size.0 >= width && twin.size.1 > 200,
+            export.size.0 >= width && export.size.1 > 200,
             "{width}: {:?}",
-            twin.size
+            export.size
         );
     }
 }
@@ -313,13 +317,13 @@ fn what_a_widget_leaves_out_or_asks_is_about_timelines() {
         ("?view=messages&question=lost&v=1", false),
     ] {
         let (session, options) = Session::of_widget(query);
-        let wanted = ExportOptions {
+        let options = ExportOptions {
             hidden: options.show.map(|shown| !shown),
             caption: &options.caption,
             ..ExportOptions::default()
         };
-        let twin = Export::of(&session, &text, &wanted);
-        assert_eq!(twin.svg.contains("class=\"arrows\""), arrows, "{query}");
-        assert_eq!(twin.link.contains("view=messages"), arrows, "{query}");
+        let export = Export::of(&session, &text, &options);
+        assert_eq!(export.svg.contains("class=\"arrows\""), arrows, "{query}");
+        assert_eq!(export.link.contains("view=messages"), arrows, "{query}");
     }
 }
