@@ -1,4 +1,4 @@
-//! The protocol: pure transitions behind one door, [`cluster::Cluster::step`]. Knows nothing but std.
+//! Replication state machines, driven by [`cluster::Cluster::step`].
 
 pub mod broker;
 pub mod call;
@@ -33,10 +33,12 @@ pub mod producer_state;
 pub mod read_replica;
 pub mod reassignment;
 pub mod record;
+pub mod release;
 mod roles;
 pub mod rules;
 pub mod settings;
 pub mod sink;
 pub mod sort;
+mod storage;
 pub mod topic;
 pub mod truncation;

@@ -19,6 +19,7 @@ mod lexer;
 mod lists;
 pub mod names;
 pub mod normalize;
+pub mod notices;
 pub mod parser;
 pub mod printer;
 pub mod time;

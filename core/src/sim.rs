@@ -5,6 +5,9 @@ mod align;
 mod chain;
 mod client_steps;
 pub mod compare;
+mod incidents;
+mod initial_records;
+mod isr_order;
 #[cfg(feature = "json")]
 pub mod json;
 mod judge;

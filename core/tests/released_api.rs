@@ -17,8 +17,8 @@ macro_rules! associated {
 }
 
 items! { check => Answer Asked Bounds BoundsHit Budget CheckEvent Checker Counterexample Difference Fault Faults Found
-    Ghosts Guard Intervals NoBudget Observer Progress Property PropertySet Question Snapshot StopKind Trial Unaskable
-    Violation broken_invariant must_hold observe same_again shrink trial violated }
+Ghosts Guard Intervals NoBudget Observer Progress Property PropertySet Question Snapshot StopKind Trial Unaskable
+Violation broken_invariant must_hold observe same_again shrink trial violated }
 items! { check::Answer => Violated Holds Unknown }
 items! { check::Asked => EpochEnd Fetch Offsets }
 fields! { check::Bounds => records epochs }
@@ -32,7 +32,7 @@ fields! { check::Counterexample => property events snapshots }
 associated! { check::Counterexample => difference scenario faults }
 fields! { check::Difference => events what }
 items! { check::Fault => Crash PowerLoss CleanShutdown Fence Bounce BouncePowerLoss Move Retry LostFetchResponse
-    LostAlterPartitionResponse }
+LostAlterPartitionResponse }
 associated! { check::Fault => ALL name from_name }
 fields! { check::Found => property length }
 associated! { check::Guard => look findings }
@@ -41,8 +41,8 @@ items! { check::NoBudget => Kind Times }
 associated! { check::Observer => new look look_closely violations must_hold faults ghosts }
 fields! { check::Progress => states generated expanded depth queue widest bytes peak_bytes done }
 items! { check::Property => AckedDurable AckedSomewhere CandidatesComplete VisibleSurvives ReadStable LogsAgreeBelowHw
-    LogEpochsMonotone AppliedHwMonotone NaiveHwMonotone EffIsrSuperset LeaderInIsr NoDupVisible OneLeaderPerEpoch
-    EpochMonotone }
+LogEpochsMonotone AppliedHwMonotone NaiveHwMonotone EffIsrSuperset LeaderInIsr NoDupVisible OneLeaderPerEpoch
+EpochMonotone }
 associated! { check::Property => ALL name meaning from_name }
 associated! { check::PropertySet => EMPTY all contains is_empty insert remove union intersection minus iter }
 fields! { check::Question => settings faults bounds properties symmetry most_faults }
@@ -54,9 +54,9 @@ fields! { check::Unaskable => found expected }
 fields! { check::Violation => property at event allowed }
 items! { check::faults => Faults must_hold }
 fields! { check::faults::Faults => start_section leads_and_is_remembered first_epoch leader_moved stopped
-    unclean_shutdowns tail_lost lost_unnoticed leader_lost_unnoticed bounced false_proof unclean_election
-    last_known_leader_elected isr_forced min_isr_changed metadata_late least_min_isr sent_again own_producer
-    own_sequence }
+unclean_shutdowns tail_lost lost_unnoticed leader_lost_unnoticed bounced false_proof unclean_election
+last_known_leader_elected isr_forced min_isr_changed metadata_late least_min_isr sent_again own_producer
+own_sequence }
 associated! { check::faults::Faults => new note }
 items! { check::ghosts => Ghosts }
 fields! { check::ghosts::Ghosts => acked acked_by_leader_alone visible conflict duplicate two_leaders epoch_went_back }
@@ -65,11 +65,11 @@ items! { check::random => Random scenario }
 associated! { check::random::Random => new next_number below once_in }
 items! { kafka::broker => Broker HwCheckpoint ParkedFetch Process Role }
 fields! { kafka::broker::Broker => id process incarnation epoch clean_shutdown registration_override metadata log
-    checkpoint role parked_fetches fetch_delay fetch_limit registration_attempts registration_in_flight
-    alter_partition_in_flight heartbeat_in_flight announced shutdown_heard }
+checkpoint role parked_fetches fetch_delay fetch_limit registration_attempts registration_in_flight
+alter_partition_in_flight heartbeat_in_flight announced shutdown_heard }
 associated! { kafka::broker::Broker => new is_up leader leader_mut follower effective_min_isr leo hw checkpointed_hw
-    committed_isr read aborted_in checkpoint_on_disk is_under_min_isr is_at_min_isr is_under_replicated latest_offset
-    earliest_offset follow }
+committed_isr read aborted_in checkpoint_on_disk is_under_min_isr is_at_min_isr is_under_replicated latest_offset
+earliest_offset follow }
 associated! { kafka::broker::HwCheckpoint => of hw_changes content written }
 fields! { kafka::broker::ParkedFetch => request from fetch since until }
 items! { kafka::broker::Process => Down Registering Running ShuttingDown }
@@ -84,25 +84,25 @@ fields! { kafka::cause::Cause => rule trigger numbers }
 associated! { kafka::cause::Cause => of by after value }
 fields! { kafka::cause::Number => quantity value set_by }
 items! { kafka::cause::Quantity => Leo Hw Lso FollowerLeo LastCaughtUp CommittedIsr MaximalIsr EpochStart
-    BrokerLeaderEpoch Running ControllerIsr Elr LastKnownElr Leader LeaderEpoch PartitionEpoch BrokerEpoch Fenced
-    InControlledShutdown LastContact MinIsr UncleanElection ConsumerPosition Acks ReplicationFactor IsrSize LagTimeMax
-    SessionTimeout RequestTimeout DeliveryTimeout FetchMaxWait Waited Backoff FetchOffset RequiredOffset ResponseHw
-    RequestEpoch LastFetchedEpoch DivergingEpoch DivergingEnd OwnEpochEnd Sequence ExpectedSequence Records Attempt
-    Retries KeepLeo FirstUnstable Preferred }
+BrokerLeaderEpoch Running ControllerIsr Elr LastKnownElr Leader LeaderEpoch PartitionEpoch BrokerEpoch Fenced
+InControlledShutdown LastContact MinIsr UncleanElection ConsumerPosition Acks ReplicationFactor IsrSize LagTimeMax
+SessionTimeout RequestTimeout DeliveryTimeout FetchMaxWait Waited Backoff FetchOffset RequiredOffset ResponseHw
+RequestEpoch LastFetchedEpoch DivergingEpoch DivergingEnd OwnEpochEnd Sequence ExpectedSequence Records Attempt
+Retries KeepLeo FirstUnstable Preferred }
 associated! { kafka::cause::Quantity => key }
 items! { kafka::cause::Rule => Script Start Link LinkBroken AcksNone AcksLeader AcksAll ProducerSend ProducerAnswer
-    ProducerRetry ProducerEpochBump TransactionTimeout ProducerRequestTimeout ProducerDeliveryTimeout LeaderAppend
-    MinIsrGate ValidAcks NotLeader Duplicate SequenceCheck ProducerEpochCheck LeaderHw HwFreeze DelayedProduceCheck
-    DelayedProduceExpired DelayedProduceNotLeader NotEnoughAfterAppend FetchRead FetchEpochCheck FetchNotLeader
-    FetchOutOfRange FetchDiverging DelayedFetch DelayedFetchExpired FollowerState PreviousFetch FetchBrokerEpoch
-    IsrShrink IsrExpand LagMessages AlterPartitionAnswer AlterPartitionError ZooKeeperIsr MakeLeader MakeFollower
-    ApplyMetadata FetcherStart FollowerAppend FollowerHw FollowerTruncate TruncateToHw FollowerOutOfRange FetchBackoff
-    TruncationDelay PartitionFenced StaleResponse HigherEpochBatch LogLoad HwCheckpoint PowerLoss Registration
-    DuplicateRegistration ShutdownDetection SessionExpired Fence Unfence ControlledShutdown ShutdownNow
-    AlterPartitionValidation IneligibleReplica ElectFromIsr ElectFromElr ElectLastKnownLeader ElectUnclean
-    ElectPreferred ElectNobody TargetElr ClearElr UncleanTimer RebalanceTimer ElectLeaders AlterConfig ConsumerRead
-    ConsumerHw ConsumerLso ConsumerReset PreferredReadReplica ConsumerAsksLeader ListOffsets EpochEnd EpochEntry
-    Transaction UnstableOffset }
+ProducerRetry ProducerEpochBump TransactionTimeout ProducerRequestTimeout ProducerDeliveryTimeout LeaderAppend
+MinIsrGate ValidAcks NotLeader Duplicate SequenceCheck ProducerEpochCheck LeaderHw HwFreeze DelayedProduceCheck
+DelayedProduceExpired DelayedProduceNotLeader NotEnoughAfterAppend FetchRead FetchEpochCheck FetchNotLeader
+FetchOutOfRange FetchDiverging DelayedFetch DelayedFetchExpired FollowerState PreviousFetch FetchBrokerEpoch
+IsrShrink IsrExpand LagMessages AlterPartitionAnswer AlterPartitionError ZooKeeperIsr MakeLeader MakeFollower
+ApplyMetadata FetcherStart FollowerAppend FollowerHw FollowerTruncate TruncateToHw FollowerOutOfRange FetchBackoff
+TruncationDelay PartitionFenced StaleResponse HigherEpochBatch LogLoad HwCheckpoint PowerLoss Registration
+DuplicateRegistration ShutdownDetection SessionExpired Fence Unfence ControlledShutdown ShutdownNow
+AlterPartitionValidation IneligibleReplica ElectFromIsr ElectFromElr ElectLastKnownLeader ElectUnclean
+ElectPreferred ElectNobody TargetElr ClearElr UncleanTimer RebalanceTimer ElectLeaders AlterConfig ConsumerRead
+ConsumerHw ConsumerLso ConsumerReset PreferredReadReplica ConsumerAsksLeader ListOffsets EpochEnd EpochEntry
+Transaction UnstableOffset }
 associated! { kafka::cause::Rule => ALL source kip name }
 items! { kafka::cause::Value => Offset Count Millis LeaderEpoch PartitionEpoch BrokerEpoch Broker Brokers Flag Acks }
 items! { kafka::change_builder => BuiltChange ElectionResult ElectionType PartitionChangeBuilder }
@@ -124,10 +124,10 @@ items! { kafka::controller::BrokerState => Fenced Unfenced ControlledShutdown Sh
 associated! { kafka::controller::BrokerState => name fenced }
 fields! { kafka::controller::Controller => running partition brokers offset config elr_enabled elr_index }
 associated! { kafka::controller::Controller => unfence broker_state lowest_active_offset next_broker_state
-    has_valid_session new create_partition stop restart image effective_min_isr is_active }
+has_valid_session new create_partition stop restart image effective_min_isr is_active }
 fields! { kafka::controller::ControllerStart => partition fenced }
 fields! { kafka::controller::Registration => epoch incarnation fenced in_controlled_shutdown controlled_shutdown_offset
-    metadata_offset registered_at last_contact kept_fenced }
+metadata_offset registered_at last_contact kept_fenced }
 associated! { kafka::controller::Registration => is_active }
 items! { kafka::controller::min_isr_levels => ConfigLevel MinIsrLevels }
 items! { kafka::controller::min_isr_levels::ConfigLevel => Cluster Broker }
@@ -141,44 +141,44 @@ items! { kafka::epoch_cache => EpochCache }
 associated! { kafka::epoch_cache::EpochCache => assign clear latest start_of entries epoch_for_offset }
 items! { kafka::error => KafkaError }
 items! { kafka::error::KafkaError => OffsetOutOfRange UnknownTopicOrPartition LeaderNotAvailable NotLeaderOrFollower
-    RequestTimedOut NetworkException NotEnoughReplicas NotEnoughReplicasAfterAppend InvalidRequiredAcks InvalidConfig
-    NotController InvalidRequest OutOfOrderSequenceNumber DuplicateSequenceNumber InvalidProducerEpoch InvalidTxnState
-    OperationNotAttempted KafkaStorageError UnknownProducerId FencedLeaderEpoch UnknownLeaderEpoch StaleBrokerEpoch
-    OffsetNotAvailable PreferredLeaderNotAvailable EligibleLeadersNotAvailable ElectionNotNeeded InvalidUpdateVersion
-    UnknownTopicId DuplicateBrokerRegistration BrokerIdNotRegistered IneligibleReplica NewLeaderElected
-    UnknownServerError }
+RequestTimedOut NetworkException NotEnoughReplicas NotEnoughReplicasAfterAppend InvalidRequiredAcks InvalidConfig
+NotController InvalidRequest OutOfOrderSequenceNumber DuplicateSequenceNumber InvalidProducerEpoch InvalidTxnState
+OperationNotAttempted KafkaStorageError UnknownProducerId FencedLeaderEpoch UnknownLeaderEpoch StaleBrokerEpoch
+OffsetNotAvailable PreferredLeaderNotAvailable EligibleLeadersNotAvailable ElectionNotNeeded InvalidUpdateVersion
+UnknownTopicId DuplicateBrokerRegistration BrokerIdNotRegistered IneligibleReplica NewLeaderElected
+UnknownServerError }
 associated! { kafka::error::KafkaError => ALL code name from_name retriable excludes_append }
 items! { kafka::event => ChangeReason Election Event EventKind HwHold IsrChange LinkState Loss Outcome QueryAnswer Stale
-    Stop TransactionState isolation_name }
+Stop TransactionState isolation_name }
 items! { kafka::event::ChangeReason => Created SessionExpired ControlledShutdown Registered Unfenced Unregistered
-    AlterPartition PreferredElection UncleanElection UncleanElectionTimer LeaderRebalance ElrCleared NamedElection }
+AlterPartition PreferredElection UncleanElection UncleanElectionTimer LeaderRebalance ElrCleared NamedElection }
 items! { kafka::event::Election => None FromIsr FromElr LastKnownLeader Unclean NoLeader }
 fields! { kafka::event::Event => id at sequence kind cause idle }
 items! { kafka::event::EventKind => Step BrokerStopped BrokerStarted BrokerExited ControllerStopped ControllerStarted
-    LinkChanged ConfigSet ElectionAnswered MessageSent MessageArrived MessageLost MessageHeld MessageIgnored
-    ProduceCalled ProduceSent ProduceAnswered DeliveryTimedOut Appended Truncated HwChanged HwHeld LsoChanged
-    EpochAssigned AppendRefused DuplicateRecognised ProduceParked ProduceCompleted FetchParked FetchServed
-    FollowerStateUpdated IsrProposed IsrAnswered BecameLeader IsrLearned BecameFollower MetadataApplied Diverged
-    FetchBackedOff FetchFailed PartitionChanged AlterPartitionRefused BrokerRegistered RegistrationRefused BrokerFenced
-    BrokerUnfenced ControlledShutdownBegan Consumed ConsumerFailed ConsumerSentTo QueryAnswered TransactionChanged }
+LinkChanged ConfigSet ElectionAnswered MessageSent MessageArrived MessageLost MessageHeld MessageIgnored
+ProduceCalled ProduceSent ProduceAnswered DeliveryTimedOut Appended Truncated HwChanged HwHeld LsoChanged
+EpochAssigned AppendRefused DuplicateRecognised ProduceParked ProduceCompleted FetchParked FetchServed
+FollowerStateUpdated IsrProposed IsrAnswered BecameLeader IsrLearned BecameFollower MetadataApplied Diverged
+FetchBackedOff FetchFailed PartitionChanged AlterPartitionRefused BrokerRegistered RegistrationRefused BrokerFenced
+BrokerUnfenced ControlledShutdownBegan Consumed ConsumerFailed ConsumerSentTo QueryAnswered TransactionChanged }
 associated! { kafka::event::EventKind => records }
 items! { kafka::event::HwHold => BelowMinIsr Replicas }
 items! { kafka::event::IsrChange => Shrink Expand }
 items! { kafka::event::LinkState => Open Cut Held Slow FetchPaused FetchResumed }
 items! { kafka::event::Loss => Dropped LinkCut ReceiverDown ConnectionClosed }
 items! { kafka::event::Outcome => Ok Refused NoAnswer ConnectionClosed LeaderDown NoLeader NoAnswerExpected ResponseLost
-    }
+}
 items! { kafka::event::QueryAnswer => Fetch Latest EpochEnd NoLeader }
 items! { kafka::event::Stale => LeaderEpoch FetchOffset PartitionState Metadata Incarnation Attempt }
 items! { kafka::event::Stop => Clean Kill PowerLoss }
 items! { kafka::event::TransactionState => Began Committed Aborted }
 items! { kafka::follower => Follower Phase }
 fields! { kafka::follower::Follower => leader epoch partition_epoch phase in_flight generation backoff_until
-    passed_over_hw keeps_delay answered }
+passed_over_hw keeps_delay answered }
 associated! { kafka::follower::Follower => new }
 items! { kafka::follower::Phase => Idle Truncating Fetching OutOfRange Failed }
 items! { kafka::ids => BrokerEpoch BrokerId BrokerSet EventId LeaderEpoch MessageId MetadataOffset Millis Offset
-    PartitionEpoch ProducerId SendId }
+PartitionEpoch ProducerId SendId }
 associated! { kafka::ids::BrokerSet => new contains insert remove iter len is_empty union minus without }
 associated! { kafka::ids::LeaderEpoch => next }
 associated! { kafka::ids::Millis => plus since }
@@ -187,38 +187,38 @@ associated! { kafka::ids::PartitionEpoch => next }
 items! { kafka::leader => FetchPosition FollowerState Leader ParkedProduce PendingIsr }
 fields! { kafka::leader::FetchPosition => offset log_start broker_epoch }
 fields! { kafka::leader::FollowerState => leo log_start last_caught_up last_fetch last_fetch_leader_leo fetched
-    broker_epoch }
+broker_epoch }
 associated! { kafka::leader::FollowerState => is_caught_up update reset }
 fields! { kafka::leader::Leader => epoch epoch_start partition_epoch replicas committed_isr pending recovery followers
-    parked }
+parked }
 associated! { kafka::leader::Leader => enough_replicas maximal_isr is_eligible counts_outside_isr hw_candidate
-    out_of_sync take_as_late may_join member_epoch }
+out_of_sync take_as_late may_join member_epoch }
 fields! { kafka::leader::ParkedProduce => request send attempt base required until status }
 associated! { kafka::leader::ParkedProduce => result }
 fields! { kafka::leader::PendingIsr => change isr request stuck }
 items! { kafka::log => Appended Log }
 items! { kafka::log::Appended => Batch Duplicate }
 associated! { kafka::log::Log => read batch_at epoch_at contains_record offsets_of_record first_difference differences
-    new load leo hw log_start lso first_unstable batches epochs producers assign_epoch clear_epochs append_leader
-    append_follower set_hw raise_hw truncate_to truncate_fully delete_records crash lose_tail load_from_disk
-    raise_log_start aborted_transactions }
+new load leo hw log_start lso first_unstable batches epochs producers assign_epoch clear_epochs append_leader
+append_follower set_hw raise_hw truncate_to truncate_fully delete_records crash lose_tail load_from_disk
+raise_log_start aborted_transactions }
 items! { kafka::map => Entry Map Set }
 items! { kafka::message => AlterPartitionRequest AlterPartitionResponse Body BrokerImage DivergingEpoch FetchRequest
-    FetchResponse HeartbeatRequest HeartbeatResponse ListOffsetsRequest ListOffsetsResponse Message MetadataImage Node
-    OffsetsForLeaderEpochRequest OffsetsForLeaderEpochResponse ProduceRequest ProduceResponse RegistrationRequest
-    RegistrationResponse }
+FetchResponse HeartbeatRequest HeartbeatResponse ListOffsetsRequest ListOffsetsResponse Message MetadataImage Node
+OffsetsForLeaderEpochRequest OffsetsForLeaderEpochResponse ProduceRequest ProduceResponse RegistrationRequest
+RegistrationResponse }
 fields! { kafka::message::AlterPartitionRequest => broker broker_epoch leader_epoch partition_epoch isr recovery }
 fields! { kafka::message::AlterPartitionResponse => error leader leader_epoch partition_epoch isr recovery }
 items! { kafka::message::Body => ProduceRequest ProduceResponse FetchRequest FetchResponse OffsetsForLeaderEpochRequest
-    OffsetsForLeaderEpochResponse ListOffsetsRequest ListOffsetsResponse AlterPartitionRequest AlterPartitionResponse
-    RegistrationRequest RegistrationResponse HeartbeatRequest HeartbeatResponse Metadata Disconnected }
+OffsetsForLeaderEpochResponse ListOffsetsRequest ListOffsetsResponse AlterPartitionRequest AlterPartitionResponse
+RegistrationRequest RegistrationResponse HeartbeatRequest HeartbeatResponse Metadata Disconnected }
 associated! { kafka::message::Body => send }
 fields! { kafka::message::BrokerImage => id epoch fenced in_controlled_shutdown }
 fields! { kafka::message::DivergingEpoch => epoch end_offset }
 fields! { kafka::message::FetchRequest => replica broker_epoch max_wait min_bytes max_bytes isolation
-    current_leader_epoch fetch_offset last_fetched_epoch log_start client_metadata }
+current_leader_epoch fetch_offset last_fetched_epoch log_start client_metadata }
 fields! { kafka::message::FetchResponse => error fetch_offset request_leader_epoch high_watermark last_stable_offset
-    log_start diverging batches aborted preferred_read_replica parked }
+log_start diverging batches aborted preferred_read_replica parked }
 fields! { kafka::message::HeartbeatRequest => broker broker_epoch metadata_offset want_fence want_shut_down }
 fields! { kafka::message::HeartbeatResponse => error is_fenced should_shut_down }
 fields! { kafka::message::ListOffsetsRequest => replica isolation current_leader_epoch }
@@ -238,7 +238,7 @@ fields! { kafka::metrics::IsrMetrics => shrinks expands failures }
 associated! { kafka::metrics::IsrMetrics => note }
 items! { kafka::partition => PartitionState Recovery }
 fields! { kafka::partition::PartitionState => replicas isr elr last_known_elr leader leader_epoch partition_epoch
-    recovery adding removing }
+recovery adding removing }
 items! { kafka::partition::Recovery => Recovered Recovering }
 associated! { kafka::partition::Recovery => name }
 items! { kafka::partition_change => PartitionChange }
@@ -252,7 +252,7 @@ items! { kafka::producer_state => EndedTransaction ProducerEntry ProducerStates 
 fields! { kafka::producer_state::EndedTransaction => producer first marker }
 fields! { kafka::producer_state::ProducerEntry => id epoch batches open }
 associated! { kafka::producer_state::ProducerStates => of_batches entry check duplicate validate validate_epoch update
-    on_high_watermark on_log_start first_unstable aborted_between is_aborted }
+on_high_watermark on_log_start first_unstable aborted_between is_aborted }
 fields! { kafka::producer_state::SequencedBatch => first_sequence last_sequence base end }
 items! { kafka::read_replica => ReplicaView rack_aware }
 fields! { kafka::read_replica::ReplicaView => id rack leo since_caught_up }
@@ -268,11 +268,11 @@ items! { kafka::rules => ControllerKind LastKnownLeader Rules Truncation Version
 items! { kafka::rules::ControllerKind => ZooKeeper KRaft }
 items! { kafka::rules::LastKnownLeader => Off ByEmptyIsr ByLeader }
 fields! { kafka::rules::Rules => truncation epoch_fencing epoch_recorded_at_election epoch_start_rule maximal_isr
-    broker_epoch_check fenced_kept_out_of_isr hw_gated_by_min_isr min_isr_capped_at_rf controller elr_available
-    last_known_leader last_known_leader_must_be_live leader_epoch_bump_on_isr_shrink truncation_delays_again
-    higher_epoch_batches_skipped hw_wakes_follower_fetch unclean_election_config unclean_election_timer
-    unclean_registration_leaves_elr exits_rather_than_truncate replica_lag_max_messages higher_epoch_answered
-    preferred_read_replica producer_epoch_bump offset_not_available }
+broker_epoch_check fenced_kept_out_of_isr hw_gated_by_min_isr min_isr_capped_at_rf controller elr_available
+last_known_leader last_known_leader_must_be_live leader_epoch_bump_on_isr_shrink truncation_delays_again
+higher_epoch_batches_skipped hw_wakes_follower_fetch unclean_election_config unclean_election_timer
+unclean_registration_leaves_elr exits_rather_than_truncate replica_lag_max_messages higher_epoch_answered
+preferred_read_replica producer_epoch_bump offset_not_available }
 associated! { kafka::rules::Rules => of }
 items! { kafka::rules::Truncation => HighWatermark LeaderEpoch LeaderEpochAndOffset InFetch }
 items! { kafka::rules::Version => V0_10 V0_11 V2_0 V2_8 V3_6 V3_7 V4_0 V4_1 V4_2 }
@@ -285,17 +285,17 @@ items! { kafka::settings::Isolation => ReadUncommitted ReadCommitted }
 items! { kafka::settings::IsrMode => Auto Manual }
 items! { kafka::settings::ProducerMetadata => Cached Fresh }
 fields! { kafka::settings::Settings => version rules brokers replicas acks min_insync_replicas unclean_leader_election
-    elr idempotence retries request_timeout delivery_timeout retry_backoff retry_backoff_max max_in_flight
-    producer_metadata replica_lag_time_max isr_tick_phase replica_fetch_wait_max replica_fetch_min_bytes
-    replica_fetch_max_bytes replica_fetch_backoff hw_checkpoint_interval heartbeat_interval session_timeout
-    unclean_election_interval auto_leader_rebalance leader_imbalance_check_interval link_latency metadata_latency
-    isolation consumer_fetch_wait_max consumer_fetch_min_bytes consumer_reads_from broker_racks client_rack record_bytes
-    fetch_mode isr_mode settle }
+elr idempotence retries request_timeout delivery_timeout retry_backoff retry_backoff_max max_in_flight
+producer_metadata replica_lag_time_max isr_tick_phase replica_fetch_wait_max replica_fetch_min_bytes
+replica_fetch_max_bytes replica_fetch_backoff hw_checkpoint_interval heartbeat_interval session_timeout
+unclean_election_interval auto_leader_rebalance leader_imbalance_check_interval link_latency metadata_latency
+isolation consumer_fetch_wait_max consumer_fetch_min_bytes consumer_reads_from broker_racks client_rack record_bytes
+fetch_mode isr_mode settle }
 associated! { kafka::settings::Settings => rack_of with_version elr_enabled idempotence_in_force effective_min_isr }
 items! { kafka::sink => Sink Timer }
 items! { kafka::sink::Timer => ProduceExpires FetchExpires IsrTick FollowerFetch Heartbeat Register AlterPartition
-    SessionCheck UncleanElection LeaderRebalance ProducerRetry ProducerRequestTimeout ProducerDeliveryTimeout
-    ConsumerFetch }
+SessionCheck UncleanElection LeaderRebalance ProducerRetry ProducerRequestTimeout ProducerDeliveryTimeout
+ConsumerFetch }
 items! { kafka::sort => heap insertion merge }
 items! { kafka::topic => ConfigChange ElectionKind TopicConfig }
 items! { kafka::topic::ConfigChange => MinInsyncReplicas UncleanLeaderElection }
@@ -304,14 +304,14 @@ fields! { kafka::topic::TopicConfig => min_insync_replicas unclean_leader_electi
 items! { kafka::truncation => Truncate decide truncation_point }
 fields! { kafka::truncation::Truncate => to completed }
 items! { operator => Described File Journal Level Line Metric Moved Origin Section Topic View describe files metrics
-    moved sections view }
+moved sections view }
 fields! { operator::Section => origin name text }
 fields! { operator::View => described files lines moved }
 items! { operator::clock => START epoch_millis stamp }
 items! { operator::describe => Described answers describe }
 items! { operator::describe::Described => Lines NoBroker NoAnswer }
 items! { operator::evidence => Contradiction Mistake OffsetEntry PartitionLine TopicLine read_describe read_epochs
-    read_offsets read_partition read_topic }
+read_offsets read_partition read_topic }
 items! { operator::evidence::Contradiction => NamedTwice NoReplica LeaderOutsideIsr InIsrAndElr }
 fields! { operator::evidence::Mistake => line found expected }
 fields! { operator::evidence::OffsetEntry => topic partition offset }
@@ -336,17 +336,17 @@ items! { operator::topic => Topic id_of }
 fields! { operator::topic::Topic => name id }
 associated! { operator::topic::Topic => named partition }
 items! { scenario => Action ConfigChange Counted ElectionKind Expected Parsed Produce Scenario ScriptError SettingError
-    Start StartReplica Step When from_json nearest parse parse_bytes parse_with_lines print print_action print_step
-    to_json }
+Start StartReplica Step When from_json nearest parse parse_bytes parse_with_lines print print_action print_step
+to_json }
 items! { scenario::check => Fault MAX_STEPS MAX_TITLE Place action_words check }
 fields! { scenario::check::Fault => place found expected }
 items! { scenario::check::Place => Title Start Replica Step }
 items! { scenario::error => Counted Expected ScriptError SettingError }
 items! { scenario::error::Counted => Bytes Steps Records Duration Characters }
 items! { scenario::error::Expected => Statement Action SettingName NameAndValue OneOf Words Argument Number Time
-    BrokerId BrokerList Node BrokerOr Racks Rack TwoNodes BrokerOf ReplicaOf AllReplicas KafkaVersion Name Title
-    LogRanges EpochStarts EndOfLine ClosingQuote EarlierCall UnusedName SameRecords Once BeforeSteps AfterStart
-    NotBefore OffsetUpTo AtMost LeaderInIsr NotInIsr EpochUpTo Down Utf8 Json JsonSyntax }
+BrokerId BrokerList Node BrokerOr Racks Rack TwoNodes BrokerOf ReplicaOf AllReplicas KafkaVersion Name Title
+LogRanges EpochStarts EndOfLine ClosingQuote EarlierCall UnusedName SameRecords Once BeforeSteps AfterStart
+NotBefore OffsetUpTo AtMost LeaderInIsr NotInIsr EpochUpTo Down Utf8 Json JsonSyntax }
 fields! { scenario::error::ScriptError => line column length path found expected instead }
 fields! { scenario::error::SettingError => found expected instead }
 associated! { scenario::error::SettingError => new }
@@ -361,14 +361,14 @@ fields! { scenario::parser::Parsed => scenario step_lines }
 items! { scenario::printer => print print_action print_step }
 items! { scenario::time => LONGEST print read }
 items! { scenario::trace => Ack End Known LogEntry MAX_BYTES Observation PartitionRecord StepResult Trace TraceStep read
-    }
+}
 items! { scenario::trace::Ack => Pending Success Error NoneExpected ConnectionClosed NoAnswer NoLeader }
 items! { scenario::trace::End => At NoLeader NoAnswer Error }
 fields! { scenario::trace::Known => state unknown }
 associated! { scenario::trace::Known => at_start after }
 fields! { scenario::trace::LogEntry => record epoch }
 fields! { scenario::trace::Observation => leader leader_epoch partition_epoch isr elr last_known_elr recovery leo hw
-    epochs logs fenced running consumer_end read_committed_end acks }
+epochs logs fenced running consumer_end read_committed_end acks }
 associated! { scenario::trace::Observation => merge names }
 fields! { scenario::trace::PartitionRecord => kind leader leader_epoch partition_epoch isr elr last_known_elr recovery }
 items! { scenario::trace::StepResult => NoBroker Done Produced Consumed Listed EpochEnd }
@@ -376,23 +376,23 @@ fields! { scenario::trace::Trace => id title kafka recorded settings start parti
 associated! { scenario::trace::Trace => scenario last_scenario_steps }
 fields! { scenario::trace::TraceStep => index word actions at observed varies result rounds_possible }
 items! { scenario::value => AWAIT_LIMIT Action ConfigChange ElectionKind Produce Scenario Start StartReplica Step
-    StepOutcome When }
+StepOutcome When }
 items! { scenario::value::Action => Produce Fetch PauseFetch ResumeFetch SlowFetch LimitFetch CatchUp Stop Kill
-    PowerLoss Start Bounce Isolate Heal HealAll CutController HealController Cut HealLink Slow Hold Release LoseNext
-    KillController StartController HoldAlterPartition ReleaseAlterPartition LoseAlterPartitionResponse Fence Unfence
-    HoldMetadata DeliverMetadata Elect SetConfig ProposeIsr IsrCheck Consume ListOffset EpochEnd TransactionBegin
-    TransactionEnd AwaitFenced AwaitUnfenced AwaitIsr AwaitAck Wait Check }
+PowerLoss Start Bounce Isolate Heal HealAll CutController HealController Cut HealLink Slow Hold Release LoseNext
+KillController StartController HoldAlterPartition ReleaseAlterPartition LoseAlterPartitionResponse Fence Unfence
+HoldMetadata DeliverMetadata Elect SetConfig ProposeIsr IsrCheck Consume ListOffset EpochEnd TransactionBegin
+TransactionEnd AwaitFenced AwaitUnfenced AwaitIsr AwaitAck Wait Check }
 fields! { scenario::value::Produce => records acks to timeout id producer sequence retry_of lose_request lose_response
-    transactional }
+transactional }
 fields! { scenario::value::Scenario => title settings start steps }
 fields! { scenario::value::Start => leader leader_epoch partition_epoch isr elr last_known_elr recovery replicas
-    open_transaction }
+open_transaction }
 fields! { scenario::value::StartReplica => broker log log_start epochs hw down clean }
 fields! { scenario::value::Step => when action }
 items! { scenario::value::StepOutcome => Done NeverHappened Error Impossible }
 items! { scenario::value::When => At After Settled }
 items! { sim => ActiveStep Due EVENT_LIMIT Gate Instant MessageRecord Network Progress RecordVerdict Recorder Run
-    Simulation State StepRecord TAIL_LIMIT Verdict latest_at_leader message_is_idle run run_watched verdict }
+Simulation State StepRecord TAIL_LIMIT Verdict latest_at_leader message_is_idle run run_watched verdict }
 fields! { sim::ActiveStep => step began deadline }
 items! { sim::Due => Arrival Broken Coordinator Timer }
 fields! { sim::Gate => held rounds lose_responses in_round waiting }
@@ -400,12 +400,12 @@ fields! { sim::Instant => at position }
 fields! { sim::MessageRecord => id message sent_at sent_event arrived_at end_event }
 fields! { sim::Network => gates }
 associated! { sim::Network => new send arrival is_cut is_outstanding forget node_died cut_link heal_link cuts slow
-    hold_link release_link lose_next hold_alter_partition release_alter_partition holds_alter_partition
-    lose_alter_partition_response hold_metadata release_metadata lose_request_of lose_response_of }
+hold_link release_link lose_next hold_alter_partition release_alter_partition holds_alter_partition
+lose_alter_partition_response hold_metadata release_metadata lose_request_of lose_response_of }
 fields! { sim::Progress => next active done_at next_record named producers transaction transactions }
 fields! { sim::Recorder => events messages steps last_significant }
 associated! { sim::Recorder => counting of_facts keeps_all take_lists keep_lists event_count begin trigger sent arrived
-    lost step_began step_done held }
+lost step_began step_done held }
 fields! { sim::Run => scenario events messages steps end cut_off }
 associated! { sim::Run => events_before after end last_event at last }
 fields! { sim::Simulation => scenario cluster network agenda progress now controller_found_at }
@@ -431,13 +431,13 @@ fields! { sim::matrix::Toggles => acks min_insync_replicas unclean_leader_electi
 associated! { sim::matrix::Toggles => of apply }
 items! { sim::matrix::Worst => Lost Duplicated Unavailable Refused Safe }
 items! { sim::replay => Difference StepComparison TICK_PHASES observe replay replay_best replay_observed replay_watched
-    replay_with }
+replay_with }
 fields! { sim::replay::Difference => name recorded model }
 fields! { sim::replay::StepComparison => step at compared differences model }
 items! { sim::verdict => AppendFact RecordVerdict Since Unavailable Verdict }
 fields! { sim::verdict::AppendFact => broker offset epoch since }
 fields! { sim::verdict::RecordVerdict => record send sent appended acknowledged refused last_outcome committed visible
-    lost duplicated unknown in_final_log }
+lost duplicated unknown in_final_log }
 associated! { sim::verdict::RecordVerdict => is_refused }
 fields! { sim::verdict::Since => at event }
 items! { sim::verdict::Unavailable => NoLeader LeaderDown BelowMinIsr }
@@ -446,5 +446,5 @@ associated! { sim::verdict::Verdict => acknowledged_lost lost }
 items! { sim::waits => Fact Wait waits }
 items! { sim::waits::Fact => Acknowledged Committed Visible }
 items! { sim::waits::Wait => NotProduced NoPromise NothingToAsk Backoff RequestOnItsWay AnswerOnItsWay Refused
-    NothingSent NoAnswer InNoLog NoLeader LeaderDown LeaderNotReady NotInLeadersLog BelowMinIsr BeforeEpochStart
-    PositionsUnknown Lacking NotTold NextLook NotCommitted OpenTransaction Aborted FollowersHw }
+NothingSent NoAnswer InNoLog NoLeader LeaderDown LeaderNotReady NotInLeadersLog BelowMinIsr BeforeEpochStart
+PositionsUnknown Lacking NotTold NextLook NotCommitted OpenTransaction Aborted FollowersHw }

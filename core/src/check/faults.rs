@@ -8,7 +8,7 @@
 use super::ghosts::Ghosts;
 use super::property::{Property, PropertySet};
 use crate::kafka::cluster::Cluster;
-use crate::kafka::event::{Election, Event, EventKind, Stop};
+use crate::kafka::event::{ChangeReason, Election, Event, EventKind, Stop};
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch};
 use crate::kafka::message::Node;
 use crate::kafka::rules::{ControllerKind, Rules, Truncation};
@@ -63,6 +63,8 @@ pub struct Faults {
     /// A produce call named its own sequence number: a broker that saw it before answers "success" for another batch.
     pub own_sequence: bool,
     crashed: BrokerSet,
+    /// Retention ran, and may have deleted the batches by which a replica recognises a retry.
+    records_deleted: bool,
     leader: Option<BrokerId>,
 }
 
@@ -93,6 +95,7 @@ impl Faults {
             own_producer: false,
             own_sequence: false,
             crashed: BrokerSet::new(),
+            records_deleted: false,
             leader: partition.leader,
         }
     }
@@ -120,8 +123,33 @@ impl Faults {
             } => self.note_unproved(*broker),
             EventKind::ProduceAnswered { retry: true, .. } => self.sent_again = true,
             EventKind::PartitionChanged {
-                after, election, ..
+                before,
+                after,
+                election,
+                reason,
             } => {
+                // The effective min ISR is capped at the number of replicas, which a reassignment changes.
+                let fewest = u32::try_from(before.replicas.len().min(after.replicas.len()))
+                    .unwrap_or(u32::MAX);
+                if before.replicas.len() != after.replicas.len()
+                    && fewest < scenario.settings.min_insync_replicas
+                {
+                    self.min_isr_changed = true;
+                    self.least_min_isr = self.least_min_isr.min(fewest);
+                }
+                self.isr_forced |= *reason == ChangeReason::ReassignmentCancelled
+                    && !after.isr.minus(&before.isr).is_empty();
+                // Dropping ISR members deletes copies that min ISR counted on.
+                if before
+                    .isr
+                    .union(&before.elr)
+                    .iter()
+                    .any(|b| !after.replicas.contains(&b))
+                {
+                    let left = u32::try_from(after.isr.len()).unwrap_or(u32::MAX);
+                    self.least_min_isr = self.least_min_isr.min(left);
+                }
+
                 self.leader = after.leader;
                 self.leader_moved |= after.leader_epoch != self.first_epoch;
                 self.unclean_election |= *election == Election::Unclean;
@@ -148,6 +176,15 @@ impl Faults {
             Action::Start {
                 clean: Some(true), ..
             } => self.false_proof = true,
+            Action::Wipe(broker) => {
+                self.stopped = true;
+                self.tail_lost = true;
+                if self.crashed.insert(*broker) {
+                    self.unclean_shutdowns = self.unclean_shutdowns.saturating_add(1);
+                }
+            }
+            Action::Retention(_) => self.records_deleted = true,
+            Action::Freeze(_) | Action::Blackhole(_) => self.metadata_late = true,
             Action::ProposeIsr(_) => self.isr_forced = true,
             Action::HoldMetadata(_)
             | Action::Slow {
@@ -305,6 +342,7 @@ fn appends_once(settings: &Settings, faults: &Faults) -> bool {
     settings.idempotence_in_force()
         && settings.max_in_flight <= 5
         && !faults.own_producer
+        && !faults.records_deleted
         && !faults.own_sequence
         && !faults.start_section
         && nothing_lost(settings, faults)

@@ -4,7 +4,7 @@
 use super::intervals::Intervals;
 use crate::kafka::broker::{Broker, Role};
 use crate::kafka::cluster::Cluster;
-use crate::kafka::event::{Event, EventKind, Outcome};
+use crate::kafka::event::{Event, EventKind, Incident, Outcome};
 use crate::kafka::ids::{BrokerId, LeaderEpoch};
 use crate::kafka::log::Log;
 use crate::kafka::settings::Acks;
@@ -15,6 +15,8 @@ use std::collections::BTreeMap;
 pub struct Ghosts {
     /// The records whose producer was told "success" (never those of acks=0, which is told nothing).
     pub acked: Intervals,
+    /// The records that retention deleted, which no replica has to keep.
+    pub deleted: Intervals,
     /// Some of them with acks=1.
     pub acked_by_leader_alone: bool,
     /// The longest sequence of records that leaders exposed below their HWs. A leader is whoever believes to be one:
@@ -44,6 +46,20 @@ impl Ghosts {
 
     /// Notes what the producer was told.
     pub fn hear(&mut self, cluster: &Cluster, event: &Event) {
+        if let EventKind::Incident {
+            what: Incident::LogStartMoved(start),
+            ..
+        } = event.kind
+        {
+            let gone = self
+                .visible
+                .batches()
+                .iter()
+                .filter_map(|batch| Intervals::of_batch(&batch.up_to(start)?));
+            for (first, end) in gone {
+                self.deleted.insert(first, end);
+            }
+        }
         let EventKind::ProduceAnswered {
             send,
             outcome: Outcome::Ok(_),

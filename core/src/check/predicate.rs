@@ -12,7 +12,11 @@ use crate::kafka::log::Log;
 /// The properties that are false in this state.
 pub fn violated(cluster: &Cluster, ghosts: &Ghosts) -> PropertySet {
     let held: Vec<(&Broker, Intervals)> = replicas(cluster)
-        .map(|broker| (broker, Intervals::of_log(&broker.log)))
+        .map(|broker| {
+            let mut records = Intervals::of_log(&broker.log);
+            records.add(&ghosts.deleted);
+            (broker, records)
+        })
         .collect();
     let mut broken = PropertySet::EMPTY;
     let mut note = |property: Property, holds: bool| {

@@ -206,6 +206,8 @@ pub struct Unaskable {
     pub expected: &'static str,
 }
 
+impl std::error::Error for Unaskable {}
+
 impl core::fmt::Display for Unaskable {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         write!(f, "{}; expected {}", self.found, self.expected)

@@ -2,6 +2,7 @@
 //!
 //! The same seed gives the same scenario on every machine and for ever, as long as this module stays as it is.
 
+mod incident;
 mod network_step;
 mod setting;
 mod start;
@@ -9,7 +10,7 @@ mod step;
 
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use crate::kafka::settings::Settings;
-use crate::scenario::{Scenario, Step, When};
+use crate::scenario::{Action, Scenario, Step, When};
 
 /// SplitMix64 (Steele, Lea, Flood 2014): short, without state beyond one number, good enough to choose with.
 #[derive(Clone, Debug)]
@@ -74,6 +75,8 @@ struct Draft {
     transaction: bool,
     /// The brokers that a step took down and none brought back.
     down: BrokerSet,
+    /// Steps that end the incidents in progress.
+    remedies: Vec<Action>,
 }
 
 impl Draft {
@@ -140,6 +143,7 @@ pub fn scenario(seed: u64) -> Scenario {
         longest: 0,
         transaction: false,
         down: BrokerSet::new(),
+        remedies: Vec::new(),
     };
     let start = if draft.random.once_in(8) {
         Some(start::start(&mut draft))

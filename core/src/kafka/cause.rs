@@ -419,6 +419,20 @@ rules! {
     HwCheckpoint: "ReplicaManager.checkpointHighWatermarks", None;
     /// Records that were not flushed are gone.
     PowerLoss: "log.flush.interval.messages", None;
+    /// Retention moves the leader's log start.
+    Retention: "UnifiedLog.deleteOldSegments", None;
+    /// A follower adopts its leader's log start.
+    FollowerLogStart: "ReplicaFetcherThread.processPartitionData", None;
+    /// A broker deletes a replica that is no longer assigned to it.
+    StopReplica: "ReplicaManager.stopPartitions", None;
+    /// A whole log is gone, with its checkpoints.
+    LogDeleted: "UnifiedLog.delete", None;
+    /// A reassignment starts or is cancelled.
+    Reassignment: "ReplicationControlManager.alterPartitionReassignments", Some(455);
+    /// The log has no state for a producer that does not start at sequence 0.
+    UnknownProducer: "ProducerAppendInfo.checkSequence", Some(360);
+    /// A starting broker could not register in time.
+    RegistrationTimeout: "initial.broker.registration.timeout.ms", Some(631);
     /// A broker registers.
     Registration: "ClusterControlManager.registerBroker", Some(631);
     /// A registration while the old session is valid.

@@ -5,8 +5,8 @@ use super::event::Election;
 use super::ids::{BrokerId, BrokerSet};
 use super::partition::{PartitionState, Recovery};
 use super::partition_change::PartitionChange;
-use super::reassignment::maybe_complete_reassignment;
-use super::rules::{LastKnownLeader, Rules};
+use super::reassignment;
+use super::rules::{ControllerKind, LastKnownLeader, Rules};
 
 /// `PartitionChangeBuilder.Election`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -217,11 +217,12 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         };
         // 4.0 forgot to look whether it is live (KAFKA-19522).
         let live = (self.acceptable)(*leader) || !self.rules.last_known_leader_must_be_live;
-        live.then_some(*leader)
+        (live && self.target_replicas.contains(leader)).then_some(*leader)
     }
 
     fn complete_reassignment(&mut self) {
-        let Some(done) = maybe_complete_reassignment(
+        let Some(done) = reassignment::complete(
+            self.rules.reassignment,
             &self.target_replicas,
             &self.target_adding,
             &self.target_removing,
@@ -245,7 +246,10 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
             self.target_last_known_elr.clear();
             return;
         }
-        let candidates = self.target_elr.union(&self.partition.isr);
+        let members = self.target_elr.iter().chain(self.partition.isr.iter());
+        let candidates: BrokerSet = members
+            .filter(|b| self.target_replicas.contains(b))
+            .collect();
         self.target_elr = candidates
             .minus(&self.target_isr)
             .minus(&self.unclean_shutdown);
@@ -273,7 +277,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         }
         if result.unclean() {
             change.isr = Some(alone);
-            if self.partition.recovery != Recovery::Recovering {
+            if self.partition.recovery != Recovery::Recovering && self.rules.leader_recovery {
                 change.recovery = Some(Recovery::Recovering);
             }
         }
@@ -317,7 +321,10 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
     fn bump_epoch_for_isr_shrink(&self, change: &mut PartitionChange) {
         let Some(isr) = &change.isr else { return };
         let shrinks = self.partition.isr.iter().any(|b| !isr.contains(b));
-        if self.rules.leader_epoch_bump_on_isr_shrink && change.leader.is_none() && shrinks {
+        // With ZooKeeper, a shrink by the leader changes only the znode version.
+        let bumps = self.rules.leader_epoch_bump_on_isr_shrink
+            && self.rules.controller == ControllerKind::KRaft;
+        if bumps && change.leader.is_none() && shrinks {
             change.leader = Some(self.partition.leader);
         }
     }

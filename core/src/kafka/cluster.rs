@@ -342,6 +342,12 @@ impl Cluster {
                     b.register(sink);
                 }
             }),
+            Timer::RegistrationTimeout {
+                broker,
+                incarnation,
+            } => self.with_broker(now, broker, |b, _| {
+                b.registration_timed_out(incarnation, sink)
+            }),
             Timer::AlterPartition {
                 broker,
                 incarnation,
@@ -396,7 +402,10 @@ impl Cluster {
                     settings.unclean_election_interval
                 }
                 _ => {
-                    if controller.running && settings.auto_leader_rebalance {
+                    if controller.running
+                        && settings.auto_leader_rebalance
+                        && rules.leader_rebalance
+                    {
                         controller.periodic_preferred(rules, settings, now, sink);
                     }
                     settings.leader_imbalance_check_interval

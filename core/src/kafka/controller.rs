@@ -17,6 +17,7 @@ mod explain;
 mod fencing;
 mod heartbeat;
 pub mod min_isr_levels;
+mod reassignment;
 mod registration;
 #[cfg(test)]
 mod tests;
@@ -337,7 +338,7 @@ impl Controller {
 
     /// Whether the topic's config lets ISR and leader events elect uncleanly.
     fn unclean_enabled(&self, rules: &Rules) -> bool {
-        self.config.unclean_leader_election && rules.unclean_election_config
+        self.config.unclean_leader_election && rules.reads_unclean_config()
     }
 
     /// The election that ISR and leader events hold: unclean when the topic allows it.
@@ -406,7 +407,7 @@ impl Controller {
 /// Whether a request is answered although no controller runs: a leader's write of its ISR goes to ZooKeeper itself; the
 /// controller tells of it when it is back (rules 5.8).
 pub fn is_kept_without_controller(rules: &Rules, body: &Body) -> bool {
-    rules.controller == ControllerKind::ZooKeeper && matches!(body, Body::AlterPartitionRequest(_))
+    rules.leader_writes_isr() && matches!(body, Body::AlterPartitionRequest(_))
 }
 
 /// The reason, for a change that an action of the broker caused.

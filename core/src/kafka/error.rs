@@ -34,6 +34,8 @@ errors! {
     LeaderNotAvailable = 5 "LEADER_NOT_AVAILABLE";
     /// This broker does not lead the partition.
     NotLeaderOrFollower = 6 "NOT_LEADER_OR_FOLLOWER";
+    /// The name of error 6 before Kafka 2.6.
+    NotLeaderForPartition = 6 "NOT_LEADER_FOR_PARTITION";
     /// The request waited longer than its timeout.
     RequestTimedOut = 7 "REQUEST_TIMED_OUT";
     /// The connection broke before an answer arrived.
@@ -90,6 +92,12 @@ errors! {
     IneligibleReplica = 107 "INELIGIBLE_REPLICA";
     /// The change was written and moved the leader.
     NewLeaderElected = 108 "NEW_LEADER_ELECTED";
+    /// The assignment is invalid, or reverting it would need an unclean election.
+    InvalidReplicaAssignment = 39 "INVALID_REPLICA_ASSIGNMENT";
+    /// There is no reassignment to cancel.
+    NoReassignmentInProgress = 85 "NO_REASSIGNMENT_IN_PROGRESS";
+    /// ZooKeeper still holds the node of the broker's previous session. The code is ZooKeeper's.
+    NodeExists = -110 "NodeExistsException";
     /// An answer of a broker this model has no finer word for.
     UnknownServerError = -1 "UNKNOWN_SERVER_ERROR";
 }
@@ -100,6 +108,14 @@ impl KafkaError {
         KafkaError::ALL.iter().copied().find(|e| e.name() == name)
     }
 
+    /// Whether this is error 6, under either name.
+    pub fn is_not_leader(self) -> bool {
+        matches!(
+            self,
+            KafkaError::NotLeaderOrFollower | KafkaError::NotLeaderForPartition
+        )
+    }
+
     /// Whether a producer sends the batch again on this answer (rules 4.2).
     pub fn retriable(self) -> bool {
         matches!(
@@ -107,6 +123,7 @@ impl KafkaError {
             KafkaError::RequestTimedOut
                 | KafkaError::NetworkException
                 | KafkaError::NotLeaderOrFollower
+                | KafkaError::NotLeaderForPartition
                 | KafkaError::LeaderNotAvailable
                 | KafkaError::NotEnoughReplicas
                 | KafkaError::NotEnoughReplicasAfterAppend
@@ -136,3 +153,5 @@ impl fmt::Display for KafkaError {
         f.write_str(self.name())
     }
 }
+
+impl std::error::Error for KafkaError {}

@@ -28,6 +28,16 @@ pub struct Event {
     pub idle: bool,
 }
 
+impl Event {
+    /// Whether this is a follower's truncation check that keeps its whole log.
+    pub fn removes_nothing(&self) -> bool {
+        let EventKind::Diverged { broker, cut, .. } = self.kind else {
+            return false;
+        };
+        matches!(self.cause.value(Quantity::Leo(broker)), Some(Value::Offset(Some(leo))) if cut >= *leo)
+    }
+}
+
 /// How a broker's process ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Stop {
@@ -37,6 +47,25 @@ pub enum Stop {
     Kill,
     /// The unflushed tail is gone: the log ends at this offset.
     PowerLoss(Offset),
+}
+
+/// A change to a broker's process, network or disk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Incident {
+    /// The process is paused, as in a long garbage collection.
+    Frozen,
+    /// The process runs again.
+    Thawed,
+    /// No packet reaches or leaves the broker, and no connection closes.
+    Blackholed,
+    /// The network works again.
+    Reconnected,
+    /// The disk was replaced with an empty one.
+    DiskWiped,
+    /// The replica was deleted because it is no longer assigned to the broker.
+    ReplicaDeleted,
+    /// The records before this offset were deleted.
+    LogStartMoved(Offset),
 }
 
 /// What an ISR proposal wants.
@@ -82,6 +111,10 @@ pub enum ChangeReason {
     ElrCleared,
     /// The script named the winner.
     NamedElection(BrokerId),
+    /// A reassignment was requested.
+    Reassignment,
+    /// A reassignment was cancelled.
+    ReassignmentCancelled,
 }
 
 /// How the leader of a change was chosen.
@@ -172,6 +205,13 @@ pub enum EventKind {
         leo: Offset,
         /// The leader's LEO.
         leader_leo: Offset,
+    },
+    /// A broker's process, network or disk changed.
+    Incident {
+        /// The broker.
+        broker: BrokerId,
+        /// The change.
+        what: Incident,
     },
     /// The controller's process ended.
     ControllerStopped,

@@ -46,6 +46,7 @@ impl Broker {
             return self.send_elsewhere(request, from, fetch, replica, sink);
         }
         let mut read = self.read(fetch, context);
+        let new_hw = self.has_new_hw_for(fetch, context);
         if let (Ok(found), Some(follower)) = (&read, fetch.replica)
             && found.diverging.is_none()
         {
@@ -58,6 +59,7 @@ impl Broker {
             Err(_) => true,
             Ok(found) => {
                 found.diverging.is_some()
+                    || new_hw
                     || fetch.max_wait == Millis(0)
                     || bytes(&found.batches, context) >= fetch.min_bytes
             }
@@ -99,6 +101,13 @@ impl Broker {
         self.complete_parked_fetches(context, sink);
     }
 
+    /// Whether a follower's fetch completes because the HW advanced (`followerNeedsHwUpdate`, 2.4 and 2.5).
+    fn has_new_hw_for(&self, fetch: &FetchRequest, context: &Context<'_>) -> bool {
+        let state = || self.leader()?.followers.get(&fetch.replica?);
+        context.rules().hw_wakes_follower_fetch
+            && state().is_some_and(|state| state.last_sent_hw < self.log.hw())
+    }
+
     /// Reads for a fetch without changing anything (`Partition.readRecords`, rules 2.2).
     ///
     /// # Errors
@@ -108,22 +117,25 @@ impl Broker {
         fetch: &FetchRequest,
         context: &Context<'_>,
     ) -> Result<FetchRead, KafkaError> {
-        self.check_epoch(fetch.current_leader_epoch)?;
-        let needs_leader = fetch.replica.is_some() || !fetch.client_metadata;
+        let rules = context.rules();
+        self.check_epoch(fetch.current_leader_epoch)
+            .map_err(|error| rules.rename(error))?;
+        let needs_leader =
+            fetch.replica.is_some() || !fetch.client_metadata || !rules.follower_reads;
         let serves = match &self.role {
             Role::Leader(_) => true,
             Role::Follower(_) => !needs_leader,
             Role::None => false,
         };
         if !serves {
-            return Err(KafkaError::NotLeaderOrFollower);
+            return Err(rules.not_leader_error);
         }
         if let (Some(follower), Some(leader)) = (fetch.replica, self.leader())
             && !leader.followers.contains_key(&follower)
         {
             return Err(match fetch.current_leader_epoch {
                 Some(_) => KafkaError::UnknownLeaderEpoch,
-                None => KafkaError::NotLeaderOrFollower,
+                None => rules.not_leader_error,
             });
         }
         let (leo, log_start) = (self.log.leo(), self.log.log_start());
@@ -211,6 +223,9 @@ impl Broker {
             broker_epoch: fetch.broker_epoch,
         };
         let changed = state.update(position, leo, context.now, registered)?;
+        if context.rules().hw_wakes_follower_fetch && fetch.max_wait > Millis(0) {
+            state.last_sent_hw = self.log.hw();
+        }
         let caught_up = state.last_caught_up;
         if changed {
             let by_previous_fetch = fetch.fetch_offset < leo && previous.0 != caught_up;
@@ -362,6 +377,7 @@ impl Broker {
                 Err(_) => true,
                 Ok(found) => {
                     found.diverging.is_some()
+                        || self.has_new_hw_for(&wait.fetch, context)
                         || wait.fetch.fetch_offset > self.bound(&wait.fetch)
                         || bytes(&found.batches, context) >= wait.fetch.min_bytes
                 }

@@ -136,7 +136,7 @@ impl Broker {
                 )
             });
         }
-        self.log.raise_log_start(response.log_start);
+        self.advance_log_start(response.log_start, Rule::FollowerLogStart, context, sink);
         // A consumer that reads from this follower is bounded by its HW (KIP-392).
         if to != from {
             self.complete_parked_fetches(context, sink);

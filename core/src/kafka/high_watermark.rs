@@ -192,12 +192,13 @@ impl Broker {
     pub(super) fn refuse_parked_produce<S: Sink>(
         &mut self,
         parked: Vec<ParkedProduce>,
+        context: &Context<'_>,
         sink: &mut S,
     ) {
         for mut produce in parked {
             produce.status.check(EnoughReplicas {
                 enough: false,
-                error: Some(KafkaError::NotLeaderOrFollower),
+                error: Some(context.rules().not_leader_error),
             });
             let cause = || {
                 Cause::of(Rule::DelayedProduceNotLeader)

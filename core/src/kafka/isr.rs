@@ -273,7 +273,17 @@ impl Broker {
                     None
                 };
                 if let Some(error) = misfit {
-                    return self.alter_partition_failed(error, context, sink);
+                    pending.stuck = true;
+                    sink.event(|| {
+                        (
+                            EventKind::IsrAnswered {
+                                leader: id,
+                                result: Err(error),
+                            },
+                            Cause::of(Rule::AlterPartitionAnswer),
+                        )
+                    });
+                    return;
                 }
                 leader.committed_isr = response.isr.clone();
                 leader.partition_epoch = response.partition_epoch;
@@ -355,8 +365,9 @@ fn sink_cause<S: Sink>(sink: &S, make: impl FnOnce() -> Cause) -> Cause {
 
 /// Who took the leader's proposal: the controller, or ZooKeeper (rules 5.8).
 fn answered_by(context: &Context<'_>) -> Rule {
-    match context.rules().controller {
-        ControllerKind::ZooKeeper => Rule::ZooKeeperIsr,
-        ControllerKind::KRaft => Rule::AlterPartitionAnswer,
+    if context.rules().leader_writes_isr() {
+        Rule::ZooKeeperIsr
+    } else {
+        Rule::AlterPartitionAnswer
     }
 }

@@ -29,6 +29,8 @@ pub struct FollowerState {
     pub last_fetch_leader_leo: Option<Offset>,
     /// Whether it has fetched from this leader.
     pub fetched: bool,
+    /// The HW read for its last fetch; tracked only where a new HW completes a waiting fetch.
+    pub last_sent_hw: Offset,
     /// The broker epoch of its last fetch; none = -1 or not fetched.
     pub broker_epoch: Option<BrokerEpoch>,
 }
@@ -105,6 +107,7 @@ impl Default for FollowerState {
             last_fetch: None,
             last_fetch_leader_leo: Some(Offset(0)),
             fetched: false,
+            last_sent_hw: Offset(0),
             broker_epoch: None,
         }
     }
@@ -113,10 +116,11 @@ impl Default for FollowerState {
 impl FollowerState {
     /// Whether it is caught up (`ReplicaState.isCaughtUp`, rules 3.1).
     pub fn is_caught_up(&self, leader_leo: Offset, now: Millis, lag_time_max: Millis) -> bool {
-        self.leo == Some(leader_leo)
-            || self
-                .last_caught_up
-                .is_some_and(|at| now.since(at) <= lag_time_max)
+        self.leo == Some(leader_leo) || self.caught_up_within(now, lag_time_max)
+    }
+
+    fn caught_up_within(&self, now: Millis, time: Millis) -> bool {
+        self.last_caught_up.is_some_and(|at| now.since(at) <= time)
     }
 
     /// Notes a fetch (`Replica.updateFetchStateOrThrow`, rules 2.3); true when its LEO changed. `registered` is the broker
@@ -278,8 +282,9 @@ impl Leader {
                 let Some(state) = self.followers.get(member) else {
                     return true;
                 };
-                let late =
-                    !state.is_caught_up(leo, context.now, context.settings.replica_lag_time_max);
+                let idle = context.rules().idle_follower_stays && state.leo == Some(leo);
+                let late = !idle
+                    && !state.caught_up_within(context.now, context.settings.replica_lag_time_max);
                 // KIP-16 removed this: so many records behind, however fresh the follower is.
                 let far =
                     by_count.is_some_and(|most| leo.since(state.leo.unwrap_or_default()) > most);

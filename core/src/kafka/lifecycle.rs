@@ -10,11 +10,15 @@ use super::message::{
     Body, HeartbeatRequest, HeartbeatResponse, MetadataImage, Node, RegistrationRequest,
     RegistrationResponse,
 };
+use super::rules::ControllerKind;
 use super::sink::{Sink, Timer};
 
-/// The first wait before a refused registration is tried again; it doubles up to the heartbeat interval
+/// The first wait before a refused registration is tried again; it doubles up to the session timeout
 /// (`BrokerLifecycleManager`).
 const REGISTRATION_BACKOFF: Millis = Millis(100);
+
+/// `initial.broker.registration.timeout.ms`.
+const REGISTRATION_TIMEOUT: Millis = Millis(60_000);
 
 impl Broker {
     /// The process ends without telling anybody. What is on its disk stays, or loses the tail that was not flushed.
@@ -25,11 +29,12 @@ impl Broker {
         let how = keep.map_or(Stop::Kill, Stop::PowerLoss);
         let checkpointed = self.checkpointed_hw(context);
         self.clean_shutdown = None;
-        self.end_process(how, checkpointed, sink);
+        let rule = keep.map_or(Rule::Script, |_| Rule::PowerLoss);
+        self.end_process(how, rule, checkpointed, sink);
     }
 
     /// The process ends: what is in memory is gone.
-    fn end_process<S: Sink>(&mut self, how: Stop, checkpointed: Offset, sink: &mut S) {
+    fn end_process<S: Sink>(&mut self, how: Stop, rule: Rule, checkpointed: Offset, sink: &mut S) {
         self.process = Process::Down;
         self.role = Role::None;
         self.parked_fetches.clear();
@@ -41,11 +46,6 @@ impl Broker {
         }
         let leo = self.log.leo();
         sink.event(|| {
-            let rule = if matches!(how, Stop::PowerLoss(_)) {
-                Rule::PowerLoss
-            } else {
-                Rule::Script
-            };
             let mut cause = Cause::of(rule).number(Quantity::Leo(self.id), leo);
             if let Stop::PowerLoss(keep) = how {
                 cause = cause.number(Quantity::KeepLeo, keep);
@@ -104,7 +104,32 @@ impl Broker {
                 incarnation: self.incarnation,
             },
         );
+        if context.rules().controller == ControllerKind::KRaft {
+            sink.timer(
+                context.now.plus(REGISTRATION_TIMEOUT),
+                Timer::RegistrationTimeout {
+                    broker: self.id,
+                    incarnation: self.incarnation,
+                },
+            );
+        }
         self.register(sink);
+    }
+
+    /// Shuts down if the broker has not registered yet (`BrokerLifecycleManager.RegistrationTimeoutEvent`).
+    pub(super) fn registration_timed_out<S: Sink>(&mut self, incarnation: u32, sink: &mut S) {
+        if self.incarnation == incarnation
+            && self.process == Process::Registering
+            && !self.announced
+        {
+            self.fail_startup(Rule::RegistrationTimeout, sink);
+        }
+    }
+
+    /// Exits without a broker epoch, so the next start cannot prove a clean shutdown.
+    fn fail_startup<S: Sink>(&mut self, rule: Rule, sink: &mut S) {
+        self.clean_shutdown = None;
+        self.end_process(Stop::Clean, rule, self.log.hw(), sink);
     }
 
     /// Sends the registration, unless it is registered already.
@@ -159,12 +184,22 @@ impl Broker {
                 let image = std::mem::take(&mut self.metadata);
                 self.apply_metadata(context, &image, sink);
             }
+            Some(Err(KafkaError::NodeExists)) => {
+                self.fail_startup(Rule::DuplicateRegistration, sink)
+            }
             _ => {
                 let doubled =
                     REGISTRATION_BACKOFF.0 << self.registration_attempts.saturating_sub(1).min(16);
-                let wait = Millis(doubled.min(context.settings.heartbeat_interval.0).max(1));
+                let wait = if response.is_none() {
+                    // The request stays queued while the connection is retried.
+                    Millis(doubled).min(context.settings.heartbeat_interval)
+                } else if context.rules().steady_registration_retry {
+                    context.settings.heartbeat_interval
+                } else {
+                    Millis(doubled).min(context.settings.session_timeout)
+                };
                 sink.timer(
-                    context.now.plus(wait),
+                    context.now.plus(wait.max(Millis(1))),
                     Timer::Register {
                         broker: self.id,
                         incarnation: self.incarnation,
@@ -285,7 +320,7 @@ impl Broker {
     fn stop_now<S: Sink>(&mut self, sink: &mut S) {
         self.clean_shutdown = self.epoch;
         let hw = self.log.hw();
-        self.end_process(Stop::Clean, hw, sink);
+        self.end_process(Stop::Clean, Rule::Script, hw, sink);
     }
 
     /// The process stops and starts with its log, unnoticed by anybody (the pre-registration era's bounce).

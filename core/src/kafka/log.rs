@@ -251,6 +251,11 @@ impl Log {
         let _ = self.delete_records(start);
     }
 
+    /// Forgets the producers whose records were all deleted.
+    pub fn evict_producers(&mut self) {
+        self.producers.evict_before(self.log_start);
+    }
+
     /// First offsets of the aborted transactions that lie in `from..to` (`UnifiedLog.collectAbortedTransactions`).
     pub fn aborted_transactions(&self, from: Offset, to: Offset) -> Vec<Offset> {
         self.producers

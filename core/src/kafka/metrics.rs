@@ -57,8 +57,10 @@ impl Broker {
 
     /// `UnderReplicated`: it leads, and a replica is missing from the committed ISR (`Partition.isUnderReplicated`).
     pub fn is_under_replicated(&self) -> bool {
+        // Replicas that a reassignment is adding do not count (KIP-352).
+        let adding = self.metadata.partition.adding.len();
         self.leader()
-            .is_some_and(|leader| leader.committed_isr.len() < leader.replicas.len())
+            .is_some_and(|leader| leader.committed_isr.len() + adding < leader.replicas.len())
     }
 
     /// How many members the committed ISR has; none when it does not lead.

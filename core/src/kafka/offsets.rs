@@ -46,7 +46,7 @@ impl Broker {
         };
         let answer = self.epoch_end(epoch, asked.current_leader_epoch, true);
         let body = Body::OffsetsForLeaderEpochResponse(OffsetsForLeaderEpochResponse {
-            error: answer.err(),
+            error: answer.err().map(|error| context.rules().rename(error)),
             asked: asked.epoch,
             request_leader_epoch: asked.current_leader_epoch,
             answer: answer.unwrap_or(DivergingEpoch {
@@ -67,9 +67,10 @@ impl Broker {
         asked: &ListOffsetsRequest,
         context: &Context<'_>,
     ) -> Result<Offset, KafkaError> {
-        self.check_epoch(asked.current_leader_epoch)?;
+        self.check_epoch(asked.current_leader_epoch)
+            .map_err(|error| context.rules().rename(error))?;
         let Some(leader) = self.leader() else {
-            return Err(KafkaError::NotLeaderOrFollower);
+            return Err(context.rules().not_leader_error);
         };
         if asked.replica.is_some() {
             return Ok(self.log.leo());

@@ -46,3 +46,19 @@ pub struct PartitionState {
     /// Replicas being removed by a reassignment.
     pub removing: Vec<BrokerId>,
 }
+
+impl PartitionState {
+    /// Whether a reassignment is in progress.
+    pub fn is_reassigning(&self) -> bool {
+        !self.adding.is_empty() || !self.removing.is_empty()
+    }
+
+    /// The replicas from before the reassignment in progress, or all if there is none.
+    pub fn original_replicas(&self) -> Vec<BrokerId> {
+        self.replicas
+            .iter()
+            .copied()
+            .filter(|b| !self.adding.contains(b))
+            .collect()
+    }
+}

@@ -30,7 +30,7 @@ impl Broker {
             return self.refuse_produce(
                 request,
                 produce,
-                KafkaError::NotLeaderOrFollower,
+                context.rules().not_leader_error,
                 cause,
                 sink,
             );
@@ -57,13 +57,16 @@ impl Broker {
         let epoch = leader.epoch;
         let batch = &produce.batch;
         let lso = self.log.lso();
-        match self
-            .log
-            .append_leader(batch.count, epoch, batch.producer, batch.payload)
-        {
+        let stamp = batch.producer.filter(|_| context.rules().idempotence);
+        let appended = self.check_known_producer(stamp, context).and_then(|()| {
+            self.log
+                .append_leader(batch.count, epoch, stamp, batch.payload)
+        });
+        match appended {
             Err(error) => {
                 let rule = match error {
                     KafkaError::InvalidProducerEpoch => Rule::ProducerEpochCheck,
+                    KafkaError::UnknownProducerId => Rule::UnknownProducer,
                     _ => Rule::SequenceCheck,
                 };
                 let sequence = batch.producer.map_or(0, |stamp| stamp.first_sequence);
@@ -121,6 +124,22 @@ impl Broker {
             self.complete_parked_fetches(context, sink);
         }
         true
+    }
+
+    /// Before KIP-360 an unknown producer must start at sequence 0 (`ProducerAppendInfo.checkSequence`).
+    fn check_known_producer(
+        &self,
+        stamp: Option<ProducerStamp>,
+        context: &Context<'_>,
+    ) -> Result<(), KafkaError> {
+        match (context.rules().unknown_producer_error, stamp) {
+            (Some(error), Some(stamp))
+                if stamp.first_sequence != 0 && self.log.producers().entry(stamp.id).is_none() =>
+            {
+                Err(error)
+            }
+            _ => Ok(()),
+        }
     }
 
     fn tell_append<S: Sink>(

@@ -266,6 +266,7 @@ impl Producer {
                 let stale = matches!(
                     error,
                     KafkaError::NotLeaderOrFollower
+                        | KafkaError::NotLeaderForPartition
                         | KafkaError::FencedLeaderEpoch
                         | KafkaError::UnknownLeaderEpoch
                 );

@@ -197,6 +197,12 @@ impl ProducerStates {
         self.aborted.retain(|ended| ended.marker >= start);
     }
 
+    /// Forgets the producers with no batch at or after `start` (`ProducerStateManager.truncateHead` before 2.4).
+    pub fn evict_before(&mut self, start: Offset) {
+        self.entries
+            .retain(|entry| entry.batches.last().is_some_and(|batch| batch.end > start));
+    }
+
     /// The smallest first offset of a transaction that is open, or ended but not yet replicated
     /// (`ProducerStateManager.firstUnstableOffset`).
     pub fn first_unstable(&self) -> Option<Offset> {

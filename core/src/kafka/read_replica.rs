@@ -56,14 +56,16 @@ impl Settings {
 
 impl Broker {
     /// Where a consumer's fetch is sent instead of being read here: the selected replica, unless that is the leader itself
-    /// (`ReplicaManager.findPreferredReadReplica`). Only a leader sends anybody elsewhere, only to a live member of the ISR.
+    /// (`ReplicaManager.findPreferredReadReplica`). Only a leader redirects, and never to a fenced broker.
     pub(super) fn preferred_read_replica(
         &self,
         fetch: &FetchRequest,
         context: &Context<'_>,
     ) -> Option<BrokerId> {
         let settings = context.settings;
-        let selects = context.rules().preferred_read_replica && !settings.broker_racks.is_empty();
+        let selects = context.rules().preferred_read_replica
+            && !settings.broker_racks.is_empty()
+            && context.rules().follower_reads;
         if !selects || !fetch.client_metadata || fetch.replica.is_some() {
             return None;
         }
@@ -124,7 +126,8 @@ impl Broker {
         let others = leader.followers.iter().filter_map(|(&id, state)| {
             let (leo, log_start) = (state.leo?, state.log_start?);
             let has_it = log_start <= offset && offset <= leo;
-            (has_it && leader.committed_isr.contains(id)).then(|| ReplicaView {
+            let in_sync = leader.committed_isr.contains(id) || !context.rules().read_replica_in_isr;
+            (has_it && in_sync).then(|| ReplicaView {
                 id,
                 rack: rack_of(id),
                 leo,

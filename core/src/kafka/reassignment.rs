@@ -2,6 +2,17 @@
 
 use super::ids::{BrokerId, BrokerSet};
 
+/// Which replicas must be in the ISR for a reassignment to complete.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Completion {
+    /// The added ones.
+    Added,
+    /// All target replicas.
+    Targets,
+    /// The added ones, and all target replicas if the replication factor falls.
+    TargetsIfShrinking,
+}
+
 /// What a completed reassignment leaves.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CompletedReassignment {
@@ -20,6 +31,23 @@ pub fn maybe_complete_reassignment(
     removing: &[BrokerId],
     target_isr: &BrokerSet,
 ) -> Option<CompletedReassignment> {
+    complete(
+        Completion::TargetsIfShrinking,
+        replicas,
+        adding,
+        removing,
+        target_isr,
+    )
+}
+
+/// [`maybe_complete_reassignment`] under the rule of any release.
+pub(super) fn complete(
+    rule: Completion,
+    replicas: &[BrokerId],
+    adding: &[BrokerId],
+    removing: &[BrokerId],
+    target_isr: &BrokerSet,
+) -> Option<CompletedReassignment> {
     if adding.is_empty() && removing.is_empty() {
         return None;
     }
@@ -33,7 +61,12 @@ pub fn maybe_complete_reassignment(
         return None;
     }
     let original = replicas.iter().filter(|b| !adding.contains(b)).count();
-    if kept.len() < original && kept.iter().any(|b| !isr.contains(*b)) {
+    let needs_all = match rule {
+        Completion::Added => false,
+        Completion::Targets => true,
+        Completion::TargetsIfShrinking => kept.len() < original,
+    };
+    if needs_all && kept.iter().any(|b| !isr.contains(*b)) {
         return None;
     }
     Some(CompletedReassignment {

@@ -49,9 +49,10 @@ impl Broker {
             )
         });
         let partition = &image.partition;
-        if partition.replicas.contains(&self.id)
-            && (first || partition.partition_epoch != known.partition.partition_epoch)
-        {
+        let changed = first || partition.partition_epoch != known.partition.partition_epoch;
+        if changed && !partition.replicas.contains(&self.id) {
+            self.delete_replica(context, sink);
+        } else if changed {
             // The topic's change is applied before its config: the HW is looked at with the old min ISR, and a lowered
             // one takes effect at the next append or fetch (rules 5.7, seen on real clusters).
             if !first {
@@ -221,7 +222,7 @@ impl Broker {
                     .number(Quantity::Hw(self.id), self.log.hw()),
             )
         });
-        self.refuse_parked_produce(refused, sink);
+        self.refuse_parked_produce(refused, context, sink);
         self.complete_parked_fetches(context, sink);
         self.maybe_truncate(context, sink);
         self.ask_leader(context, sink);

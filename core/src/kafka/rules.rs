@@ -1,90 +1,11 @@
-//! The rules of a Kafka version as data: one named field a rule. No transition asks for a version number.
+//! The rules of a Kafka release as data, derived from the table in [`super::release`].
+//!
+//! Transitions read these fields, never a version number.
 
-use core::fmt;
-
-/// A Kafka version that the model knows; each is a constant set of [`Rules`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Version {
-    /// 0.10: truncate to the HW.
-    V0_10,
-    /// 0.11: KIP-101.
-    V0_11,
-    /// 2.0: KIP-279.
-    V2_0,
-    /// 2.8: truncation inside fetch, AlterIsr.
-    V2_8,
-    /// 3.6: KRaft, no HW freeze, raw min ISR.
-    V3_6,
-    /// 3.7: HW freeze below min ISR, effective min ISR.
-    V3_7,
-    /// 4.0: ELR available, off by default. 3.9 too: its controller reads `unclean.leader.election.enable` as that of 4.0 does.
-    V4_0,
-    /// 4.1: ELR on in new clusters.
-    V4_1,
-    /// 4.2 and later (to 4.4): last known leader by leader, not by empty ISR.
-    V4_2,
-}
-
-impl Version {
-    /// Every version, oldest first.
-    pub const ALL: [Version; 9] = [
-        Version::V0_10,
-        Version::V0_11,
-        Version::V2_0,
-        Version::V2_8,
-        Version::V3_6,
-        Version::V3_7,
-        Version::V4_0,
-        Version::V4_1,
-        Version::V4_2,
-    ];
-
-    /// The name as settings, links and scripts write it.
-    pub fn name(self) -> &'static str {
-        match self {
-            Version::V0_10 => "0.10",
-            Version::V0_11 => "0.11",
-            Version::V2_0 => "2.0",
-            Version::V2_8 => "2.8",
-            Version::V3_6 => "3.6",
-            Version::V3_7 => "3.7",
-            Version::V4_0 => "4.0",
-            Version::V4_1 => "4.1",
-            Version::V4_2 => "4.4",
-        }
-    }
-
-    /// The model's version for a release such as `4.4.0` or `0.10.2.2`: the newest listed one that is not newer
-    /// than the release, and 4.0 for 3.9. `None` for text that is no release number or older than 0.10.
-    pub fn of_release(release: &str) -> Option<Version> {
-        let mut parts = release.split('.').map(|part| part.parse::<u32>().ok());
-        let major = parts.next()??;
-        let minor = parts.next().unwrap_or(Some(0))?;
-        if parts.any(|part| part.is_none()) {
-            return None;
-        }
-        let found = match (major, minor) {
-            (0, 10) => Version::V0_10,
-            (0, 11) | (1, _) => Version::V0_11,
-            (2, 0..=6) => Version::V2_0,
-            (2, _) => Version::V2_8,
-            (3, 0..=6) => Version::V3_6,
-            (3, 7..=8) => Version::V3_7,
-            (3, _) => Version::V4_0,
-            (4, 0) => Version::V4_0,
-            (4, 1) => Version::V4_1,
-            (4, _) => Version::V4_2,
-            _ => return None,
-        };
-        Some(found)
-    }
-}
-
-impl fmt::Display for Version {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.name())
-    }
-}
+use super::error::KafkaError;
+use super::reassignment::Completion;
+pub use super::release::Version;
+use super::release::{Feature, Release};
 
 /// How a replica makes its log agree with a new leader's (rules 6.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -119,7 +40,7 @@ pub enum LastKnownLeader {
     ByLeader,
 }
 
-/// One named field a rule. A Kafka version is a constant of this; the checker and some cases switch single rules.
+/// The behaviour of a release. Scripts and the checker can override single rules.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Rules {
     /// How logs are made to agree.
@@ -163,7 +84,7 @@ pub struct Rules {
     pub unclean_election_timer: bool,
     /// An unclean registration leaves the ELR (KIP-966; 4.0+).
     pub unclean_registration_leaves_elr: bool,
-    /// 0.10: a follower longer than its leader exits instead of truncating when unclean election is off.
+    /// Up to 2.0.0: a follower longer than its leader exits instead of truncating when unclean election is off.
     pub exits_rather_than_truncate: bool,
     /// Kafka 0.8.2 and older (removed by KIP-16): a follower this many records behind leaves the ISR.
     pub replica_lag_max_messages: Option<u64>,
@@ -176,52 +97,155 @@ pub struct Rules {
     pub producer_epoch_bump: bool,
     /// KIP-207 (2.2): `ListOffsets(latest)` answers OFFSET_NOT_AVAILABLE while HW < leader epoch start.
     pub offset_not_available: bool,
+    /// Batches carry a producer id and sequence numbers.
+    pub idempotence: bool,
+    /// Transactions exist.
+    pub transactions: bool,
+    /// A follower at the leader's LEO stays in the ISR however long it is silent.
+    pub idle_follower_stays: bool,
+    /// Followers serve consumers.
+    pub follower_reads: bool,
+    /// Consumers are sent only to ISR members.
+    pub read_replica_in_isr: bool,
+    /// A log remembers a producer after deleting its last record.
+    pub producer_outlives_retention: bool,
+    /// The controller reads `auto.leader.rebalance.enable`.
+    pub leader_rebalance: bool,
+    /// An unclean election marks the partition RECOVERING.
+    pub leader_recovery: bool,
+    /// Registration is retried once per heartbeat interval, not with exponential back-off.
+    pub steady_registration_retry: bool,
+    /// The producer has `delivery.timeout.ms`.
+    pub delivery_timeout: bool,
+    /// The consumer validates its position after a leader change.
+    pub consumer_validates_position: bool,
+    /// A client timeout is REQUEST_TIMED_OUT, not NETWORK_EXCEPTION.
+    pub client_timeout_error: bool,
+    /// Client back-off doubles up to `retry.backoff.max.ms`.
+    pub exponential_backoff: bool,
+    /// Error responses name the new leader.
+    pub leader_hint: bool,
+    /// The leader verifies that a transaction is open.
+    pub transaction_verification: bool,
+    /// Every transaction bumps the producer epoch.
+    pub transaction_v2: bool,
+    /// The error for a nonzero sequence number from an unknown producer; `None` accepts it.
+    pub unknown_producer_error: Option<KafkaError>,
+    /// Error 6, under the name it has in the release.
+    pub not_leader_error: KafkaError,
+    /// When a reassignment is complete.
+    pub reassignment: Completion,
 }
 
 impl Rules {
-    /// The rules of a version.
+    /// The rules of a release line.
     pub fn of(version: Version) -> Rules {
-        let since = |first: Version| version >= first;
+        Rules::of_release(version.into())
+    }
+
+    /// The rules of a release.
+    pub fn of_release(release: Release) -> Rules {
+        let has = |feature| release.has(feature);
+        let kraft = has(Feature::KRaft);
         Rules {
-            truncation: match version {
-                Version::V0_10 => Truncation::HighWatermark,
-                Version::V0_11 => Truncation::LeaderEpoch,
-                Version::V2_0 => Truncation::LeaderEpochAndOffset,
-                _ => Truncation::InFetch,
+            truncation: if has(Feature::TruncationInFetch) {
+                Truncation::InFetch
+            } else if has(Feature::EpochInTruncationResponse) {
+                Truncation::LeaderEpochAndOffset
+            } else if has(Feature::LeaderEpochs) {
+                Truncation::LeaderEpoch
+            } else {
+                Truncation::HighWatermark
             },
-            epoch_fencing: since(Version::V2_8),
-            epoch_recorded_at_election: since(Version::V2_0),
-            epoch_start_rule: since(Version::V2_8),
-            maximal_isr: since(Version::V2_8),
-            broker_epoch_check: since(Version::V3_6),
-            fenced_kept_out_of_isr: since(Version::V3_6),
-            hw_gated_by_min_isr: since(Version::V3_7),
-            min_isr_capped_at_rf: since(Version::V3_7),
-            controller: if since(Version::V3_6) {
+            controller: if kraft {
                 ControllerKind::KRaft
             } else {
                 ControllerKind::ZooKeeper
             },
-            elr_available: since(Version::V4_0),
-            last_known_leader: match version {
-                Version::V4_0 | Version::V4_1 => LastKnownLeader::ByEmptyIsr,
-                Version::V4_2 => LastKnownLeader::ByLeader,
-                _ => LastKnownLeader::Off,
+            last_known_leader: if has(Feature::LastKnownLeaderByLeader) {
+                LastKnownLeader::ByLeader
+            } else if has(Feature::Elr) {
+                LastKnownLeader::ByEmptyIsr
+            } else {
+                LastKnownLeader::Off
             },
-            last_known_leader_must_be_live: since(Version::V4_1),
-            leader_epoch_bump_on_isr_shrink: !since(Version::V3_6),
-            truncation_delays_again: since(Version::V4_0),
-            higher_epoch_batches_skipped: since(Version::V4_1),
-            hw_wakes_follower_fetch: false,
-            unclean_election_config: !since(Version::V3_6) || since(Version::V4_0),
-            unclean_election_timer: since(Version::V4_0),
-            unclean_registration_leaves_elr: since(Version::V4_0),
-            exits_rather_than_truncate: version == Version::V0_10,
+            unknown_producer_error: if has(Feature::ProducerEpochBump) {
+                None
+            } else if has(Feature::UnknownProducerId) {
+                Some(KafkaError::UnknownProducerId)
+            } else {
+                Some(KafkaError::OutOfOrderSequenceNumber)
+            },
+            not_leader_error: if has(Feature::NotLeaderOrFollower) {
+                KafkaError::NotLeaderOrFollower
+            } else {
+                KafkaError::NotLeaderForPartition
+            },
+            reassignment: if has(Feature::ReassignmentToleratesLag) {
+                Completion::TargetsIfShrinking
+            } else if !kraft || has(Feature::ReassignmentAwaitsTargets) {
+                Completion::Targets
+            } else {
+                Completion::Added
+            },
+            leader_epoch_bump_on_isr_shrink: !has(Feature::ShrinkKeepsEpoch),
+            hw_wakes_follower_fetch: has(Feature::HwWakesFetch) && !has(Feature::HwWakeRemoved),
+            unclean_election_config: !kraft || has(Feature::KRaftUncleanElection),
+            exits_rather_than_truncate: !has(Feature::TruncatesWhenAhead),
             replica_lag_max_messages: None,
             higher_epoch_answered: false,
-            preferred_read_replica: since(Version::V2_8),
-            producer_epoch_bump: since(Version::V2_8),
-            offset_not_available: since(Version::V2_8),
+            epoch_fencing: has(Feature::EpochFencing),
+            epoch_recorded_at_election: has(Feature::EpochRecordedAtElection),
+            epoch_start_rule: has(Feature::EpochStartRule),
+            maximal_isr: has(Feature::AlterIsr),
+            broker_epoch_check: has(Feature::BrokerEpochCheck),
+            fenced_kept_out_of_isr: has(Feature::FencedKeptOutOfIsr),
+            hw_gated_by_min_isr: has(Feature::HwGatedByMinIsr),
+            min_isr_capped_at_rf: has(Feature::EffectiveMinIsr),
+            elr_available: has(Feature::Elr),
+            last_known_leader_must_be_live: has(Feature::LastKnownLeaderUnfenced),
+            truncation_delays_again: has(Feature::TruncationDelaysAgain),
+            higher_epoch_batches_skipped: has(Feature::HigherEpochBatchesSkipped),
+            unclean_election_timer: has(Feature::KRaftUncleanElection),
+            unclean_registration_leaves_elr: has(Feature::Elr),
+            preferred_read_replica: has(Feature::FollowerReads),
+            producer_epoch_bump: has(Feature::ProducerEpochBump),
+            offset_not_available: has(Feature::OffsetNotAvailable),
+            idempotence: has(Feature::Idempotence),
+            transactions: has(Feature::Transactions),
+            idle_follower_stays: has(Feature::IdleFollowerStays),
+            follower_reads: has(Feature::FollowerReads),
+            read_replica_in_isr: has(Feature::ReadReplicaInIsr),
+            producer_outlives_retention: has(Feature::ProducerOutlivesRetention),
+            leader_rebalance: !kraft || has(Feature::KRaftLeaderRebalance),
+            leader_recovery: has(Feature::LeaderRecovery),
+            steady_registration_retry: has(Feature::SteadyRegistrationRetry),
+            delivery_timeout: has(Feature::DeliveryTimeout),
+            consumer_validates_position: has(Feature::PositionValidation),
+            client_timeout_error: has(Feature::ClientTimeoutError),
+            exponential_backoff: has(Feature::ExponentialRetryBackoff),
+            leader_hint: has(Feature::LeaderHints),
+            transaction_verification: has(Feature::TransactionVerification),
+            transaction_v2: has(Feature::TransactionV2),
+        }
+    }
+
+    /// Whether a leader writes its ISR to ZooKeeper itself, as before KIP-497.
+    pub fn leader_writes_isr(&self) -> bool {
+        self.controller == ControllerKind::ZooKeeper && !self.maximal_isr
+    }
+
+    /// Whether the controller reads `unclean.leader.election.enable`, as the ZooKeeper one always did.
+    pub fn reads_unclean_config(&self) -> bool {
+        self.unclean_election_config || self.controller == ControllerKind::ZooKeeper
+    }
+
+    /// The error under the name it has in this release.
+    pub fn rename(&self, error: KafkaError) -> KafkaError {
+        if error.is_not_leader() {
+            self.not_leader_error
+        } else {
+            error
         }
     }
 }

@@ -2,7 +2,11 @@
 
 use super::error::KafkaError;
 use super::ids::{BrokerId, Millis};
+use super::release::{Feature, Release};
 use super::rules::{ControllerKind, Rules, Version};
+
+/// Java's `Integer.MAX_VALUE`.
+const UNLIMITED_RETRIES: u32 = i32::MAX.unsigned_abs();
 
 /// How many answers a producer waits for (`acks`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -68,16 +72,29 @@ pub enum ProducerMetadata {
     Fresh,
 }
 
+/// Which values apply to the settings that a script leaves out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Defaults {
+    /// The lab's, which are the same for every release.
+    Lab,
+    /// The chosen release's own.
+    Kafka,
+}
+
 /// The settings of a run. Defaults are [`Settings::default`], which is how the lab starts.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Settings {
     /// The Kafka version that chose [`Settings::rules`].
     pub version: Version,
+    /// The patch number, where it changes the rules; see [`Release`].
+    pub patch: Option<u32>,
+    /// Which defaults apply.
+    pub defaults: Defaults,
     /// The rules in force: those of the version, unless single ones were switched.
     pub rules: Rules,
     /// All brokers of the cluster, ascending; contains every replica.
     pub brokers: Vec<BrokerId>,
-    /// The partition's replicas in assignment order; the first is the preferred leader. 1 to 5.
+    /// The partition's replicas in assignment order; the first is the preferred leader. 1 to 6.
     pub replicas: Vec<BrokerId>,
     /// `acks` of a produce step that names none.
     pub acks: Acks,
@@ -89,6 +106,8 @@ pub struct Settings {
     pub elr: bool,
     /// `enable.idempotence` as asked for; in force only with acks=all and retries > 0.
     pub idempotence: bool,
+    /// Idempotence is on only by Kafka's default, so a conflicting setting turns it off without an error.
+    pub idempotence_by_default: bool,
     /// `retries` of the producer.
     pub retries: u32,
     /// `request.timeout.ms` of the producer, sent as the request's timeout.
@@ -160,8 +179,10 @@ impl Default for Settings {
     fn default() -> Settings {
         let replicas: Vec<BrokerId> = (1..=3).map(BrokerId).collect();
         Settings {
-            version: Version::V4_2,
-            rules: Rules::of(Version::V4_2),
+            version: Version::LATEST,
+            patch: None,
+            defaults: Defaults::Lab,
+            rules: Rules::of(Version::LATEST),
             brokers: replicas.clone(),
             replicas,
             acks: Acks::All,
@@ -169,6 +190,7 @@ impl Default for Settings {
             unclean_leader_election: false,
             elr: true,
             idempotence: false,
+            idempotence_by_default: false,
             retries: 0,
             request_timeout: Millis(30_000),
             delivery_timeout: Millis(120_000),
@@ -206,10 +228,119 @@ impl Default for Settings {
 
 impl Settings {
     /// The settings with the rules of `version` (single switched rules are forgotten).
-    pub fn with_version(mut self, version: Version) -> Settings {
-        self.version = version;
-        self.rules = Rules::of(version);
-        self
+    pub fn with_version(self, version: Version) -> Settings {
+        self.with_release(version.into())
+    }
+
+    /// The settings with the rules of `release`.
+    pub fn with_release(self, release: Release) -> Settings {
+        Settings {
+            version: release.version,
+            patch: release.patch,
+            rules: Rules::of_release(release),
+            ..self
+        }
+    }
+
+    /// The chosen release.
+    pub fn release(&self) -> Release {
+        Release {
+            version: self.version,
+            patch: self.patch,
+        }
+    }
+
+    /// The name of the chosen release, such as `3.9` or `3.3.2`.
+    pub fn release_name(&self) -> String {
+        self.release().to_string()
+    }
+
+    /// The defaults of a release's brokers and Java clients, for a topic with three replicas.
+    pub fn kafka_defaults(release: impl Into<Release>) -> Settings {
+        let release = release.into();
+        let has = |feature| release.has(feature);
+        let lab = Settings::default().with_release(release);
+        // A ZooKeeper client pings three times per session timeout.
+        let (session_timeout, heartbeat_interval) = if has(Feature::KRaft) {
+            (lab.session_timeout, lab.heartbeat_interval)
+        } else if has(Feature::LongerTimeouts) {
+            (Millis(18_000), Millis(6_000))
+        } else {
+            (Millis(6_000), Millis(2_000))
+        };
+        Settings {
+            defaults: Defaults::Kafka,
+            acks: if has(Feature::AcksAllByDefault) {
+                Acks::All
+            } else {
+                Acks::Leader
+            },
+            min_insync_replicas: 1,
+            unclean_leader_election: !has(Feature::UncleanElectionOffByDefault),
+            elr: has(Feature::ElrByDefault),
+            idempotence: has(Feature::IdempotenceByDefault),
+            idempotence_by_default: has(Feature::IdempotenceByDefault),
+            retries: if has(Feature::DeliveryTimeout) {
+                UNLIMITED_RETRIES
+            } else {
+                0
+            },
+            replica_lag_time_max: Millis(if has(Feature::LongerTimeouts) {
+                30_000
+            } else {
+                10_000
+            }),
+            session_timeout,
+            heartbeat_interval,
+            auto_leader_rebalance: true,
+            ..lab
+        }
+    }
+
+    /// The values that apply where nothing is set, given the release and [`Settings::defaults`].
+    pub fn baseline(&self) -> Settings {
+        let release = self.release();
+        if self.defaults == Defaults::Lab {
+            return Settings::default().with_release(release);
+        }
+        let mut baseline = Settings::kafka_defaults(release);
+        // Enabling idempotence changes the producer's other defaults (`KafkaProducer.configureAcks`).
+        if self.idempotence && !self.idempotence_by_default && release.has(Feature::Idempotence) {
+            baseline.acks = Acks::All;
+            baseline.retries = UNLIMITED_RETRIES;
+            baseline.max_in_flight = self.idempotent_in_flight_limit();
+        }
+        baseline
+    }
+
+    /// Moves each setting that has its value in `old` to its value in the current baseline.
+    pub(crate) fn follow_baseline(&mut self, old: &Settings) {
+        let new = self.baseline();
+        macro_rules! follow {
+            ($($field:ident),*) => { $(if self.$field == old.$field { self.$field = new.$field; })* };
+        }
+        follow!(acks, retries, max_in_flight, min_insync_replicas, elr);
+        follow!(unclean_leader_election, auto_leader_rebalance);
+        follow!(replica_lag_time_max, session_timeout, heartbeat_interval);
+        if self.same_idempotence(old) {
+            self.idempotence = new.idempotence;
+            self.idempotence_by_default = new.idempotence_by_default;
+        }
+    }
+
+    /// Whether `enable.idempotence` has the same value, and is explicit in both or neither.
+    pub(crate) fn same_idempotence(&self, other: &Settings) -> bool {
+        self.idempotence == other.idempotence
+            && self.idempotence_by_default == other.idempotence_by_default
+    }
+
+    /// The most requests in flight that the release allows an idempotent producer.
+    pub fn idempotent_in_flight_limit(&self) -> u32 {
+        if self.release().has(Feature::IdempotentPipelining) {
+            5
+        } else {
+            1
+        }
     }
 
     /// ELR in force: asked for, and the version has it. Only KRaft's controller keeps one (`PartitionChangeBuilder`).
@@ -220,7 +351,13 @@ impl Settings {
     /// Idempotence in force: switched off by acks other than all, or by retries=0
     /// (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
     pub fn idempotence_in_force(&self) -> bool {
-        self.idempotence && self.acks == Acks::All && self.retries > 0
+        let gives_way =
+            self.idempotence_by_default && self.max_in_flight > self.idempotent_in_flight_limit();
+        self.idempotence
+            && self.acks == Acks::All
+            && self.retries > 0
+            && self.rules.idempotence
+            && !gives_way
     }
 
     /// `min(min.insync.replicas, RF)` since 3.7, the raw value before (rules 1.3).

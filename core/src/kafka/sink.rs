@@ -51,6 +51,13 @@ pub enum Timer {
         /// The process start it belongs to.
         incarnation: u32,
     },
+    /// A starting broker stops trying to register.
+    RegistrationTimeout {
+        /// The broker.
+        broker: BrokerId,
+        /// The process start it belongs to.
+        incarnation: u32,
+    },
     /// A broker sends its AlterPartition (again).
     AlterPartition {
         /// The broker.

@@ -30,22 +30,25 @@ pub fn describe(simulation: &Simulation, topic: &Topic) -> Described {
     if kraft && !serving().any(|broker| reaches_controller(simulation, broker.id)) {
         return Described::NoAnswer;
     }
-    Described::Lines(of_broker(newest, topic, settings.version))
+    Described::Lines(of_broker(simulation, newest, topic))
 }
 
 /// What each broker that serves clients would have the tool print. They differ while metadata is on its way, and as long as
 /// a broker is cut off.
 pub fn answers(simulation: &Simulation, topic: &Topic) -> Vec<(BrokerId, Vec<String>)> {
-    let version = simulation.cluster.settings.version;
     serving(simulation)
-        .map(|broker| (broker.id, of_broker(broker, topic, version)))
+        .map(|broker| (broker.id, of_broker(simulation, broker, topic)))
         .collect()
 }
 
 /// The brokers that clients can talk to; one that is registering does not listen yet.
 fn serving(simulation: &Simulation) -> impl Iterator<Item = &Broker> {
     let brokers = simulation.cluster.brokers.iter();
-    brokers.filter(|broker| broker.is_up() && broker.process != Process::Registering)
+    brokers.filter(|broker| {
+        broker.is_up()
+            && broker.process != Process::Registering
+            && !simulation.is_unresponsive(broker.id)
+    })
 }
 
 fn reaches_controller(simulation: &Simulation, broker: BrokerId) -> bool {
@@ -53,26 +56,31 @@ fn reaches_controller(simulation: &Simulation, broker: BrokerId) -> bool {
     simulation.cluster.controller.running && !simulation.network.is_cut(link.0, link.1)
 }
 
-fn of_broker(broker: &Broker, topic: &Topic, version: Version) -> Vec<String> {
+fn of_broker(simulation: &Simulation, broker: &Broker, topic: &Topic) -> Vec<String> {
+    let version = simulation.cluster.settings.version;
+    let isr = simulation.isr_order.list(&broker.metadata.partition.isr);
     vec![
         topic_line(&broker.metadata, topic, version),
-        partition_line(&broker.metadata, topic, version),
+        partition_line(&broker.metadata, &isr, topic, version),
     ]
 }
 
-/// Up to 2.1 the tool read ZooKeeper, and put no blank after the colons of the first line.
+/// Up to 2.1 the tool read ZooKeeper.
 fn reads_zookeeper(version: Version) -> bool {
-    version <= Version::V2_0
+    version <= Version::V2_1
 }
 
 fn topic_line(image: &MetadataImage, topic: &Topic, version: Version) -> String {
-    let gap = if reads_zookeeper(version) { "" } else { " " };
+    let gap = if version < Version::V2_4 { "" } else { " " };
     let mut line = format!("Topic:{gap}{}\t", topic.name);
     // KIP-516: topics have ids since 2.8.
     if version >= Version::V2_8 {
         line.push_str(&format!("TopicId: {}\t", topic.id));
     }
-    let (replicas, min_isr) = (image.partition.replicas.len(), image.min_insync_replicas);
+    let (replicas, min_isr) = (
+        image.partition.original_replicas().len(),
+        image.min_insync_replicas,
+    );
     let unclean = image.unclean_leader_election;
     line.push_str(&format!(
         "PartitionCount:{gap}1\tReplicationFactor:{gap}{replicas}\t\
@@ -82,7 +90,12 @@ fn topic_line(image: &MetadataImage, topic: &Topic, version: Version) -> String 
 }
 
 /// The line of the partition.
-fn partition_line(image: &MetadataImage, topic: &Topic, version: Version) -> String {
+fn partition_line(
+    image: &MetadataImage,
+    isr: &[BrokerId],
+    topic: &Topic,
+    version: Version,
+) -> String {
     let partition = &image.partition;
     // A fenced leader is not named; by then the controller has named another, or none.
     let live = |broker: &BrokerId| image.broker(*broker).is_some_and(|b| !b.fenced);
@@ -95,17 +108,17 @@ fn partition_line(image: &MetadataImage, topic: &Topic, version: Version) -> Str
     let mut line = format!(
         "\tTopic: {name}\tPartition: 0\tLeader: {leader}\tReplicas: {}\tIsr: {}",
         joined(&partition.replicas),
-        partition.isr
+        joined(isr)
     );
-    if !(partition.adding.is_empty() && partition.removing.is_empty()) {
+    if partition.is_reassigning() && version >= Version::V2_4 {
         line.push_str(&format!(
             "\tAdding Replicas: {}\tRemoving Replicas: {}",
             joined(&partition.adding),
             joined(&partition.removing)
         ));
     }
-    // KIP-966: printed by the tools of 4.0 and later, empty also where ELR is off.
-    if version >= Version::V4_0 {
+    // KIP-966: printed by the tools of 3.8 and later, empty also where ELR is off.
+    if version >= Version::V3_8 {
         line.push_str(&format!(
             "\tElr: {}\tLastKnownElr: {}",
             partition.elr,

@@ -21,6 +21,8 @@ pub struct Mistake {
     pub expected: &'static str,
 }
 
+impl std::error::Error for Mistake {}
+
 impl core::fmt::Display for Mistake {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         let Mistake {

@@ -75,7 +75,7 @@ fn of_broker(
         && let Some(epoch) = broker.clean_shutdown
     {
         // KIP-966: the file says which broker epoch it was; before, that it is there was all.
-        let text = match version >= Version::V4_0 {
+        let text = match version >= Version::V3_7 {
             true => format!("{{\"version\":0,\"brokerEpoch\":{epoch}}}"),
             false => String::new(),
         };

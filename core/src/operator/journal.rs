@@ -8,7 +8,7 @@ mod controller;
 
 use super::line::{Level, Line, Origin};
 use super::topic::Topic;
-use crate::kafka::event::{Event, EventKind, Stop};
+use crate::kafka::event::{Event, EventKind, Incident, Stop};
 use crate::kafka::ids::{BrokerEpoch, BrokerId, BrokerSet, EventId, LeaderEpoch, Millis, Offset};
 use crate::kafka::log::Log;
 use crate::kafka::map::Map;
@@ -172,6 +172,7 @@ impl Journal {
             EventKind::Appended { broker, .. }
             | EventKind::Truncated { broker, .. }
             | EventKind::HwChanged { broker, .. }
+            | EventKind::Incident { broker, .. }
             | EventKind::EpochAssigned { broker, .. }
             | EventKind::Diverged { broker, .. }
             | EventKind::BecameLeader { broker, .. }
@@ -188,6 +189,19 @@ impl Journal {
             EventKind::Appended { batch, .. } => {
                 seat.log.append_follower(*batch);
             }
+            EventKind::Incident {
+                what: Incident::LogStartMoved(start),
+                ..
+            } => seat.log.raise_log_start(*start),
+            EventKind::Incident {
+                what: Incident::DiskWiped | Incident::ReplicaDeleted,
+                ..
+            } => {
+                seat.log = Log::default();
+                seat.role = None;
+                seat.leads = false;
+            }
+            EventKind::Truncated { from, to, .. } if to > from => seat.log.truncate_fully(*to),
             EventKind::Truncated { to, hw, .. } => {
                 seat.log.truncate_to(*to);
                 seat.log.set_hw(*hw);

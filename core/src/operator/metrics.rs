@@ -62,6 +62,21 @@ pub fn metrics(
         of_counts(broker.id, &counts, topic, &mut list);
     }
     list.metrics
+        .retain(|metric| exists_in(cluster.settings.version, &metric.name));
+    list.metrics
+}
+
+/// Whether a release has the metric (`ReplicaManager`, `Partition`).
+fn exists_in(version: Version, name: &str) -> bool {
+    let added = [
+        ("name=FailedIsrUpdates", Version::V0_11),
+        ("name=LastStableOffsetLag", Version::V0_11),
+        ("name=UnderMinIsr", Version::V1_0),
+        ("name=AtMinIsr", Version::V2_3),
+    ];
+    added
+        .iter()
+        .all(|(part, since)| version >= *since || !name.contains(part))
 }
 
 /// The metrics that differ.
@@ -168,7 +183,11 @@ fn of_broker(broker: &Broker, context: &Context<'_>, topic: &Topic, list: &mut L
     let replicas = leader.map_or(0, |leader| leader.replicas.len() as u64);
     let min = u64::from(broker.effective_min_isr(context));
     let one = |yes: bool| u64::from(leader.is_some() && yes);
-    let (under, below, at) = (one(isr < replicas), one(isr < min), one(isr == min));
+    let (under, below, at) = (
+        one(broker.is_under_replicated()),
+        one(isr < min),
+        one(isr == min),
+    );
     let has_role = leader.is_some() || broker.follower().is_some();
     let manager = [
         ("UnderReplicatedPartitions", under),

@@ -10,6 +10,7 @@ use crate::kafka::settings::Settings;
 use super::convert::{form_of, form_of_replica, form_of_start};
 use super::error::{Counted, Expected, shorten};
 use super::form::{Form, MAX_RANGES, OFFSET_MAX, Value, valid_name, valid_pairs};
+use super::names::MAX_REPLICAS;
 use super::time;
 use super::value::{Action, ElectionKind, Produce, Scenario, Start, StartReplica, When};
 use super::verbs::{self, BROKER_LINE, MAX_RECORDS, START, Verb};
@@ -45,6 +46,8 @@ pub struct Fault {
 
 struct Checker<'a> {
     settings: &'a Settings,
+    /// The brokers that may be named as replicas.
+    replicas: Vec<BrokerId>,
     faults: Vec<Fault>,
 }
 
@@ -52,6 +55,7 @@ struct Checker<'a> {
 pub fn check(scenario: &Scenario) -> Vec<Fault> {
     let mut checker = Checker {
         settings: &scenario.settings,
+        replicas: scenario.settings.replicas.clone(),
         faults: Vec::new(),
     };
     if !valid_title(&scenario.title) {
@@ -69,6 +73,7 @@ pub fn check(scenario: &Scenario) -> Vec<Fault> {
         checker.fault(Place::Step(MAX_STEPS, "when"), &found, expected);
         return checker.faults;
     }
+    checker.replicas = scenario.all_replicas();
     checker.times(scenario);
     checker.calls(scenario);
     for (index, step) in scenario.steps.iter().enumerate() {
@@ -121,8 +126,8 @@ impl Checker<'_> {
     }
 
     fn replica(&mut self, place: Place, broker: BrokerId) {
-        if !self.settings.replicas.contains(&broker) {
-            let replicas = self.settings.replicas.clone();
+        if !self.replicas.contains(&broker) {
+            let replicas = self.replicas.clone();
             self.fault(place, &broker.to_string(), Expected::ReplicaOf(replicas));
         }
     }
@@ -340,6 +345,22 @@ impl Checker<'_> {
         match action {
             Action::Elect(ElectionKind::Named(broker)) => self.replica(place("winner"), *broker),
             Action::ProposeIsr(set) | Action::AwaitIsr(set) => self.replicas(place("isr"), set),
+            Action::Reassign(target) => {
+                if !(1..=MAX_REPLICAS).contains(&target.len()) {
+                    let found = form.get("replicas").map(Value::print).unwrap_or_default();
+                    self.fault(
+                        place("replicas"),
+                        &found,
+                        Expected::BrokerList {
+                            min: 1,
+                            max: MAX_REPLICAS,
+                        },
+                    );
+                }
+                for broker in target {
+                    self.broker(place("replicas"), *broker);
+                }
+            }
             Action::Cut(a, b)
             | Action::HealLink(a, b)
             | Action::Slow { from: a, to: b, .. }

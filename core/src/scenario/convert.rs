@@ -128,6 +128,16 @@ pub(crate) fn form_of(action: &Action) -> (&'static str, Form) {
         Action::Bounce { broker, keep } => {
             ("bounce", of(broker).maybe_number("keep", keep.map(|k| k.0)))
         }
+        Action::Freeze(broker) => ("freeze", of(broker)),
+        Action::Thaw(broker) => ("thaw", of(broker)),
+        Action::Wipe(broker) => ("wipe", of(broker)),
+        Action::Blackhole(broker) => ("blackhole", of(broker)),
+        Action::Reassign(target) => (
+            "reassign",
+            none().with("replicas", Value::Brokers(target.clone())),
+        ),
+        Action::CancelReassignment => ("cancel-reassignment", none()),
+        Action::Retention(offset) => ("retention", none().with("offset", Value::Number(offset.0))),
         Action::Isolate(broker) => ("isolate", of(broker)),
         Action::Heal(broker) => ("heal", of(broker)),
         Action::HealAll => ("heal-all", none()),
@@ -268,6 +278,13 @@ pub(crate) fn action_of(word: &str, form: &Form) -> Result<Action, Expected> {
             broker,
             keep: form.offset("keep"),
         },
+        "freeze" => Action::Freeze(broker),
+        "thaw" => Action::Thaw(broker),
+        "wipe" => Action::Wipe(broker),
+        "blackhole" => Action::Blackhole(broker),
+        "reassign" => Action::Reassign(form.list("replicas")),
+        "cancel-reassignment" => Action::CancelReassignment,
+        "retention" => Action::Retention(form.offset("offset").unwrap_or_default()),
         "isolate" => Action::Isolate(broker),
         "heal" => Action::Heal(broker),
         "heal-all" => Action::HealAll,

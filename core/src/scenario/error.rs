@@ -66,7 +66,7 @@ pub enum Expected {
     ReplicaOf(Vec<BrokerId>),
     /// A list that contains every replica; these are.
     AllReplicas(Vec<BrokerId>),
-    /// A Kafka release from 0.10 on.
+    /// A Kafka release from 0.10 to 4.4.
     KafkaVersion,
     /// A name of 1 to 64 characters, none of them a control character.
     Name,
@@ -242,7 +242,7 @@ impl fmt::Display for Expected {
                 f.write_str("brokers with all replicas among them: ")?;
                 list(f, replicas)
             }
-            Expected::KafkaVersion => f.write_str("a Kafka release from 0.10 on, such as 4.4.0"),
+            Expected::KafkaVersion => f.write_str("a Kafka release from 0.10 to 4.4, such as 4.4.0"),
             Expected::Name => f.write_str("a name of 1 to 64 characters"),
             Expected::Title => {
                 f.write_str("one line of at most 500 characters, without spaces at its ends")
@@ -318,6 +318,8 @@ fn found_expected(
     }
 }
 
+impl std::error::Error for ScriptError {}
+
 impl fmt::Display for ScriptError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "line {}, column {}: ", self.line, self.column)?;
@@ -327,6 +329,8 @@ impl fmt::Display for ScriptError {
         found_expected(f, &self.found, &self.expected, self.instead.as_ref())
     }
 }
+
+impl std::error::Error for SettingError {}
 
 impl fmt::Display for SettingError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -3,8 +3,10 @@
 mod setting;
 
 use crate::kafka::ids::Millis;
-use crate::kafka::rules::{ControllerKind, LastKnownLeader, Truncation};
-use crate::kafka::settings::{Acks, FetchMode, Isolation, IsrMode, ProducerMetadata, Settings};
+use crate::kafka::rules::{ControllerKind, LastKnownLeader, Truncation, Version};
+use crate::kafka::settings::{
+    Acks, Defaults, FetchMode, Isolation, IsrMode, ProducerMetadata, Settings,
+};
 use crate::kafka::sort;
 
 use super::error::{Expected, SettingError};
@@ -13,7 +15,7 @@ use super::words::nearest;
 /// Kafka's largest int.
 pub const INT_MAX: u64 = 2_147_483_647;
 /// The most replicas of the partition.
-pub const MAX_REPLICAS: usize = 5;
+pub const MAX_REPLICAS: usize = 6;
 /// The most brokers of the cluster.
 pub const MAX_BROKERS: usize = 9;
 
@@ -111,6 +113,9 @@ macro_rules! settings {
     };
 }
 
+const DEFAULTS: &[Defaults] = &[Defaults::Lab, Defaults::Kafka];
+const DEFAULTS_WORDS: &[&str] = &["lab", "kafka"];
+const IDEMPOTENCE: &str = "enable.idempotence";
 const ACKS: &[Acks] = &[Acks::All, Acks::Leader, Acks::None];
 const ACKS_WORDS: &[&str] = &["all|-1", "1", "0"];
 const ISOLATION: &[Isolation] = &[Isolation::ReadUncommitted, Isolation::ReadCommitted];
@@ -144,6 +149,7 @@ const LAST_KNOWN_WORDS: &[&str] = &["off", "by-empty-isr", "by-leader"];
 
 settings! {
     "kafka.version" / "version" => Kind::Version;
+    "defaults" => field!(words DEFAULTS DEFAULTS_WORDS defaults);
     "rule.truncation" => field!(words TRUNCATION TRUNCATION_WORDS rules.truncation);
     "rule.epoch.fencing" => field!(rule epoch_fencing);
     "rule.epoch.recorded.at.election" => field!(rule epoch_recorded_at_election);
@@ -169,14 +175,31 @@ settings! {
     "rule.preferred.read.replica" => field!(rule preferred_read_replica);
     "rule.offset.not.available" => field!(rule offset_not_available);
     "rule.producer.epoch.bump" => field!(rule producer_epoch_bump);
+    "rule.unclean.election.config" => field!(rule unclean_election_config);
+    "rule.idempotence" => field!(rule idempotence);
+    "rule.transactions" => field!(rule transactions);
+    "rule.idle.follower.stays" => field!(rule idle_follower_stays);
+    "rule.follower.reads" => field!(rule follower_reads);
+    "rule.read.replica.in.isr" => field!(rule read_replica_in_isr);
+    "rule.producer.outlives.retention" => field!(rule producer_outlives_retention);
+    "rule.leader.rebalance" => field!(rule leader_rebalance);
+    "rule.leader.recovery" => field!(rule leader_recovery);
+    "rule.steady.registration.retry" => field!(rule steady_registration_retry);
+    "rule.delivery.timeout" => field!(rule delivery_timeout);
+    "rule.consumer.validates.position" => field!(rule consumer_validates_position);
+    "rule.client.timeout.error" => field!(rule client_timeout_error);
+    "rule.exponential.backoff" => field!(rule exponential_backoff);
+    "rule.leader.hint" => field!(rule leader_hint);
+    "rule.transaction.verification" => field!(rule transaction_verification);
+    "rule.transaction.v2" => field!(rule transaction_v2);
     "replication.factor" / "rf" => Kind::ReplicationFactor;
     "replicas" => Kind::Replicas;
     "brokers" => Kind::Brokers;
+    "enable.idempotence" => Kind::Switch(true, |s| s.idempotence, |s, on| (s.idempotence, s.idempotence_by_default) = (on, false));
     "acks" => field!(words ACKS ACKS_WORDS acks);
     "min.insync.replicas" / "min.isr" => field!(u32 min_insync_replicas 1);
     "unclean.leader.election.enable" / "unclean" => field!(kafka unclean_leader_election);
     "eligible.leader.replicas" / "elr" => field!(ours elr);
-    "enable.idempotence" => field!(kafka idempotence);
     "retries" => field!(u32 retries 0);
     "request.timeout.ms" => field!(time request_timeout 0 Ms);
     "delivery.timeout.ms" => field!(time delivery_timeout 0 Ms);
@@ -192,7 +215,7 @@ settings! {
     "replica.fetch.backoff.ms" => field!(time replica_fetch_backoff 0 Ms);
     "replica.high.watermark.checkpoint.interval.ms" => field!(time hw_checkpoint_interval 1 Ms);
     "broker.heartbeat.interval.ms" => field!(time heartbeat_interval 1 Ms);
-    "broker.session.timeout.ms" => field!(time session_timeout 1 Ms);
+    "broker.session.timeout.ms" / "zookeeper.session.timeout.ms" => field!(time session_timeout 1 Ms);
     "unclean.leader.election.interval.ms" => field!(time unclean_election_interval 1 Ms);
     "auto.leader.rebalance.enable" => field!(kafka auto_leader_rebalance);
     "leader.imbalance.check.interval.seconds" => field!(time leader_imbalance_check_interval 1 Seconds);
@@ -218,6 +241,7 @@ pub fn find(name: &str) -> Option<&'static Setting> {
 }
 
 /// Sets one setting. `replicas` and `replication.factor` set `brokers` as well; `kafka.version` sets every rule.
+/// If that changes the default of another setting that is still at its default, the other setting follows.
 pub fn set(settings: &mut Settings, name: &str, value: &str) -> Result<(), SettingError> {
     let Some(setting) = find(name) else {
         let names = ALL.iter().flat_map(|s| [Some(s.name), s.alias]).flatten();
@@ -226,9 +250,15 @@ pub fn set(settings: &mut Settings, name: &str, value: &str) -> Result<(), Setti
             ..SettingError::new(name, Expected::SettingName)
         });
     };
+    let baseline = matches!(setting.name, "kafka.version" | "defaults" | IDEMPOTENCE)
+        .then(|| settings.baseline());
     setting
         .set(settings, value)
-        .map_err(|expected| SettingError::new(value, expected))
+        .map_err(|expected| SettingError::new(value, expected))?;
+    if let Some(old) = baseline {
+        settings.follow_baseline(&old);
+    }
+    Ok(())
 }
 
 /// Sets several settings in canonical order, whatever their order here. The errors come with the place in `pairs`;
@@ -277,10 +307,12 @@ pub fn get(settings: &Settings, name: &str) -> Option<String> {
 
 /// The settings that differ from the defaults of their version, in canonical order.
 pub fn entries(settings: &Settings) -> Vec<(&'static str, String)> {
-    let mut usual = Settings::default().with_version(settings.version);
-    if settings.version != Settings::default().version {
-        usual.version = Settings::default().version;
-    }
+    let usual = Settings {
+        version: Version::LATEST,
+        patch: None,
+        defaults: Defaults::Lab,
+        ..settings.baseline()
+    };
     let mut brokers = settings.replicas.clone();
     sort::insertion(&mut brokers, |a, b| a < b);
     let of_replicas = Settings {
@@ -295,7 +327,8 @@ pub fn entries(settings: &Settings) -> Vec<(&'static str, String)> {
                 _ => &usual,
             };
             let value = setting.get(settings);
-            (value != setting.get(compared)).then_some((setting.name, value))
+            let explicit = setting.name == IDEMPOTENCE && !settings.same_idempotence(compared);
+            (explicit || value != setting.get(compared)).then_some((setting.name, value))
         })
         .collect()
 }

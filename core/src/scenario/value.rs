@@ -21,6 +21,24 @@ pub struct Scenario {
     pub steps: Vec<Step>,
 }
 
+impl Scenario {
+    /// The initial replicas, followed by the brokers that `reassign` steps add.
+    pub fn all_replicas(&self) -> Vec<BrokerId> {
+        let mut all = self.settings.replicas.clone();
+        for step in &self.steps {
+            let Action::Reassign(target) = &step.action else {
+                continue;
+            };
+            for broker in target {
+                if !all.contains(broker) {
+                    all.push(*broker);
+                }
+            }
+        }
+        all
+    }
+}
+
 /// The state that a run starts from. It is frozen: nothing is fetched before the first step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Start {
@@ -174,6 +192,20 @@ pub enum Action {
         /// The LEO that is left; none = all of it.
         keep: Option<Offset>,
     },
+    /// Pauses the process (SIGSTOP, or a long garbage collection). Its connections stay open.
+    Freeze(BrokerId),
+    /// Resumes a frozen process.
+    Thaw(BrokerId),
+    /// Kills the process if it runs, and replaces its disk with an empty one.
+    Wipe(BrokerId),
+    /// Silences the broker's network towards everybody until it is healed. No connection closes.
+    Blackhole(BrokerId),
+    /// Starts moving the partition to these replicas.
+    Reassign(Vec<BrokerId>),
+    /// Cancels the reassignment in progress.
+    CancelReassignment,
+    /// The leader deletes the committed records before this offset.
+    Retention(Offset),
     /// Cuts all links to brokers and controller (clients still reach it).
     Isolate(BrokerId),
     /// Heals all links of the broker.

@@ -82,6 +82,13 @@ pub(crate) static VERBS: &[Verb] = verbs! {
     "power-loss": BROKER, needed_option("keep", OFFSET);
     "start": BROKER, option("registration", REGISTRATION), option("no-wait", Kind::Flag);
     "bounce": BROKER, option("keep", OFFSET);
+    "freeze": BROKER;
+    "thaw": BROKER;
+    "wipe": BROKER;
+    "blackhole": BROKER;
+    "reassign": needed("replicas", Kind::Brokers);
+    "cancel-reassignment": ;
+    "retention": needed("offset", OFFSET);
     "isolate": BROKER;
     "heal": BROKER;
     "heal-all": ;

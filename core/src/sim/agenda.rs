@@ -147,7 +147,7 @@ fn rank(kind: u64, receiver: Node) -> u64 {
 }
 
 /// Whose timer it is.
-fn timer_owner(timer: Timer) -> Node {
+pub(super) fn timer_owner(timer: Timer) -> Node {
     match timer {
         Timer::ProduceExpires { broker, .. }
         | Timer::FetchExpires { broker, .. }
@@ -155,6 +155,7 @@ fn timer_owner(timer: Timer) -> Node {
         | Timer::FollowerFetch { broker, .. }
         | Timer::Heartbeat { broker, .. }
         | Timer::Register { broker, .. }
+        | Timer::RegistrationTimeout { broker, .. }
         | Timer::AlterPartition { broker, .. } => Node::Broker(broker),
         Timer::SessionCheck | Timer::UncleanElection | Timer::LeaderRebalance => Node::Controller,
         Timer::ProducerRetry { .. }

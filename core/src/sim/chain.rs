@@ -2,8 +2,8 @@
 
 use super::judge::is_refusal;
 use super::run::Run;
-use super::verdict::{RecordVerdict, Unavailable};
-use crate::kafka::event::{Event, EventKind, LinkState, Outcome, Stop};
+use super::verdict::{RecordVerdict, Verdict};
+use crate::kafka::event::{Event, EventKind, Incident, LinkState, Outcome, Stop};
 use crate::kafka::ids::{BrokerId, EventId};
 use crate::kafka::map::Set;
 use crate::kafka::message::Node;
@@ -14,11 +14,8 @@ const LONGEST: usize = 9;
 /// The moments that prove the headline: of a lost acknowledged record, else of a lost one, else of what makes the
 /// partition unavailable, else of a refusal, of a duplicate, of an outcome that the producer does not know. Empty when everything
 /// went well.
-pub fn chain(
-    run: &Run,
-    records: &[RecordVerdict],
-    unavailable: Option<&Unavailable>,
-) -> Vec<EventId> {
+pub fn chain(run: &Run, verdict: &Verdict) -> Vec<EventId> {
+    let records = &verdict.records;
     let lost = records
         .iter()
         .find(|r| r.lost.is_some() && r.acknowledged.is_some())
@@ -26,7 +23,27 @@ pub fn chain(
     let mut chain: Set<EventId> = Set::new();
     if let Some(record) = lost {
         loss(run, record, &mut chain);
-    } else if unavailable.is_some() {
+    } else if let Some(range) = verdict.lost_initial.first() {
+        let cuts = |e: &&Event| matches!(e.kind, EventKind::Truncated { from, to, .. } if to < range.end && range.start < from);
+        chain.extend(run.events.iter().filter(cuts).map(|e| e.id));
+        unavailability(run, &mut chain);
+    } else if let Some(record) = records.iter().find(|r| r.reordered) {
+        reordering(run, record, records, &mut chain);
+    } else if let Some(record) = records.iter().find(|r| r.skipped) {
+        let resets = run
+            .events
+            .iter()
+            .filter(|e| matches!(e.kind, EventKind::ConsumerFailed { .. }));
+        chain.extend(resets.map(|e| e.id));
+        chain.extend(
+            record
+                .visible
+                .iter()
+                .chain(&record.deleted)
+                .map(|since| since.event),
+        );
+        unavailability(run, &mut chain);
+    } else if verdict.unavailable.is_some() {
         unavailability(run, &mut chain);
     } else if let Some(record) = records
         .iter()
@@ -72,6 +89,27 @@ fn loss(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) {
     chain.extend(election.or_else(replaced).map(|e| e.id));
     chain.insert(lost.event);
     chain.extend(truncation(run, record));
+}
+
+/// The failed attempt, the append of the record that overtook it, and its own append.
+fn reordering(
+    run: &Run,
+    record: &RecordVerdict,
+    records: &[RecordVerdict],
+    chain: &mut Set<EventId>,
+) {
+    let appended = |r: &RecordVerdict| r.appended.last().map(|append| append.since.event);
+    let retried = |e: &&Event| matches!(e.kind, EventKind::ProduceAnswered { send, retry: true, .. } if send == record.send);
+    chain.insert(record.sent.event);
+    chain.extend(run.events.iter().find(retried).map(|e| e.id));
+    chain.extend(
+        records
+            .iter()
+            .filter(|r| r.record > record.record)
+            .filter_map(appended)
+            .min(),
+    );
+    chain.extend(appended(record));
 }
 
 /// When the HW was kept back, and every fault.
@@ -219,6 +257,10 @@ fn is_fault(kind: &EventKind) -> bool {
             session_expired, ..
         } => *session_expired,
         EventKind::BrokerExited { .. } => true,
+        EventKind::Incident { what, .. } => matches!(
+            what,
+            Incident::Frozen | Incident::Blackholed | Incident::DiskWiped
+        ),
         EventKind::ProduceAnswered { outcome, .. } => *outcome == Outcome::ResponseLost,
         _ => false,
     }

@@ -36,6 +36,14 @@ pub enum Subject {
     Lost(u64),
     /// A record is in the final log more than once.
     Duplicated(u64),
+    /// A record follows one that was sent after it.
+    Reordered(u64),
+    /// The consumer skipped a record.
+    Skipped(u64),
+    /// Committed records of the start section were lost.
+    LostInitial,
+    /// The run was cut off.
+    CutOff,
     /// The partition is unavailable at the end.
     Unavailable,
 }
@@ -110,6 +118,8 @@ impl Difference {
 pub struct Comparison {
     /// Every difference, by its instant; outcomes before timings of the same instant.
     pub differences: Vec<Difference>,
+    /// A run was cut off, so the absence of a difference proves nothing.
+    pub cut_off: bool,
 }
 
 impl Comparison {
@@ -135,7 +145,10 @@ pub fn compare(a: (&Run, &Verdict), b: (&Run, &Verdict)) -> Comparison {
     }
     let key = |d: &Difference| (d.at(), d.kind != Kind::Outcome, d.subject);
     sort::heap(&mut differences, |x, y| key(x) < key(y));
-    Comparison { differences }
+    Comparison {
+        differences,
+        cut_off: a.0.cut_off || b.0.cut_off,
+    }
 }
 
 type Moments = Map<Subject, Moment>;
@@ -237,6 +250,15 @@ fn facts(verdict: &Verdict) -> Moments {
         tell(Subject::Visible(record.record), record.visible);
         tell(Subject::Lost(record.record), record.lost);
         tell(Subject::Duplicated(record.record), duplicate(record));
+        let appended = record.appended.last().map(|append| append.since);
+        tell(
+            Subject::Reordered(record.record),
+            appended.filter(|_| record.reordered),
+        );
+        tell(
+            Subject::Skipped(record.record),
+            record.visible.filter(|_| record.skipped),
+        );
     }
     moments
 }
@@ -251,19 +273,32 @@ fn duplicate(record: &RecordVerdict) -> Option<Since> {
 }
 
 fn ends((run, verdict): (&Run, &Verdict)) -> Moments {
-    let word = match &verdict.unavailable {
-        None => return Moments::new(),
-        Some(Unavailable::NoLeader { .. }) => "no leader",
-        Some(Unavailable::LeaderDown(_)) => "leader down",
-        Some(Unavailable::BelowMinIsr { .. }) => "below min ISR",
-    };
-    let value = Told::Unavailable(word.to_owned());
-    let moment = Moment {
+    let unavailable = verdict.unavailable.as_ref().map(|why| match why {
+        Unavailable::NoLeader { .. } => "no leader",
+        Unavailable::LeaderDown(_) => "leader down",
+        Unavailable::LeaderUnresponsive(_) => "leader unresponsive",
+        Unavailable::BelowMinIsr { .. } => "below min ISR",
+    });
+    let facts = [
+        (
+            Subject::LostInitial,
+            verdict.lost_initial.first().map(|_| Told::So),
+        ),
+        (Subject::CutOff, verdict.cut_off.map(|_| Told::So)),
+        (
+            Subject::Unavailable,
+            unavailable.map(|word| Told::Unavailable(word.to_owned())),
+        ),
+    ];
+    let at_end = |value| Moment {
         at: run.end,
         event: None,
         value,
     };
-    [(Subject::Unavailable, moment)].into_iter().collect()
+    facts
+        .into_iter()
+        .filter_map(|(subject, value)| Some((subject, at_end(value?))))
+        .collect()
 }
 
 /// The values that a subject takes one after the other, each once it changes.

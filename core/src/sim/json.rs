@@ -10,10 +10,10 @@ use super::judge;
 use super::replay::StepComparison;
 use super::run::{MessageRecord, Run, StepRecord};
 use crate::kafka::event::Event;
-use crate::scenario::names;
 use crate::scenario::printer::{print, print_step};
 use crate::scenario::trace::Trace;
 use crate::scenario::value::{Step, StepOutcome};
+use crate::scenario::{names, notices};
 use cause::CauseJson;
 use serde::Serialize;
 use value::{Fields, Json, ToJson};
@@ -33,6 +33,8 @@ struct RunJson<'a> {
     settings: Fields,
     end: u64,
     cut_off: bool,
+    invalid_configs: Json,
+    missing_features: Json,
     steps: Vec<StepJson>,
     events: Vec<EventJson>,
     messages: Vec<MessageJson>,
@@ -140,6 +142,8 @@ fn document(run: &Run) -> RunJson<'_> {
         settings: Fields(settings.collect()),
         end: run.end.0,
         cut_off: run.cut_off,
+        invalid_configs: notices::invalid_configs(scenario).json(),
+        missing_features: notices::missing_features(scenario).json(),
         steps: scenario
             .steps
             .iter()

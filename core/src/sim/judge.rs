@@ -1,13 +1,17 @@
 //! The judge: reads a run's events once and says what became of each record.
 
 use super::run::Run;
+use super::simulation::Simulation;
 use super::verdict::{AppendFact, RecordVerdict, Since, Unavailable, Verdict};
 use crate::kafka::broker::Broker;
+use crate::kafka::cause::Rule;
 use crate::kafka::cluster::Cluster;
+use crate::kafka::context::Context;
 use crate::kafka::error::KafkaError;
-use crate::kafka::event::{Event, EventKind, Outcome, Stop};
+use crate::kafka::event::{Event, EventKind, Incident, Outcome, Stop};
 use crate::kafka::ids::{BrokerId, BrokerSet, Offset, ProducerId, SendId};
 use crate::kafka::map::{Map, Set};
+use crate::kafka::message::Node;
 use crate::kafka::record::{Batch, Payload};
 use crate::kafka::settings::{Acks, Isolation};
 use crate::kafka::topic::TopicConfig;
@@ -38,6 +42,10 @@ struct Judge<'a> {
     /// When a record was gone, per record: from every log, or from the one that counts when its leader was elected. Taken back
     /// when that one has it again.
     left: Map<u64, Since>,
+    /// The records in each broker's latest response to the consumer.
+    served: Map<BrokerId, Vec<u64>>,
+    /// The records that reached the consumer.
+    consumed: Set<u64>,
 }
 
 impl<'a> Judge<'a> {
@@ -52,6 +60,8 @@ impl<'a> Judge<'a> {
             aborted: Set::new(),
             ambiguous: Set::new(),
             left: Map::new(),
+            served: Map::new(),
+            consumed: Set::new(),
         }
     }
 
@@ -113,6 +123,25 @@ impl<'a> Judge<'a> {
                 leads: true,
             } => self.passed(*broker, *from, *to, since),
             EventKind::LsoChanged { broker, from, to } => self.stable(*broker, *from, *to, since),
+            EventKind::FetchServed {
+                broker,
+                by: Node::Consumer,
+                offset,
+                end,
+                ..
+            } if end > offset => {
+                // The log may be truncated before the response arrives.
+                self.served
+                    .insert(*broker, self.numbers(*broker, *offset, *end));
+            }
+            EventKind::Consumed { broker, .. } => {
+                self.consumed
+                    .extend(self.served.remove(broker).unwrap_or_default());
+            }
+            EventKind::Incident {
+                broker,
+                what: Incident::LogStartMoved(start),
+            } if event.cause.rule == Rule::Retention => self.deleted(*broker, *start, since),
             EventKind::BecameLeader { broker, .. } => {
                 self.leader = Some(*broker);
                 self.look(since);
@@ -142,6 +171,9 @@ impl<'a> Judge<'a> {
                 duplicated: false,
                 unknown: false,
                 in_final_log: false,
+                reordered: false,
+                skipped: false,
+                deleted: None,
             });
         }
     }
@@ -289,6 +321,47 @@ impl<'a> Judge<'a> {
         }
     }
 
+    fn deleted(&mut self, broker: BrokerId, start: Offset, since: Since) {
+        for number in self.numbers(broker, Offset(0), start) {
+            if let Some(record) = self.record(number) {
+                record.deleted.get_or_insert(since);
+            }
+        }
+    }
+
+    /// Marks the records whose first copy follows a later record of the same producer.
+    fn mark_reordered(&mut self, log: &[Batch]) {
+        let mut seen = Set::new();
+        let mut latest: Map<(Option<Acks>, Option<ProducerId>), u64> = Map::new();
+        for batch in log {
+            let Payload::Records { first } = batch.payload else {
+                continue;
+            };
+            // Retention may have deleted the first copy.
+            let Some(send) = self
+                .record(first)
+                .filter(|r| r.deleted.is_none())
+                .map(|r| r.send)
+            else {
+                continue;
+            };
+            if seen.contains(&send) {
+                continue;
+            }
+            seen.insert(send);
+            // Calls with different acks come from different producers.
+            let acks = self.acks.get(&send).map(|(.., acks)| *acks);
+            let latest = latest
+                .entry((acks, batch.producer.map(|stamp| stamp.id)))
+                .or_default();
+            if first < *latest {
+                self.of_send(send)
+                    .for_each(|record| record.reordered = true);
+            }
+            *latest = first.max(*latest);
+        }
+    }
+
     fn finish(mut self, run: &Run) -> Verdict {
         let cluster = run.last().cluster();
         let electable = electable(cluster);
@@ -308,7 +381,20 @@ impl<'a> Judge<'a> {
             record.in_final_log = most > 0;
             record.duplicated = most > 1;
             let promised = record.acknowledged.is_some() || record.visible.is_some();
-            if promised && !record.in_final_log {
+            if record.visible.is_some() && !self.consumed.contains(&record.record) {
+                let kept = logs
+                    .iter()
+                    .flat_map(|b| b.log.offsets_of_record(record.record))
+                    .max();
+                let deleted = record
+                    .deleted
+                    .and(record.appended.last())
+                    .map(|append| append.offset);
+                record.skipped = kept
+                    .or(deleted)
+                    .is_some_and(|offset| offset < cluster.consumer.position);
+            }
+            if promised && !record.in_final_log && record.deleted.is_none() {
                 let left = self.left.get(&record.record).copied().or(end);
                 // What was never there is lost once it is promised.
                 let promise = record.acknowledged.or(record.visible);
@@ -324,13 +410,22 @@ impl<'a> Judge<'a> {
                 )
                 && (self.ambiguous.contains(&record.send) || record.last_outcome.is_none());
         }
-        let unavailable = unavailable(cluster);
-        let chain = super::chain::chain(run, &self.records, unavailable.as_ref());
-        Verdict {
-            records: self.records,
-            unavailable,
-            chain,
+        if let Some(longest) = logs.iter().max_by_key(|b| b.leo()) {
+            self.mark_reordered(longest.log.batches());
         }
+        let simulation = &run.last().simulation;
+        let start = run.scenario.start.as_ref();
+        let mut verdict = Verdict {
+            records: self.records,
+            unavailable: unavailable(simulation),
+            chain: Vec::new(),
+            lost_initial: start
+                .map(|start| super::initial_records::lost(start, &logs))
+                .unwrap_or_default(),
+            cut_off: run.stopped_early(),
+        };
+        verdict.chain = super::chain::chain(run, &verdict);
+        verdict
     }
 }
 
@@ -352,15 +447,19 @@ fn electable(cluster: &Cluster) -> BrokerSet {
         return partition.replicas.iter().copied().collect();
     }
     let clean = partition.isr.union(&partition.elr);
-    if clean.is_empty() {
-        partition.last_known_elr.iter().copied().collect()
-    } else {
+    if !clean.is_empty() {
         clean
+    } else if partition.last_known_elr.is_empty() {
+        // Only a requested unclean election is left, and it may pick any replica.
+        partition.replicas.iter().copied().collect()
+    } else {
+        partition.last_known_elr.iter().copied().collect()
     }
 }
 
 /// Why the partition takes no writes, or no acks=all writes, at the end.
-fn unavailable(cluster: &Cluster) -> Option<Unavailable> {
+fn unavailable(simulation: &Simulation) -> Option<Unavailable> {
+    let cluster = &simulation.cluster;
     let partition = &cluster.controller.partition;
     let Some(leader) = partition.leader else {
         return Some(Unavailable::NoLeader {
@@ -368,13 +467,20 @@ fn unavailable(cluster: &Cluster) -> Option<Unavailable> {
             elr: partition.elr.clone(),
         });
     };
-    let Some(broker) = cluster.acting_leader() else {
+    if !cluster.is_up(Node::Broker(leader)) {
         return Some(Unavailable::LeaderDown(leader));
+    }
+    let Some(broker) = cluster
+        .acting_leader()
+        .filter(|_| !simulation.is_unresponsive(leader))
+    else {
+        return Some(Unavailable::LeaderUnresponsive(leader));
     };
     let size = u32::try_from(broker.committed_isr().len()).unwrap_or(u32::MAX);
-    let min = cluster
-        .settings
-        .effective_min_isr(cluster.controller.config.min_insync_replicas);
+    let min = broker.effective_min_isr(&Context {
+        settings: &cluster.settings,
+        now: simulation.now,
+    });
     (size < min && cluster.settings.acks == Acks::All)
         .then_some(Unavailable::BelowMinIsr { isr: size, min })
 }

@@ -27,6 +27,12 @@ pub enum Worst {
     Lost,
     /// A record is in the final log more than once.
     Duplicated,
+    /// Records are in the log in another order than they were sent in.
+    Reordered,
+    /// The consumer skipped a record.
+    Skipped,
+    /// The run was cut off, so its outcome is unknown.
+    Incomplete,
     /// The partition is unavailable at the end.
     Unavailable,
     /// A record was refused.
@@ -129,13 +135,17 @@ pub fn judge(toggles: Toggles, run: &Run) -> Cell {
     let count = |is: fn(&super::RecordVerdict) -> bool| {
         u32::try_from(verdict.records.iter().filter(|r| is(r)).count()).unwrap_or(u32::MAX)
     };
-    let lost = count(|r| r.lost.is_some());
+    let initial = u32::try_from(verdict.lost_initial_count()).unwrap_or(u32::MAX);
+    let lost = count(|r| r.lost.is_some()).saturating_add(initial);
     let duplicated = count(|r| r.duplicated);
     let refused = count(super::RecordVerdict::is_refused);
     let unavailable = verdict.unavailable.is_some();
     let worst = match (lost, duplicated, unavailable, refused) {
         (1.., ..) => Worst::Lost,
         (_, 1.., ..) => Worst::Duplicated,
+        _ if count(|r| r.reordered) > 0 => Worst::Reordered,
+        _ if count(|r| r.skipped) > 0 => Worst::Skipped,
+        _ if run.cut_off => Worst::Incomplete,
         (_, _, true, _) => Worst::Unavailable,
         (_, _, _, 1..) => Worst::Refused,
         _ => Worst::Safe,
@@ -155,7 +165,9 @@ pub fn judge(toggles: Toggles, run: &Run) -> Cell {
 fn asks_unclean(run: &Run) -> bool {
     let start = run.scenario.start.as_ref();
     let asks = |kind: &EventKind| match kind {
-        EventKind::PartitionChanged { after, .. } => after.leader.is_none(),
+        EventKind::PartitionChanged { after, .. } => {
+            after.leader.is_none() || after.is_reassigning()
+        }
         EventKind::ConfigSet { .. } => true,
         _ => false,
     };

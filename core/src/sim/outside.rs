@@ -29,11 +29,15 @@ impl Simulation {
                 }
             }
             Action::Heal(broker) => {
+                self.reconnect(broker, recorder);
                 for other in self.neighbours(broker) {
                     self.heal(Node::Broker(broker), other, event, recorder);
                 }
             }
             Action::HealAll => {
+                for broker in self.stalls.blackholed.clone().iter() {
+                    self.reconnect(broker, recorder);
+                }
                 let cuts: Vec<(Node, Node)> = self.network.cuts().collect();
                 for (a, b) in cuts {
                     self.heal(a, b, event, recorder);
@@ -149,6 +153,15 @@ impl Simulation {
             Action::Fence(broker) => self.on_controller(event, recorder, |c, context, out| {
                 c.fence(context.rules(), context.settings, context.now, broker, out)
             }),
+            Action::Reassign(target) => self.on_controller(event, recorder, |c, context, out| {
+                c.reassign(context, &target, out)
+            }),
+            Action::CancelReassignment => self.on_controller(event, recorder, |c, context, out| {
+                c.cancel_reassignment(context, out)
+            }),
+            Action::Unfence(broker) if self.is_frozen(broker) => {
+                self.cluster.controller.unfence(broker)
+            }
             Action::Unfence(broker) => {
                 let result = self.cluster.controller.unfence(broker);
                 let now = self.now;
@@ -277,7 +290,7 @@ impl Simulation {
                 )
             }
             (Action::EpochEnd { epoch, .. }, Some(broker)) => {
-                (epoch_end(broker, *epoch), Rule::EpochEnd)
+                (epoch_end(broker, &context, *epoch), Rule::EpochEnd)
             }
             _ => return StepOutcome::Done,
         };
@@ -333,7 +346,7 @@ fn fetch_once(
     }
 }
 
-fn epoch_end(broker: &Broker, epoch: LeaderEpoch) -> QueryAnswer {
+fn epoch_end(broker: &Broker, context: &Context<'_>, epoch: LeaderEpoch) -> QueryAnswer {
     match broker.epoch_end(epoch, None, true) {
         Ok(answer) => QueryAnswer::EpochEnd {
             error: None,
@@ -341,7 +354,7 @@ fn epoch_end(broker: &Broker, epoch: LeaderEpoch) -> QueryAnswer {
             end: answer.end_offset,
         },
         Err(error) => QueryAnswer::EpochEnd {
-            error: Some(error),
+            error: Some(context.rules().rename(error)),
             epoch: None,
             end: None,
         },

@@ -14,6 +14,7 @@ use crate::kafka::ids::Millis;
 use crate::kafka::log::Log;
 use crate::kafka::producer::CallState;
 use crate::kafka::record::{Batch, Payload};
+use crate::kafka::rules::ControllerKind;
 use crate::kafka::settings::{Isolation, Settings};
 use crate::scenario::trace::{Ack, End, Known, LogEntry, Observation, Trace, TraceStep};
 use crate::scenario::value::{AWAIT_LIMIT, Action, Scenario, Step, When};
@@ -120,7 +121,8 @@ pub fn replay_observed(
     watch(None, &simulation, &recorder);
     let mut comparisons = vec![compare(None, &simulation, &recorder, &known, None)];
     let mut last_at = Millis(0);
-    for step in &trace.steps {
+    for (index, step) in trace.steps.iter().enumerate() {
+        let next = trace.steps.get(index + 1);
         let pause = Millis(step.at.0.saturating_sub(last_at.0));
         last_at = step.at;
         keep_order_of_deaths(step, pause, &mut simulation, &mut recorder, observe);
@@ -131,34 +133,61 @@ pub fn replay_observed(
         let first_event = recorder.events.len();
         perform(step, &mut simulation, &mut recorder, observe);
         known.after(trace, step);
-        wait_for_timeouts(&after, &mut simulation, &mut recorder, observe);
-        watch(Some(step.index), &simulation, &recorder);
         let result = step.result.as_ref().map(|recorded| (recorded, first_event));
-        comparisons.push(compare(
-            Some(step.index),
-            &simulation,
-            &recorder,
-            &known,
-            result,
-        ));
+        let look = |simulation: &Simulation, recorder: &Recorder| {
+            compare(Some(step.index), simulation, recorder, &known, result)
+        };
+        let early = may_precede_metadata(trace, step, next)
+            && look(&simulation, &recorder).differences.is_empty();
+        if !early {
+            settle_for(
+                quiet_time(trace, step, next),
+                &mut simulation,
+                &mut recorder,
+                observe,
+            );
+            wait_for_timeouts(&after, &mut simulation, &mut recorder, observe);
+        }
+        watch(Some(step.index), &simulation, &recorder);
+        comparisons.push(look(&simulation, &recorder));
     }
     comparisons
 }
 
+/// Runs a step's actions until the last one is done.
 fn perform(
     step: &TraceStep,
     simulation: &mut Simulation,
     recorder: &mut Recorder,
     observe: &mut Observe<'_>,
 ) {
-    for action in &step.actions {
+    for (index, action) in step.actions.iter().enumerate() {
+        if index > 0 {
+            settle(simulation, recorder, observe);
+        }
         let scenario = Arc::make_mut(&mut simulation.scenario);
         scenario.steps.push(Step {
             when: When::After(Millis(0)),
             action: action.clone(),
         });
-        settle(simulation, recorder, observe);
+        settle_for(Millis(0), simulation, recorder, observe);
     }
+}
+
+/// How long the cluster was quiet before it was observed: never longer than until the next step.
+fn quiet_time(trace: &Trace, step: &TraceStep, next: Option<&TraceStep>) -> Millis {
+    let gap = next
+        .map(|next| next.at.since(step.at))
+        .filter(|gap| *gap > Millis(0));
+    gap.map_or(trace.settings.settle, |gap| gap.min(trace.settings.settle))
+}
+
+/// A ZooKeeper controller reaches a restarted broker some time after it registers. If the recorder went on to wait
+/// for the ISR, its observation may be from before that.
+fn may_precede_metadata(trace: &Trace, step: &TraceStep, next: Option<&TraceStep>) -> bool {
+    trace.settings.rules.controller == ControllerKind::ZooKeeper
+        && matches!(step.actions[..], [Action::Start { .. }])
+        && next.is_some_and(|next| matches!(next.actions[..], [Action::AwaitIsr(_)]))
 }
 
 /// Dead brokers are fenced in the order in which their sessions end, and a session ends so long after the last heartbeat. So
@@ -223,6 +252,20 @@ fn keep_distance(
 
 /// Lets the script's steps end, and then everything come to rest.
 fn settle(simulation: &mut Simulation, recorder: &mut Recorder, observe: &mut Observe<'_>) {
+    settle_for(
+        simulation.cluster.settings.settle,
+        simulation,
+        recorder,
+        observe,
+    );
+}
+
+fn settle_for(
+    quiet: Millis,
+    simulation: &mut Simulation,
+    recorder: &mut Recorder,
+    observe: &mut Observe<'_>,
+) {
     // A cluster that never comes to rest is looked at after a while all the same.
     let limit = simulation.now.plus(AWAIT_LIMIT).plus(AWAIT_LIMIT);
     while simulation.now < limit {
@@ -232,7 +275,7 @@ fn settle(simulation: &mut Simulation, recorder: &mut Recorder, observe: &mut Ob
         let until = if busy {
             Millis(u64::MAX)
         } else {
-            quiet_since.plus(simulation.cluster.settings.settle)
+            quiet_since.plus(quiet)
         };
         if !busy && simulation.now >= until {
             return;
@@ -345,11 +388,20 @@ pub fn observe(simulation: &Simulation) -> Observation {
     }
 }
 
+/// Recordings name error codes as the latest release does.
+fn as_recorded(error: KafkaError) -> KafkaError {
+    if error.is_not_leader() {
+        KafkaError::NotLeaderOrFollower
+    } else {
+        error
+    }
+}
+
 fn end(simulation: &Simulation, isolation: Isolation) -> End {
     match latest_at_leader(simulation, isolation) {
         None => End::NoLeader,
         Some(Ok(offset)) => End::At(offset),
-        Some(Err(error)) => End::Error(error),
+        Some(Err(error)) => End::Error(as_recorded(error)),
     }
 }
 
@@ -360,7 +412,7 @@ fn ack(simulation: &Simulation, id: &str) -> Option<Ack> {
         CallState::Waiting | CallState::InFlight(_) => Ack::Pending,
         CallState::Done(outcome) => match outcome {
             Outcome::Ok(base) => Ack::Success(base),
-            Outcome::Refused(error) => Ack::Error(error),
+            Outcome::Refused(error) => Ack::Error(as_recorded(error)),
             Outcome::NoAnswer | Outcome::ResponseLost => Ack::NoAnswer,
             Outcome::ConnectionClosed => Ack::ConnectionClosed,
             Outcome::LeaderDown => Ack::Error(KafkaError::NetworkException),

@@ -3,6 +3,7 @@
 use super::recorder::Recorder;
 use super::settle::{self, Rest};
 use super::simulation::Simulation;
+use super::verdict::CutOff;
 use crate::kafka::cluster::Cluster;
 use crate::kafka::event::Event;
 use crate::kafka::ids::{EventId, MessageId, Millis};
@@ -161,7 +162,8 @@ fn record(
             break simulation.now;
         }
         // Of what is on its way each checkpoint has all: a hundred thousand messages are not kept a thousand times.
-        let apart = CHECKPOINT_EVENTS.max(simulation.agenda.len());
+        let deferred = u32::try_from(simulation.stalls.deferred.len()).unwrap_or(u32::MAX);
+        let apart = CHECKPOINT_EVENTS.max(simulation.agenda.len()).max(deferred);
         if recorder.event_count() - marked >= apart {
             marked = recorder.event_count();
             checkpoints.extend(Checkpoint::of(&simulation, &recorder));
@@ -264,6 +266,19 @@ impl Run {
     #[cfg(test)]
     pub(super) fn checkpoints(&self) -> usize {
         self.checkpoints.len()
+    }
+
+    /// Where the run was cut off, if it was.
+    pub fn stopped_early(&self) -> Option<CutOff> {
+        let steps_left = self
+            .scenario
+            .steps
+            .len()
+            .saturating_sub(self.last.simulation.progress.next) as u64;
+        self.cut_off.then_some(CutOff {
+            at: self.end,
+            steps_left,
+        })
     }
 
     /// The state at the end.

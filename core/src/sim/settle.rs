@@ -85,6 +85,9 @@ fn broker_is_due(simulation: &Simulation, broker: &Broker) -> bool {
         && !simulation
             .network
             .is_cut(Node::Controller, Node::Broker(broker.id));
+    if simulation.is_unresponsive(broker.id) {
+        return controller.running && !registration.fenced;
+    }
     match broker.process {
         Process::Down => controller.running && !registration.fenced,
         Process::Registering | Process::ShuttingDown => reaches,

@@ -1,6 +1,8 @@
 //! The simulator: a cluster, its links, an agenda and a script. `advance` performs one thing at a time.
 
 use super::agenda::{Agenda, Due, is_recurring};
+use super::incidents::Stalls;
+use super::isr_order::IsrOrder;
 use super::network::{Fate, Network, Waiting, is_request};
 use super::progress::Progress;
 use super::recorder::Recorder;
@@ -14,6 +16,7 @@ use crate::kafka::event::{EventKind, Loss};
 use crate::kafka::ids::{BrokerId, EventId, MessageId, Millis, Offset};
 use crate::kafka::message::{Body, Message, Node};
 use crate::kafka::producer::Producer;
+use crate::kafka::release::Feature;
 use crate::kafka::sink::{Sink, Timer};
 use crate::scenario::value::Scenario;
 use std::sync::Arc;
@@ -35,6 +38,8 @@ pub struct Simulation {
     pub now: Millis,
     /// Brokers find a controller that came back not before this instant.
     pub controller_found_at: Millis,
+    pub(super) stalls: Stalls,
+    pub(crate) isr_order: IsrOrder,
 }
 
 /// The outputs of one input, on their way to links, agenda and recorder.
@@ -124,6 +129,8 @@ impl Simulation {
         let mut simulation = Simulation {
             scenario: Arc::new(scenario.clone()),
             network: Network::new(settings),
+            stalls: Stalls::default(),
+            isr_order: IsrOrder::new(&cluster.controller.partition),
             cluster,
             agenda: Agenda::default(),
             progress,
@@ -217,6 +224,9 @@ impl Simulation {
             return;
         };
         self.now = at.max(self.now);
+        if self.stalls.blocks(&due) {
+            return self.stalls.deferred.push(due);
+        }
         match due {
             Due::Arrival { id, message } => self.arrive(id, &message, recorder),
             Due::Broken {
@@ -327,6 +337,15 @@ impl Simulation {
     pub fn input(&mut self, recorder: &mut Recorder, trigger: Option<EventId>, input: &Input<'_>) {
         self.with_outputs(recorder, trigger, |simulation, outputs| {
             simulation.cluster.step(simulation.now, input, outputs);
+            if let Input::Message { message, .. } = input
+                && matches!(message.body, Body::AlterPartitionRequest(_))
+            {
+                let cluster = &simulation.cluster;
+                let sorted = cluster.settings.release().has(Feature::SortedIsrProposal);
+                simulation
+                    .isr_order
+                    .follow(&cluster.controller.partition, sorted);
+            }
         });
     }
 
@@ -348,6 +367,8 @@ impl Simulation {
         let running = up(self);
         let mut outputs = Outputs::new(recorder);
         let result = act(self, &mut outputs);
+        self.isr_order
+            .follow(&self.cluster.controller.partition, false);
         let Outputs {
             mut sends,
             mut timers,

@@ -58,6 +58,9 @@ impl Simulation {
         let at = if done { self.now } else { active.deadline };
         let outcome = match action {
             Action::Wait(_) => StepOutcome::Done,
+            Action::Start { broker, .. } if !self.cluster.is_up(Node::Broker(broker)) => {
+                StepOutcome::Impossible("the broker could not register")
+            }
             _ if done => StepOutcome::Done,
             _ => StepOutcome::NeverHappened,
         };
@@ -104,7 +107,9 @@ impl Simulation {
             }
             Action::Stop(broker) => process(broker) == Some(Process::Down),
             Action::Start { broker, wait, .. } => {
-                !wait || (process(broker) == Some(Process::Running) && !fenced(broker))
+                !wait
+                    || process(broker) == Some(Process::Down)
+                    || (process(broker) == Some(Process::Running) && !fenced(broker))
             }
             Action::AwaitFenced(broker) => fenced(broker),
             Action::AwaitUnfenced(broker) => !fenced(broker),
@@ -173,6 +178,9 @@ impl Simulation {
         event: EventId,
         recorder: &mut Recorder,
     ) -> StepOutcome {
+        if let Some(reason) = self.obstacle(action) {
+            return StepOutcome::Impossible(reason);
+        }
         match action {
             Action::Produce(produce) => self.perform_produce(produce, event, recorder),
             Action::Fetch {
@@ -215,7 +223,14 @@ impl Simulation {
             Action::TransactionBegin | Action::TransactionEnd { .. } => {
                 self.perform_transaction(action, recorder)
             }
-            Action::Fence(_)
+            Action::Freeze(_)
+            | Action::Thaw(_)
+            | Action::Blackhole(_)
+            | Action::Wipe(_)
+            | Action::Retention(_) => self.perform_incident(action, event, recorder),
+            Action::Reassign(_)
+            | Action::CancelReassignment
+            | Action::Fence(_)
             | Action::Unfence(_)
             | Action::Elect(_)
             | Action::SetConfig(_)
@@ -284,6 +299,7 @@ impl Simulation {
                 "the broker is down"
             });
         }
+        self.unfreeze(broker);
         self.with_outputs(recorder, Some(event), |simulation, outputs| {
             simulation
                 .cluster

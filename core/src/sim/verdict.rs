@@ -3,6 +3,7 @@
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::Outcome;
 use crate::kafka::ids::{BrokerId, BrokerSet, EventId, LeaderEpoch, Millis, Offset, SendId};
+use core::ops::Range;
 
 /// A fact with its instant and the event that made it true.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,6 +57,12 @@ pub struct RecordVerdict {
     pub unknown: bool,
     /// Whether it is in the log of the final leader (or of an electable replica).
     pub in_final_log: bool,
+    /// In that log it follows a record that the same producer sent later.
+    pub reordered: bool,
+    /// It was readable, but the consumer moved past it without reading it.
+    pub skipped: bool,
+    /// Retention deleted it after it was committed. That does not count as lost.
+    pub deleted: Option<Since>,
 }
 
 impl RecordVerdict {
@@ -77,6 +84,8 @@ pub enum Unavailable {
     },
     /// The leader's process is down and the controller has not noticed.
     LeaderDown(BrokerId),
+    /// The leader's process runs, but it is frozen, blackholed or unaware that it leads.
+    LeaderUnresponsive(BrokerId),
     /// acks=all writes are refused: the ISR is smaller than the effective min ISR.
     BelowMinIsr {
         /// ISR size.
@@ -86,8 +95,17 @@ pub enum Unavailable {
     },
 }
 
-/// What a run came to.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// Where a run stopped at one of the simulator's limits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct CutOff {
+    /// When it stopped.
+    pub at: Millis,
+    /// How many steps never began.
+    pub steps_left: u64,
+}
+
+/// The outcome of a run.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Verdict {
     /// One for each record that the script sent.
     pub records: Vec<RecordVerdict>,
@@ -95,9 +113,21 @@ pub struct Verdict {
     pub unavailable: Option<Unavailable>,
     /// The chain of events that proves the headline: from the first fault to the loss (or refusal), in order.
     pub chain: Vec<EventId>,
+    /// Offsets that were below a replica's HW in the start section and are missing from the final log.
+    pub lost_initial: Vec<Range<Offset>>,
+    /// Set if the run did not finish. The other fields then describe only the part that ran.
+    pub cut_off: Option<CutOff>,
 }
 
 impl Verdict {
+    /// How many committed records of the start section are lost.
+    pub fn lost_initial_count(&self) -> u64 {
+        self.lost_initial
+            .iter()
+            .map(|range| range.end.since(range.start))
+            .sum()
+    }
+
     /// Records that were acknowledged and are lost.
     pub fn acknowledged_lost(&self) -> impl Iterator<Item = &RecordVerdict> {
         self.records

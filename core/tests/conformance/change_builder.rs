@@ -24,7 +24,7 @@ struct Runner {
 
 /// A partition before the change.
 pub fn start(given: &Fields) -> Result<Box<dyn Machine>, String> {
-    let mut rules = Rules::of(Version::V4_2);
+    let mut rules = Rules::of(Version::LATEST);
     rules.leader_epoch_bump_on_isr_shrink =
         given.flag_or("leader_epoch_bump_on_isr_shrink", false)?;
     if !given.flag_or("use_last_known_leader", true)? {

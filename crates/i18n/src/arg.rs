@@ -111,6 +111,15 @@ fn range(prefix: &str, first: u64, last: u64) -> String {
     }
 }
 
+/// A replica list in its own order, as `4,5,1`.
+pub fn assignment(replicas: &[BrokerId]) -> String {
+    replicas
+        .iter()
+        .map(BrokerId::to_string)
+        .collect::<Vec<_>>()
+        .join(",")
+}
+
 /// Brokers as `{1, 2, 3}`.
 pub fn set(brokers: &BrokerSet) -> String {
     let mut out = String::from("{");

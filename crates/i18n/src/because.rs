@@ -3,6 +3,7 @@
 //! Nothing is computed again here: every number comes from the event, its cause, or the message it names.
 
 mod cluster;
+mod incident;
 mod leader;
 mod links;
 mod message;
@@ -15,6 +16,7 @@ mod samples;
 mod tests;
 mod what;
 mod why;
+mod zookeeper;
 
 pub use links::Link;
 pub use numbers::{NumberLine, label, value};

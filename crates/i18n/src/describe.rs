@@ -51,6 +51,9 @@ pub fn record_facts(text: &Text, record: &RecordVerdict) -> Vec<String> {
     }
     facts.push(match (record.acknowledged, record.refused) {
         (Some(since), _) => say!(text, FactAcknowledged, at = since.at),
+        (None, Some((error, since))) if record.unknown => {
+            say!(text, FactFailed, error = error, at = since.at)
+        }
         (None, Some((error, since))) => say!(text, FactRefused, error = error, at = since.at),
         (None, None) if super::headline::promised_nothing(record) => say!(text, FactNoPromise),
         (None, None) => say!(text, FactNotAcknowledged),
@@ -65,6 +68,15 @@ pub fn record_facts(text: &Text, record: &RecordVerdict) -> Vec<String> {
     });
     if let Some(since) = record.lost {
         facts.push(say!(text, FactLost, at = since.at));
+    }
+    if let Some(since) = record.deleted {
+        facts.push(say!(text, FactDeleted, at = since.at));
+    }
+    if record.reordered {
+        facts.push(say!(text, FactReordered));
+    }
+    if record.skipped {
+        facts.push(say!(text, FactSkipped));
     }
     if record.duplicated {
         facts.push(say!(text, FactDuplicated));

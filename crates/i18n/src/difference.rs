@@ -16,7 +16,9 @@ pub fn records(subject: Subject, run: &Run) -> Option<(u64, u64)> {
         Subject::Committed(record)
         | Subject::Visible(record)
         | Subject::Lost(record)
-        | Subject::Duplicated(record) => Some((record, 1)),
+        | Subject::Duplicated(record)
+        | Subject::Reordered(record)
+        | Subject::Skipped(record) => Some((record, 1)),
         _ => None,
     }
 }
@@ -48,15 +50,29 @@ pub fn sentence(text: &Text, difference: &Difference, runs: [&Run; 2]) -> String
         Subject::Visible(_) => say!(text, DifferenceVisible, records = records),
         Subject::Lost(_) => say!(text, DifferenceLost, records = records),
         Subject::Duplicated(_) => say!(text, DifferenceDuplicated, records = records),
+        Subject::Reordered(_) => say!(text, DifferenceReordered, records = records),
+        Subject::Skipped(_) => say!(text, DifferenceSkipped, records = records),
+        Subject::LostInitial => say!(text, DifferenceLostInitial),
+        Subject::CutOff => say!(text, DifferenceCutOff),
         Subject::Unavailable => say!(text, DifferenceUnavailable),
     };
     let value = |moment: &Option<Moment>, run| match (subject, moment) {
         (Subject::Answer { send, attempt }, _) => answer(text, run, send, attempt),
+        (Subject::Reordered(_) | Subject::Skipped(_) | Subject::LostInitial, Some(_)) => {
+            say!(text, CellYes)
+        }
         (_, Some(moment)) => told(text, moment),
         (Subject::Leader | Subject::Isr | Subject::Elr, None) => {
             instead(text, difference, run).unwrap_or_else(|| say!(text, DifferenceUnchanged))
         }
-        (Subject::Unavailable, None) => say!(text, CellNo),
+        (
+            Subject::Unavailable
+            | Subject::Reordered(_)
+            | Subject::Skipped(_)
+            | Subject::LostInitial
+            | Subject::CutOff,
+            None,
+        ) => say!(text, CellNo),
         _ => say!(text, CellNever),
     };
     say!(

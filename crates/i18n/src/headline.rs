@@ -2,11 +2,11 @@
 
 use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::sort;
-use highwater_core::sim::verdict::Unavailable;
+use highwater_core::sim::verdict::{CutOff, Unavailable};
 use highwater_core::sim::{RecordVerdict, Verdict};
 
 use super::Text;
-use super::arg::{list, record_range};
+use super::arg::{Arg, list, record_range};
 use crate::say;
 
 /// The worst that happened, worst first.
@@ -16,6 +16,12 @@ pub enum Worst {
     Lost,
     /// Records are in the log twice.
     Duplicated,
+    /// Records are in the log in another order than they were sent in.
+    Reordered,
+    /// The consumer skipped records.
+    Skipped,
+    /// The run was cut off, so its outcome is unknown.
+    Incomplete,
     /// The partition takes no writes at the end.
     Unavailable,
     /// Records were refused.
@@ -53,6 +59,9 @@ struct Kinds<'a> {
     acknowledged_lost: Vec<&'a RecordVerdict>,
     visible_lost: Vec<&'a RecordVerdict>,
     duplicated: Vec<&'a RecordVerdict>,
+    reordered: Vec<&'a RecordVerdict>,
+    skipped: Vec<&'a RecordVerdict>,
+    deleted: Vec<&'a RecordVerdict>,
     refused: Vec<&'a RecordVerdict>,
     unknown: Vec<&'a RecordVerdict>,
     unpromised: Vec<&'a RecordVerdict>,
@@ -67,6 +76,9 @@ impl Kinds<'_> {
             acknowledged_lost: those(|r| r.lost.is_some() && r.acknowledged.is_some()),
             visible_lost: those(|r| r.lost.is_some() && r.acknowledged.is_none()),
             duplicated: those(|r| r.duplicated),
+            reordered: those(|r| r.reordered),
+            skipped: those(|r| r.skipped),
+            deleted: those(|r| r.deleted.is_some()),
             refused: those(RecordVerdict::is_refused),
             unknown: those(|r| r.unknown && !promised_nothing(r)),
             unpromised: those(promised_nothing),
@@ -79,11 +91,15 @@ impl Kinds<'_> {
     }
 }
 
-/// The plain answer to a verdict, in the order lost, duplicated, unavailable, refused, unknown, safe.
+/// The plain answer to a verdict, about the first [`Worst`] that applies.
 pub fn headline(text: &Text, verdict: &Verdict) -> Headline {
     let kinds = Kinds::of(verdict);
     let (worst, title, line) = lost(text, &kinds)
+        .or_else(|| lost_initial(text, verdict))
         .or_else(|| duplicated(text, &kinds))
+        .or_else(|| reordered(text, &kinds))
+        .or_else(|| skipped(text, &kinds))
+        .or_else(|| incomplete(text, verdict))
         .or_else(|| {
             verdict
                 .unavailable
@@ -93,7 +109,8 @@ pub fn headline(text: &Text, verdict: &Verdict) -> Headline {
         .or_else(|| refused(text, &kinds))
         .or_else(|| unknown(text, &kinds))
         .unwrap_or_else(|| safe(text, &kinds, verdict.records.is_empty()));
-    let also = also(text, &kinds, verdict, worst);
+    let mut also = also(text, &kinds, verdict, worst);
+    also.retain(|sentence| *sentence != title && *sentence != line);
     Headline {
         worst,
         title,
@@ -142,6 +159,59 @@ fn duplicated(text: &Text, kinds: &Kinds<'_>) -> Option<Answer> {
     })
 }
 
+fn lost_initial(text: &Text, verdict: &Verdict) -> Option<Answer> {
+    let n = Some(verdict.lost_initial_count()).filter(|n| *n > 0)?;
+    let ranges = verdict.lost_initial.iter().map(|range| {
+        Arg::Offsets {
+            from: range.start,
+            end: range.end,
+        }
+        .write(text)
+    });
+    let title = say!(
+        text,
+        LostInitial,
+        n = n,
+        offsets = list(text, ranges.collect())
+    );
+    Some((Worst::Lost, title, say!(text, LostVisibleWhy, n = n)))
+}
+
+fn reordered(text: &Text, kinds: &Kinds<'_>) -> Option<Answer> {
+    let n = Some(kinds.reordered.len()).filter(|n| *n > 0)?;
+    let title = say!(
+        text,
+        VerdictReordered,
+        n = n,
+        records = names(text, &kinds.reordered)
+    );
+    Some((Worst::Reordered, title, say!(text, VerdictReorderedWhy)))
+}
+
+fn skipped(text: &Text, kinds: &Kinds<'_>) -> Option<Answer> {
+    let n = Some(kinds.skipped.len()).filter(|n| *n > 0)?;
+    let title = say!(
+        text,
+        VerdictSkipped,
+        n = n,
+        records = names(text, &kinds.skipped)
+    );
+    Some((Worst::Skipped, title, say!(text, VerdictSkippedWhy, n = n)))
+}
+
+fn incomplete(text: &Text, verdict: &Verdict) -> Option<Answer> {
+    let line = cut_off(text, verdict.cut_off?);
+    Some((Worst::Incomplete, say!(text, VerdictIncomplete), line))
+}
+
+/// Says where a run was cut off.
+pub fn cut_off(text: &Text, end: CutOff) -> String {
+    match end.steps_left {
+        0 => say!(text, CutOffUnsettled, at = end.at),
+        n => say!(text, CutOff, at = end.at, n = n),
+    }
+}
+
 /// That the partition is unavailable, and why.
 pub fn unavailable(text: &Text, why: &Unavailable) -> Answer {
     let (title, line) = match why {
@@ -151,6 +221,10 @@ pub fn unavailable(text: &Text, why: &Unavailable) -> Answer {
         ),
         Unavailable::LeaderDown(leader) => (
             say!(text, UnavailableLeaderDown, leader = *leader),
+            say!(text, UnavailableLeaderDownWhy),
+        ),
+        Unavailable::LeaderUnresponsive(leader) => (
+            say!(text, UnavailableUnresponsive, leader = *leader),
             say!(text, UnavailableLeaderDownWhy),
         ),
         Unavailable::BelowMinIsr { isr, min } => (
@@ -204,6 +278,10 @@ fn safe(text: &Text, kinds: &Kinds<'_>, nothing_sent: bool) -> Answer {
         return (Worst::Nothing, say!(text, Nothing), say!(text, NothingWhy));
     }
     if kinds.acknowledged > 0 || kinds.unpromised.is_empty() {
+        if !kinds.deleted.is_empty() {
+            let line = say!(text, VerdictDeleted, records = names(text, &kinds.deleted));
+            return (Worst::Safe, say!(text, VerdictNoneLost), line);
+        }
         let title = if kinds.acknowledged == 1 {
             say!(text, SafeOne)
         } else {
@@ -234,7 +312,24 @@ fn safe(text: &Text, kinds: &Kinds<'_>, nothing_sent: bool) -> Answer {
 
 /// What happened besides what the headline says.
 fn also(text: &Text, kinds: &Kinds<'_>, verdict: &Verdict, worst: Worst) -> Vec<String> {
-    let mut also = Vec::new();
+    let others = [
+        incomplete(text, verdict),
+        lost_initial(text, verdict),
+        reordered(text, kinds),
+        skipped(text, kinds),
+    ];
+    let mut also: Vec<String> = others
+        .into_iter()
+        .flatten()
+        .map(|(_, title, _)| title)
+        .collect();
+    if !kinds.deleted.is_empty() {
+        also.push(say!(
+            text,
+            VerdictDeleted,
+            records = names(text, &kinds.deleted)
+        ));
+    }
     if !kinds.acknowledged_lost.is_empty() && !kinds.visible_lost.is_empty() {
         also.push(say!(
             text,

@@ -12,11 +12,11 @@ pub fn not_in_force(text: &Text, scenario: &Scenario) -> Vec<String> {
     if every_call_has_acks(scenario) {
         sentences.push(say!(text, NoteAcks));
     }
-    if settings.idempotence && !settings.idempotence_in_force() {
+    if settings.idempotence && settings.rules.idempotence && !settings.idempotence_in_force() {
         sentences.push(say!(text, NoteIdempotence));
     }
     if settings.elr && !settings.elr_enabled() {
-        sentences.push(say!(text, NoteElr, version = settings.version.name()));
+        sentences.push(say!(text, NoteElr, version = settings.release_name()));
     }
     let min = settings.effective_min_isr(settings.min_insync_replicas);
     if min != settings.min_insync_replicas {

@@ -24,6 +24,7 @@ pub mod step;
 pub mod template;
 pub mod transcript;
 pub mod waits;
+pub mod warnings;
 
 pub use arg::Arg;
 pub use catalogue::{Catalogue, CatalogueError};

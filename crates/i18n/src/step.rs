@@ -5,7 +5,7 @@ use highwater_core::scenario::value::{AWAIT_LIMIT, Produce, StepOutcome};
 use highwater_core::scenario::{Action, ConfigChange, ElectionKind, Scenario, Step};
 use highwater_core::sim::Run;
 
-use super::arg::record_range;
+use super::arg::{assignment, record_range};
 use super::{Arg, Text};
 use crate::say;
 
@@ -101,6 +101,10 @@ fn broker_of(action: &Action) -> Option<BrokerId> {
         | Action::Start { broker, .. }
         | Action::Bounce { broker, .. }
         | Action::Isolate(broker)
+        | Action::Freeze(broker)
+        | Action::Thaw(broker)
+        | Action::Wipe(broker)
+        | Action::Blackhole(broker)
         | Action::Heal(broker)
         | Action::CutController(broker)
         | Action::HealController(broker)
@@ -117,6 +121,13 @@ fn broker_of(action: &Action) -> Option<BrokerId> {
 fn marked(text: &Text, action: &Action, records: Option<(u64, u64)>) -> String {
     match action {
         Action::Produce(call) => produce(text, call, records),
+        Action::Freeze(broker) => say!(text, StepFreeze, broker = *broker),
+        Action::Thaw(broker) => say!(text, StepThaw, broker = *broker),
+        Action::Wipe(broker) => say!(text, StepWipe, broker = *broker),
+        Action::Blackhole(broker) => say!(text, StepBlackhole, broker = *broker),
+        Action::Reassign(target) => say!(text, StepReassign, replicas = assignment(target)),
+        Action::CancelReassignment => say!(text, StepCancelReassignment),
+        Action::Retention(offset) => say!(text, StepRetention, offset = *offset),
         Action::Fetch { .. }
         | Action::PauseFetch(_)
         | Action::ResumeFetch(_)
@@ -364,6 +375,10 @@ fn impossible(text: &Text, reason: &str) -> String {
         "the broker is down" => say!(text, ImpossibleDown),
         "the controller is running" => say!(text, ImpossibleControllerRunning),
         "the controller is down" => say!(text, ImpossibleControllerDown),
+        "the release does not support it" => say!(text, ImpossibleInRelease),
+        "the broker does not respond" => say!(text, ImpossibleUnresponsive),
+        "the broker is not frozen" => say!(text, ImpossibleNotFrozen),
+        "the broker could not register" => say!(text, ImpossibleToRegister),
         other => other.to_owned(),
     }
 }

@@ -130,6 +130,7 @@ pub fn outcome_word(outcome: Outcome) -> &'static str {
         Outcome::NoAnswer | Outcome::ResponseLost => "no answer",
         Outcome::ConnectionClosed => "connection closed",
         Outcome::LeaderDown => "leader down",
+
         Outcome::NoLeader => "no leader",
         Outcome::NoAnswerExpected => "no answer expected",
     }
@@ -150,6 +151,7 @@ fn unavailable(ran: &Ran) -> &'static str {
         None => "no",
         Some(Unavailable::NoLeader { .. }) => "no leader",
         Some(Unavailable::LeaderDown(_)) => "leader down",
+        Some(Unavailable::LeaderUnresponsive(_)) => "leader unresponsive",
         Some(Unavailable::BelowMinIsr { .. }) => "below min isr",
     }
 }

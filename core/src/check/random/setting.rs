@@ -9,7 +9,15 @@ const ACKS: &[Acks] = &[Acks::All, Acks::Leader, Acks::None];
 
 /// Settings of any version.
 pub(super) fn settings(random: &mut Random) -> Settings {
-    let version = random.pick(&Version::ALL).unwrap_or(Version::V4_2);
+    // Recent releases promise the most, so half of the runs use one.
+    let oldest = if random.once_in(2) {
+        Version::V3_6
+    } else {
+        Version::V0_10
+    };
+    let version = random
+        .pick(&Version::ALL[oldest as usize..])
+        .unwrap_or(Version::LATEST);
     let mut s = Settings::default().with_version(version);
     topic(random, &mut s);
     clocks(random, &mut s);
@@ -31,7 +39,7 @@ fn topic(random: &mut Random, s: &mut Settings) {
     let turn = usize::try_from(random.below(u64::from(count))).unwrap_or(0);
     replicas.rotate_left(turn);
     s.brokers = (1..=count).map(BrokerId).collect();
-    if random.once_in(10) {
+    if random.once_in(4) {
         s.brokers.push(BrokerId(count + 1));
     }
     s.replicas = replicas;

@@ -8,7 +8,7 @@ use crate::scenario::{Action, ConfigChange, ElectionKind, Produce};
 
 /// One or several actions that belong together.
 pub(super) fn actions(draft: &mut Draft) -> Vec<Action> {
-    match draft.random.below(100) {
+    match draft.random.below(112) {
         0..=29 => vec![Action::Produce(produce(draft))],
         30..=52 => vec![process(draft)],
         53..=64 => vec![fetching(draft)],
@@ -17,6 +17,7 @@ pub(super) fn actions(draft: &mut Draft) -> Vec<Action> {
         85..=89 => vec![admin(draft)],
         90..=92 => transaction(draft),
         93..=95 => vec![question(draft)],
+        96..=107 => vec![super::incident::incident(draft)],
         _ => vec![wait(draft)],
     }
 }

@@ -121,7 +121,11 @@ fn refuse<S: Sink>(
     broker: BrokerId,
     old: &Registration,
 ) -> RegistrationResponse {
-    let error = KafkaError::DuplicateBrokerRegistration;
+    let error = if step.zookeeper() {
+        KafkaError::NodeExists
+    } else {
+        KafkaError::DuplicateBrokerRegistration
+    };
     step.sink.event(|| {
         let cause = Cause::of(Rule::DuplicateRegistration)
             .number(Quantity::BrokerEpoch(broker), old.epoch)

@@ -1,7 +1,7 @@
 //! A broker's lines (`Partition`, `ReplicaFetcherThread`, `UnifiedLog`, the state-change logger).
 
 use super::Journal;
-use crate::kafka::cause::{Cause, Quantity, Value};
+use crate::kafka::cause::{Cause, Quantity, Rule, Value};
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::{Event, EventKind, IsrChange};
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Offset, PartitionEpoch};
@@ -31,7 +31,14 @@ impl Journal {
                 end,
                 cut,
             } => self.diverged(*broker, *epoch, *end, *cut),
-            EventKind::Truncated { broker, to, hw, .. } => self.truncated(*broker, *to, *hw),
+            EventKind::Truncated {
+                broker,
+                from,
+                to,
+                hw,
+            } if to < from && event.cause.rule != Rule::LogDeleted => {
+                self.truncated(*broker, *to, *hw)
+            }
             EventKind::HwChanged {
                 broker,
                 from,
@@ -91,11 +98,11 @@ impl Journal {
         let note = if under { "(under-min-isr)" } else { "" };
         let message = match version {
             Version::V0_10 => return,
-            Version::V0_11 | Version::V2_0 => format!(
+            _ if version < Version::V2_6 => format!(
                 "[Partition {partition} broker={broker}] {partition} starts at Leader Epoch {epoch} from offset \
                  {epoch_start}. Previous Leader Epoch was: {previous}"
             ),
-            Version::V2_8 => format!(
+            _ if version < Version::V3_3 => format!(
                 "[Broker id={broker}] Leader {partition} starts at leader epoch {epoch} from offset {epoch_start} with \
                  high watermark {hw} ISR [{isr}] addingReplicas [] removingReplicas []. Previous leader epoch was \
                  {previous}."
@@ -108,7 +115,7 @@ impl Journal {
             ),
         };
         let logger = match version {
-            Version::V0_11 | Version::V2_0 => PARTITION,
+            _ if version < Version::V2_6 => PARTITION,
             _ => STATE,
         };
         self.write(Origin::Broker(broker), Level::Info, logger, message);
@@ -132,8 +139,8 @@ impl Journal {
         let no_epochs = seat.log.epochs().latest().is_none();
         let id = leader.map_or_else(|| "-1".to_owned(), |leader| leader.to_string());
         let message = match version {
-            Version::V0_10 | Version::V0_11 | Version::V2_0 => None,
-            Version::V2_8 => Some(format!(
+            _ if version < Version::V2_6 => None,
+            _ if version < Version::V3_3 => Some(format!(
                 "[Broker id={broker}] Follower {partition} starts at leader epoch {epoch} from offset {leo} with high \
                  watermark {hw}. Previous leader epoch was {previous}."
             )),
@@ -195,24 +202,11 @@ impl Journal {
         };
         let before = seat.log.hw();
         let (partition, version) = (self.topic.partition(), self.version());
-        let (name, logger) = match version {
-            Version::V0_10 => {
-                let message = format!("Truncating log {partition} to offset {to}.");
-                return self.write(
-                    Origin::Broker(broker),
-                    Level::Info,
-                    "kafka.log.Log",
-                    message,
-                );
-            }
-            Version::V0_11 | Version::V2_0 | Version::V2_8 => ("Log", "kafka.log.Log"),
-            Version::V3_6 => ("UnifiedLog", "kafka.log.UnifiedLog"),
-            Version::V3_7 => ("UnifiedLog", "kafka.log.UnifiedLog"),
-            _ => (
-                "UnifiedLog",
-                "org.apache.kafka.storage.internals.log.UnifiedLog",
-            ),
-        };
+        let (name, logger) = log_class(version);
+        if version == Version::V0_10 {
+            let message = format!("Truncating log {partition} to offset {to}.");
+            return self.write(Origin::Broker(broker), Level::Info, logger, message);
+        }
         let prefix = format!("[{name} partition={partition}, dir=/var/lib/kafka]");
         if to < before && version >= Version::V2_8 {
             let message = format!(
@@ -239,14 +233,7 @@ impl Journal {
             Some(bytes) => format!("(offset={offset}, segment=[0:{bytes}])"),
             None => format!("(offset={offset}, segment=[-1:-1])"),
         };
-        let (name, logger) = match self.version() {
-            Version::V2_8 => ("Log", "kafka.log.Log"),
-            Version::V3_6 | Version::V3_7 => ("UnifiedLog", "kafka.log.UnifiedLog"),
-            _ => (
-                "UnifiedLog",
-                "org.apache.kafka.storage.internals.log.UnifiedLog",
-            ),
-        };
+        let (name, logger) = log_class(self.version());
         let message = format!(
             "[{name} partition={}, dir=/var/lib/kafka] Non-monotonic update of high watermark from {} to {}",
             self.topic.partition(),
@@ -275,7 +262,7 @@ impl Journal {
         let message = match change {
             IsrChange::Expand if version >= Version::V2_8 => return,
             IsrChange::Expand => format!("{prefix} Expanding ISR from {committed} to {isr}"),
-            IsrChange::Shrink if version <= Version::V0_11 => {
+            IsrChange::Shrink if version < Version::V2_2 => {
                 format!("{prefix} Shrinking ISR from {committed} to {isr}")
             }
             IsrChange::Shrink => {
@@ -311,9 +298,12 @@ impl Journal {
         };
         let message = match version {
             // The write to ZooKeeper is told by the line before it.
-            Version::V0_10 | Version::V0_11 | Version::V2_0 => return,
-            Version::V2_8 => {
-                format!("{prefix} ISR updated to [{isr}] and zkVersion updated to [{epoch}]")
+            _ if version < Version::V2_8 => return,
+            _ if version < Version::V3_1 => {
+                format!("{prefix} ISR updated to {isr} and version updated to [{epoch}]")
+            }
+            _ if version < Version::V3_5 => {
+                format!("{prefix} ISR updated to {isr} and version updated to {epoch}")
             }
             _ => format!("{prefix} ISR updated to {isr} {under} and version updated to {epoch}"),
         };
@@ -347,13 +337,24 @@ impl Journal {
             "[ReplicaManager broker={broker}] Error processing append operation on partition {partition}"
         );
         self.write(Origin::Broker(broker), Level::Error, MANAGER, message);
-        let exception = format!(
-            "org.apache.kafka.common.errors.NotEnoughReplicasException: The size of the current ISR : {} is insufficient \
-             to satisfy the min.isr requirement of {} for partition {partition}, live replica(s) broker.id are : Set({})",
-            isr.len(),
-            self.settings.effective_min_isr(self.min_isr),
-            isr.to_string().replace(',', ", ")
+        let (size, min) = (isr.len(), self.settings.effective_min_isr(self.min_isr));
+        let members = format!("Set({})", isr.to_string().replace(',', ", "));
+        let lacks = format!(
+            "is insufficient to satisfy the min.isr requirement of {min} for partition {partition}"
         );
+        let reason = if self.version() < Version::V2_1 {
+            format!(
+                "Number of insync replicas for partition {partition} is [{size}], below required minimum [{min}]"
+            )
+        } else if self.version() < Version::V4_1 {
+            format!("The size of the current ISR {members} {lacks}")
+        } else {
+            format!(
+                "The size of the current ISR : {size} {lacks}, live replica(s) broker.id are : {members}"
+            )
+        };
+        let exception =
+            format!("org.apache.kafka.common.errors.NotEnoughReplicasException: {reason}");
         if let Some(line) = self.lines.last_mut() {
             line.exception = Some(exception);
         }
@@ -375,6 +376,20 @@ impl Journal {
     }
 }
 
+/// The name and the logger of the log class.
+fn log_class(version: Version) -> (&'static str, &'static str) {
+    if version < Version::V3_1 {
+        ("Log", "kafka.log.Log")
+    } else if version < Version::V4_1 {
+        ("UnifiedLog", "kafka.log.UnifiedLog")
+    } else {
+        (
+            "UnifiedLog",
+            "org.apache.kafka.storage.internals.log.UnifiedLog",
+        )
+    }
+}
+
 fn fetcher(broker: BrokerId, leader: BrokerId) -> String {
     format!("[ReplicaFetcher replicaId={broker}, leaderId={leader}, fetcherId=0]")
 }
@@ -385,7 +400,7 @@ fn late(leader: BrokerId, follower: BrokerId, cause: &Cause, version: Version) -
         Some(Value::Offset(Some(leo))) => leo.to_string(),
         _ => "-1".to_owned(),
     };
-    if version < Version::V4_0 {
+    if version < Version::V3_6 {
         return format!("(brokerId: {follower}, endOffset: {leo})");
     }
     let caught_up = match cause.value(Quantity::LastCaughtUp { leader, follower }) {

@@ -1,7 +1,7 @@
 //! Reads and prints the value of one setting.
 
 use crate::kafka::ids::{BrokerId, Millis};
-use crate::kafka::rules::{Rules, Version};
+use crate::kafka::release::Release;
 use crate::kafka::settings::Settings;
 use crate::kafka::sort;
 
@@ -120,7 +120,7 @@ impl Setting {
                 .and_then(|w| w.split('|').next())
                 .unwrap_or("")
                 .to_owned(),
-            Kind::Version => settings.version.name().to_owned(),
+            Kind::Version => settings.release_name(),
             Kind::ReplicationFactor => settings.replicas.len().to_string(),
             Kind::Replicas => print_brokers(settings.replicas.iter().copied()),
             Kind::Brokers => print_brokers(settings.brokers.iter().copied()),
@@ -166,8 +166,8 @@ impl Setting {
                 set(settings, place.ok_or_else(wrong)?);
             }
             Kind::Version => {
-                settings.version = Version::of_release(value).ok_or_else(wrong)?;
-                settings.rules = Rules::of(settings.version);
+                let release = Release::parse(value).ok_or_else(wrong)?;
+                *settings = settings.clone().with_release(release);
             }
             Kind::LagMessages => {
                 let in_range = |n: &u64| *n <= INT_MAX;

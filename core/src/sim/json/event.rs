@@ -25,6 +25,7 @@ kinds! {
     BrokerStopped { broker, how, leo, checkpointed_hw }
     BrokerStarted { broker, leo, hw, forgotten_epochs, clean }
     BrokerExited { broker, leo, leader_leo }
+    Incident { broker, what }
     ControllerStopped {}
     ControllerStarted {}
     LinkChanged { from, to, state }

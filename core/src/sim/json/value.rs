@@ -3,8 +3,8 @@
 use crate::kafka::cause::Value;
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::{
-    ChangeReason, Election, HwHold, IsrChange, LinkState, Loss, Outcome, QueryAnswer, Stale, Stop,
-    TransactionState, isolation_name,
+    ChangeReason, Election, HwHold, Incident, IsrChange, LinkState, Loss, Outcome, QueryAnswer,
+    Stale, Stop, TransactionState, isolation_name,
 };
 use crate::kafka::ids::{
     BrokerEpoch, BrokerId, BrokerSet, EventId, LeaderEpoch, MessageId, MetadataOffset, Millis,
@@ -250,6 +250,8 @@ impl ToJson for ChangeReason {
             ChangeReason::UncleanElection => "UncleanElection".json(),
             ChangeReason::UncleanElectionTimer => "UncleanElectionTimer".json(),
             ChangeReason::LeaderRebalance => "LeaderRebalance".json(),
+            ChangeReason::Reassignment => "Reassignment".json(),
+            ChangeReason::ReassignmentCancelled => "ReassignmentCancelled".json(),
             ChangeReason::ElrCleared => "ElrCleared".json(),
             ChangeReason::NamedElection(broker) => of("NamedElection", broker),
         }
@@ -260,6 +262,15 @@ impl ToJson for LinkState {
     fn json(&self) -> Json {
         match self {
             LinkState::Slow(latency) => choice("Slow", vec![("latency", latency.json())]),
+            other => format!("{other:?}").json(),
+        }
+    }
+}
+
+impl ToJson for Incident {
+    fn json(&self) -> Json {
+        match self {
+            Incident::LogStartMoved(to) => choice("LogStartMoved", vec![("to", to.json())]),
             other => format!("{other:?}").json(),
         }
     }

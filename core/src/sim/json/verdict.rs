@@ -1,7 +1,10 @@
 //! The verdict as JSON: one object a record with its separate facts.
 
 use super::value::{Fields, Json, ToJson, fields};
-use crate::sim::verdict::{AppendFact, RecordVerdict, Since, Unavailable, Verdict};
+use crate::kafka::ids::Offset;
+use crate::scenario::notices::{InvalidConfig, MissingFeature};
+use crate::sim::verdict::{AppendFact, CutOff, RecordVerdict, Since, Unavailable, Verdict};
+use core::ops::Range;
 
 impl ToJson for Since {
     fn json(&self) -> Json {
@@ -50,6 +53,9 @@ impl ToJson for RecordVerdict {
             ("duplicated", self.duplicated.json()),
             ("unknown", self.unknown.json()),
             ("in_final_log", self.in_final_log.json()),
+            ("reordered", self.reordered.json()),
+            ("skipped", self.skipped.json()),
+            ("deleted", self.deleted.json()),
         ]))
     }
 }
@@ -61,6 +67,9 @@ impl ToJson for Unavailable {
                 ("NoLeader", vec![("isr", isr.json()), ("elr", elr.json())])
             }
             Unavailable::LeaderDown(broker) => ("LeaderDown", vec![("broker", broker.json())]),
+            Unavailable::LeaderUnresponsive(broker) => {
+                ("LeaderUnresponsive", vec![("broker", broker.json())])
+            }
             Unavailable::BelowMinIsr { isr, min } => (
                 "BelowMinIsr",
                 vec![("isr", isr.json()), ("min", min.json())],
@@ -72,6 +81,35 @@ impl ToJson for Unavailable {
 
 impl ToJson for Verdict {
     fn json(&self) -> Json {
-        Json::Object(fields!(Verdict { records, unavailable, chain } of self))
+        Json::Object(
+            fields!(Verdict { records, unavailable, chain, lost_initial, cut_off } of self),
+        )
+    }
+}
+
+impl ToJson for CutOff {
+    fn json(&self) -> Json {
+        Json::Object(fields!(CutOff { at, steps_left } of self))
+    }
+}
+
+impl ToJson for Range<Offset> {
+    fn json(&self) -> Json {
+        Json::Object(fields!(Range { start, end } of self))
+    }
+}
+
+impl ToJson for InvalidConfig {
+    fn json(&self) -> Json {
+        Json::Object(fields!(InvalidConfig { exception, setting, requires } of self))
+    }
+}
+
+impl ToJson for MissingFeature {
+    fn json(&self) -> Json {
+        Json::Object(Fields(vec![
+            ("name", self.name.json()),
+            ("since", self.feature.since().name().json()),
+        ]))
     }
 }

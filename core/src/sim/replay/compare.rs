@@ -162,7 +162,7 @@ fn model_result(
                 batches,
             }),
         ) => StepResult::Consumed {
-            error: *error,
+            error: error.map(super::as_recorded),
             // An answer with an error has no offsets but -1 (`ReplicaManager.readFromLog`).
             hw: error.is_none().then_some(*hw),
             lso: error.is_none().then_some(*lso),
@@ -171,7 +171,7 @@ fn model_result(
         },
         (StepResult::Listed { epoch, .. }, Some(QueryAnswer::Latest(latest))) => {
             StepResult::Listed {
-                error: latest.err(),
+                error: latest.err().map(super::as_recorded),
                 offset: latest.ok(),
                 // The epoch beside the offset is the leader's own; the model's answer carries the offset alone.
                 epoch: epoch.and(
@@ -184,7 +184,7 @@ fn model_result(
             }
         }
         (_, Some(QueryAnswer::EpochEnd { error, epoch, end })) => StepResult::EpochEnd {
-            error: *error,
+            error: error.map(super::as_recorded),
             epoch: *epoch,
             end_offset: *end,
         },

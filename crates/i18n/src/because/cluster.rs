@@ -142,6 +142,9 @@ impl Narrator<'_> {
         election: Election,
     ) -> String {
         let text = self.text;
+        if before.replicas != after.replicas || before.is_reassigning() != after.is_reassigning() {
+            return self.assignment_change(after);
+        }
         let moved = before.leader_epoch != after.leader_epoch || before.leader != after.leader;
         match after.leader {
             Some(leader)
@@ -231,6 +234,11 @@ impl Narrator<'_> {
             }
             ChangeReason::Registered { broker, .. } => {
                 say!(text, ReasonRegisteredUnclean, broker = broker)
+            }
+            ChangeReason::Reassignment => say!(text, ReasonReassignment),
+            ChangeReason::ReassignmentCancelled => say!(text, ReasonReassignmentCancelled),
+            ChangeReason::Unfenced(broker) if self.uses_zookeeper() => {
+                say!(text, ReasonZooKeeperBack, broker = broker)
             }
             ChangeReason::Unfenced(broker) => say!(text, ReasonUnfenced, broker = broker),
             ChangeReason::Unregistered(broker) => say!(text, ReasonUnregistered, broker = broker),

@@ -12,8 +12,35 @@ use crate::say;
 impl Narrator<'_> {
     /// What happened.
     pub(super) fn what(&self, event: &Event) -> String {
+        if let Some(caption) = self.zookeeper_caption(event) {
+            return caption;
+        }
+        let (text, rule) = (self.text, event.cause.rule);
         let kind = &event.kind;
         match kind {
+            EventKind::Incident { broker, what } => self.incident(*broker, *what),
+            EventKind::Truncated { broker, from, .. } if rule == Rule::LogDeleted => {
+                say!(text, LogDeleted, broker = *broker, from = *from)
+            }
+            EventKind::Truncated {
+                broker, from, to, ..
+            } if to > from => say!(text, LogRestarted, broker = *broker, to = *to),
+            EventKind::Diverged { broker, .. } if event.removes_nothing() => {
+                say!(text, NothingToTruncate, broker = *broker)
+            }
+            EventKind::BrokerStopped { broker, .. }
+                if matches!(
+                    rule,
+                    Rule::RegistrationTimeout | Rule::DuplicateRegistration
+                ) =>
+            {
+                say!(text, StartupFailed, broker = *broker)
+            }
+            EventKind::IsrAnswered {
+                leader,
+                result: Err(_),
+            } if rule == Rule::AlterPartitionAnswer => say!(text, IsrSuperseded, leader = *leader),
+
             EventKind::Step { .. }
             | EventKind::BrokerStopped { .. }
             | EventKind::BrokerStarted { .. }

@@ -1,7 +1,9 @@
 //! Why it happened: the rule in one sentence, with the numbers that it looked at.
 
 use highwater_core::kafka::cause::{Cause, Quantity, Rule, Value};
-use highwater_core::kafka::event::{ChangeReason, Event, EventKind, Outcome, TransactionState};
+use highwater_core::kafka::event::{
+    ChangeReason, Election, Event, EventKind, Outcome, TransactionState,
+};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset, SendId};
 use highwater_core::kafka::message::Node;
 
@@ -21,9 +23,33 @@ impl Narrator<'_> {
                 outcome: Outcome::Ok(_) | Outcome::Refused(_),
                 ..
             } => return self.broker_decided(event, send),
+            EventKind::PartitionChanged {
+                ref before,
+                ref after,
+                reason,
+                election: Election::FromIsr | Election::FromElr,
+            } if before.leader != after.leader => {
+                if after
+                    .leader
+                    .is_some_and(|leader| self.was_silent(leader, event))
+                {
+                    return Some(say!(self.text, WhyElectDown));
+                }
+                if matches!(reason, ChangeReason::NamedElection(_)) {
+                    return Some(say!(self.text, WhyElectNamed));
+                }
+            }
+            EventKind::ConfigSet {
+                name: "min.insync.replicas",
+                result: Ok(()),
+                ..
+            } if self.run.scenario.settings.rules.hw_gated_by_min_isr => {
+                return Some(say!(self.text, WhyMinIsrChanged));
+            }
+
             _ => {}
         }
-        if says_why_itself(event) {
+        if says_why_itself(event) || event.removes_nothing() {
             return None;
         }
         let why = match event.cause.rule {
@@ -46,7 +72,9 @@ impl Narrator<'_> {
             | Rule::ProducerRequestTimeout
             | Rule::ProducerDeliveryTimeout) => self.why_producer(rule, &event.cause),
             rule => self
-                .why_leader(rule, event)
+                .why_zookeeper(rule)
+                .or_else(|| self.why_incident(rule))
+                .or_else(|| self.why_leader(rule, event))
                 .or_else(|| self.why_follower(rule, &event.cause))
                 .or_else(|| self.why_controller(rule, &event.cause))
                 .or_else(|| self.why_client(rule))?,
@@ -342,6 +370,7 @@ fn says_why_itself(event: &Event) -> bool {
         (
             EventKind::Step { .. }
             | EventKind::BrokerStopped { .. }
+            | EventKind::Incident { .. }
             | EventKind::ControllerStopped
             | EventKind::ControllerStarted
             | EventKind::LinkChanged { .. }

@@ -23,6 +23,9 @@ fn record(number: u64) -> RecordVerdict {
         visible: None,
         lost: None,
         duplicated: false,
+        reordered: false,
+        skipped: false,
+        deleted: None,
         unknown: false,
         in_final_log: true,
     }
@@ -35,7 +38,7 @@ fn answer(
     let verdict = Verdict {
         records,
         unavailable,
-        chain: Vec::new(),
+        ..Verdict::default()
     };
     let headline = headline(&Text::english(), &verdict);
     (headline.title, headline.line, headline.also)

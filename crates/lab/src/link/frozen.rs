@@ -10,6 +10,7 @@ pub const SCENARIO: &str = "acknowledged-by-one";
 /// Every setting that a link can leave out. `brokers` follows `replicas`.
 pub const DEFAULTS: &[(&str, &str)] = &[
     ("kafka.version", "4.4"),
+    ("defaults", "lab"),
     ("replicas", "1,2,3"),
     ("acks", "all"),
     ("min.insync.replicas", "2"),

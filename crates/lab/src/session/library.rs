@@ -84,6 +84,34 @@ pub static CATEGORIES: &[Category] = &[
             ),
         ],
     },
+    Category {
+        name: Key::CategoryIncidents,
+        entries: &[
+            entry!("gc-pause", ScenarioGcPause, ScenarioGcPauseAbout),
+            entry!(
+                "silent-outage",
+                ScenarioSilentOutage,
+                ScenarioSilentOutageAbout
+            ),
+            entry!("empty-disk", ScenarioEmptyDisk, ScenarioEmptyDiskAbout),
+            entry!(
+                "reassignment",
+                ScenarioReassignment,
+                ScenarioReassignmentAbout
+            ),
+            entry!(
+                "reassignment-cancelled",
+                ScenarioReassignmentCancelled,
+                ScenarioReassignmentCancelledAbout
+            ),
+            entry!("retention", ScenarioRetention, ScenarioRetentionAbout),
+            entry!(
+                "rolling-restart",
+                ScenarioRollingRestart,
+                ScenarioRollingRestartAbout
+            ),
+        ],
+    },
 ];
 
 /// All entries, in the order of the menu.

@@ -1,0 +1,127 @@
+//! Starting and cancelling a reassignment (KIP-455). The change builder completes it.
+
+use super::{Concerns, Controller, Step, because};
+use crate::kafka::cause::Rule;
+use crate::kafka::change_builder::BuiltChange;
+use crate::kafka::context::Context;
+use crate::kafka::error::KafkaError;
+use crate::kafka::event::{ChangeReason, Election};
+use crate::kafka::ids::{BrokerId, BrokerSet};
+use crate::kafka::sink::Sink;
+
+impl Controller {
+    /// Starts moving the partition to `target` (`ReplicationControlManager.changePartitionReassignment`).
+    ///
+    /// # Errors
+    /// INVALID_REPLICA_ASSIGNMENT for an empty target or an unknown broker; REQUEST_TIMED_OUT if the controller is down.
+    pub fn reassign<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        target: &[BrokerId],
+        sink: &mut S,
+    ) -> Result<(), KafkaError> {
+        let start = |controller: &mut Controller, step: &mut Step<'_, S>| {
+            controller.start_reassignment(step, target)
+        };
+        self.act(context.rules(), context.settings, context.now, sink, start)
+            .unwrap_or(Err(KafkaError::RequestTimedOut))
+    }
+
+    /// Returns to the original replicas (`ReplicationControlManager.cancelPartitionReassignment`).
+    ///
+    /// # Errors
+    /// NO_REASSIGNMENT_IN_PROGRESS; INVALID_REPLICA_ASSIGNMENT if no original replica is in the ISR and unclean
+    /// election is off; REQUEST_TIMED_OUT if the controller is down.
+    pub fn cancel_reassignment<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        sink: &mut S,
+    ) -> Result<(), KafkaError> {
+        self.act(
+            context.rules(),
+            context.settings,
+            context.now,
+            sink,
+            Controller::revert,
+        )
+        .unwrap_or(Err(KafkaError::RequestTimedOut))
+    }
+
+    fn start_reassignment<S: Sink>(
+        &mut self,
+        step: &mut Step<'_, S>,
+        target: &[BrokerId],
+    ) -> Result<(), KafkaError> {
+        if target.is_empty() || target.iter().any(|b| !self.brokers.contains_key(b)) {
+            return Err(KafkaError::InvalidReplicaAssignment);
+        }
+        let current: BrokerSet = self.partition.replicas.iter().copied().collect();
+        let wanted: BrokerSet = target.iter().copied().collect();
+        let (adding, removing) = (wanted.minus(&current), current.minus(&wanted));
+        let replicas = target.iter().copied().chain(removing.iter()).collect();
+        let mut builder = self
+            .builder(step.rules, Concerns::default())
+            .target_replicas(replicas);
+        // As in Kafka, an empty list leaves that of an earlier reassignment in place.
+        if !adding.is_empty() {
+            builder = builder.target_adding(adding.iter().collect());
+        }
+        if !removing.is_empty() {
+            builder = builder.target_removing(removing.iter().collect());
+        }
+        let built = builder.build();
+        self.commit_assignment(step, built, ChangeReason::Reassignment);
+        Ok(())
+    }
+
+    /// `PartitionReassignmentRevert`.
+    fn revert<S: Sink>(&mut self, step: &mut Step<'_, S>) -> Result<(), KafkaError> {
+        if !self.partition.is_reassigning() {
+            return Err(KafkaError::NoReassignmentInProgress);
+        }
+        let replicas = self.partition.original_replicas();
+        let mut isr: BrokerSet = self
+            .partition
+            .isr
+            .iter()
+            .filter(|b| replicas.contains(b))
+            .collect();
+        let unclean = isr.is_empty();
+        if unclean {
+            let first = replicas
+                .first()
+                .filter(|_| self.unclean_enabled(step.rules));
+            isr.insert(*first.ok_or(KafkaError::InvalidReplicaAssignment)?);
+        }
+        let mut built = self
+            .builder(step.rules, Concerns::default())
+            .election(self.usual_election(step.rules))
+            .target_isr(isr)
+            .target_replicas(replicas)
+            .target_adding(Vec::new())
+            .target_removing(Vec::new())
+            .build();
+        if let Some(built) = &mut built
+            && unclean
+            && built.election == Election::FromIsr
+        {
+            built.election = Election::Unclean;
+        }
+        self.commit_assignment(step, built, ChangeReason::ReassignmentCancelled);
+        Ok(())
+    }
+
+    fn commit_assignment<S: Sink>(
+        &mut self,
+        step: &mut Step<'_, S>,
+        built: Option<BuiltChange>,
+        reason: ChangeReason,
+    ) {
+        let Some(mut built) = built else { return };
+        if step.zookeeper() {
+            // `KafkaController.updateLeaderEpochAndSendRequest` bumps the leader epoch.
+            built.change.leader.get_or_insert(self.partition.leader);
+        }
+        self.commit(step, built, because(reason, Rule::Reassignment, None));
+    }
+}

@@ -1,0 +1,248 @@
+//! Kafka's releases, and the release in which each feature arrived.
+
+use core::fmt;
+
+macro_rules! versions {
+    ($($variant:ident $name:literal)*) => {
+        /// A Kafka release line.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        pub enum Version { $(#[doc = concat!("Kafka ", $name, ".")] $variant,)* }
+
+        impl Version {
+            /// Every release line, oldest first.
+            pub const ALL: [Version; [$($name),*].len()] = [$(Version::$variant),*];
+
+            /// The name used in settings, links and scripts.
+            pub fn name(self) -> &'static str {
+                match self { $(Version::$variant => $name,)* }
+            }
+        }
+    };
+}
+
+versions! {
+    V0_10 "0.10" V0_11 "0.11" V1_0 "1.0" V1_1 "1.1" V2_0 "2.0" V2_1 "2.1" V2_2 "2.2"
+    V2_3 "2.3" V2_4 "2.4" V2_5 "2.5" V2_6 "2.6" V2_7 "2.7" V2_8 "2.8" V3_0 "3.0"
+    V3_1 "3.1" V3_2 "3.2" V3_3 "3.3" V3_4 "3.4" V3_5 "3.5" V3_6 "3.6" V3_7 "3.7"
+    V3_8 "3.8" V3_9 "3.9" V4_0 "4.0" V4_1 "4.1" V4_2 "4.2" V4_3 "4.3" V4_4 "4.4"
+}
+
+impl Version {
+    /// The newest release line, and the lab's default.
+    pub const LATEST: Version = Version::V4_4;
+
+    /// The line of a release such as `4.4.0` or `0.10.2.2`, if the model knows it.
+    pub fn of_release(release: &str) -> Option<Version> {
+        Release::parse(release).map(|release| release.version)
+    }
+
+    /// The patch release that the bare name means: the first, except where a later one was recorded.
+    fn default_patch(self) -> u32 {
+        match self {
+            Version::V0_10 => 2,
+            Version::V2_0 => 1,
+            _ => 0,
+        }
+    }
+}
+
+impl fmt::Display for Version {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.name())
+    }
+}
+
+/// A release line, with the patch number where it makes a difference.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Release {
+    /// The release line.
+    pub version: Version,
+    /// The third number, if this release has other features than the bare line.
+    pub patch: Option<u32>,
+}
+
+impl Release {
+    /// Parses a release such as `3.9`, `3.3.2` or `0.10.2.2`. Returns `None` for an unknown line.
+    pub fn parse(text: &str) -> Option<Release> {
+        let numbers: Vec<u32> = text
+            .split('.')
+            .map(|part| part.parse().ok())
+            .collect::<Option<_>>()?;
+        let line = format!("{}.{}", numbers.first()?, numbers.get(1).unwrap_or(&0));
+        let version = Version::ALL.into_iter().find(|v| v.name() == line)?;
+        let exact = Release {
+            version,
+            patch: numbers.get(2).copied(),
+        };
+        let bare = Release::from(version);
+        let differs = Feature::ALL.iter().any(|f| exact.has(*f) != bare.has(*f));
+        Some(if differs { exact } else { bare })
+    }
+
+    /// Whether the release has the feature.
+    pub fn has(self, feature: Feature) -> bool {
+        let patch = self.patch.unwrap_or(self.version.default_patch());
+        let backported = |&(line, first): &(Version, u32)| line == self.version && patch >= first;
+        self.version >= feature.since() || feature.backports().iter().any(backported)
+    }
+}
+
+impl From<Version> for Release {
+    fn from(version: Version) -> Release {
+        Release {
+            version,
+            patch: None,
+        }
+    }
+}
+
+impl fmt::Display for Release {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.patch {
+            Some(patch) => write!(f, "{}.{patch}", self.version),
+            None => self.version.fmt(f),
+        }
+    }
+}
+
+macro_rules! features {
+    ($(#[doc = $doc:literal] $name:ident: $since:ident [$(($line:ident, $patch:literal)),*] $source:literal;)*) => {
+        /// A change in the behaviour of Kafka's brokers or Java clients.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        pub enum Feature { $(#[doc = $doc] $name,)* }
+
+        impl Feature {
+            /// Every feature, oldest first.
+            pub const ALL: &'static [Feature] = &[$(Feature::$name),*];
+
+            /// The release line from which on every release has the feature.
+            pub fn since(self) -> Version {
+                match self { $(Feature::$name => Version::$since,)* }
+            }
+
+            /// Earlier lines that received the feature, each with its first patch release.
+            pub fn backports(self) -> &'static [(Version, u32)] {
+                match self { $(Feature::$name => &[$((Version::$line, $patch)),*],)* }
+            }
+
+            /// The KIP or ticket, and the class in Kafka's source.
+            pub fn source(self) -> &'static str {
+                match self { $(Feature::$name => $source,)* }
+            }
+
+            /// One English sentence, as in `docs/releases.md`.
+            pub fn description(self) -> &'static str {
+                match self { $(Feature::$name => $doc.trim(),)* }
+            }
+        }
+    };
+}
+
+features! {
+    /// Followers truncate by leader epoch, not to their HW.
+    LeaderEpochs: V0_11 [] "KIP-101, LeaderEpochFileCache";
+    /// Idempotent producers.
+    Idempotence: V0_11 [] "KIP-98, ProducerStateManager";
+    /// Transactions and `read_committed`.
+    Transactions: V0_11 [] "KIP-98, TransactionCoordinator";
+    /// Unclean election is off by default.
+    UncleanElectionOffByDefault: V0_11 [] "KafkaConfig.Defaults";
+    /// A forgotten producer gets UNKNOWN_PRODUCER_ID.
+    UnknownProducerId: V1_0 [] "ProducerAppendInfo.checkSequence";
+    /// Idempotence allows five requests in flight, not one.
+    IdempotentPipelining: V1_0 [] "KafkaProducer.configureInflightRequests";
+    /// OffsetsForLeaderEpoch returns the epoch with the offset.
+    EpochInTruncationResponse: V2_0 [] "KIP-279, AbstractFetcherThread.getOffsetTruncationState";
+    /// A new leader records its epoch before the first write.
+    EpochRecordedAtElection: V2_1 [(V2_0, 1)] "KAFKA-7415, Partition.makeLeader";
+    /// A follower joins the ISR only once it reaches the leader's epoch.
+    EpochStartRule: V2_1 [(V2_0, 1)] "Partition.maybeExpandIsr";
+    /// A follower that is ahead of its leader truncates and does not exit.
+    TruncatesWhenAhead: V2_1 [(V2_0, 1)] "KAFKA-7414, ReplicaFetcherThread";
+    /// Fetches are fenced by leader epoch.
+    EpochFencing: V2_1 [] "KIP-320, Partition.checkCurrentLeaderEpoch";
+    /// A silent follower stays in the ISR while it has every record.
+    IdleFollowerStays: V2_1 [] "Partition.getOutOfSyncReplicas";
+    /// `delivery.timeout.ms`, and unlimited retries by default.
+    DeliveryTimeout: V2_1 [] "KIP-91, ProducerConfig";
+    /// A new leader withholds the latest offset until its HW catches up.
+    OffsetNotAvailable: V2_2 [] "KIP-207, Partition.fetchOffsetForTimestamp";
+    /// The consumer detects truncation.
+    PositionValidation: V2_3 [] "KIP-320, SubscriptionState.maybeCompleteValidation";
+    /// Consumers can read from followers, chosen by rack.
+    FollowerReads: V2_4 [] "KIP-392, ReplicaManager.findPreferredReadReplica";
+    /// A new HW completes a follower's waiting fetch.
+    HwWakesFetch: V2_4 [] "KAFKA-8443, DelayedFetch.tryComplete";
+    /// An operator can request an unclean election.
+    UncleanElectionRequest: V2_4 [] "KIP-460, ApiKeys.ELECT_LEADERS";
+    /// A reassignment can be cancelled or replaced.
+    CancelReassignment: V2_4 [] "KIP-455, ApiKeys.ALTER_PARTITION_REASSIGNMENTS";
+    /// Producer state outlives the producer's records.
+    ProducerOutlivesRetention: V2_4 [] "ProducerStateManager.truncateHead";
+    /// A producer recovers by bumping its epoch; brokers accept unknown producers.
+    ProducerEpochBump: V2_5 [] "KIP-360, TransactionManager";
+    /// Default lag time 30 s (was 10 s) and ZooKeeper session 18 s (was 6 s).
+    LongerTimeouts: V2_5 [] "KafkaConfig.Defaults";
+    /// A new HW no longer completes a follower's waiting fetch.
+    HwWakeRemoved: V2_6 [] "DelayedFetch.tryComplete";
+    /// NOT_LEADER_FOR_PARTITION is renamed NOT_LEADER_OR_FOLLOWER.
+    NotLeaderOrFollower: V2_6 [] "Errors";
+    /// ISR changes go through the controller; the HW uses the maximal ISR.
+    AlterIsr: V2_7 [] "KIP-497, Partition.maximalIsr";
+    /// Fetch responses report a diverging epoch.
+    TruncationInFetch: V2_8 [] "KAFKA-10554, AbstractFetcherThread.processFetchRequest";
+    /// The model uses the KRaft controller.
+    KRaft: V3_0 [] "KIP-631, ReplicationControlManager";
+    /// `acks=all` by default.
+    AcksAllByDefault: V3_0 [] "ProducerConfig";
+    /// Idempotence by default.
+    IdempotenceByDefault: V3_2 [(V3_0, 1), (V3_1, 1)] "ProducerConfig.postProcessAndValidateIdempotenceConfigs";
+    /// KRaft honours `auto.leader.rebalance.enable`.
+    KRaftLeaderRebalance: V3_2 [] "ReplicationControlManager.maybeBalancePartitionLeaders";
+    /// An unclean election marks the partition RECOVERING.
+    LeaderRecovery: V3_2 [] "KIP-704, PartitionChangeBuilder";
+    /// Fenced and stopping brokers cannot join the ISR.
+    FencedKeptOutOfIsr: V3_3 [] "KIP-841, Partition.isReplicaIsrEligible";
+    /// Consumers are sent only to ISR members.
+    ReadReplicaInIsr: V3_4 [(V3_3, 2)] "KAFKA-14372, ReplicaManager.findPreferredReadReplica";
+    /// A replica joins the ISR only with its current broker epoch.
+    BrokerEpochCheck: V3_5 [] "KIP-903, Partition.isBrokerEpochIsrEligible";
+    /// A client timeout is REQUEST_TIMED_OUT, not NETWORK_EXCEPTION.
+    ClientTimeoutError: V3_5 [] "Sender.handleProduceResponse";
+    /// A KRaft ISR shrink keeps the leader epoch.
+    ShrinkKeepsEpoch: V3_6 [] "KAFKA-15021, PartitionChangeBuilder";
+    /// The leader verifies that a transaction is open.
+    TransactionVerification: V3_6 [] "KIP-890, ReplicaManager";
+    /// The HW does not advance below min ISR.
+    HwGatedByMinIsr: V3_7 [] "KAFKA-15583, Partition.maybeIncrementLeaderHW";
+    /// Min ISR is capped at the replication factor.
+    EffectiveMinIsr: V3_7 [] "Partition.effectiveMinIsr";
+    /// Client back-off grows up to `retry.backoff.max.ms`.
+    ExponentialRetryBackoff: V3_7 [] "KIP-580, ProducerConfig";
+    /// Error responses name the new leader.
+    LeaderHints: V3_7 [] "KIP-951, Sender.completeBatch";
+    /// A KRaft reassignment waits for every target replica.
+    ReassignmentAwaitsTargets: V3_8 [] "PartitionReassignmentReplicas.maybeCompleteReassignment";
+    /// KRaft honours `unclean.leader.election.enable`.
+    KRaftUncleanElection: V3_9 [] "KAFKA-12670, ReplicationControlManager.maybeElectUncleanLeaders";
+    /// Eligible leader replicas.
+    Elr: V4_0 [] "KIP-966, PartitionChangeBuilder.maybePopulateTargetElr";
+    /// A truncation restarts a follower's back-off.
+    TruncationDelaysAgain: V4_0 [] "PartitionFetchState";
+    /// Every transaction bumps the producer epoch.
+    TransactionV2: V4_0 [] "KIP-890, TransactionCoordinator";
+    /// A follower skips batches of a later epoch.
+    HigherEpochBatchesSkipped: V4_1 [(V3_9, 1), (V4_0, 1)] "KAFKA-18723, UnifiedLog.hasHigherPartitionLeaderEpoch";
+    /// A broker retries registration once per heartbeat interval.
+    SteadyRegistrationRetry: V4_1 [(V4_0, 1)] "BrokerLifecycleManager.scheduleNextCommunicationAfterFailure";
+    /// ELR is on in new clusters.
+    ElrByDefault: V4_1 [] "KIP-966, EligibleLeaderReplicasVersion";
+    /// A fenced last known leader is not elected.
+    LastKnownLeaderUnfenced: V4_1 [] "KAFKA-19522, PartitionChangeBuilder.canElectLastKnownLeader";
+    /// The last known leader is recorded when the leader is lost.
+    LastKnownLeaderByLeader: V4_2 [] "PartitionChangeBuilder.maybeUpdateLastKnownLeader";
+    /// A leader lists the ISR that it proposes by broker id, not in joining order.
+    SortedIsrProposal: V4_2 [] "Partition.prepareIsrExpand";
+    /// A reassignment waits for retained replicas only if it lowers the replication factor.
+    ReassignmentToleratesLag: V4_3 [] "PartitionReassignmentReplicas.maybeCompleteReassignment";
+}

@@ -1,0 +1,251 @@
+//! Where a scenario departs from the release it names: invalid configs, missing features and other defaults.
+//!
+//! None of these stops a run.
+
+use super::convert::form_of;
+use super::names;
+use super::value::{Action, ConfigChange, ElectionKind, Scenario};
+use crate::kafka::ids::Millis;
+use crate::kafka::release::Feature;
+use crate::kafka::settings::{Acks, Defaults, Isolation, ProducerMetadata, Settings};
+
+/// `replica.socket.timeout.ms`, which the model does not let a script change.
+const REPLICA_SOCKET_TIMEOUT: Millis = Millis(30_000);
+
+/// A combination of settings with which Kafka does not start.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct InvalidConfig {
+    /// The exception that Kafka throws.
+    pub exception: &'static str,
+    /// The setting that has a requirement.
+    pub setting: &'static str,
+    /// The requirement that is not met, such as `acks=all`.
+    pub requires: String,
+}
+
+/// A setting or step that has no effect because the release lacks a feature.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MissingFeature {
+    /// The setting or step, as a script writes it.
+    pub name: &'static str,
+    /// The feature it needs.
+    pub feature: Feature,
+}
+
+/// The combinations that Kafka rejects (`KafkaConfig.validateValues`, `KafkaProducer.configureDeliveryTimeout`,
+/// `ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
+pub fn invalid_configs(scenario: &Scenario) -> Vec<InvalidConfig> {
+    let settings = &scenario.settings;
+    let mut found = Vec::new();
+    let mut require = |holds: bool, exception, setting, requires: &str| {
+        if !holds {
+            found.push(InvalidConfig {
+                exception,
+                setting,
+                requires: requires.to_owned(),
+            });
+        }
+    };
+    let wait = settings.replica_fetch_wait_max;
+    for (name, limit) in [
+        ("replica.lag.time.max.ms", settings.replica_lag_time_max),
+        ("replica.socket.timeout.ms", REPLICA_SOCKET_TIMEOUT),
+    ] {
+        require(
+            wait <= limit,
+            "IllegalArgumentException",
+            "replica.fetch.wait.max.ms",
+            &format!("{name} ≥ {wait}"),
+        );
+    }
+    // Raw requests bypass the Java producer and its checks.
+    if settings.producer_metadata == ProducerMetadata::Fresh {
+        return found;
+    }
+    let mut require =
+        |holds, setting, requires: &str| require(holds, "ConfigException", setting, requires);
+    // Kafka raises an unset delivery timeout to fit.
+    if settings.rules.delivery_timeout
+        && settings.delivery_timeout != settings.baseline().delivery_timeout
+    {
+        require(
+            settings.delivery_timeout >= settings.request_timeout,
+            "request.timeout.ms",
+            &format!("delivery.timeout.ms ≥ {}", settings.request_timeout),
+        );
+    }
+    let transactional = settings.rules.transactions && uses(scenario, &Action::TransactionBegin);
+    let idempotent =
+        settings.rules.idempotence && settings.idempotence && !settings.idempotence_by_default;
+    if transactional || idempotent {
+        let setting = if transactional {
+            "transactional.id"
+        } else {
+            "enable.idempotence=true"
+        };
+        let weak_call = scenario.steps.iter().any(|step| match &step.action {
+            Action::Produce(call) => {
+                call.transactional && call.acks.is_some_and(|acks| acks != Acks::All)
+            }
+            _ => false,
+        });
+        let limit = settings.idempotent_in_flight_limit();
+        require(
+            settings.acks == Acks::All && !weak_call,
+            setting,
+            "acks=all",
+        );
+        require(settings.retries > 0, setting, "retries ≥ 1");
+        require(
+            settings.max_in_flight <= limit,
+            setting,
+            &format!("max.in.flight.requests.per.connection ≤ {limit}"),
+        );
+        require(
+            settings.idempotence || !settings.baseline().idempotence,
+            setting,
+            "enable.idempotence=true",
+        );
+    }
+    found
+}
+
+/// The settings and steps that need a later release. ELR is left out, because the lab turns it on by default.
+pub fn missing_features(scenario: &Scenario) -> Vec<MissingFeature> {
+    let settings = &scenario.settings;
+    let (rules, unset) = (&settings.rules, settings.baseline());
+    let unclean = settings.unclean_leader_election
+        || uses(
+            scenario,
+            &Action::SetConfig(ConfigChange::UncleanLeaderElection(true)),
+        );
+    let idempotent = settings.idempotence
+        || scenario
+            .steps
+            .iter()
+            .any(|step| matches!(&step.action, Action::Produce(call) if call.producer.is_some()));
+    let of_settings = [
+        (
+            idempotent && !rules.idempotence,
+            "enable.idempotence",
+            Feature::Idempotence,
+        ),
+        (
+            settings.isolation == Isolation::ReadCommitted && !rules.transactions,
+            "isolation.level",
+            Feature::Transactions,
+        ),
+        (
+            settings.delivery_timeout != unset.delivery_timeout && !rules.delivery_timeout,
+            "delivery.timeout.ms",
+            Feature::DeliveryTimeout,
+        ),
+        (
+            settings.retry_backoff_max != unset.retry_backoff_max && !rules.exponential_backoff,
+            "retry.backoff.max.ms",
+            Feature::ExponentialRetryBackoff,
+        ),
+        (
+            settings.consumer_reads_from.is_some() && !rules.follower_reads,
+            "consumer.reads.from",
+            Feature::FollowerReads,
+        ),
+        (
+            !settings.client_rack.is_empty() && !rules.follower_reads,
+            "client.rack",
+            Feature::FollowerReads,
+        ),
+        (
+            settings.auto_leader_rebalance && !rules.leader_rebalance,
+            "auto.leader.rebalance.enable",
+            Feature::KRaftLeaderRebalance,
+        ),
+        (
+            unclean && !rules.reads_unclean_config(),
+            "unclean.leader.election.enable",
+            Feature::KRaftUncleanElection,
+        ),
+        (
+            settings.unclean_election_interval != unset.unclean_election_interval
+                && !rules.unclean_election_timer,
+            "unclean.leader.election.interval.ms",
+            Feature::KRaftUncleanElection,
+        ),
+    ];
+    let of_settings = of_settings
+        .into_iter()
+        .filter_map(|(missing, name, feature)| missing.then_some(MissingFeature { name, feature }));
+    let of_steps = scenario
+        .steps
+        .iter()
+        .filter_map(|step| missing_for(&step.action, settings, unclean));
+    let mut found = Vec::new();
+    for missing in of_settings.chain(of_steps) {
+        if !found.contains(&missing) && !settings.release().has(missing.feature) {
+            found.push(missing);
+        }
+    }
+    found
+}
+
+/// The feature that a step needs and the release lacks. `unclean` is the topic's unclean election config.
+pub(crate) fn missing_for(
+    action: &Action,
+    settings: &Settings,
+    unclean: bool,
+) -> Option<MissingFeature> {
+    let lacks = |feature| !settings.release().has(feature);
+    let feature = match action {
+        Action::TransactionBegin if !settings.rules.transactions => Feature::Transactions,
+        Action::EpochEnd { .. } if lacks(Feature::LeaderEpochs) => Feature::LeaderEpochs,
+        Action::CancelReassignment if lacks(Feature::CancelReassignment) => {
+            Feature::CancelReassignment
+        }
+        // Before KIP-460, operators enabled the config and forced a controller election.
+        Action::Elect(ElectionKind::Unclean)
+            if !unclean && lacks(Feature::UncleanElectionRequest) =>
+        {
+            return Some(MissingFeature {
+                name: "elect unclean",
+                feature: Feature::UncleanElectionRequest,
+            });
+        }
+        _ => return None,
+    };
+    Some(MissingFeature {
+        name: form_of(action).0,
+        feature,
+    })
+}
+
+/// The release's own defaults, as name and value, where the lab runs with those of a later release.
+pub fn differing_defaults(settings: &Settings) -> Vec<(&'static str, String)> {
+    if settings.defaults == Defaults::Kafka {
+        return Vec::new();
+    }
+    let (lab, own) = (
+        settings.baseline(),
+        Settings::kafka_defaults(settings.release()),
+    );
+    let mut changed = vec![
+        "acks",
+        "unclean.leader.election.enable",
+        "replica.lag.time.max.ms",
+        "zookeeper.session.timeout.ms",
+    ];
+    if settings.elr_enabled() {
+        changed.push("eligible.leader.replicas");
+    }
+    changed
+        .into_iter()
+        .filter_map(|name| {
+            let setting = names::find(name)?;
+            let (value, default) = (setting.get(settings), setting.get(&own));
+            (value == setting.get(&lab) && value != default).then_some((name, default))
+        })
+        .collect()
+}
+
+fn uses(scenario: &Scenario, action: &Action) -> bool {
+    scenario.steps.iter().any(|step| step.action == *action)
+}

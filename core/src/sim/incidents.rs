@@ -1,0 +1,167 @@
+//! Incident steps: process pauses, silent outages, empty disks and retention.
+//!
+//! Pauses and outages close no connection. Whatever cannot be delivered waits, as it would in a socket buffer or
+//! TCP's retransmission queue, so other nodes notice only through their timeouts.
+
+use super::agenda::{Due, timer_owner};
+use super::recorder::Recorder;
+use super::simulation::Simulation;
+use crate::kafka::cause::Rule;
+use crate::kafka::event::{EventKind, Incident};
+use crate::kafka::ids::{BrokerId, BrokerSet, EventId};
+use crate::kafka::message::Node;
+use crate::kafka::release::Feature;
+use crate::kafka::settings::IsrMode;
+use crate::scenario::notices::missing_for;
+use crate::scenario::value::{Action, StepOutcome};
+
+/// The frozen and blackholed brokers, and the agenda entries that wait for them.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Stalls {
+    frozen: BrokerSet,
+    pub blackholed: BrokerSet,
+    pub deferred: Vec<Due>,
+}
+
+impl Stalls {
+    /// Whether an agenda entry has to wait.
+    pub fn blocks(&self, due: &Due) -> bool {
+        if self.frozen.is_empty() && self.blackholed.is_empty() {
+            return false;
+        }
+        let among = |set: &BrokerSet, node| matches!(node, Node::Broker(id) if set.contains(id));
+        let (from, to) = match due {
+            Due::Arrival { message, .. } => (message.from, message.to),
+            Due::Broken {
+                asked, requester, ..
+            } => (*asked, *requester),
+            Due::Timer { timer, .. } => return among(&self.frozen, timer_owner(*timer)),
+            _ => return false,
+        };
+        among(&self.frozen, to) || among(&self.blackholed, to) || among(&self.blackholed, from)
+    }
+}
+
+impl Simulation {
+    /// Whether the broker's process is paused.
+    pub fn is_frozen(&self, broker: BrokerId) -> bool {
+        self.stalls.frozen.contains(broker)
+    }
+
+    /// Whether the broker is in a silent network outage.
+    pub fn is_blackholed(&self, broker: BrokerId) -> bool {
+        self.stalls.blackholed.contains(broker)
+    }
+
+    /// Whether the broker is frozen or blackholed.
+    pub fn is_unresponsive(&self, broker: BrokerId) -> bool {
+        self.is_frozen(broker) || self.is_blackholed(broker)
+    }
+
+    /// Why the release or an incident rules a step out, if it does.
+    pub(super) fn obstacle(&self, action: &Action) -> Option<&'static str> {
+        let (settings, controller) = (&self.cluster.settings, &self.cluster.controller);
+        let replaces_move =
+            matches!(action, Action::Reassign(_)) && controller.partition.is_reassigning();
+        if missing_for(action, settings, controller.config.unclean_leader_election).is_some()
+            || (replaces_move && !settings.release().has(Feature::CancelReassignment))
+        {
+            return Some("the release does not support it");
+        }
+        let leader = controller.partition.leader;
+        let silent = match *action {
+            Action::Stop(broker) | Action::Freeze(broker) | Action::IsrCheck(broker) => {
+                self.is_frozen(broker)
+            }
+            Action::Retention(_) => self.is_frozen(leader?),
+            Action::ProposeIsr(_) if settings.isr_mode == IsrMode::Manual => {
+                self.is_frozen(leader?)
+            }
+            Action::Consume { from: broker, .. } | Action::EpochEnd { broker, .. } => {
+                self.is_unresponsive(broker.or(leader)?)
+            }
+            Action::ListOffset { .. } => self.is_unresponsive(leader?),
+            _ => false,
+        };
+        silent.then_some("the broker does not respond")
+    }
+
+    pub(super) fn perform_incident(
+        &mut self,
+        action: &Action,
+        event: EventId,
+        recorder: &mut Recorder,
+    ) -> StepOutcome {
+        let now = self.now;
+        match *action {
+            Action::Freeze(broker) => {
+                if !self.cluster.is_up(Node::Broker(broker)) {
+                    return StepOutcome::Impossible("the broker is down");
+                }
+                self.stalls.frozen.insert(broker);
+                self.report(broker, Incident::Frozen, recorder);
+            }
+            Action::Thaw(broker) => {
+                if !self.is_frozen(broker) {
+                    return StepOutcome::Impossible("the broker is not frozen");
+                }
+                self.report(broker, Incident::Thawed, recorder);
+                self.unfreeze(broker);
+            }
+            Action::Blackhole(broker) => {
+                self.stalls.blackholed.insert(broker);
+                self.report(broker, Incident::Blackholed, recorder);
+            }
+            Action::Wipe(broker) => {
+                self.unfreeze(broker);
+                self.with_outputs(recorder, Some(event), |simulation, outputs| {
+                    simulation
+                        .cluster
+                        .with_broker(now, broker, |b, context| b.wipe(context, outputs));
+                });
+            }
+            Action::Retention(start) => {
+                let Some(leader) = self.cluster.acting_leader().map(|b| b.id) else {
+                    return StepOutcome::Impossible("there is no leader");
+                };
+                self.with_outputs(recorder, Some(event), |simulation, outputs| {
+                    simulation.cluster.with_broker(now, leader, |b, context| {
+                        b.apply_retention(context, start, outputs)
+                    });
+                });
+            }
+            _ => {}
+        }
+        StepOutcome::Done
+    }
+
+    /// Ends a pause, because the process resumes or is killed.
+    pub(super) fn unfreeze(&mut self, broker: BrokerId) {
+        if self.stalls.frozen.remove(broker) {
+            self.requeue_deferred();
+        }
+    }
+
+    /// Ends the broker's silent outage, if it has one.
+    pub(super) fn reconnect(&mut self, broker: BrokerId, recorder: &mut Recorder) {
+        if self.stalls.blackholed.remove(broker) {
+            self.report(broker, Incident::Reconnected, recorder);
+            self.requeue_deferred();
+        }
+    }
+
+    /// Puts the deferred entries ahead of those due now, so that each link keeps its order.
+    fn requeue_deferred(&mut self) {
+        let mut entries = std::mem::take(&mut self.stalls.deferred);
+        while self.agenda.next_at().is_some_and(|at| at <= self.now) {
+            entries.extend(self.agenda.take().map(|(_, due)| due));
+        }
+        for due in entries {
+            self.agenda.add(self.now, due);
+        }
+    }
+
+    fn report(&self, broker: BrokerId, what: Incident, recorder: &mut Recorder) {
+        self.tell(recorder, EventKind::Incident { broker, what }, Rule::Script);
+    }
+}

@@ -1,0 +1,47 @@
+//! Finds the committed records of the start section that a run lost. They have no names, only offset ranges.
+
+use crate::kafka::broker::Broker;
+use crate::kafka::ids::Offset;
+use crate::kafka::record::Payload;
+use crate::scenario::Start;
+use core::ops::Range;
+
+/// The offsets below some replica's initial HW whose record none of `survivors` holds, ascending.
+///
+/// Offsets below a survivor's log start were deleted by retention, not lost.
+pub(super) fn lost(start: &Start, survivors: &[&Broker]) -> Vec<Range<Offset>> {
+    let retained = survivors
+        .iter()
+        .map(|b| b.log.log_start())
+        .max()
+        .unwrap_or_default();
+    let mut kept: Vec<_> = survivors
+        .iter()
+        .flat_map(|b| b.log.batches())
+        .filter(|batch| batch.payload == Payload::Before)
+        .collect();
+    kept.sort_by_key(|batch| batch.base);
+    let mut lost = Vec::new();
+    for replica in &start.replicas {
+        let mut base = replica.log_start;
+        for &(epoch, count) in &replica.log {
+            let (mut from, end) = (base.max(retained), base.plus(count).min(replica.hw));
+            for batch in kept.iter().filter(|batch| batch.epoch == epoch) {
+                lost.push(from..batch.base.min(end));
+                from = from.max(batch.end());
+            }
+            lost.push(from..end);
+            base = base.plus(count);
+        }
+    }
+    lost.retain(|range| !range.is_empty());
+    lost.sort_by_key(|range| range.start);
+    lost.dedup_by(|next, merged| {
+        let touches = next.start <= merged.end;
+        if touches {
+            merged.end = merged.end.max(next.end);
+        }
+        touches
+    });
+    lost
+}

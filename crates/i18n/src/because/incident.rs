@@ -1,0 +1,84 @@
+//! Captions for incidents and reassignments.
+
+use highwater_core::kafka::cause::{Rule, Value};
+use highwater_core::kafka::event::{Event, EventKind, Incident};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet};
+use highwater_core::kafka::partition::PartitionState;
+
+use super::{Narrator, value};
+use crate::arg::assignment;
+use crate::say;
+
+impl Narrator<'_> {
+    pub(super) fn incident(&self, broker: BrokerId, what: Incident) -> String {
+        let text = self.text;
+        match what {
+            Incident::Frozen => say!(text, IncidentFrozen, broker = broker),
+            Incident::Thawed => say!(text, IncidentThawed, broker = broker),
+            Incident::Blackholed => say!(text, IncidentBlackholed, broker = broker),
+            Incident::Reconnected => say!(text, IncidentReconnected, broker = broker),
+            Incident::DiskWiped => say!(text, IncidentDiskWiped, broker = broker),
+            Incident::ReplicaDeleted => say!(text, IncidentReplicaDeleted, broker = broker),
+            Incident::LogStartMoved(offset) => {
+                say!(text, IncidentLogStart, broker = broker, offset = offset)
+            }
+        }
+    }
+
+    /// A new assignment, without a full stop.
+    pub(super) fn assignment_change(&self, after: &PartitionState) -> String {
+        let (text, replicas) = (self.text, assignment(&after.replicas));
+        if after.is_reassigning() {
+            let set = |brokers: &[BrokerId]| brokers.iter().copied().collect::<BrokerSet>();
+            return say!(
+                text,
+                ChangeReassigning,
+                replicas = replicas,
+                adding = set(&after.adding),
+                removing = set(&after.removing)
+            );
+        }
+        let leader = value(text, &Value::Broker(after.leader));
+        say!(
+            text,
+            ChangeAssignment,
+            replicas = replicas,
+            leader = leader,
+            isr = after.isr
+        )
+    }
+
+    pub(super) fn why_incident(&self, rule: Rule) -> Option<String> {
+        let text = self.text;
+        Some(match rule {
+            Rule::Retention => say!(text, WhyRetention),
+            Rule::FollowerLogStart => say!(text, WhyFollowerLogStart),
+            Rule::StopReplica => say!(text, WhyStopReplica),
+            Rule::LogDeleted => say!(text, WhyLogDeleted),
+            Rule::Reassignment => say!(text, WhyReassignment),
+            Rule::UnknownProducer => say!(text, WhyUnknownProducer),
+            Rule::RegistrationTimeout => say!(text, WhyRegistrationTimeout),
+            _ => return None,
+        })
+    }
+
+    /// Whether a broker was down, frozen or blackholed when `event` happened.
+    pub(super) fn was_silent(&self, of: BrokerId, event: &Event) -> bool {
+        let (mut halted, mut cut_off) = (false, false);
+        for earlier in self.run.events.iter().take(event.id.0 as usize) {
+            match earlier.kind {
+                EventKind::BrokerStopped { broker, .. } if broker == of => halted = true,
+                EventKind::BrokerStarted { broker, .. } if broker == of => halted = false,
+                EventKind::Incident { broker, what } if broker == of => match what {
+                    Incident::Frozen | Incident::Thawed => halted = what == Incident::Frozen,
+                    Incident::Blackholed | Incident::Reconnected => {
+                        cut_off = what == Incident::Blackholed
+                    }
+                    _ => {}
+                },
+                _ => {}
+            }
+        }
+        halted || cut_off
+    }
+}

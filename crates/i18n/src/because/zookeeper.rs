@@ -1,0 +1,61 @@
+//! Captions for ZooKeeper clusters, which have sessions in place of heartbeats and fencing.
+
+use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
+use highwater_core::kafka::rules::ControllerKind;
+
+use super::Narrator;
+use crate::say;
+
+impl Narrator<'_> {
+    pub(super) fn uses_zookeeper(&self) -> bool {
+        self.run.scenario.settings.rules.controller == ControllerKind::ZooKeeper
+    }
+
+    /// The caption, if it differs from KRaft's.
+    pub(super) fn zookeeper_caption(&self, event: &Event) -> Option<String> {
+        let text = self.text;
+        let direct = self.run.scenario.settings.rules.leader_writes_isr();
+        Some(match &event.kind {
+            _ if !self.uses_zookeeper() => return None,
+            EventKind::BrokerRegistered { broker, .. } => {
+                say!(text, ZooKeeperRegistered, broker = *broker)
+            }
+            EventKind::RegistrationRefused { broker, error } => {
+                say!(text, ZooKeeperRefused, broker = *broker, error = *error)
+            }
+            EventKind::BrokerFenced { broker, .. } => say!(text, ZooKeeperGone, broker = *broker),
+            EventKind::BrokerUnfenced { broker } => say!(text, ZooKeeperBack, broker = *broker),
+            EventKind::AlterPartitionRefused { broker, .. }
+            | EventKind::IsrAnswered {
+                leader: broker,
+                result: Err(_),
+            } if direct => say!(text, ZooKeeperIsrConflict, broker = *broker),
+            EventKind::PartitionChanged {
+                before,
+                after,
+                reason: ChangeReason::AlterPartition(leader),
+                ..
+            } if direct && before.leader_epoch == after.leader_epoch => {
+                say!(text, ZooKeeperIsrStored, isr = after.isr, leader = *leader)
+            }
+            _ => return None,
+        })
+    }
+
+    /// The explanation of a rule, if it differs from KRaft's.
+    pub(super) fn why_zookeeper(&self, rule: Rule) -> Option<String> {
+        let (text, settings) = (self.text, &self.run.scenario.settings);
+        Some(match rule {
+            _ if !self.uses_zookeeper() => return None,
+            Rule::SessionExpired => say!(text, WhyZooKeeperExpired, max = settings.session_timeout),
+            Rule::Fence => say!(text, WhyZooKeeperGone),
+            Rule::AlterPartitionValidation | Rule::AlterPartitionError
+                if settings.rules.leader_writes_isr() =>
+            {
+                say!(text, WhyZooKeeperIsr)
+            }
+            _ => return None,
+        })
+    }
+}

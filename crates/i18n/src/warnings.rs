@@ -1,0 +1,95 @@
+//! Everything a reader should know before trusting a run.
+
+use highwater_core::kafka::release::{Feature, Version};
+use highwater_core::kafka::rules::ControllerKind;
+use highwater_core::kafka::settings::{ProducerMetadata, Settings};
+use highwater_core::scenario::notices::{differing_defaults, invalid_configs, missing_features};
+use highwater_core::sim::Run;
+
+use crate::arg::list;
+use crate::headline::cut_off;
+use crate::in_force::not_in_force;
+use crate::{Text, say};
+
+/// How prominently to show a [`Warning`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Severity {
+    /// The run is not what the script asks for, or Kafka would not start with it.
+    Warning,
+    /// Background on the settings or the release.
+    Note,
+}
+
+/// A caveat about a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Warning {
+    /// How prominently to show it.
+    pub severity: Severity,
+    /// The message.
+    pub text: String,
+}
+
+/// The caveats of a run, the severe ones first.
+pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
+    let scenario = &run.scenario;
+    let version = scenario.settings.release_name();
+    let invalid = invalid_configs(scenario).into_iter().map(|config| {
+        say!(
+            text,
+            WarningInvalidConfig,
+            exception = config.exception,
+            setting = config.setting,
+            requires = config.requires
+        )
+    });
+    let missing = missing_features(scenario).into_iter().map(|missing| {
+        say!(
+            text,
+            WarningMissingFeature,
+            name = missing.name,
+            version = version,
+            since = missing.feature.since().name()
+        )
+    });
+    let severe = run
+        .stopped_early()
+        .map(|end| cut_off(text, end))
+        .into_iter()
+        .chain(invalid)
+        .chain(missing);
+    let notes = not_in_force(text, scenario)
+        .into_iter()
+        .chain(release_notes(text, &scenario.settings));
+    let with = |severity| move |text| Warning { severity, text };
+    severe
+        .map(with(Severity::Warning))
+        .chain(notes.map(with(Severity::Note)))
+        .collect()
+}
+
+fn release_notes(text: &Text, settings: &Settings) -> Vec<String> {
+    let version = settings.release_name();
+    let mut notes = Vec::new();
+    let defaults: Vec<String> = differing_defaults(settings)
+        .iter()
+        .map(|(name, value)| format!("{name}={value}"))
+        .collect();
+    // A recording's settings are those of its cluster.
+    if !defaults.is_empty() && settings.producer_metadata == ProducerMetadata::Cached {
+        notes.push(say!(
+            text,
+            NoteOtherDefaults,
+            version = version,
+            values = list(text, defaults)
+        ));
+    }
+    if settings.rules.controller == ControllerKind::ZooKeeper {
+        notes.push(say!(text, NoteZooKeeperMode, version = version));
+    } else if settings.version < Version::V4_0 {
+        notes.push(say!(text, NoteKRaftMode, version = version));
+    }
+    if !settings.release().has(Feature::LeaderEpochs) {
+        notes.push(say!(text, NoteEarlyReleases, version = version));
+    }
+    notes
+}
