@@ -22,7 +22,7 @@ pub fn start() {
         mount("header", language, Header);
         leptos::mount::mount_to_body(move || view! { <TermTooltip language /> });
         match route {
-            Route::Lab => {}
+            Route::Lab => mount("app", language, crate::pages::lab::LabPage),
 
             Route::Embed => {
                 let widget = Widget::load().await;

@@ -6,6 +6,7 @@ use highwater_lab::toggle::Toggle;
 use leptos::prelude::*;
 
 use super::segmented::Segmented;
+use super::term::Term;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -69,7 +70,7 @@ fn ToggleControl(toggle: Toggle, b: bool) -> impl IntoView {
     };
     view! {
         <div class="toggle" class:toggle-differs=move || b && value.get() != toggle.value(&lab.settings.read())>
-            <button type="button" class="term" data-term=term>{name}</button>
+            <Term id=term>{name}</Term>
             <Segmented label options value on_change />
         </div>
     }

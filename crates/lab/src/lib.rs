@@ -1,6 +1,8 @@
 //! The lab's state, commands, links and file formats, independent of any UI.
 
 pub mod controls;
+pub mod difference;
+pub mod error_span;
 pub mod explain;
 pub mod export;
 pub mod inspector;
@@ -12,5 +14,6 @@ pub mod question;
 pub mod record_table;
 pub mod recording;
 pub mod session;
+pub mod settings_form;
 pub mod snippet;
 pub mod toggle;

@@ -17,9 +17,58 @@ pub mod widget;
 pub use v1::{read, write};
 
 use highwater_core::scenario::Expected;
+use highwater_i18n::mistake::expected;
+use highwater_i18n::{Text, say};
 
 /// The longest address that is made; a longer view is handed over as a file.
 pub const LONGEST: usize = 8_000;
+
+/// The corrections of the model that changed the result of published links.
+pub const CORRECTIONS: &str = include_str!("link/changes.txt");
+
+/// The link that an address opens. A bare address is not a published link, so it is free of the frozen default.
+pub fn or_landing(query: &str) -> String {
+    let link = read(query);
+    let bare = link.mistakes.is_empty() && link.places.iter().all(|(name, _)| name == "lang");
+    if bare {
+        "?scenario=four-toggles&v=1"
+    } else {
+        query
+    }
+    .to_owned()
+}
+
+/// The link to a recording.
+pub fn to_recording(id: &str) -> String {
+    write(&View {
+        content: Content::Recording(id.to_owned()),
+        ..View::default()
+    })
+}
+
+/// Where a link with the reserved `lesson` or `step` parameter should have pointed, relative to the course index.
+pub fn lesson_path(errors: &[LinkError]) -> Option<String> {
+    errors.iter().find(|error| error.names_a_lesson())?;
+    let value = |name| {
+        errors
+            .iter()
+            .find(|error| error.part == name)
+            .map(|error| error.found.to_ascii_lowercase())
+    };
+    let slug = value("lesson").filter(|slug| {
+        !slug.is_empty() && slug.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')
+    });
+    Some(
+        match (
+            slug,
+            value("step").and_then(|step| step.parse::<u32>().ok()),
+        ) {
+            (Some(slug), Some(step)) => format!("{slug}/?step={step}"),
+            (Some(slug), None) => format!("{slug}/"),
+            (None, _) => String::new(),
+        },
+    )
+}
 
 /// What is run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -102,7 +151,8 @@ impl Link {
 }
 
 /// A part of a link that could not be read.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("invalid parameter {part:?} at character {place}: {found:?}")]
 pub struct LinkError {
     /// The name of the parameter.
     pub part: String,
@@ -133,6 +183,41 @@ impl LinkError {
             expected,
             instead: None,
         }
+    }
+
+    /// The error in the user's language, without the suggestion.
+    pub fn message(&self, text: &Text) -> String {
+        let (part, found) = (format!("`{}`", self.part), format!("`{}`", self.found));
+        let expected = match self.part.as_str() {
+            "v" if self.found.is_empty() => return say!(text, LinkEnds),
+            "v" if self.is_of_a_newer_page() => {
+                return say!(
+                    text,
+                    LinkNewer,
+                    part = part,
+                    place = self.place,
+                    found = found
+                );
+            }
+            "v" => "`1`".to_owned(),
+            "recording" | "scenario" if self.expected != Expected::Once => {
+                say!(text, LinkRecording)
+            }
+            _ => expected(text, &self.expected),
+        };
+        say!(
+            text,
+            LinkMistake,
+            part = part,
+            place = self.place,
+            found = found,
+            expected = expected
+        )
+    }
+
+    /// Whether the parameter is one of those reserved for lessons.
+    pub fn names_a_lesson(&self) -> bool {
+        matches!(self.part.as_str(), "lesson" | "step")
     }
 
     /// Whether it is the number of a version that this page does not know yet.

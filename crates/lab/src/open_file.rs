@@ -1,101 +1,249 @@
-//! Files that a reader gives to the page and that are no plain scripts: a scenario in JSON, a recorded trace, a picture
-//! that carries a view.
+//! Recognizes a file or pasted text by its content: a script, JSON, a cluster trace, an exported picture or a link.
 
-use highwater_core::scenario::file::{self, File};
-use highwater_core::scenario::print;
-
-use super::recording;
-use crate::export::metadata;
-use highwater_i18n::Text;
+use highwater_core::scenario::file::{self as scenario_file, File};
+use highwater_core::scenario::{ScriptError, parse, parser, print};
 use highwater_i18n::mistake::mistake;
-use highwater_i18n::say;
+use highwater_i18n::{Text, say};
 
-/// What the page opens.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Opened {
-    /// A link.
-    Link(String),
-    /// A script.
-    Script(String),
-    /// A recording in the form of the page.
-    Recording(String),
+use crate::export::metadata;
+use crate::recording;
+use crate::session::Command;
+use crate::session::script::exceeds_step_limit;
+
+/// The largest file worth reading. A picture may be larger than any script.
+pub const MAX_FILE_BYTES: usize = 8_000_000;
+const MAX_REPORTED_ERRORS: usize = 3;
+
+/// Why content cannot be opened.
+#[derive(Clone, Debug, PartialEq, thiserror::Error)]
+pub enum OpenError {
+    /// It is too large.
+    #[error("the file exceeds the {max}-byte limit")]
+    TooLarge {
+        /// The limit in bytes.
+        max: usize,
+    },
+    /// The browser could not read it.
+    #[error("the file cannot be read")]
+    Unreadable,
+    /// It is a picture with no link in its metadata.
+    #[error("the picture contains no scenario")]
+    PlainPicture,
+    /// It is not a valid scenario.
+    #[error("the scenario is invalid")]
+    Invalid(Vec<ScriptError>),
 }
 
-/// Most mistakes of a file that are told.
-const MOST: usize = 3;
-
-/// Reads a file by its content.
-///
-/// # Errors
-/// A sentence for the reader: where in the file, what was found, what was expected.
-pub fn open(name: &str, bytes: &[u8], text: &Text) -> Result<Opened, String> {
-    if metadata::kind(bytes).is_some() {
-        let link = metadata::link(bytes).map(Opened::Link);
-        return link.ok_or_else(|| say!(text, PictureWithoutView, name = name));
-    }
-    if bytes.len() > file::MAX_BYTES {
-        return Err(say!(text, FileTooLong, name = name, max = file::MAX_BYTES));
-    }
-    if let Err(error) = core::str::from_utf8(bytes) {
-        let place = error.valid_up_to() + 1;
-        return Err(say!(text, FileNotText, name = name, place = place));
-    }
-    match file::read(bytes) {
-        Ok(File::Scenario(scenario)) => Ok(Opened::Script(print(&scenario))),
-        Ok(File::Trace(trace)) => Ok(Opened::Recording(recording::file(&trace))),
-        Err(errors) => {
-            let told = errors.iter().take(MOST).map(|error| mistake(text, error));
-            let reason = told.collect::<Vec<_>>().join(" ");
-            Err(say!(text, ReasonAndText, text = name, reason = reason))
+impl OpenError {
+    /// The error in the user's language, for the file `name`.
+    pub fn message(&self, text: &Text, name: &str) -> String {
+        match self {
+            OpenError::TooLarge { max } => say!(text, FileTooLong, name = name, max = *max),
+            OpenError::Unreadable => say!(text, FileUnreadable, name = name),
+            OpenError::PlainPicture => say!(text, PictureWithoutView, name = name),
+            OpenError::Invalid(errors) => {
+                let reasons = errors
+                    .iter()
+                    .take(MAX_REPORTED_ERRORS)
+                    .map(|error| mistake(text, error));
+                say!(
+                    text,
+                    FileInvalid,
+                    name = name,
+                    reason = text.sentences(reasons)
+                )
+            }
         }
     }
+}
+
+/// The command that opens a file. A script with errors opens too, so that the user can correct it.
+///
+/// # Errors
+/// Returns why the file is unusable.
+pub fn file(bytes: &[u8]) -> Result<Command, OpenError> {
+    let errors = match valid(bytes) {
+        Err(OpenError::Invalid(errors)) => errors,
+        other => return other,
+    };
+    let script = parser::decode(bytes).map_err(|error| OpenError::Invalid(vec![error]))?;
+    if scenario_file::is_json(&script)
+        || script.trim_start().starts_with(['[', '<'])
+        || exceeds_step_limit(&errors)
+    {
+        Err(OpenError::Invalid(errors))
+    } else if bytes.len() > parser::MAX_BYTES {
+        Err(OpenError::TooLarge {
+            max: parser::MAX_BYTES,
+        })
+    } else {
+        Ok(Command::OpenText(script))
+    }
+}
+
+/// The command that opens pasted text. A paste may be accidental, so only valid content replaces the scenario.
+///
+/// # Errors
+/// Returns why the text is unusable.
+pub fn pasted(text: &str) -> Result<Command, OpenError> {
+    let word = text.trim();
+    if word.contains('?') && !word.starts_with('{') && !word.contains(char::is_whitespace) {
+        return Ok(Command::OpenLink(word.to_owned()));
+    }
+    valid(text.as_bytes())
+}
+
+/// A warning about content that opens all the same.
+pub fn warning(text: &Text, bytes: &[u8]) -> Option<String> {
+    let duplicates = scenario_file::duplicate_settings(bytes);
+    let reasons = duplicates
+        .iter()
+        .take(MAX_REPORTED_ERRORS)
+        .map(|error| mistake(text, error));
+    (!duplicates.is_empty())
+        .then(|| say!(text, FileRepeatsSetting, reason = text.sentences(reasons)))
+}
+
+fn valid(bytes: &[u8]) -> Result<Command, OpenError> {
+    if metadata::kind(bytes).is_some() {
+        return metadata::link(bytes)
+            .map(Command::OpenLink)
+            .ok_or(OpenError::PlainPicture);
+    }
+    if bytes.len() > scenario_file::MAX_BYTES {
+        return Err(OpenError::TooLarge {
+            max: scenario_file::MAX_BYTES,
+        });
+    }
+    Ok(
+        match scenario_file::read(bytes).map_err(OpenError::Invalid)? {
+            File::Trace(trace) => Command::LoadTrace {
+                id: String::new(),
+                file: recording::file(&trace),
+            },
+            File::Scenario(scenario) => {
+                // A script keeps its comments and spacing.
+                let script = parser::decode(bytes)
+                    .ok()
+                    .filter(|script| parse(script).is_ok());
+                Command::OpenText(script.unwrap_or_else(|| print(&scenario)))
+            }
+        },
+    )
 }
 
 #[cfg(test)]
 mod tests {
-    use super::*;
-    use crate::recording::Recording;
-    use highwater_core::scenario::{parse, to_json};
+    use highwater_core::scenario::check::MAX_STEPS;
+    use highwater_core::scenario::to_json;
 
-    fn read(bytes: &[u8]) -> Result<Opened, String> {
-        open("mine", bytes, &Text::english())
+    use super::*;
+    use crate::session::Session;
+
+    fn opened(bytes: &[u8]) -> Session {
+        let mut session = Session::default();
+        session.apply(file(bytes).unwrap());
+        session
     }
 
-    const SCRIPT: &str = "title T\nset acks=1\nat 0ms produce\nat 530ms kill 1\n";
-
     #[test]
-    fn every_form_that_the_command_line_reads_is_opened() {
-        let scenario = parse(SCRIPT).expect("a script");
-        let json = to_json(&scenario);
-        assert_eq!(read(json.as_bytes()), Ok(Opened::Script(print(&scenario))));
+    fn scripts_json_and_traces_open() {
+        let script = "# mine\nset acks=1\nat 0ms produce\n";
+        let scenario = parse(script).unwrap();
+        assert_eq!(&**opened(script.as_bytes()).text(), script);
+        assert_eq!(**opened(to_json(&scenario).as_bytes()).scenario(), scenario);
+        assert_eq!(
+            pasted(&to_json(&scenario)),
+            Ok(Command::OpenText(print(&scenario)))
+        );
         let trace =
             include_bytes!("../../../core/cases/cluster-traces/acks-1-lost-on-crash.elr.json");
-        let Ok(Opened::Recording(file)) = read(trace) else {
-            panic!("a recording");
-        };
-        let recorded = Recording::read("mine", &file).expect("it is read again");
-        assert_eq!(recorded.kafka, "4.4.0");
-        let picture = b"<svg><metadata>?acks=1&amp;v=1</metadata></svg>";
-        assert_eq!(read(picture), Ok(Opened::Link("?acks=1&v=1".to_owned())));
+        assert_eq!(opened(trace).recording().unwrap().kafka, "4.4.0");
     }
 
     #[test]
-    fn what_is_wrong_has_its_place_what_was_found_and_what_was_expected() {
-        for (bytes, says) in [
-            (
-                &b"{\"title\":\"T\",\"steps\":[{\"at\":\"0ms\",\"do\":\"kil\"}]}"[..],
-                "steps",
-            ),
-            (b"{\"kafka\":\"4.4.0\"}", "expected"),
-            (b"{\"title\":", "expected"),
-            (b"abc\xff", "byte 4 is not UTF-8"),
-            (b"<svg></svg>", "mine is a picture without a view"),
-            (b"\xff\xd8\xff", "mine is a picture without a view"),
-        ] {
-            let said = read(bytes).expect_err("it is wrong");
-            assert!(said.contains("mine") && said.contains(says), "{said}");
+    fn files_saved_by_the_first_release_open() {
+        let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released");
+        let links = std::fs::read_to_string(folder.join("links.txt")).unwrap();
+        assert_eq!(links.lines().count(), 3);
+        for line in links.lines() {
+            let (name, link) = line.split_once(' ').unwrap();
+            let session = opened(&std::fs::read(folder.join(name)).unwrap());
+            assert_eq!(
+                session.scenario(),
+                Session::from_link(link).scenario(),
+                "{name}"
+            );
+            assert_ne!(session.scenario(), Session::default().scenario(), "{name}");
         }
-        let long = vec![b' '; file::MAX_BYTES + 1];
-        assert!(read(&long).is_err_and(|said| said.contains("longer than")));
+    }
+
+    #[test]
+    fn loosely_typed_scripts_can_be_edited_and_linked() {
+        let edited = |bytes: &[u8]| {
+            let mut session = opened(bytes);
+            session.apply(Command::SetSetting {
+                name: "acks".into(),
+                value: "0".into(),
+            });
+            for step in 0..session.scenario().steps.len() {
+                session.apply(Command::EditStep {
+                    step,
+                    action: "check".into(),
+                });
+            }
+            session.apply(Command::RemoveStep(0));
+            Session::from_link(&session.link(None)).scenario().clone()
+        };
+        let folder =
+            std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core/tests/typed");
+        let expected = edited(&std::fs::read(folder.join("clean.hw")).unwrap());
+        for entry in folder.read_dir().unwrap() {
+            let path = entry.unwrap().path();
+            let bytes = std::fs::read(&path).unwrap();
+            if scenario_file::read(&bytes).is_ok() {
+                let found = edited(&bytes);
+                assert_eq!(
+                    (&found.settings, &found.steps),
+                    (&expected.settings, &expected.steps),
+                    "{path:?}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn an_invalid_script_opens_from_a_file_but_not_from_a_paste() {
+        assert_eq!(opened(b"at 0ms kil 1").errors().len(), 1);
+        assert!(matches!(pasted("at 0ms kil 1"), Err(OpenError::Invalid(_))));
+    }
+
+    #[test]
+    fn unusable_files_are_rejected_with_their_cause() {
+        assert!(matches!(file(b"abc\xff"), Err(OpenError::Invalid(_))));
+        assert_eq!(file(b"<svg></svg>"), Err(OpenError::PlainPicture));
+        assert!(matches!(
+            file(&vec![b' '; scenario_file::MAX_BYTES + 1]),
+            Err(OpenError::TooLarge { .. })
+        ));
+        let error = file(br#"{"steps":[{"at":"0ms","do":"kil"}]}"#).unwrap_err();
+        let message = error.message(&Text::english(), "mine.json");
+        assert!(
+            message.contains("mine.json") && message.contains("steps"),
+            "{message}"
+        );
+    }
+
+    #[test]
+    fn a_script_over_the_step_limit_never_runs_in_part() {
+        let script = "after 1ms check\n".repeat(MAX_STEPS + 1);
+        assert!(matches!(
+            file(script.as_bytes()),
+            Err(OpenError::Invalid(_))
+        ));
+        let mut session = Session::default();
+        session.apply(Command::OpenText(script));
+        assert!(exceeds_step_limit(session.errors()));
+        assert_eq!(session.scenario().steps, []);
     }
 }

@@ -1,4 +1,6 @@
-//! Texts that were harmed at random, always the same ones: for tests of what reads the texts of strangers.
+//! Randomly mutated inputs for the parsers' tests.
+
+use std::hash::{BuildHasher, RandomState};
 
 /// Texts made of seeds by up to six changes each.
 pub struct Harmed {
@@ -8,13 +10,24 @@ pub struct Harmed {
     round: usize,
 }
 
+/// `PROPTEST_RNG_SEED`, or a fresh seed. The test harness shows it when a test fails.
+fn seed() -> u64 {
+    let given = std::env::var("PROPTEST_RNG_SEED")
+        .ok()
+        .and_then(|seed| seed.parse().ok());
+    let seed: u64 = given.unwrap_or_else(|| RandomState::new().hash_one(()));
+    println!("PROPTEST_RNG_SEED={seed}");
+    // Xorshift never leaves zero.
+    seed.wrapping_mul(0x9e37_79b9_7f4a_7c15).max(1)
+}
+
 impl Harmed {
     /// From these seeds, with these signs put between.
     pub fn new(seeds: &'static [&'static str], signs: &'static [u8]) -> Harmed {
         Harmed {
             seeds,
             signs,
-            state: 0x9e37_79b9_7f4a_7c15,
+            state: seed(),
             round: 0,
         }
     }

@@ -1,6 +1,8 @@
 //! The parameters of an address, as they come back from chats and blogs: encoded once more, with `&amp;`, with the
 //! bracket or the full stop of the sentence around them.
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode, utf8_percent_encode};
+
 /// One parameter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Parameter {
@@ -114,34 +116,26 @@ fn decode(text: &str) -> (String, bool) {
 }
 
 fn decode_once(bytes: &[u8]) -> Vec<u8> {
-    let digit = |at: usize| bytes.get(at).and_then(|b| (*b as char).to_digit(16));
-    let mut out = Vec::with_capacity(bytes.len());
-    let mut at = 0;
-    while let Some(byte) = bytes.get(at) {
-        match (byte, digit(at + 1), digit(at + 2)) {
-            (b'%', Some(high), Some(low)) => {
-                out.push((high * 16 + low) as u8);
-                at += 3;
-            }
-            _ => {
-                out.push(*byte);
-                at += 1;
-            }
-        }
-    }
-    out
+    percent_decode(bytes).collect()
 }
 
-/// Adds `text` to a query: letters, digits and what no software touches as they stand, all else percent-encoded.
+/// Everything except letters, digits and the punctuation that chats and browsers leave alone.
+const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b'-')
+    .remove(b'.')
+    .remove(b'_')
+    .remove(b'~')
+    .remove(b'!')
+    .remove(b'*')
+    .remove(b',')
+    .remove(b';')
+    .remove(b':')
+    .remove(b'@')
+    .remove(b'/')
+    .remove(b'$')
+    .remove(b'=');
+
+/// Appends `text` to a query, percent-encoded.
 pub fn encode(out: &mut String, text: &str) {
-    for byte in text.bytes() {
-        if byte.is_ascii_alphanumeric() || b"-._~!*,;:@/$=".contains(&byte) {
-            out.push(byte as char);
-        } else {
-            out.push('%');
-            for digit in [byte >> 4, byte & 15] {
-                out.extend(char::from_digit(u32::from(digit), 16).map(|c| c.to_ascii_uppercase()));
-            }
-        }
-    }
+    out.extend(utf8_percent_encode(text, ESCAPED));
 }

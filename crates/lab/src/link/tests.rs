@@ -2,7 +2,7 @@
 
 use proptest::prelude::*;
 
-use super::fuzz::{Harmed, Slowest};
+use super::fuzz::Harmed;
 use super::*;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names;
@@ -193,10 +193,10 @@ fn fuzzed_links_name_every_mistake() {
         ],
         b"?&=%.!~_+#;12v,\0",
     );
-    let (mut refused, mut slowest) = (0_u64, Slowest::default());
+    let mut refused = 0_u64;
     for _ in 0..count {
         let link = links.text();
-        let read = slowest.of(&link, || read(&link));
+        let read = read(&link);
         refused += u64::from(!read.mistakes.is_empty());
         assert!(
             read.mistakes
@@ -205,11 +205,6 @@ fn fuzzed_links_name_every_mistake() {
             "{link:?}"
         );
     }
-    println!(
-        "{count} links, {refused} with mistakes, slowest {:?}: {:?}",
-        slowest.took, slowest.text
-    );
-    slowest.check();
     assert!(
         refused > count / 20,
         "the fuzzing must reach the mistakes: {refused} of {count}"

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::map::Set;
 use highwater_core::scenario::value::{Action, Scenario};
-use highwater_core::scenario::{names, parse, parse_with_lines, print};
+use highwater_core::scenario::{names, normalize, parse, parse_with_lines, print};
 use highwater_core::sim::Instant;
 
 use super::command::Command;
@@ -14,7 +14,7 @@ use super::lines;
 use super::matrix::Matrix;
 use super::run_result::RunResult;
 use super::state::{CommandError, Origin, Session, clock_of};
-use super::{library, rewrite, script};
+use super::{library, query, rewrite, script};
 use crate::explain::no_effect;
 use crate::recording::Recording;
 use crate::toggle::Toggle;
@@ -279,6 +279,9 @@ impl Session {
         let Some(place) = change(&mut scenario, &self.result.times) else {
             return;
         };
+        if query::title_source(self).is_some() {
+            scenario.title.clear();
+        }
         let text = self.text_for(&scenario, None);
         // What cannot be written as text (a retry before its call, say) is not done.
         match parse(&text) {
@@ -329,6 +332,7 @@ impl Session {
     }
 
     fn take_text(&mut self, text: Arc<str>) {
+        let text: Arc<str> = normalize::line_ends(&text).into();
         match parse(&text) {
             Ok(scenario) => self.take_scenario(scenario, text),
             Err(errors) => {

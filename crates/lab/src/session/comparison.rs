@@ -16,15 +16,17 @@ use super::moments::{after, end_of};
 use super::run_cache::RunCache;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session, clock_of};
+use crate::explain::{NoEffect, no_effect};
+use crate::toggle::Toggle;
 use highwater_diagram::view::Panel;
 use highwater_i18n::difference::records;
 
 /// The four toggles by name, in the order of the page. B always has its own.
 pub const TOGGLES: [&str; 4] = [
-    "acks",
-    "min.insync.replicas",
-    "unclean.leader.election.enable",
-    "eligible.leader.replicas",
+    Toggle::Acks.name(),
+    Toggle::MinIsr.name(),
+    Toggle::Unclean.name(),
+    Toggle::Elr.name(),
 ];
 
 /// The values of toggles in that order, as a script writes them.
@@ -164,6 +166,19 @@ impl Session {
         Some((first, panel_of(first.subject), record))
     }
 
+    pub(super) fn first_difference_instant(&self) -> Option<Instant> {
+        Some(self.instant_of(self.compared()?.comparison.first()?))
+    }
+
+    /// Explains why B ends like `before`, if they differ in exactly one toggle.
+    fn no_effect_on_b(&self, before: &RunResult) -> Option<NoEffect> {
+        let b = self.compared()?;
+        match b.changed(&before.run.scenario.settings).as_slice() {
+            [(name, ..)] => no_effect(Toggle::from_name(name)?, before, &b.result),
+            _ => None,
+        }
+    }
+
     /// The end of the longer run.
     pub(super) fn end(&self) -> Instant {
         let other = self.compared.as_ref().map(|b| b.result.end());
@@ -210,8 +225,7 @@ impl Session {
             }
             Command::NextDifference => self.next_difference(),
             Command::FirstDifference => {
-                let first = self.compared.as_ref().and_then(|b| b.comparison.first());
-                if let Some(instant) = first.map(|d| self.instant_of(d)) {
+                if let Some(instant) = self.first_difference_instant() {
                     self.seek(instant);
                 }
             }
@@ -239,7 +253,13 @@ impl Session {
         }
         if self.compared.as_ref().is_none_or(|b| *b.overrides != next) {
             self.edit(None);
+            let before = self.compared().map_or(&self.result, |b| &b.result).clone();
             self.set_compared(Some(Arc::new(next)));
+            self.no_effect = self.no_effect_on_b(&before);
+            if let Some(instant) = self.first_difference_instant() {
+                self.seek(instant);
+                self.player.reset(false);
+            }
             // Where one panel is open it is the one in which the difference is seen.
             let first = self.compared.as_ref().and_then(|b| b.comparison.first());
             if let Some(subject) = first.map(|first| first.subject) {

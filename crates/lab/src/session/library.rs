@@ -1,6 +1,6 @@
 //! The scenarios that come with the page. Their texts are files of the script language in `scenarios/`.
 
-use highwater_i18n::Key;
+use highwater_i18n::{Key, Text};
 
 /// A scenario of the library.
 #[derive(Clone, Copy, Debug)]
@@ -16,6 +16,19 @@ pub struct Entry {
 }
 
 impl Entry {
+    /// Whether the entry matches the picker's search.
+    pub fn matches(&self, text: &Text, search: &str) -> bool {
+        matches_search(
+            search,
+            &[
+                self.id,
+                self.title(),
+                &text.fill(self.name, &[]),
+                &text.fill(self.about, &[]),
+            ],
+        )
+    }
+
     /// The title in its script.
     pub fn title(&self) -> &'static str {
         let mut lines = self.text.lines();
@@ -36,6 +49,22 @@ pub struct Category {
 /// The one that the page opens with.
 pub const FIRST: &str = "acknowledged-by-one";
 
+/// The scenarios that the picker shows before any search.
+pub const FEATURED: [&str; 12] = [
+    "four-toggles",
+    "acknowledged-by-one",
+    "state-a",
+    "state-b",
+    "input-late-follower",
+    "hw-6-4-5",
+    "input-isr-one",
+    "input-leader-crash",
+    "state-e",
+    "input-unclean",
+    "input-elr",
+    "input-lost-response",
+];
+
 macro_rules! entry {
     ($id:literal, $name:ident, $about:ident) => {
         Entry {
@@ -55,6 +84,7 @@ pub static CATEGORIES: &[Category] = &[
         name: Key::ShelfStart,
         entries: &[
             ACKNOWLEDGED,
+            entry!("four-toggles", ScenarioToggles, ScenarioTogglesAbout),
             entry!("hw-6-4-5", Scenario645, Scenario645About),
         ],
     },
@@ -127,4 +157,13 @@ pub fn find(id: &str) -> Option<&'static Entry> {
 /// The entry that the page opens with.
 pub fn first() -> &'static Entry {
     &ACKNOWLEDGED
+}
+
+/// Whether every word of `search` occurs in one of `fields`, ignoring case.
+pub fn matches_search(search: &str, fields: &[&str]) -> bool {
+    let content = fields.join(" ").to_lowercase();
+    search
+        .to_lowercase()
+        .split_whitespace()
+        .all(|word| content.contains(word))
 }

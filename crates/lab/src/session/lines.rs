@@ -1,7 +1,7 @@
 //! Single lines of a script's text: a setting, the action of a step.
 
-use highwater_core::scenario::names;
 use highwater_core::scenario::value::When;
+use highwater_core::scenario::{names, time};
 
 /// `text` with the setting written into its `set` line, or into a new one before the first step. Works on a text with
 /// mistakes too.
@@ -68,10 +68,12 @@ pub fn with_action(text: &str, line: u32, when: When, action: &str) -> Option<St
     let start = old.as_ptr() as usize - text.as_ptr() as usize;
     let end = start + old.trim_end_matches(['\n', '\r']).len();
     let old = text.get(start..end)?;
-    let words = match when {
-        When::At(_) | When::After(_) => 2,
-        When::Settled => 1,
+    let when = match when {
+        When::At(at) => format!("at {}", time::print(at)),
+        When::After(delay) => format!("after {}", time::print(delay)),
+        When::Settled => "then".to_owned(),
     };
+    let indent = old.strip_suffix(old.trim_start())?;
     let comment = old
         .char_indices()
         .find(|(at, c)| {
@@ -84,7 +86,7 @@ pub fn with_action(text: &str, line: u32, when: When, action: &str) -> Option<St
         .map(str::trim_end);
     // One step is one line: a line break would make two of them.
     let action = action.replace(['\n', '\r'], " ");
-    let mut changed = format!("{} {}", first_words(old, words), action.trim());
+    let mut changed = format!("{indent}{when} {}", action.trim());
     if let Some(comment) = comment {
         changed.push(' ');
         changed.push_str(comment);
@@ -94,18 +96,6 @@ pub fn with_action(text: &str, line: u32, when: When, action: &str) -> Option<St
     out.push_str(&changed);
     out.push_str(text.get(end..)?);
     Some(out)
-}
-
-/// The first words of a line with the space before them.
-fn first_words(line: &str, count: usize) -> &str {
-    let mut end = 0;
-    for _ in 0..count {
-        let rest = line.get(end..).unwrap_or_default();
-        let word = rest.trim_start();
-        let start = rest.len() - word.len();
-        end += start + word.find(char::is_whitespace).unwrap_or(word.len());
-    }
-    line.get(..end).unwrap_or(line)
 }
 
 #[cfg(test)]

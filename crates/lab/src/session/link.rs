@@ -11,7 +11,7 @@ use highwater_core::scenario::{Expected, names, nearest, parse, print};
 use highwater_core::sim::Instant;
 
 use super::state::{Origin, Session};
-use super::{library, lines};
+use super::{library, lines, script};
 use crate::link::{self, Content, Link, Playhead, Setting, View, frozen};
 use highwater_diagram::clock::Segment;
 
@@ -192,7 +192,7 @@ impl Session {
         self.opened = None;
         self.open(text.as_str().into());
         if !self.errors.is_empty() {
-            self.run(Arc::new(good_part(text)));
+            self.run(Arc::new(good_part(self.text.to_string())));
             self.focus_on_outcome();
         }
     }
@@ -220,12 +220,12 @@ impl Session {
 
     /// The playhead, the selection and the view of a link.
     fn look_as(&mut self, read: &mut Link) {
-        self.player.reset(read.view.playhead.is_some());
         self.messages = read.view.messages;
         self.open_compared(read);
+        self.player.reset(read.view.playhead.is_some());
         let end = self.end();
         match read.view.playhead {
-            None => {}
+            None => self.playhead = self.answer().1,
             Some(Playhead::End) => self.playhead = end,
             Some(Playhead::At(at, _)) if Millis(at) > end.at => {
                 let (min, max) = (Millis(0), end.at);
@@ -395,6 +395,8 @@ fn good_part(mut text: String) -> Scenario {
     for _ in 0..ROUNDS {
         let errors = match parse(&text) {
             Ok(scenario) => return scenario,
+            // The verdict of a truncated script would be misleading.
+            Err(errors) if script::exceeds_step_limit(&errors) => break,
             Err(errors) => errors,
         };
         let mut lines: Vec<Option<&str>> = text.split_inclusive('\n').map(Some).collect();

@@ -1,7 +1,11 @@
 //! The outcome matrix: the script under every combination of the four toggles, computed a cell at a time.
 
+use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::value::Scenario;
-use highwater_core::sim::matrix::{Cell, Toggles, cell, combinations};
+use highwater_core::sim::matrix::{Cell, Toggles, Worst, cell, combinations};
+use highwater_i18n::{Key, Text, say};
+
+use crate::record_table::Tone;
 
 /// The matrix of a script, as far as it was computed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -56,4 +60,51 @@ fn without_toggles(scenario: &Scenario, all: &[Toggles]) -> Scenario {
         first.apply(&mut scenario.settings);
     }
     scenario
+}
+
+/// A cell in words.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CellLabel {
+    /// The worst outcome.
+    pub worst: String,
+    /// The other counts, or empty.
+    pub rest: String,
+    /// The emphasis.
+    pub tone: Tone,
+}
+
+/// Labels a cell.
+pub fn describe(text: &Text, cell: &Cell) -> CellLabel {
+    let count = |n: u32, key| {
+        say!(
+            text,
+            MatrixCount,
+            n = n,
+            what = text.fill(key, &[]).to_lowercase()
+        )
+    };
+    let (worst, tone) = match cell.worst {
+        Worst::Lost => (count(cell.lost, Key::ColumnLost), Tone::Bad),
+        Worst::Duplicated => (count(cell.duplicated, Key::ColumnDuplicated), Tone::Warning),
+        Worst::Refused => (count(cell.refused, Key::MatrixRefused), Tone::Plain),
+        Worst::Unavailable => (say!(text, MatrixUnavailable), Tone::Warning),
+        Worst::Safe if cell.toggles.acks == Acks::None && cell.unknown > 0 => {
+            (say!(text, MatrixNoPromise), Tone::Muted)
+        }
+        Worst::Safe => (say!(text, MatrixSafe), Tone::Good),
+    };
+    let counts = [
+        (cell.duplicated, Key::ColumnDuplicated),
+        (cell.refused, Key::MatrixRefused),
+        (cell.unknown, Key::ColumnUnknown),
+    ];
+    let rest = counts
+        .into_iter()
+        .filter(|(n, _)| *n > 0)
+        .map(|(n, key)| count(n, key));
+    let rest = rest
+        .filter(|label| *label != worst)
+        .collect::<Vec<_>>()
+        .join(" · ");
+    CellLabel { worst, rest, tone }
 }

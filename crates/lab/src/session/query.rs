@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, Millis};
-use highwater_core::scenario::{print, print_action};
+use highwater_core::scenario::{Scenario, parse, print, print_action};
 use highwater_core::sim::Instant;
 
 use highwater_core::sim::compare::Difference;
@@ -52,19 +52,59 @@ pub fn view_now(session: &Session) -> View {
     }
 }
 
-/// The name of what is open.
-pub fn name(text: &Text, session: &Session) -> String {
+/// The library entry with the open scenario's title, start and steps. Its settings may differ.
+pub fn library_entry(session: &Session) -> Option<&'static library::Entry> {
+    let scenario = session.scenario();
+    library::entries()
+        .find(|entry| entry.title() == scenario.title && same_steps(entry.text, scenario))
+}
+
+fn same_steps(script: &str, scenario: &Scenario) -> bool {
+    parse(script).is_ok_and(|other| other.steps == scenario.steps && other.start == scenario.start)
+}
+
+/// The script of the library entry or recording that the open scenario's title comes from.
+pub(super) fn title_source(session: &Session) -> Option<&str> {
     let title = &session.scenario().title;
-    let library = match session.origin() {
-        // Other settings and steps leave the name as it is, in the reader's language, until its author gives it another.
-        Origin::Library(id) => library::find(id).filter(|entry| entry.title() == title),
-        Origin::Recording(_) => None,
-    };
-    match library {
-        Some(entry) => text.fill(entry.name, &[]),
-        None if title.is_empty() => say!(text, Untitled),
-        None => title.clone(),
+    match session.origin() {
+        Origin::Recording(recording)
+            if parse(&recording.text).is_ok_and(|recorded| recorded.title == *title) =>
+        {
+            Some(&recording.text)
+        }
+        _ => library::entries()
+            .find(|entry| entry.title() == title)
+            .map(|entry| entry.text),
     }
+}
+
+/// The name of the open scenario. A built-in title no longer applies once the steps have been edited.
+pub fn name(text: &Text, session: &Session) -> String {
+    let scenario = session.scenario();
+    if let Some(entry) = library_entry(session) {
+        text.fill(entry.name, &[])
+    } else if scenario.title.is_empty()
+        || title_source(session).is_some_and(|script| !same_steps(script, scenario))
+    {
+        say!(text, Untitled)
+    } else {
+        scenario.title.clone()
+    }
+}
+
+/// A file name derived from the scenario's name.
+pub fn file_name(text: &Text, session: &Session, extension: &str) -> String {
+    let name = name(text, session);
+    let words: Vec<&str> = name
+        .split(|c: char| !c.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .collect();
+    let stem = if words.is_empty() {
+        "scenario".to_owned()
+    } else {
+        words.join("-")
+    };
+    format!("{stem}.{extension}")
 }
 
 /// What stands on the mark of the first difference.

@@ -5,7 +5,21 @@
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::value::{Action, Scenario, Step, When};
+use highwater_core::scenario::{Counted, Expected, ScriptError};
 use highwater_core::sim::StepRecord;
+
+/// Whether a script was rejected for having too many steps.
+pub fn exceeds_step_limit(errors: &[ScriptError]) -> bool {
+    errors.iter().any(|error| {
+        matches!(
+            error.expected,
+            Expected::AtMost {
+                what: Counted::Steps,
+                ..
+            }
+        )
+    })
+}
 
 /// When each step was carried out; a step that the run did not reach counts as carried out with the one before.
 pub fn times(scenario: &Scenario, records: &[StepRecord]) -> Vec<Millis> {

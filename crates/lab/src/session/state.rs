@@ -24,6 +24,8 @@ use crate::recording::Recording;
 use highwater_diagram::clock::{Clock, Scale};
 use highwater_diagram::shape::px;
 use highwater_diagram::view::{Panel, Target};
+use highwater_i18n::mistake::{expected, mistake, with_instead};
+use highwater_i18n::{Text, say};
 
 /// Where the open scenario came from.
 #[derive(Clone, Debug, PartialEq)]
@@ -35,9 +37,10 @@ pub enum Origin {
 }
 
 /// Why the last command had no effect; gone with the next edit.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum CommandError {
     /// A setting cannot have that value.
+    #[error("invalid value {value:?} for {name}")]
     Setting {
         /// Its name.
         name: String,
@@ -47,6 +50,7 @@ pub enum CommandError {
         error: SettingError,
     },
     /// A step cannot do that.
+    #[error("invalid step at index {step}")]
     Step {
         /// Its index.
         step: usize,
@@ -56,9 +60,33 @@ pub enum CommandError {
         error: ScriptError,
     },
     /// The list of steps cannot be edited while the text has a mistake.
+    #[error("the script is invalid")]
     InvalidScript,
     /// A recorded trace could not be read.
+    #[error("invalid recording: {0}")]
     Recording(String),
+}
+
+impl CommandError {
+    /// The error in the user's language.
+    pub fn message(&self, text: &Text) -> String {
+        match self {
+            CommandError::Setting { name, error, .. } => {
+                let expected = expected(text, &error.expected);
+                let message = say!(
+                    text,
+                    SettingInvalid,
+                    name = *name,
+                    found = error.found,
+                    expected = expected
+                );
+                with_instead(text, message, error.instead.as_deref())
+            }
+            CommandError::Step { error, .. } => mistake(text, error),
+            CommandError::InvalidScript => say!(text, ScriptListLocked),
+            CommandError::Recording(reason) => say!(text, MenuFailed, reason = *reason),
+        }
+    }
 }
 
 /// The state of the page.
@@ -307,7 +335,11 @@ impl Session {
         let mut proof = proof.filter(|e| !matches!(e.kind, EventKind::LinkChanged { .. }));
         let proof = proof.next().map(after);
         let last = self.result.moments.iter().next_back().map(|(at, _)| at);
-        let playhead = proof.or(last).unwrap_or_else(|| self.result.end());
+        let playhead = self
+            .first_difference_instant()
+            .or(proof)
+            .or(last)
+            .unwrap_or_else(|| self.result.end());
         (lost.map(|record| record.record), playhead)
     }
 }

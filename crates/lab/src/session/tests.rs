@@ -3,6 +3,7 @@
 
 mod cluster;
 mod comparison;
+mod guidance;
 mod matrix;
 mod playback;
 
@@ -417,20 +418,13 @@ fn undo_and_redo_are_inverse() {
         |n| Command::LoadScenario(library::entries().nth((n % 9) as usize).unwrap().id.into()),
         |n| Command::Seek(at(n % 700)),
     ];
-    let mut seed: u64 = 42;
-    let mut next = || {
-        seed = seed
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1_442_695_040_888_963_407);
-        seed >> 33
-    };
-    for _ in 0..12 {
+    let steps = proptest::collection::vec((0..edits.len(), 0..1_u64 << 31), 1..25);
+    proptest::proptest!(proptest::test_runner::Config::with_cases(16), |(steps in steps)| {
         let mut session = Session::default();
         let mut stack: Vec<Snapshot> = Vec::new();
-        for _ in 0..25 {
+        for (edit, argument) in steps {
             let before = session.snapshot();
-            let edit = edits[(next() % edits.len() as u64) as usize];
-            session.apply(edit(next()));
+            session.apply(edits[edit](argument));
             // Each edit is one of its own here.
             session.apply(Command::DropStep);
             if session.snapshot() != before {
@@ -450,5 +444,5 @@ fn undo_and_redo_are_inverse() {
             session.apply(Command::Redo);
         }
         assert_eq!(session.snapshot(), end);
-    }
+    });
 }

@@ -1,0 +1,81 @@
+//! Describes the first difference between run A and run B.
+
+use highwater_core::kafka::event::EventKind;
+use highwater_core::sim::compare::{Kind, Moment, Subject};
+use highwater_i18n::because::because;
+use highwater_i18n::difference::sentence;
+use highwater_i18n::headline::unavailable;
+use highwater_i18n::{Text, say};
+
+use crate::session::RunResult;
+use crate::session::comparison::{ComparedRun, reason};
+
+/// A comparison in words.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Summary {
+    /// When the runs first differ, or that they do not.
+    pub title: String,
+    /// The first difference.
+    pub sentence: String,
+    /// Its cause in each run, then the settings that differ.
+    pub reasons: Vec<String>,
+    /// The number of differences in outcome.
+    pub count: usize,
+}
+
+/// Summarizes how `b` differs from `a`.
+pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> Summary {
+    let differences = &b.comparison.differences;
+    let changed = b.changed(&a.run.scenario.settings).into_iter();
+    let settings =
+        changed.map(|(name, a, b)| say!(text, DifferenceOf, subject = name, a = a, b = b));
+    let Some(first) = b.comparison.first() else {
+        let title = match differences.len() {
+            0 => say!(text, NoDifference),
+            n => say!(text, NoDifferenceTiming, n = n),
+        };
+        return Summary {
+            title,
+            reasons: settings.collect(),
+            ..Summary::default()
+        };
+    };
+    let in_a = cause(text, a, first.subject, first.a.as_ref());
+    let in_b = cause(text, &b.result, first.subject, first.b.as_ref());
+    let causes = if in_a == in_b {
+        [in_a, None]
+    } else {
+        [("A", in_a), ("B", in_b)]
+            .map(|(run, cause)| Some(say!(text, InRun, run = run, text = cause?)))
+    };
+    Summary {
+        title: say!(text, FirstDifferenceAt, time = first.at()),
+        sentence: sentence(text, first, [&a.run, &b.result.run]),
+        reasons: causes.into_iter().flatten().chain(settings).collect(),
+        count: differences
+            .iter()
+            .filter(|difference| difference.kind == Kind::Outcome)
+            .count(),
+    }
+}
+
+fn cause(
+    text: &Text,
+    result: &RunResult,
+    subject: Subject,
+    moment: Option<&Moment>,
+) -> Option<String> {
+    if subject == Subject::Unavailable {
+        return Some(unavailable(text, result.verdict.unavailable.as_ref()?).1);
+    }
+    let event = reason(result, subject, moment)?;
+    Some(match &event.kind {
+        // The event's own explanation would be about the ISR.
+        EventKind::PartitionChanged { before, after, .. }
+            if subject == Subject::Elr && after.elr.len() > before.elr.len() =>
+        {
+            say!(text, WhyTargetElr)
+        }
+        _ => because(text, &result.run, event).text,
+    })
+}

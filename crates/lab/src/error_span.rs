@@ -1,0 +1,66 @@
+//! Locates a script error in its source text.
+
+use highwater_core::scenario::{ScriptError, normalize};
+
+/// The most characters of each part of an excerpt.
+const EXCERPT: usize = 80;
+
+/// An excerpt of the line of an error, and its position for a text area.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ErrorSpan {
+    /// The text before the error.
+    pub before: String,
+    /// The offending text, or a space where something is missing.
+    pub marked: String,
+    /// The text after the error.
+    pub after: String,
+    /// The start and end in UTF-16 code units, with each line break counted as one.
+    pub selection: (u32, u32),
+}
+
+impl ErrorSpan {
+    /// Finds `error` in `script`.
+    pub fn new(script: &str, error: &ScriptError) -> ErrorSpan {
+        let script = normalize::line_ends(script);
+        let mut lines = script.lines();
+        let above = lines.by_ref().take(error.line.saturating_sub(1) as usize);
+        let line_start: usize = above.map(|line| line.encode_utf16().count() + 1).sum();
+        let line: Vec<char> = lines.next().unwrap_or_default().chars().collect();
+        let (before, rest) = line.split_at(line.len().min(error.column.saturating_sub(1) as usize));
+        let (marked, after) = rest.split_at(rest.len().min(error.length as usize));
+        let units = |chars: &[char]| chars.iter().map(|c| c.len_utf16()).sum::<usize>();
+        let start = line_start + units(before);
+        ErrorSpan {
+            before: before
+                .iter()
+                .skip(before.len().saturating_sub(EXCERPT))
+                .collect(),
+            marked: if marked.is_empty() {
+                " ".to_owned()
+            } else {
+                marked.iter().take(EXCERPT).collect()
+            },
+            after: after.iter().take(EXCERPT).collect(),
+            selection: (start as u32, (start + units(marked)) as u32),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn selection_counts_like_a_text_area() {
+        let script = "# 🌊\r\nat 0ms kil 1\n";
+        let span = ErrorSpan::new(
+            script,
+            &highwater_core::scenario::parse(script).unwrap_err()[0],
+        );
+        assert_eq!(
+            [span.before, span.marked, span.after],
+            ["at 0ms ", "kil", " 1"]
+        );
+        assert_eq!(span.selection, (12, 15));
+    }
+}

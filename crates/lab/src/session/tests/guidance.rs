@@ -1,0 +1,198 @@
+//! The landing scenario, scenario names, and the explanations of the toggles.
+
+use highwater_i18n::headline::headline;
+use highwater_i18n::{Key, Text};
+
+use super::*;
+use crate::explain::setting_effects;
+use crate::link;
+use crate::session::query;
+use crate::toggle::Toggle;
+
+/// The session after each possible change of a toggle.
+fn flips(session: &Session, toggle: Toggle) -> Vec<Session> {
+    let settings = &session.scenario().settings;
+    let others = toggle
+        .values(settings)
+        .into_iter()
+        .filter(|value| *value != toggle.value(settings));
+    others
+        .map(|value| {
+            let mut flipped = session.clone();
+            flipped.apply(set(toggle.name(), &value));
+            flipped
+        })
+        .collect()
+}
+
+#[test]
+fn only_a_bare_address_opens_the_landing_scenario() {
+    let origin = |query| {
+        Session::from_link(&link::or_landing(query))
+            .origin()
+            .clone()
+    };
+    for query in ["", "?", "?lang=ko", "?utm_source=chat"] {
+        assert_eq!(origin(query), Origin::Library("four-toggles"), "{query}");
+    }
+    for query in ["?v=1", "?lang=ko&v=1", "?acks=all", "?ackz=1"] {
+        assert_eq!(
+            origin(query),
+            Origin::Library("acknowledged-by-one"),
+            "{query}"
+        );
+    }
+}
+
+#[test]
+fn every_flip_matters_on_landing_and_in_the_offered_example() {
+    for toggle in Toggle::ALL {
+        for id in ["four-toggles", toggle.example()] {
+            let session = Session::new(id);
+            assert_eq!(*session.origin(), Origin::Library(id));
+            for flipped in flips(&session, toggle) {
+                assert_eq!(flipped.no_effect(), None, "{id}");
+            }
+        }
+    }
+}
+
+#[test]
+fn every_flip_in_the_library_changes_the_verdict_or_says_why_not() {
+    let text = Text::english();
+    for entry in library::entries() {
+        let session = Session::new(entry.id);
+        let before = headline(&text, &session.result().verdict);
+        for toggle in Toggle::ALL {
+            for flipped in flips(&session, toggle) {
+                let after = headline(&text, &flipped.result().verdict);
+                assert!(
+                    before != after || flipped.no_effect().is_some(),
+                    "{} {toggle:?}",
+                    entry.id
+                );
+                assert!(
+                    before.title == after.title || flipped.no_effect().is_none(),
+                    "{} {toggle:?}",
+                    entry.id
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn the_reason_for_no_effect_follows_from_the_run() {
+    for (script, name, value, reason) in [
+        ("at 0ms kill 2", "acks", "1", Key::NoEffectNoRecords),
+        ("at 0ms produce", "acks", "1", Key::NoEffectAllCommitted),
+        ("at 0ms produce acks=0", "acks", "1", Key::NoteAcks),
+        (
+            "at 0ms produce",
+            "min.insync.replicas",
+            "3",
+            Key::NoEffectIsrSufficed,
+        ),
+        (
+            "at 0ms stop 1",
+            "unclean.leader.election.enable",
+            "true",
+            Key::NoEffectSafeLeader,
+        ),
+        (
+            "at 0ms stop 2\nthen stop 3",
+            "elr",
+            "off",
+            Key::NoEffectElrUnused,
+        ),
+    ] {
+        let mut session = open(script);
+        session.apply(set(name, value));
+        assert_eq!(
+            session.no_effect().map(|note| note.reason),
+            Some(reason),
+            "{script}"
+        );
+        session.apply(Command::Undo);
+        assert_eq!(session.no_effect(), None);
+        session.apply(Command::Compare(vec![(name.into(), value.into())]));
+        assert_eq!(
+            session.no_effect().map(|note| note.reason),
+            Some(reason),
+            "B of {script}"
+        );
+    }
+}
+
+#[test]
+fn the_verdict_says_what_a_setting_achieved() {
+    let effects =
+        |link| setting_effects(&Text::english(), Session::from_link(link).result()).join(" ");
+    for (link, expected) in [
+        ("?acks=1", "acknowledged m3 without waiting"),
+        ("?acks=all", "no false promise about m3"),
+        (
+            "?scenario=four-toggles",
+            "broker 2 the leader although it did not have m2",
+        ),
+        (
+            "?scenario=four-toggles&elr=on",
+            "ELR kept the partition available: broker 3",
+        ),
+        ("?scenario=state-e", "waits for a safe leader"),
+    ] {
+        assert!(
+            effects(link).contains(expected),
+            "{link}: {}",
+            effects(link)
+        );
+    }
+    assert_eq!(effects("?scenario=state-a"), "");
+}
+
+#[test]
+fn editing_the_steps_drops_a_built_in_title() {
+    let name = |session: &Session| query::name(&Text::english(), session);
+    let untitled = name(&open("at 0ms produce"));
+    let mut session = Session::new("state-e");
+    let original = name(&session);
+    session.apply(set("acks", "1"));
+    assert_eq!(name(&session), original);
+    for edit in [
+        Command::RemoveStep(0),
+        Command::EditText(format!("{}then start 1\n", session.text())),
+    ] {
+        session.apply(edit);
+        assert_eq!(name(&session), untitled);
+        assert_eq!(name(&Session::from_link(&session.link(None))), untitled);
+        session.apply(Command::Undo);
+        assert_eq!(name(&session), original);
+    }
+    let mut own = open("title Mine\nat 0ms produce\n");
+    own.apply(Command::RemoveStep(0));
+    assert_eq!(name(&own), "Mine");
+}
+
+#[test]
+fn a_comparison_opens_at_its_first_difference() {
+    let mut clicked = Session::default();
+    clicked.apply(Command::Compare(vec![("acks".into(), "all".into())]));
+    for session in [clicked, Session::from_link("?b.acks=all&v=1")] {
+        assert_eq!(
+            session.playhead().at,
+            session.first_difference().unwrap().0.at()
+        );
+    }
+}
+
+#[test]
+fn featured_scenarios_are_named_by_a_question() {
+    for id in library::FEATURED {
+        assert!(
+            Text::english()
+                .fill(library::find(id).unwrap().name, &[])
+                .ends_with('?'),
+            "{id}"
+        );
+    }
+}

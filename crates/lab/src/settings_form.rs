@@ -1,0 +1,109 @@
+//! The structure of the settings form.
+
+use highwater_core::kafka::rules::Version;
+use highwater_core::kafka::settings::Settings;
+use highwater_core::scenario::{Expected, names};
+use highwater_i18n::Key;
+
+use crate::toggle::Toggle;
+
+/// Each heading with the prefixes of its settings. The first match wins, and the last group takes the rest.
+const GROUPS: [(Key, &[&str]); 7] = [
+    (
+        Key::GroupTopic,
+        &[
+            "kafka.version",
+            "defaults",
+            "replication.factor",
+            "replicas",
+            "brokers",
+        ],
+    ),
+    (
+        Key::GroupProducer,
+        &[
+            "enable.idempotence",
+            "retries",
+            "retry.",
+            "request.",
+            "delivery.",
+            "max.in.flight",
+            "producer.",
+            "transaction",
+        ],
+    ),
+    (Key::GroupReplication, &["replica.", "isr."]),
+    (
+        Key::GroupConsumer,
+        &[
+            "isolation.",
+            "fetch.",
+            "consumer.",
+            "auto.offset",
+            "client.rack",
+            "broker.rack",
+        ],
+    ),
+    (
+        Key::GroupController,
+        &["broker.", "unclean.", "auto.leader", "leader."],
+    ),
+    (Key::GroupRules, &["rule."]),
+    (Key::GroupSimulation, &[""]),
+];
+
+/// Every setting except the four toggles, by heading.
+pub fn groups() -> Vec<(Key, Vec<&'static str>)> {
+    let all = names::ALL.iter().map(|setting| setting.name);
+    let mut rest: Vec<_> = all
+        .filter(|name| Toggle::from_name(name).is_none())
+        .collect();
+    GROUPS
+        .into_iter()
+        .map(|(title, prefixes)| {
+            let members = rest.extract_if(.., |name| {
+                prefixes.iter().any(|prefix| name.starts_with(prefix))
+            });
+            (title, members.collect())
+        })
+        .collect()
+}
+
+/// The values of a setting, including its current one. Empty if it takes free text.
+pub fn choices(name: &str, settings: &Settings) -> Vec<String> {
+    let mut choices: Vec<String> = match names::find(name).map(|setting| setting.expected()) {
+        Some(Expected::OneOf(words)) => words.iter().map(ToString::to_string).collect(),
+        Some(Expected::Words(words)) => words.iter().map(ToString::to_string).collect(),
+        Some(Expected::KafkaVersion) => Version::ALL
+            .iter()
+            .rev()
+            .map(|version| version.name().to_owned())
+            .collect(),
+        Some(Expected::BrokerOr(word)) => std::iter::once(word.to_owned())
+            .chain(settings.brokers.iter().map(ToString::to_string))
+            .collect(),
+        _ => return Vec::new(),
+    };
+    choices.extend(names::get(settings, name).filter(|current| !choices.contains(current)));
+    choices
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_setting_is_offered_with_valid_choices() {
+        let offered: Vec<_> = groups().into_iter().flat_map(|(_, names)| names).collect();
+        assert_eq!(offered.len() + Toggle::ALL.len(), names::ALL.len());
+        for name in offered {
+            for choice in choices(name, &Settings::default()) {
+                assert_eq!(
+                    names::set(&mut Settings::default(), name, &choice),
+                    Ok(()),
+                    "{name}={choice}"
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,80 @@
+//! The lab: one scenario with its settings, verdict, cluster and timelines.
+
+mod add_step;
+mod address;
+mod comparison;
+mod dialog;
+mod events;
+mod files;
+mod keyboard;
+mod matrix;
+mod notices;
+mod picker;
+mod recording;
+mod script;
+mod settings;
+mod share;
+mod state;
+mod steps;
+mod toolbar;
+mod workspace;
+
+use highwater_lab::link;
+use highwater_lab::session::Session;
+use leptos::prelude::*;
+
+use crate::components::embed_dialog::EmbedDialog;
+use crate::components::playback::Playback;
+use crate::components::verdict::Verdict;
+use crate::components::walk_through::WalkThrough;
+use crate::i18n::Localized;
+use crate::store::Lab;
+use comparison::{CompareDialog, Difference};
+use notices::Notices;
+use picker::PickerDialog;
+use settings::SettingsDialog;
+use share::ShareDialog;
+use state::{Modal, Page, use_page};
+use toolbar::Toolbar;
+use workspace::Workspace;
+
+/// The lab page. Its state outlives a change of language.
+#[component]
+pub fn LabPage() -> impl IntoView {
+    let lab = Lab::new(Session::from_link(&link::or_landing(&address::query())));
+    let page = Page::new(lab);
+    provide_context(lab);
+    provide_context(page);
+    address::synchronize(page);
+    files::accept_drop_and_paste(page);
+    keyboard::handle_shortcuts(page);
+    view! {
+        <Localized>
+            <main id="main" class="lab" tabindex="-1">
+                <Toolbar />
+                <Notices />
+                <Verdict>
+                    <WalkThrough />
+                </Verdict>
+                <Difference />
+                <Workspace />
+                <div class="lab-playback"><Playback /></div>
+                <Modals />
+            </main>
+        </Localized>
+    }
+}
+
+#[component]
+fn Modals() -> impl IntoView {
+    let page = use_page();
+    let on_close = Callback::new(move |()| page.modal.set(None));
+    let modal = move |modal| match modal {
+        Modal::Picker => view! { <PickerDialog /> }.into_any(),
+        Modal::Settings => view! { <SettingsDialog /> }.into_any(),
+        Modal::Compare => view! { <CompareDialog /> }.into_any(),
+        Modal::Share => view! { <ShareDialog /> }.into_any(),
+        Modal::Embed => view! { <EmbedDialog on_close /> }.into_any(),
+    };
+    view! { <For each=move || page.modal.get() key=|modal| *modal children=modal /> }
+}

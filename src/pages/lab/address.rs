@@ -1,0 +1,139 @@
+//! Keeps the address bar, the browser's history and the document title in step with the session.
+
+use gloo_timers::callback::Timeout;
+use highwater_i18n::headline::headline;
+use highwater_lab::link::{self, LONGEST};
+use highwater_lab::session::{Command, Session, query as describe};
+use leptos::ev;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use wasm_bindgen::JsValue;
+
+use super::state::Page;
+use crate::browser::observe::on_window;
+use crate::i18n::use_language;
+use crate::recordings;
+
+/// Browsers limit how often a page may change its address.
+const THROTTLE_MS: u32 = 350;
+
+/// The query of the address, with its question mark.
+pub fn query() -> String {
+    location().search().unwrap_or_default()
+}
+
+/// The address without its query and fragment.
+pub fn base() -> String {
+    location().origin().unwrap_or_default() + &location().pathname().unwrap_or_default()
+}
+
+/// The full link to the current view.
+pub fn link(page: Page) -> String {
+    base()
+        + &page
+            .lab
+            .peek(|session| session.link(Some(page.text().locale().tag())))
+}
+
+pub fn synchronize(page: Page) {
+    let (lab, language) = (page.lab, use_language());
+    Effect::new(move || {
+        let text = language.text();
+        let name = lab.with_content(|session| describe::name(text, session));
+        let verdict = headline(text, &lab.run.read().verdict).title;
+        document().set_title(&format!("{verdict} · {name} · Highwater"));
+    });
+    load_recordings(page);
+    track_history(page);
+}
+
+fn load_recordings(page: Page) {
+    let requested = page
+        .lab
+        .select(|session| session.wanted_recording().map(str::to_owned));
+    Effect::new(move || {
+        if requested.read().is_some() {
+            spawn_local(async move {
+                if let Err(error) = recordings::load_requested(page.lab).await {
+                    page.lab.dispatch(Command::CloseLink);
+                    page.report(Some(error.message(page.text())));
+                }
+            });
+        }
+    });
+}
+
+/// A change of this value adds a history entry. Other changes replace the current entry.
+/// `None` while a recording loads, so that its arrival does not count as an edit.
+fn entry(session: &Session) -> Option<((usize, usize), bool)> {
+    session
+        .wanted_recording()
+        .is_none()
+        .then(|| (session.edits(), session.messages))
+}
+
+fn track_history(page: Page) {
+    let (lab, language) = (page.lab, use_language());
+    let current_entry = StoredValue::new(lab.peek(entry));
+    let current_query = StoredValue::new(query());
+    let scheduled = StoredValue::new(false);
+    let write = move || {
+        scheduled.set_value(false);
+        let (Some(entry), Ok(history)) = (lab.peek(entry), window().history()) else {
+            return;
+        };
+        let link = link(page);
+        let fits = link.len() <= LONGEST;
+        page.oversized_link.set((!fits).then_some(link.len()));
+        let url = if fits { link } else { base() };
+        // A sandboxed frame refuses, and keeps its address.
+        let _ = if current_entry
+            .get_value()
+            .is_some_and(|current| current != entry)
+        {
+            history.push_state_with_url(&JsValue::NULL, "", Some(&url))
+        } else {
+            history.replace_state_with_url(&JsValue::NULL, "", Some(&url))
+        };
+        current_entry.set_value(Some(entry));
+        current_query.set_value(query());
+    };
+    let view = lab.select(|session| {
+        let paused_at = (!session.playing()).then(|| session.playhead());
+        (
+            session.edits(),
+            session.messages,
+            paused_at,
+            session.selected(),
+            session.unfolded().clone(),
+        )
+    });
+    Effect::watch(
+        move || {
+            (
+                view.get(),
+                lab.script.get(),
+                lab.run_b.get(),
+                language.text(),
+            )
+        },
+        move |_, _, _| {
+            if current_entry.get_value().is_none() {
+                current_entry.set_value(lab.peek(entry));
+            }
+            if !scheduled.get_value() {
+                scheduled.set_value(true);
+                Timeout::new(THROTTLE_MS, write).forget();
+            }
+        },
+        false,
+    );
+    on_window(ev::popstate, move |_| {
+        // The skip link changes only the fragment.
+        if query() != current_query.get_value() {
+            lab.dispatch(Command::OpenLink(link::or_landing(&query())));
+            current_entry.set_value(lab.peek(entry));
+            current_query.set_value(query());
+        }
+    });
+}

@@ -1,0 +1,96 @@
+//! A/B: choosing run B, and where it first differs from run A.
+
+use highwater_i18n::{Key, say};
+use highwater_lab::difference::summarize;
+use highwater_lab::session::Command;
+use highwater_lab::toggle::Toggle;
+use leptos::prelude::*;
+
+use super::dialog::Dialog;
+use super::state::{Modal, Page, Tab, use_page};
+use crate::browser::focus;
+use crate::components::toggles::{toggle_label, value_label};
+use crate::i18n::use_text;
+
+/// Runs B with these settings and shows both runs at their first difference.
+pub fn compare(page: Page, settings: Vec<(String, String)>) {
+    page.lab.dispatch(Command::Compare(settings));
+    page.modal.set(None);
+    if page.tab.get_untracked() != Tab::Messages {
+        page.show(Tab::Timelines);
+    }
+}
+
+#[component]
+pub fn CompareDialog() -> impl IntoView {
+    let (page, text) = (use_page(), use_text());
+    let settings = page.lab.settings.get_untracked();
+    let rows = Toggle::ALL.map(|toggle| {
+        let current = toggle.value(&settings);
+        let others = toggle.values(&settings).into_iter().filter(|value| *value != current).map(|value| {
+            let label = say!(text, Versus, value = value_label(text, &value));
+            let overrides = Toggle::ALL.map(|each| {
+                (each.name().to_owned(), if each == toggle { value.clone() } else { each.value(&settings) })
+            });
+            view! {
+                <button type="button" class="btn" on:click=move |_| compare(page, overrides.to_vec())>{label}</button>
+            }
+        });
+        view! {
+            <div class="lab-row" role="group" aria-label=toggle_label(text, toggle)>
+                <span>{toggle_label(text, toggle)}" = "<b>{value_label(text, &current)}</b></span>
+                {others.collect_view()}
+            </div>
+        }
+    });
+    view! {
+        <Dialog title=say!(text, CompareButton) kind="compare">
+            <p class="quiet">{say!(text, CompareAbout)}</p>
+            {rows}
+        </Dialog>
+    }
+}
+
+#[component]
+fn CommandButton(command: Command, label: Key) -> impl IntoView {
+    let (lab, text) = (use_page().lab, use_text());
+    let click = move |_| {
+        if command == Command::CloseB {
+            focus::after_render(Modal::Compare.button_id());
+        }
+        lab.dispatch(command.clone());
+    };
+    view! { <button type="button" class="btn" on:click=click>{text.fill(label, &[])}</button> }
+}
+
+#[component]
+pub fn ComparisonActions() -> impl IntoView {
+    view! {
+        <div class="lab-actions lab-actions-b">
+            <CommandButton command=Command::CopyToB label=Key::CopyToB />
+            <CommandButton command=Command::CopyToA label=Key::CopyToA />
+            <CommandButton command=Command::Swap label=Key::Swap />
+            <CommandButton command=Command::CloseB label=Key::CloseB />
+        </div>
+    }
+}
+
+#[component]
+pub fn Difference() -> impl IntoView {
+    let (lab, text) = (use_page().lab, use_text());
+    move || {
+        let summary = summarize(text, &lab.run.get(), &*lab.run_b.get()?);
+        let first = (summary.count > 0).then(
+            || view! { <CommandButton command=Command::FirstDifference label=Key::GoToIt /> },
+        );
+        let next = (summary.count > 1)
+            .then(|| view! { <CommandButton command=Command::NextDifference label=Key::NextDifference /> });
+        Some(view! {
+            <details class="lab-difference">
+                <summary><b>{summary.title}</b>" "{summary.sentence}</summary>
+                {summary.reasons.into_iter().map(|reason| view! { <p class="quiet">{reason}</p> }).collect_view()}
+                <div class="lab-row">{first}{next}</div>
+            </details>
+        })
+    }
+}

@@ -1,0 +1,111 @@
+//! Opens chosen, dropped and pasted content, and saves the script.
+
+use highwater_i18n::say;
+use highwater_lab::open_file::{self, MAX_FILE_BYTES, OpenError};
+use highwater_lab::session::{Command, query};
+use leptos::ev;
+use leptos::html::Input;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use web_sys::HtmlInputElement;
+
+use super::keyboard::is_typing;
+use super::state::{Page, Tab, use_page};
+use crate::browser::download;
+use crate::browser::observe::on_window;
+use crate::i18n::use_text;
+
+pub fn accept_drop_and_paste(page: Page) {
+    on_window(ev::dragover, |event| {
+        if event
+            .data_transfer()
+            .is_some_and(|data| data.types().includes(&"Files".into(), 0))
+        {
+            event.prevent_default();
+        }
+    });
+    on_window(ev::drop, move |event| {
+        if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
+            event.prevent_default();
+            open(page, file);
+        }
+    });
+    on_window(ev::paste, move |event| {
+        let Some(data) = event.clipboard_data().filter(|_| !is_typing(&event)) else {
+            return;
+        };
+        event.prevent_default();
+        let pasted = data.get_data("text/plain").unwrap_or_default();
+        if let Some(file) = data.files().and_then(|files| files.get(0)) {
+            open(page, file);
+        } else if !pasted.trim().is_empty() {
+            apply(
+                page,
+                &say!(page.text(), Pasted),
+                pasted.as_bytes(),
+                open_file::pasted(&pasted),
+            );
+        }
+    });
+}
+
+fn open(page: Page, file: web_sys::File) {
+    let file = gloo_file::File::from(file);
+    spawn_local(async move {
+        let fail = |error| apply(page, &file.name(), &[], Err(error));
+        if file.size() > MAX_FILE_BYTES as u64 {
+            return fail(OpenError::TooLarge {
+                max: MAX_FILE_BYTES,
+            });
+        }
+        match gloo_file::futures::read_as_bytes(&file).await {
+            Ok(bytes) => apply(page, &file.name(), &bytes, open_file::file(&bytes)),
+            Err(_) => fail(OpenError::Unreadable),
+        }
+    });
+}
+
+fn apply(page: Page, name: &str, content: &[u8], opened: Result<Command, OpenError>) {
+    page.modal.set(None);
+    match opened {
+        Ok(command) => page.lab.dispatch(command),
+        Err(error) => return page.report(Some(error.message(page.text(), name))),
+    }
+    page.report(open_file::warning(page.text(), content));
+    if page.lab.peek(|session| !session.errors().is_empty()) {
+        page.show(Tab::Script);
+    }
+}
+
+#[component]
+pub fn OpenButton() -> impl IntoView {
+    let (page, text) = (use_page(), use_text());
+    let input = NodeRef::<Input>::new();
+    let choose = move |_| {
+        if let Some(input) = input.get() {
+            input.click();
+        }
+    };
+    let chosen = move |event| {
+        let input: HtmlInputElement = event_target(&event);
+        if let Some(file) = input.files().and_then(|files| files.get(0)) {
+            open(page, file);
+        }
+        // Lets the user choose the same file again.
+        input.set_value("");
+    };
+    view! {
+        <button type="button" class="btn" on:click=choose>{say!(text, OpenFile)}</button>
+        <input type="file" hidden node_ref=input on:change=chosen />
+    }
+}
+
+#[component]
+pub fn SaveButton() -> impl IntoView {
+    let (lab, text) = (use_page().lab, use_text());
+    let save = move |_| {
+        let name = lab.peek(|session| query::file_name(text, session, "hw"));
+        download::save(&name, "text/plain", lab.script.get().as_bytes());
+    };
+    view! { <button type="button" class="btn" on:click=save>{say!(text, SaveScript)}</button> }
+}

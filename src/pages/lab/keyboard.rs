@@ -1,0 +1,50 @@
+//! Page-wide keyboard shortcuts.
+
+use highwater_lab::session::{Command, Session};
+use leptos::ev;
+use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Event};
+
+use super::state::Page;
+use crate::browser::observe::on_window;
+
+fn is_within(event: &Event, selector: &str) -> bool {
+    let target = event
+        .target()
+        .and_then(|target| target.dyn_into::<Element>().ok());
+    target.is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
+}
+
+/// Whether an event belongs to a text field, which has its own undo and paste.
+pub fn is_typing(event: &Event) -> bool {
+    is_within(
+        event,
+        "textarea, input:not([type=radio], [type=range], [type=checkbox])",
+    )
+}
+
+pub fn handle_shortcuts(page: Page) {
+    on_window(ev::keydown, move |event| {
+        if event.default_prevented()
+            || event.alt_key()
+            || is_typing(&event)
+            || page.modal.get_untracked().is_some()
+        {
+            return;
+        }
+        let control = event.ctrl_key() || event.meta_key();
+        let command = match event.key().as_str() {
+            "z" | "Z" if control && event.shift_key() => Command::Redo,
+            "z" | "Z" if control => Command::Undo,
+            "y" if event.ctrl_key() => Command::Redo,
+            _ if control || is_within(&event, "input, select, pre, [role=region]") => return,
+            "ArrowLeft" => Command::Seek(page.lab.peek(Session::previous_scene)),
+            "ArrowRight" => Command::Seek(page.lab.peek(Session::next_scene)),
+            " " if !is_within(&event, "button, summary, [role=button]") => Command::PlayPause,
+            _ => return,
+        };
+        event.prevent_default();
+        page.lab.dispatch(command);
+    });
+}

@@ -1,0 +1,106 @@
+//! The script editor and its errors.
+
+use highwater_core::scenario::ScriptError;
+use highwater_i18n::mistake::mistake;
+use highwater_i18n::say;
+use highwater_lab::error_span::ErrorSpan;
+use highwater_lab::session::Command;
+use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlTextAreaElement;
+
+use super::add_step::AddStep;
+use super::files::{OpenButton, SaveButton};
+use super::state::{Tab, use_page};
+use super::steps::StepList;
+use crate::browser::focus;
+use crate::components::copy_button::CopyButton;
+use crate::i18n::use_text;
+
+const EDITOR_ID: &str = "script-text";
+const MAX_ERRORS: usize = 20;
+
+#[component]
+pub fn ScriptView() -> impl IntoView {
+    let (lab, text) = (use_page().lab, use_text());
+    let script = Signal::derive(move || lab.script.get().to_string());
+    let invalid = lab.select(|session| !session.errors().is_empty());
+    view! {
+        <div class="lab-columns">
+            <div class="lab-editor">
+                <label class="strong" for=EDITOR_ID>{say!(text, ScriptAsText)}</label>
+                <textarea
+                    id=EDITOR_ID
+                    class="field"
+                    spellcheck="false"
+                    autocapitalize="off"
+                    autocomplete="off"
+                    aria-invalid=move || invalid.get().to_string()
+                    aria-describedby=move || invalid.get().then_some("script-errors")
+                    prop:value=script
+                    on:input=move |event| lab.dispatch(Command::EditText(event_target_value(&event)))
+                    on:change=move |_| lab.dispatch(Command::DropStep)
+                />
+                <ScriptErrors />
+                <div class="lab-row"><CopyButton content=script /><SaveButton /><OpenButton /></div>
+            </div>
+            <div>
+                <fieldset class="lab-steps" disabled=invalid>
+                    <legend class="strong">{say!(text, ScriptSteps)}</legend>
+                    <Show when=move || invalid.get()><p class="quiet">{say!(text, ScriptListLocked)}</p></Show>
+                    <AddStep />
+                    <StepList />
+                </fieldset>
+            </div>
+        </div>
+    }
+}
+
+/// The errors of the script. Each one leads to its position in the editor.
+#[component]
+pub fn ScriptErrors() -> impl IntoView {
+    let (lab, text) = (use_page().lab, use_text());
+    move || {
+        let errors = lab.with_content(|session| session.errors().clone());
+        let items = errors
+            .iter()
+            .take(MAX_ERRORS)
+            .map(|error| view! { <ErrorItem error=error.clone() /> });
+        let more = errors.len().saturating_sub(MAX_ERRORS);
+        (!errors.is_empty()).then(|| view! {
+            <div id="script-errors" class="lab-error" role="alert">
+                <ul>{items.collect_view()}</ul>
+                <p>{(more > 0).then(|| say!(text, ErrorsMore, n = more))}" "{say!(text, ScriptKept)}</p>
+            </div>
+        })
+    }
+}
+
+#[component]
+fn ErrorItem(error: ScriptError) -> impl IntoView {
+    let (page, text) = (use_page(), use_text());
+    let ErrorSpan {
+        before,
+        marked,
+        after,
+        selection,
+    } = ErrorSpan::new(&page.lab.script.get_untracked(), &error);
+    let select = move |_| {
+        page.show(Tab::Script);
+        request_animation_frame(move || {
+            if let Some(editor) = document().get_element_by_id(EDITOR_ID) {
+                // A text area clamps the range instead of failing.
+                let _ = editor
+                    .unchecked_ref::<HtmlTextAreaElement>()
+                    .set_selection_range(selection.0, selection.1);
+            }
+        });
+        focus::after_render(EDITOR_ID);
+    };
+    view! {
+        <li>
+            <button type="button" class="link" on:click=select>{mistake(text, &error)}</button>
+            <pre translate="no">{before}<u>{marked}</u>{after}</pre>
+        </li>
+    }
+}

@@ -1,0 +1,192 @@
+//! The cluster and the tabbed views beside it.
+
+use highwater_i18n::{Key, say};
+use highwater_lab::controls::Controls;
+use highwater_lab::session::{Command, Session};
+use leptos::ev::KeyboardEvent;
+use leptos::prelude::*;
+
+use super::events::{EventsView, WhyNot};
+use super::matrix::MatrixView;
+use super::recording::RecordingView;
+use super::script::ScriptView;
+use super::state::{Tab, use_page};
+use super::steps::action_id;
+use crate::browser::{focus, storage};
+use crate::components::cluster::ClusterView;
+use crate::components::inspector::Inspector;
+use crate::components::messages::MessagesView;
+use crate::components::records::RecordsTable;
+use crate::components::timelines::Timelines;
+use crate::i18n::use_text;
+use crate::route::Route;
+
+const TABS: [(Tab, Key); 9] = [
+    (Tab::Cluster, Key::LabTabCluster),
+    (Tab::Timelines, Key::TabTimelines),
+    (Tab::Recording, Key::LabTabRecording),
+    (Tab::Messages, Key::TabMessages),
+    (Tab::Records, Key::LabTabRecords),
+    (Tab::Events, Key::LabTabEvents),
+    (Tab::Script, Key::Script),
+    (Tab::Matrix, Key::LabTabMatrix),
+    (Tab::Inspector, Key::LabTabInspector),
+];
+/// Set to `seen` once the pointer to the first lesson has been followed or dismissed.
+const TOUR_KEY: &str = "highwater.tour";
+
+fn tab_id(tab: Tab) -> String {
+    format!("tab-{tab:?}")
+}
+
+#[component]
+pub fn Workspace() -> impl IntoView {
+    let page = use_page();
+    view! {
+        <div class="lab-workspace">
+            <Show when=move || page.split.get()>
+                <div class="lab-cluster"><Cluster /></div>
+            </Show>
+            <div class="lab-views">
+                <div class="lab-tabbar"><Tabs /><UndoButtons /></div>
+                <For each=move || [page.tab.get()] key=|tab| *tab let:tab><TabPanel tab /></For>
+            </div>
+        </div>
+    }
+}
+
+#[component]
+fn TabPanel(tab: Tab) -> impl IntoView {
+    let page = use_page();
+    let on_edit_step = Callback::new(move |step| {
+        page.show(Tab::Script);
+        focus::after_render(action_id(step));
+    });
+    let content = match tab {
+        Tab::Cluster => view! { <Cluster /> }.into_any(),
+        Tab::Timelines => view! { <Timelines editable=true on_edit_step /> }.into_any(),
+        Tab::Messages => view! { <MessagesView /> }.into_any(),
+        Tab::Records => view! { <WhyNot /><RecordsTable /> }.into_any(),
+        Tab::Events => view! { <EventsView /> }.into_any(),
+        Tab::Script => view! { <ScriptView /> }.into_any(),
+        Tab::Matrix => view! { <MatrixView /> }.into_any(),
+        Tab::Inspector => view! { <Inspector /> }.into_any(),
+        Tab::Recording => view! { <RecordingView /> }.into_any(),
+    };
+    view! { <div class="lab-panel" role="tabpanel" aria-labelledby=tab_id(tab)>{content}</div> }
+}
+
+#[component]
+fn Tabs() -> impl IntoView {
+    let (page, text) = (use_page(), use_text());
+    let recorded = page.lab.select(|session| session.recording().is_some());
+    let tabs = move || {
+        let available = TABS.into_iter().filter(|(tab, _)| match tab {
+            Tab::Cluster => !page.split.get(),
+            Tab::Recording => recorded.get(),
+            _ => true,
+        });
+        available.collect::<Vec<_>>()
+    };
+    let keydown = move |event: KeyboardEvent| {
+        let tabs = tabs();
+        let current = tabs
+            .iter()
+            .position(|(tab, _)| *tab == page.tab.get())
+            .unwrap_or_default();
+        let next = match event.key().as_str() {
+            _ if event.alt_key() => return,
+            "ArrowRight" => current + 1,
+            "ArrowLeft" => current + tabs.len() - 1,
+            "Home" => 0,
+            "End" => tabs.len() - 1,
+            _ => return,
+        };
+        event.prevent_default();
+        let (tab, _) = tabs[next % tabs.len()];
+        page.show(tab);
+        focus::after_render(tab_id(tab));
+    };
+    let button = move |(tab, label)| {
+        let selected = move || page.tab.get() == tab;
+        view! {
+            <button
+                type="button"
+                role="tab"
+                id=tab_id(tab)
+                aria-selected=move || selected().to_string()
+                tabindex=move || if selected() { 0 } else { -1 }
+                on:click=move |_| page.show(tab)
+            >
+                {text.fill(label, &[])}
+            </button>
+        }
+    };
+    view! {
+        <div role="tablist" aria-label=say!(text, LabTabs) on:keydown=keydown>
+            <For each=tabs key=|(tab, _)| *tab children=button />
+        </div>
+    }
+}
+
+#[component]
+fn UndoButtons() -> impl IntoView {
+    let (lab, text) = (use_page().lab, use_text());
+    [
+        (
+            Command::Undo,
+            lab.select(Session::can_undo),
+            say!(text, Undo),
+            "M5 2 2 5l3 3M2 5h6.5a3.5 3.5 0 0 1 0 7H5",
+        ),
+        (
+            Command::Redo,
+            lab.select(Session::can_redo),
+            say!(text, Redo),
+            "m9 2 3 3-3 3m3-3H5.5a3.5 3.5 0 0 0 0 7H9",
+        ),
+    ]
+    .map(|(command, enabled, label, icon)| {
+        view! {
+            <button
+                type="button"
+                class="btn plain"
+                title=label.clone()
+                aria-label=label
+                aria-disabled=move || (!enabled.get()).to_string()
+                on:click=move |_| lab.dispatch(command.clone())
+            >
+                <svg viewBox="0 0 14 14" aria-hidden="true"><path d=icon /></svg>
+            </button>
+        }
+    })
+}
+
+#[component]
+fn Cluster() -> impl IntoView {
+    view! {
+        <ClusterView controls=Controls::ALL />
+        <FirstVisit />
+    }
+}
+
+#[component]
+fn FirstVisit() -> impl IntoView {
+    let text = use_text();
+    let shown = RwSignal::new(storage::read(TOUR_KEY).as_deref() != Some("seen"));
+    let remember = || storage::write(TOUR_KEY, Some("seen"));
+    let dismiss = move |_| {
+        remember();
+        shown.set(false);
+    };
+    let lesson = Route::Lab.href(
+        &Route::Lesson("first-ten-minutes".to_owned()),
+        text.locale(),
+    );
+    view! {
+        <p class="lab-welcome" hidden=move || !shown.get()>
+            <a href=lesson on:click=move |_| remember()>{say!(text, FirstVisit)}</a>
+            <button type="button" class="btn plain" on:click=dismiss>{say!(text, TourDismiss)}</button>
+        </p>
+    }
+}
