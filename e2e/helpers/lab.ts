@@ -1,0 +1,36 @@
+// Locators and actions for the lab page.
+import type { Locator, Page } from "@playwright/test";
+
+export const verdict = (page: Page) => page.getByRole("status", { name: "Verdict" });
+export const playhead = (page: Page) => page.getByRole("slider");
+export const editor = (page: Page) => page.getByRole("textbox", { name: "Script text" });
+export const title = (page: Page) => page.getByRole("heading", { level: 1 });
+export const timelines = (page: Page) => page.getByRole("img", { name: /^Replication timelines/ });
+export const button = (scope: Page | Locator, name: string | RegExp) => scope.getByRole("button", { name, exact: true });
+export const showTab = (page: Page, name: string) => page.getByRole("tab", { name }).click();
+
+export const toggle = (page: Page, name: string, value: string) =>
+  page.getByRole("radiogroup", { name, exact: true }).getByRole("radio", { name: value });
+
+export async function box(locator: Locator) {
+  const found = await locator.boundingBox();
+  if (!found) throw new Error(`${locator} is not visible`);
+  return found;
+}
+
+export const paste = (page: Page, text: string) =>
+  page.evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", text);
+    document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+  }, text);
+
+export const drop = (page: Page, name: string, content: string) =>
+  page.evaluate(
+    ({ name, content }) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([content], name));
+      document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+    },
+    { name, content },
+  );

@@ -1,0 +1,233 @@
+import { expectAccessible, expectContrast } from "../helpers/axe";
+import { box, button, editor, playhead, showTab, timelines, title, toggle, verdict } from "../helpers/lab";
+import { expect, fits, open, ready, test } from "../helpers/page";
+
+test("the first screen has the verdict, toggles, cluster and playback @phone", async ({ page, isMobile }) => {
+  await open(page);
+  await expect(verdict(page)).toContainText("1 acknowledged record was lost: m2");
+  for (const part of [verdict(page), toggle(page, "acks", "0"), toggle(page, "ELR", "on"), button(page, "Play")]) {
+    await expect(part).toBeInViewport({ ratio: 0.9 });
+  }
+  await expect(page.getByText("Broker 3", { exact: true })).toBeInViewport();
+  await fits(page);
+  await expectAccessible(page);
+  if (isMobile) {
+    await showTab(page, "Timelines");
+    await page.getByRole("radio", { name: "Visible" }).check();
+  }
+  await expect(timelines(page)).toBeInViewport();
+  await expect(page.getByText("Consumer visibility")).toBeInViewport();
+});
+
+test("each toggle changes the opening verdict", async ({ page }) => {
+  await open(page);
+  for (const [name, value, outcome] of [
+    ["acks", "1", "2 acknowledged records were lost"],
+    ["min.insync.replicas", "3", "rejects acks=all writes"],
+    ["Unclean election", "off", "waits for a safe leader"],
+    ["ELR", "on", "ELR kept the partition available"],
+  ] as const) {
+    await toggle(page, name, value).check();
+    await expect(verdict(page)).toContainText(outcome);
+    await page.keyboard.press("Control+z");
+    await expect(toggle(page, name, value)).not.toBeChecked();
+  }
+});
+
+test("a toggle without effect says why and offers a scenario @phone", async ({ page }) => {
+  await open(page, "?v=1");
+  await toggle(page, "Unclean election", "on").check();
+  await expect(page.getByText("Unclean election is a last resort")).toBeInViewport();
+  await button(page, "Open a scenario where it matters").click();
+  await expect(verdict(page)).toContainText("unavailable");
+  await toggle(page, "Unclean election", "on").check();
+  await expect(verdict(page)).toContainText("was lost");
+});
+
+test("the picker leads with questions and finds recordings", async ({ page }) => {
+  await open(page);
+  await title(page).getByRole("button").click();
+  await expect(page.getByRole("dialog").getByRole("listitem")).toHaveCount(12);
+  await expectAccessible(page);
+  await page.getByRole("searchbox").fill("acks-1-lost-on-crash.elr");
+  await button(page, /acks-1-lost-on-crash.elr/).click();
+  await expect(page).toHaveURL(/recording=acks-1-lost-on-crash.elr/);
+  await page.reload();
+  await showTab(page, "Real cluster");
+  await expect(page.getByText(/matches all \d+ recorded values/)).toBeInViewport();
+  await toggle(page, "acks", "0").check();
+  await expect(page.getByRole("tab", { name: "Real cluster" })).toBeHidden();
+});
+
+test("settings are validated and lead to the checker", async ({ page }) => {
+  await open(page, "?v=1");
+  await button(page, "More settings").click();
+  const factor = page.getByLabel("replication.factor");
+  await factor.fill("many");
+  await factor.press("Enter");
+  await expect(page.getByRole("alert").filter({ hasText: "many" })).toBeInViewport();
+  await expect(factor).toHaveValue("many");
+  await expectAccessible(page);
+  await factor.fill("4");
+  await factor.press("Enter");
+  await page.getByLabel("kafka.version").selectOption("3.6");
+  const checker = page.getByRole("link", { name: "Can these settings lose a record?" });
+  await expect(checker).toHaveAttribute("href", /check\/en\/\?replication.factor=4.*3\.6.*acks=1/);
+  await page.keyboard.press("Escape");
+  await expect(button(page, "More settings")).toBeFocused();
+  await expect(toggle(page, "min.insync.replicas", "4")).toBeInViewport();
+});
+
+test("an invalid script keeps its text and the last run @phone", async ({ page }) => {
+  await open(page, "?v=1");
+  await showTab(page, "Script");
+  await editor(page).fill("# mine\nat 0ms prodcue\n");
+  await expect(button(page, /^Line 2, column 8/)).toBeInViewport();
+  await expect(verdict(page)).toContainText("lost: m3");
+  await expectAccessible(page);
+  await showTab(page, "Timelines");
+  await button(page, /^Line 2, column 8/).click();
+  await expect(editor(page)).toBeFocused();
+  await page.keyboard.type("produce");
+  await expect(editor(page)).toHaveValue("# mine\nat 0ms produce\n");
+  await expect(verdict(page)).toContainText("survived");
+});
+
+test("steps are edited in the list", async ({ page }) => {
+  await open(page, "?v=1");
+  await button(page, /^kill broker 1, at/).click({ position: { x: 20, y: 8 } });
+  const action = page.getByLabel("Action of step 6");
+  await expect(action).toBeFocused();
+  await action.fill("kil 1");
+  await action.press("Enter");
+  await expect(page.getByRole("alert")).toContainText("kil");
+  await action.press("Escape");
+  await expect(action).toHaveValue("kill 1");
+  await page.getByLabel("Time of step 6").fill("540ms");
+  await page.keyboard.press("Enter");
+  await expect(editor(page)).toHaveValue(/at 540ms kill 1/);
+  await expect(title(page)).toHaveText("Your scenario");
+  await button(page, "Remove step 6").click();
+  await expect(editor(page)).not.toHaveValue(/kill 1/);
+  await page.getByLabel("Step to add").selectOption("stop broker 2");
+  await button(page, /^Add step/).click();
+  await expect(editor(page)).toHaveValue(/stop 2/);
+});
+
+test("a step moves by dragging and by keys, and Escape puts it back", async ({ page }) => {
+  await open(page, "?v=1");
+  const step = button(page, /^kill broker 1, at/);
+  const { x, y } = await box(step);
+  for (const cancel of [true, false]) {
+    await page.mouse.move(x + 20, y + 8);
+    await page.mouse.down();
+    await page.mouse.move(x + 20, y - 20, { steps: 3 });
+    if (cancel) await page.keyboard.press("Escape");
+    await page.mouse.up();
+    await expect(step).toHaveAccessibleName(cancel ? /at 530 ms/ : /at 52\d ms/);
+  }
+  await button(page, "Undo").click();
+  await expect(button(page, "Undo")).toBeDisabled();
+  await step.press("Shift+ArrowDown");
+  await expect(step).toHaveAccessibleName(/at 540 ms/);
+  await step.press("Delete");
+  await expect(step).toHaveCount(0);
+});
+
+test("a broker's lane crashes it or pauses its fetches", async ({ page }) => {
+  await open(page, "?script=0_produce~10_produce~20_produce&v=1");
+  const lanes = button(page, /^Lane of broker/);
+  const { x, y, width } = await box(lanes);
+  await page.mouse.move(x + width / 2, y + 70);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2, y + 130, { steps: 3 });
+  await page.mouse.up();
+  await expect(page).toHaveURL(/pause-fetch_2.*resume-fetch_2/);
+  await page.mouse.click(x + width - 8, y + 90);
+  await expect(page).toHaveURL(/kill_3/);
+  await lanes.press("ArrowRight");
+  await lanes.press("Enter");
+  await expect(page).toHaveURL(/kill_2/);
+});
+
+test("a long diagram follows the playhead and draws only its surroundings @phone", async ({ page }) => {
+  await open(page, `?script=${"-10_produce~".repeat(120)}-10_kill_3&at=0&v=1`);
+  await showTab(page, "Timelines");
+  await expect(timelines(page)).toContainText("m1");
+  await expect(timelines(page)).not.toContainText("kill");
+  await playhead(page).press("End");
+  await expect(timelines(page)).toContainText("kill");
+  await expect(page.locator(".playtag")).toBeInViewport();
+  await expect(verdict(page)).toBeInViewport();
+});
+
+test("records and events explain the run", async ({ page }) => {
+  await open(page, "?v=1");
+  await showTab(page, "Records");
+  await expect(page.getByRole("row", { name: /^m3/ })).toContainText("lost");
+  await button(page, "m1").click();
+  await expect(page.getByRole("heading", { name: "What is m1 waiting for?" })).toBeInViewport();
+  await expectAccessible(page);
+  await page.getByRole("tab", { name: "Records" }).press("ArrowRight");
+  await button(page.getByRole("list", { name: "Transcript" }), "530 ms").first().click();
+  await expect(page.getByRole("heading", { name: "What happens at 530 ms" })).toBeInViewport();
+  await expectAccessible(page);
+});
+
+test("A/B opens at the first difference @phone", async ({ page, isMobile }) => {
+  await open(page);
+  await button(page, "Compare").click();
+  await button(page.getByRole("group", { name: "ELR" }), "vs on").click();
+  const time = await playhead(page).getAttribute("aria-valuetext");
+  await expect(page.getByText(`First difference at ${time}`)).toBeInViewport();
+  await expect(timelines(page).nth(1)).toBeInViewport();
+  if (!isMobile) await expect(timelines(page).nth(1)).toContainText("ELR 3");
+  await fits(page);
+  await expectAccessible(page);
+  await button(page, "Swap").click();
+  await expect(toggle(page, "ELR", "on")).toBeChecked();
+  await toggle(page, "B: ELR", "on").check();
+  await expect(page.getByText("A and B have the same outcome")).toBeInViewport();
+  await button(page, "Close B").click();
+  await expect(timelines(page)).toHaveCount(1);
+});
+
+test("the matrix covers every combination and opens a cell as B", async ({ page }) => {
+  await open(page, "?v=1");
+  await showTab(page, "All settings compared");
+  await expect(page.getByRole("table").getByRole("button")).toHaveCount(36);
+  await expect(button(page, /1 lost A/)).toBeInViewport();
+  await expectAccessible(page);
+  await page.getByRole("row", { name: /^acks=all min ISR 2/ }).getByRole("button").first().click();
+  await expect(toggle(page, "B: acks", "all")).toBeChecked();
+  await expect(timelines(page).nth(1)).toBeInViewport();
+});
+
+test("a change of language keeps the work, and the lesson pointer stays dismissed", async ({ page }) => {
+  await open(page);
+  await expect(page.getByRole("link", { name: /ten-minute/ })).toHaveAttribute("href", /first-ten-minutes/);
+  await button(page, "Dismiss").click();
+  expect(await page.evaluate(() => localStorage.getItem("highwater.tour"))).toBe("seen");
+  await page.reload();
+  await ready(page);
+  await expect(button(page, "Dismiss")).toBeHidden();
+  await showTab(page, "Script");
+  await editor(page).fill("at 0ms unfinished");
+  await button(page, /language and theme/).click();
+  await page.getByRole("link", { name: "한국어" }).click();
+  await expect(page.getByLabel("스크립트 텍스트")).toHaveValue("at 0ms unfinished");
+  await expect(page).toHaveURL(/lang=ko/);
+});
+
+for (const language of ["ko", "zh"]) {
+  test(`every tab fits in dark mode, in ${language} @phone @full`, async ({ page }) => {
+    await page.emulateMedia({ colorScheme: "dark" });
+    await open(page, `?b.acks=all&lang=${language}&v=1`);
+    await expect(page.getByRole("tab")).toHaveCount(8);
+    for (const tab of await page.getByRole("tab").all()) {
+      await tab.click();
+      await fits(page);
+      await expectContrast(page);
+    }
+  });
+}

@@ -1,0 +1,80 @@
+import { expectAccessible } from "../helpers/axe";
+import { button, drop, editor, paste, playhead, showTab, title, toggle, verdict } from "../helpers/lab";
+import { expect, open, test } from "../helpers/page";
+
+test("the address follows edits, and back and forward restore them", async ({ page }) => {
+  await open(page);
+  await toggle(page, "acks", "1").check();
+  await expect(page).toHaveURL(/scenario=four-toggles&acks=1/);
+  await expect(page).toHaveTitle(/^2 acknowledged records were lost/);
+  await showTab(page, "Messages");
+  await expect(page).toHaveURL(/view=messages/);
+  await page.goBack();
+  await expect(page.getByRole("tab", { selected: true })).toHaveText("Timelines");
+  await page.goBack();
+  await expect(verdict(page)).toContainText("lost: m2.");
+  await page.goForward();
+  await expect(toggle(page, "acks", "1")).toBeChecked();
+});
+
+test("a copied link restores the view", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await open(page, "?scenario=state-e&at=600&v=1");
+  await toggle(page, "Unclean election", "on").check();
+  await page.getByRole("tabpanel").getByRole("button", { expanded: false }).first().click();
+  await button(page, "Share").click();
+  await expectAccessible(page);
+  await button(page, "Copy link").click();
+  await expect(button(page, "Copied")).toBeInViewport();
+  await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await expect(verdict(page)).toContainText("was lost");
+  await expect(playhead(page)).toHaveAttribute("aria-valuetext", "600 ms");
+  await expect(page.getByRole("tabpanel").getByRole("button", { expanded: true })).toHaveCount(1);
+});
+
+test("a bad link is explained, and the rest of it applies @phone", async ({ page }) => {
+  await open(page, "?scenario=input-elrr&acks=0&v=1");
+  await expect(page.getByRole("alert").filter({ hasText: "character 2" })).toBeInViewport();
+  await expect(toggle(page, "acks", "0")).toBeChecked();
+  await expectAccessible(page);
+  await button(page, /^Open “How does ELR/).click();
+  await expect(title(page)).toContainText("How does ELR");
+  await expect(page.getByRole("alert")).toHaveCount(0);
+});
+
+test("links to a lesson, an unknown recording or a newer version say what to do", async ({ page, watched }) => {
+  watched.expected.push(/404/);
+  await open(page, "?lesson=leader-epochs&step=2&v=2");
+  await expect(page.getByRole("link", { name: "lessons/en/leader-epochs/?step=2" })).toBeInViewport();
+  await expect(page.getByRole("alert")).toContainText("newer Highwater");
+  await paste(page, "?recording=acks-1-lost-on-crash.el&v=1");
+  await button(page, "Open “acks-1-lost-on-crash.elr”").click();
+  await expect(page.getByRole("tab", { name: "Real cluster" })).toBeInViewport();
+});
+
+test("a script too long for a link is saved and reopened as a file", async ({ page }) => {
+  const script = `title Mine\n${"# a comment that takes up room\n".repeat(300)}at 0ms produce\n`;
+  await open(page);
+  await paste(page, script);
+  await expect(page.getByText("too long for a link")).toBeInViewport();
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save as a file").click()]);
+  expect(download.suggestedFilename()).toBe("Mine.hw");
+  await button(page, "New").click();
+  await showTab(page, "Script");
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button(page, "Open a file").click()]);
+  await chooser.setFiles(await download.path());
+  await expect(editor(page)).toHaveValue(script);
+});
+
+test("unusable drops and pastes are reported and change nothing", async ({ page }) => {
+  await open(page, "?v=1");
+  await paste(page, "see you tomorrow");
+  await expect(page.getByText("The pasted text could not be opened")).toBeInViewport();
+  await drop(page, "long.hw", "after 1ms check\n".repeat(5001));
+  await expect(page.getByRole("alert")).toContainText(/long.hw.*5,?000/);
+  await expect(verdict(page)).toContainText("lost: m3");
+  await drop(page, "twice.json", '{"settings": {"acks": "1", "acks": "0"}, "steps": []}');
+  await expect(page.getByText("occurs more than once")).toBeInViewport();
+  await drop(page, "typo.hw", "at 0ms prodcue\n");
+  await expect(editor(page)).toHaveValue("at 0ms prodcue\n");
+});
