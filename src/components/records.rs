@@ -6,7 +6,7 @@ use highwater_core::sim::RecordVerdict;
 use highwater_diagram::view::Target;
 use highwater_i18n::arg::{millis, record_range};
 use highwater_i18n::say;
-use highwater_lab::record_table::{COLUMNS, cells};
+use highwater_lab::record_table::{COLUMNS, cells, remarks};
 use highwater_lab::session::{Command, RunResult};
 use leptos::prelude::*;
 
@@ -129,6 +129,7 @@ fn Row(record: RecordVerdict, other: Option<RecordVerdict>, is_b: bool) -> impl 
                 >
                     {record_range(number, 1)}
                 </button>
+                <small>{remarks(text, &record)}</small>
             </th>
             <td>{millis(record.sent.at)}</td>
             {cells.collect_view()}

@@ -19,7 +19,6 @@ mod steps;
 mod toolbar;
 mod workspace;
 
-use highwater_lab::link;
 use highwater_lab::session::Session;
 use leptos::prelude::*;
 
@@ -41,7 +40,7 @@ use workspace::Workspace;
 /// The lab page. Its state outlives a change of language.
 #[component]
 pub fn LabPage() -> impl IntoView {
-    let lab = Lab::new(Session::from_link(&link::or_landing(&address::query())));
+    let lab = Lab::new(Session::from_address(&address::query()));
     let page = Page::new(lab);
     provide_context(lab);
     provide_context(page);

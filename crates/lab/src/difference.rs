@@ -31,6 +31,7 @@ pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> Summary {
         changed.map(|(name, a, b)| say!(text, DifferenceOf, subject = name, a = a, b = b));
     let Some(first) = b.comparison.first() else {
         let title = match differences.len() {
+            _ if b.comparison.cut_off => say!(text, ComparisonIncomplete),
             0 => say!(text, NoDifference),
             n => say!(text, NoDifferenceTiming, n = n),
         };

@@ -78,11 +78,14 @@ pub fn same_outcome(a: &Verdict, b: &Verdict) -> bool {
             r.is_refused(),
             r.duplicated,
             r.unknown,
+            r.reordered,
+            r.skipped,
         ]
     };
     let unacknowledged_survivor = |r: &RecordVerdict| r.unknown && r.in_final_log;
     let summary = |r| (fate(r), unacknowledged_survivor(r));
-    a.unavailable.as_ref().map(discriminant) == b.unavailable.as_ref().map(discriminant)
+    a.lost_initial == b.lost_initial
+        && a.unavailable.as_ref().map(discriminant) == b.unavailable.as_ref().map(discriminant)
         && a.records
             .iter()
             .map(summary)
@@ -96,8 +99,7 @@ pub fn setting_effects(text: &Text, result: &RunResult) -> Vec<String> {
     }
     [
         early_ack(text, result),
-        election_effect(text, result),
-        withheld_ack(text, result),
+        election_effect(text, result).or_else(|| withheld_ack(text, result)),
     ]
     .into_iter()
     .flatten()
@@ -115,33 +117,52 @@ fn early_ack(text: &Text, result: &RunResult) -> Option<String> {
 }
 
 fn withheld_ack(text: &Text, result: &RunResult) -> Option<String> {
-    if result.verdict.lost().next().is_some() {
+    if !result.verdict.lost_initial.is_empty() || result.verdict.lost().next().is_some() {
         return None;
     }
     let records = names(text, result, |record| {
         record.acknowledged.is_none()
             && !record.in_final_log
+            && record.deleted.is_none()
             && acks_of(&result.run, record) == Some(Acks::All)
     })?;
     Some(say!(text, EffectWithheldAck, records = records))
 }
 
-fn election_effect(text: &Text, result: &RunResult) -> Option<String> {
-    let RunResult { run, verdict, .. } = result;
-    let lossy = elections(run)
-        .filter(|election| election.how == Election::Unclean)
-        .find_map(|election| {
+/// The records that were lost under the first uncleanly elected leader that lacked any.
+fn unclean_loss(text: &Text, result: &RunResult) -> Option<String> {
+    let changes: Vec<_> = elections(&result.run)
+        .filter(|change| change.leader != change.previous)
+        .collect();
+    changes
+        .iter()
+        .enumerate()
+        .filter(|(_, change)| change.how == Election::Unclean)
+        .find_map(|(index, change)| {
+            let term = change.event.id.0
+                ..changes
+                    .get(index + 1)
+                    .map_or(u32::MAX, |next| next.event.id.0);
             let records = names(text, result, |record| {
-                record.committed.is_some()
-                    && record.lost.is_some_and(|lost| lost.at == election.event.at)
+                record
+                    .committed
+                    .is_some_and(|since| since.event.0 < term.start)
+                    && record
+                        .lost
+                        .is_some_and(|since| term.contains(&since.event.0))
             })?;
             Some(say!(
                 text,
                 EffectUncleanLoss,
-                broker = election.leader?,
+                broker = change.leader?,
                 records = records
             ))
-        });
+        })
+}
+
+fn election_effect(text: &Text, result: &RunResult) -> Option<String> {
+    let RunResult { run, verdict, .. } = result;
+    let lossy = unclean_loss(text, result);
     if lossy.is_some() {
         return lossy;
     }
@@ -160,7 +181,7 @@ fn election_effect(text: &Text, result: &RunResult) -> Option<String> {
             has_candidate && !reconfigured && !run.scenario.settings.unclean_leader_election;
         return waits.then(|| say!(text, EffectWaits));
     }
-    if verdict.lost().any(|record| record.committed.is_some()) {
+    if !verdict.lost_initial.is_empty() || verdict.lost().any(|record| record.committed.is_some()) {
         return None;
     }
     let mut last_leader = None;

@@ -66,6 +66,20 @@ impl Cell {
     }
 }
 
+/// Outcomes that are too rare for a column of their own.
+pub fn remarks(text: &Text, record: &RecordVerdict) -> String {
+    let all = [
+        (record.reordered, Key::WorstReordered),
+        (record.skipped, Key::WorstSkipped),
+        (record.deleted.is_some(), Key::RemarkDeleted),
+    ];
+    all.into_iter()
+        .filter(|(applies, _)| *applies)
+        .map(|(_, key)| text.fill(key, &[]))
+        .collect::<Vec<_>>()
+        .join("\n")
+}
+
 /// The cells of a record. With the same record of a `baseline` run, the acknowledgement also shows its delay.
 pub fn cells(text: &Text, record: &RecordVerdict, baseline: Option<&RecordVerdict>) -> [Cell; 7] {
     let no = || Cell::new(say!(text, CellNo), Tone::Muted);

@@ -95,9 +95,10 @@ pub fn Diagram(
                     height=height
                     viewBox=move || format!("0 {} {} {}", to_px(layout.body.get().top), width(), height())
                 >
-                    <Shapes layer editable=gestures.editable />
+                    <Shapes layer editable=gestures.editable>
+                        <Show when=revealed><FirstDifference layer /></Show>
+                    </Shapes>
                     {beside_strip.map(|content| content.run(layer))}
-                    <Show when=revealed><FirstDifference layer /></Show>
                 </svg>
                 <p class="unseen">{description}</p>
                 {(!is_b).then(|| view! { <Handles layer layout gestures /> })}
@@ -108,7 +109,7 @@ pub fn Diagram(
 }
 
 #[component]
-fn Shapes(layer: Layer, editable: bool) -> impl IntoView {
+fn Shapes(layer: Layer, editable: bool, children: Children) -> impl IntoView {
     let (lab, text, picture) = (use_lab(), use_text(), layer.picture);
     let draw = move |shapes: &[Shape]| {
         let window = layer.window.get();
@@ -134,6 +135,7 @@ fn Shapes(layer: Layer, editable: bool) -> impl IntoView {
         <g inner_html=move || draw(&picture.get().grounds) />
         <g inner_html=move || draw(&overlay::under(&picture.get(), &selection())) />
         <g inner_html=move || draw(&picture.get().shapes) />
+        {children()}
         <g inner_html=move || draw(&overlay::over(&picture.get(), &highlights(), text)) />
     }
 }

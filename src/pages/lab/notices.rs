@@ -1,8 +1,8 @@
 //! Errors and warnings, above the verdict where they are always in view.
 
-use highwater_i18n::in_force::not_in_force;
 use highwater_i18n::mistake::with_instead;
 use highwater_i18n::say;
+use highwater_i18n::warnings::{Severity, warnings};
 use highwater_lab::link::{self, LONGEST, LinkError};
 use highwater_lab::session::link::Opened;
 use highwater_lab::session::state::CommandError;
@@ -75,10 +75,26 @@ pub fn Notices() -> impl IntoView {
 fn RunWarnings() -> impl IntoView {
     let (lab, text) = (use_page().lab, use_text());
     move || {
-        let notes = not_in_force(text, &lab.run.read().run.scenario);
-        notes
-            .into_iter()
-            .map(|note| view! { <p class="quiet">{note}</p> })
+        let mut all = warnings(text, &lab.run.read().run);
+        for mut warning in lab
+            .run_b
+            .get()
+            .iter()
+            .flat_map(|b| warnings(text, &b.result.run))
+        {
+            if all.iter().all(|known| known.text != warning.text) {
+                warning.text = say!(text, InRun, run = "B", text = warning.text);
+                all.push(warning);
+            }
+        }
+        all.into_iter()
+            .map(|warning| {
+                let (class, role) = match warning.severity {
+                    Severity::Warning => ("lab-warning", "alert"),
+                    Severity::Note => ("quiet", "note"),
+                };
+                view! { <p class=class role=role>{warning.text}</p> }
+            })
             .collect_view()
     }
 }

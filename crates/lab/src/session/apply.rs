@@ -90,8 +90,6 @@ impl Session {
             Command::SetSpeed(speed) => self.set_speed(speed),
             Command::Walk(step) => self.walk(step),
             Command::Select(record) => self.selected = record.filter(|r| self.has_record(*r)),
-            Command::Hover(target) => self.hovered = target,
-            Command::Focus(target) => self.focused = target,
             Command::ToggleFold(at) => {
                 if !self.unfolded.remove(&at) {
                     self.unfolded.insert(at);
@@ -167,8 +165,6 @@ impl Session {
         self.unfolded = Set::default();
         self.take_text(text);
         self.clock = clock_of(&self.result, None, &self.unfolded);
-        self.hovered = None;
-        self.focused = None;
         self.player.reset(false);
         self.focus_on_outcome();
     }

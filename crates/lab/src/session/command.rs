@@ -1,12 +1,10 @@
 //! Everything a reader can do.
 
-use highwater_core::kafka::map::Set;
-
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::scenario::value::Action;
 use highwater_core::sim::Instant;
 
-use highwater_diagram::view::{Panel, Target};
+use highwater_diagram::view::Panel;
 
 /// One thing that a reader does.
 #[derive(Clone, Debug, PartialEq)]
@@ -132,16 +130,10 @@ pub enum Command {
     // --- looking ---
     /// Selects a record, or none.
     Select(Option<u64>),
-    /// The pointer is over something.
-    Hover(Option<Target>),
-    /// The focus is on something.
-    Focus(Option<Target>),
     /// Opens or folds a pause.
     ToggleFold(Millis),
     /// Opens a panel (phone).
     OpenPanel(Panel),
     /// The picture has this much room, in px.
     Resize(u32),
-    /// Replaces the set of open pauses.
-    Unfold(Set<Millis>),
 }

@@ -54,15 +54,15 @@ pub const FEATURED: [&str; 12] = [
     "four-toggles",
     "acknowledged-by-one",
     "state-a",
-    "state-b",
     "input-late-follower",
     "hw-6-4-5",
     "input-isr-one",
     "input-leader-crash",
     "state-e",
-    "input-unclean",
     "input-elr",
     "input-lost-response",
+    "gc-pause",
+    "rolling-restart",
 ];
 
 macro_rules! entry {

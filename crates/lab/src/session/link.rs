@@ -42,6 +42,21 @@ impl Session {
         session
     }
 
+    /// Opens the query of the lab's address. A first visit starts at the moment when a record is lost.
+    pub fn from_address(query: &str) -> Session {
+        let link = link::or_landing(query);
+        let mut session = Session::from_link(&link);
+        let loss = session
+            .result
+            .verdict
+            .lost()
+            .find_map(|record| session.result.after(record.lost?.event));
+        if let Some(loss) = loss.filter(|_| link != query) {
+            session.playhead = loss;
+        }
+        session
+    }
+
     /// What came of the link that was opened, until the reader has seen it.
     pub fn opened(&self) -> Option<&Opened> {
         self.opened.as_deref()

@@ -87,6 +87,9 @@ pub fn describe(text: &Text, cell: &Cell) -> CellLabel {
         Worst::Lost => (count(cell.lost, Key::ColumnLost), Tone::Bad),
         Worst::Duplicated => (count(cell.duplicated, Key::ColumnDuplicated), Tone::Warning),
         Worst::Refused => (count(cell.refused, Key::MatrixRefused), Tone::Plain),
+        Worst::Reordered => (say!(text, WorstReordered), Tone::Warning),
+        Worst::Skipped => (say!(text, WorstSkipped), Tone::Warning),
+        Worst::Incomplete => (say!(text, WorstIncomplete), Tone::Warning),
         Worst::Unavailable => (say!(text, MatrixUnavailable), Tone::Warning),
         Worst::Safe if cell.toggles.acks == Acks::None && cell.unknown > 0 => {
             (say!(text, MatrixNoPromise), Tone::Muted)

@@ -46,8 +46,6 @@ pub fn view_now(session: &Session) -> View {
     View {
         playhead: Some(session.playhead()),
         selected: session.selected(),
-        hovered: session.hovered(),
-        focused: session.focused(),
         ..view(session)
     }
 }

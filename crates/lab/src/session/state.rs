@@ -23,7 +23,7 @@ use crate::explain::NoEffect;
 use crate::recording::Recording;
 use highwater_diagram::clock::{Clock, Scale};
 use highwater_diagram::shape::px;
-use highwater_diagram::view::{Panel, Target};
+use highwater_diagram::view::Panel;
 use highwater_i18n::mistake::{expected, mistake, with_instead};
 use highwater_i18n::{Text, say};
 
@@ -106,8 +106,6 @@ pub struct Session {
     pub(super) player: Player,
     pub(super) playhead: Instant,
     pub(super) selected: Option<u64>,
-    pub(super) hovered: Option<Target>,
-    pub(super) focused: Option<Target>,
     pub(super) unfolded: Set<Millis>,
     pub(super) clock: Arc<Clock>,
     pub(super) panel: Panel,
@@ -171,8 +169,6 @@ impl Session {
             player: Player::default(),
             playhead: Instant::default(),
             selected: None,
-            hovered: None,
-            focused: None,
             unfolded,
             panel: Panel::default(),
             width: 0,
@@ -258,16 +254,6 @@ impl Session {
     /// The selected record.
     pub fn selected(&self) -> Option<u64> {
         self.selected
-    }
-
-    /// What the pointer is over.
-    pub fn hovered(&self) -> Option<Target> {
-        self.hovered
-    }
-
-    /// What has the focus.
-    pub fn focused(&self) -> Option<Target> {
-        self.focused
     }
 
     /// The pauses that are open.

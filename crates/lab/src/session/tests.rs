@@ -16,7 +16,7 @@ use highwater_core::sim::Instant;
 use super::history::Snapshot;
 use super::state::{CommandError, Origin};
 use super::{Command, Session, library};
-use highwater_diagram::view::{Panel, Target};
+use highwater_diagram::view::Panel;
 
 fn set(name: &str, value: &str) -> Command {
     Command::SetSetting {
@@ -306,8 +306,6 @@ fn looking_is_not_an_edit() {
     let before = session.snapshot();
     for command in [
         Command::OpenPanel(Panel::Acks),
-        Command::Hover(Some(Target::Record(1))),
-        Command::Focus(Some(Target::Record(1))),
         Command::Resize(800),
         Command::Select(None),
         Command::ToggleFold(Millis(9)),

@@ -5,7 +5,6 @@ use highwater_i18n::{Key, Text};
 
 use super::*;
 use crate::explain::setting_effects;
-use crate::link;
 use crate::session::query;
 use crate::toggle::Toggle;
 
@@ -27,11 +26,7 @@ fn flips(session: &Session, toggle: Toggle) -> Vec<Session> {
 
 #[test]
 fn only_a_bare_address_opens_the_landing_scenario() {
-    let origin = |query| {
-        Session::from_link(&link::or_landing(query))
-            .origin()
-            .clone()
-    };
+    let origin = |query| Session::from_address(query).origin().clone();
     for query in ["", "?", "?lang=ko", "?utm_source=chat"] {
         assert_eq!(origin(query), Origin::Library("four-toggles"), "{query}");
     }
