@@ -9,6 +9,7 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
 
 /// The largest canvas that all browsers support, in pixels.
 const MAX_AREA: u64 = 4096 * 4096;
+const MAX_SIDE: u32 = 16_384;
 
 /// The browser could not draw the picture, usually because it is too large.
 #[derive(Debug, thiserror::Error)]
@@ -17,7 +18,9 @@ pub struct RasterError(u32, u32);
 
 /// Draws an SVG of the given size as a PNG, at double resolution if that fits.
 pub async fn png(svg: &str, (width, height): (u32, u32)) -> Result<Vec<u8>, RasterError> {
-    let scale = if 4 * u64::from(width) * u64::from(height) <= MAX_AREA {
+    let scale = if 4 * u64::from(width) * u64::from(height) <= MAX_AREA
+        && 2 * width.max(height) <= MAX_SIDE
+    {
         2
     } else {
         1

@@ -7,7 +7,7 @@
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::sort;
 
-use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::event::{EventKind, Incident};
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::record::Payload;
 use highwater_core::sim::Run;
@@ -142,6 +142,12 @@ impl Points {
                     if batch.count <= LARGE_BATCH && batch.payload != Payload::Before {
                         self.records.push((base, end));
                     }
+                }
+                EventKind::Incident {
+                    what: Incident::LogStartMoved(start),
+                    ..
+                } => {
+                    self.ends.insert(start.0);
                 }
                 EventKind::Truncated { from, to, .. } => self.ends.extend([from.0, to.0]),
                 EventKind::BrokerStarted { leo, .. } | EventKind::BrokerStopped { leo, .. } => {

@@ -79,7 +79,7 @@ impl History {
             states: vec![first_state(run)],
             ..History::default()
         };
-        for (place, broker) in settings.replicas.iter().enumerate() {
+        for (place, broker) in run.scenario.all_replicas().iter().enumerate() {
             let own = start.and_then(|s| s.replicas.iter().find(|r| r.broker == *broker));
             history.replicas.push(Replica::new(*broker, place, own));
         }
@@ -140,6 +140,12 @@ impl History {
     /// The replica of a broker.
     pub fn replica(&self, broker: BrokerId) -> Option<&Replica> {
         self.replicas.iter().find(|r| r.broker == broker)
+    }
+
+    /// Whether a broker is one of the partition's replicas at an instant.
+    pub fn is_assigned(&self, broker: BrokerId, t: Millis) -> bool {
+        self.state(t)
+            .is_some_and(|change| change.state.replicas.contains(&broker))
     }
 
     /// The live leader at an instant.

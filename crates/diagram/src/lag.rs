@@ -17,6 +17,7 @@ use super::words::Word;
 /// Draws the panel.
 pub fn draw(scene: &Scene<'_>, sheet: &mut Sheet) {
     water(scene, sheet);
+    expired(scene, sheet, Panel::Lag);
     super::heads::guides(scene, sheet, Panel::Lag);
     folded(scene, sheet);
     lanes::draw(scene, sheet);
@@ -40,6 +41,24 @@ fn water(scene: &Scene<'_>, sheet: &mut Sheet) {
         .enumerate()
     {
         sheet.put(path(id("water", 0, nth), Look::Water, shape, true));
+    }
+}
+
+/// Blanks the offsets that retention has deleted from the leader's log.
+pub fn expired(scene: &Scene<'_>, sheet: &mut Sheet, panel: Panel) {
+    let leaders = scene.history.leaderships().into_iter();
+    let points: Vec<_> = leaders
+        .flat_map(|(span, leader)| leader.log_start.within(span))
+        .skip_while(|(_, start)| *start == Offset(0))
+        .collect();
+    let outlines = under_stair(scene, panel, &points, scene.panel(panel).left());
+    for (nth, outline) in outlines.into_iter().enumerate() {
+        sheet.put(path(
+            id("expired", panel.place() as u64, nth),
+            Look::Cover,
+            outline,
+            true,
+        ));
     }
 }
 
@@ -85,6 +104,7 @@ fn folded(scene: &Scene<'_>, sheet: &mut Sheet) {
         times.extend(replica.hw.points().iter().map(|p| p.0));
         times.extend(replica.alive.iter().flat_map(|i| [i.from, i.to]));
     }
+    times.extend(scene.history.states.iter().map(|change| change.at));
     times.push(scene.history.end);
     sort::heap(&mut times, |a, b| a < b);
     times.dedup();
@@ -93,7 +113,11 @@ fn folded(scene: &Scene<'_>, sheet: &mut Sheet) {
     for pair in times.windows(2) {
         let [from, to] = *pair else { continue };
         let high = scene.history.committed.at(from);
-        let live = scene.history.replicas.iter().filter(|r| r.is_alive(from));
+        let live = scene
+            .history
+            .replicas
+            .iter()
+            .filter(|r| r.is_alive(from) && scene.history.is_assigned(r.broker, from));
         let low = live.map(|r| r.hw.at(from)).min().unwrap_or(high);
         match &mut open {
             Some((l, h, span)) if *l == low && *h == high => span.to = to,

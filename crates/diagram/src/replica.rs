@@ -1,6 +1,6 @@
 //! The history of one replica: its process, LEO, HW, leadership and log.
 
-use highwater_core::kafka::event::{EventKind, Stop};
+use highwater_core::kafka::event::{EventKind, Incident, Stop};
 use highwater_core::kafka::ids::{BrokerId, EventId, LeaderEpoch, Millis, Offset};
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::scenario::value::StartReplica;
@@ -56,12 +56,18 @@ pub struct Replica {
     pub leo: Series,
     /// Its HW.
     pub hw: Series,
+    /// The moves of its log start.
+    pub log_start: Series,
     /// The moves of its LSO while it led.
     pub lso: Series,
     /// While it led, by the controller, and its process ran.
     pub leads: Vec<(Interval, LeaderEpoch)>,
     /// What its log held.
     pub copies: Vec<Copy>,
+    /// While it was frozen or in a silent outage.
+    pub stalls: Vec<Interval>,
+    frozen_since: Option<Millis>,
+    silent_since: Option<Millis>,
     up_since: Option<Millis>,
     /// Places of `copies` that are in the log now, by ascending offset.
     present: Vec<usize>,
@@ -107,7 +113,22 @@ impl Replica {
                 self.append(at, batch, Some(id));
                 self.leo.push(at, *leo);
             }
-            EventKind::Truncated { to, hw, .. } => {
+            EventKind::Incident { what, .. } => match what {
+                Incident::Frozen => self.frozen_since = Some(at),
+                Incident::Blackholed => self.silent_since = self.silent_since.or(Some(at)),
+                Incident::Thawed => self.stalls.extend(close(&mut self.frozen_since, at)),
+                Incident::Reconnected => self.stalls.extend(close(&mut self.silent_since, at)),
+                Incident::LogStartMoved(start) => self.expire(at, *start),
+                // A truncation follows.
+                Incident::DiskWiped | Incident::ReplicaDeleted => {}
+            },
+            EventKind::Truncated { from, to, hw, .. } => {
+                // A follower that fell behind the leader's log start begins again there.
+                if to > from {
+                    self.expire(at, *to);
+                } else if *to < self.log_start.at(at) {
+                    self.log_start.push(at, *to);
+                }
                 self.cut(at, *to, Some(id));
                 self.leo.push(at, *to);
                 self.hw.push(at, *hw);
@@ -136,9 +157,8 @@ impl Replica {
 
     /// Closes what is open at the end of the run.
     pub fn finish(&mut self, end: Millis) {
-        if let Some(since) = self.up_since.take() {
-            self.alive.push(Interval::new(since, end));
-        }
+        self.stop(end);
+        self.stalls.extend(close(&mut self.silent_since, end));
         for place in std::mem::take(&mut self.present) {
             if let Some(copy) = self.copies.get_mut(place) {
                 copy.held.to = end;
@@ -165,9 +185,8 @@ impl Replica {
     }
 
     fn stop(&mut self, at: Millis) {
-        if let Some(since) = self.up_since.take() {
-            self.alive.push(Interval::new(since, at));
-        }
+        self.alive.extend(close(&mut self.up_since, at));
+        self.stalls.extend(close(&mut self.frozen_since, at));
     }
 
     fn append(&mut self, at: Millis, batch: &Batch, event: Option<EventId>) {
@@ -181,6 +200,30 @@ impl Replica {
             appended: event,
             removed: None,
         });
+    }
+
+    /// Drops the records before `start`.
+    fn expire(&mut self, at: Millis, start: Offset) {
+        self.log_start.push(at, start);
+        for index in std::mem::take(&mut self.present) {
+            let copy = self.copies[index];
+            if copy.end <= start {
+                self.copies[index].held.to = at;
+                continue;
+            }
+            self.present.push(index);
+            if copy.base < start {
+                self.copies[index].base = start;
+                if let Some(first) = copy.record(start) {
+                    self.copies[index].payload = Payload::Records { first };
+                }
+                self.copies.push(Copy {
+                    end: start,
+                    held: Interval::new(copy.held.from, at),
+                    ..copy
+                });
+            }
+        }
     }
 
     fn cut(&mut self, at: Millis, to: Offset, event: Option<EventId>) {
@@ -215,6 +258,7 @@ pub fn owner(kind: &EventKind) -> Option<BrokerId> {
     match kind {
         EventKind::Appended { broker, .. }
         | EventKind::Truncated { broker, .. }
+        | EventKind::Incident { broker, .. }
         | EventKind::HwChanged { broker, .. }
         | EventKind::LsoChanged { broker, .. }
         | EventKind::BecameLeader { broker, .. }
@@ -223,4 +267,9 @@ pub fn owner(kind: &EventKind) -> Option<BrokerId> {
         | EventKind::BrokerStarted { broker, .. } => Some(*broker),
         _ => None,
     }
+}
+
+/// Ends an open interval.
+fn close(since: &mut Option<Millis>, at: Millis) -> Option<Interval> {
+    Some(Interval::new(since.take()?, at))
 }

@@ -1,5 +1,6 @@
 //! Translates diagram labels with the message catalogue.
 
+use highwater_core::kafka::event::Incident;
 use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 
@@ -48,6 +49,8 @@ impl Words for Text {
             | Word::LastKnownLeader(_)
             | Word::LastKnownLetter
             | Word::IsDown(_)
+            | Word::Incident(..)
+            | Word::Replicas(_)
             | Word::IsBack(_) => strip(self, &word),
             Word::Record(number) => record_range(number, 1),
             Word::Records(first, last) => {
@@ -126,6 +129,21 @@ fn strip(text: &Text, word: &Word<'_>) -> String {
         Word::LastKnownLetter => say!(text, MarkLastKnown),
         Word::IsDown(broker) => say!(text, StripDown, broker = *broker),
         Word::IsBack(broker) => say!(text, StripBack, broker = *broker),
+        Word::Replicas(brokers) => {
+            let ids: Vec<_> = brokers.iter().map(ToString::to_string).collect();
+            say!(text, StripReplicas, brokers = ids.join(" "))
+        }
+        Word::Incident(broker, incident) => match *incident {
+            Incident::Frozen => say!(text, StripFrozen, broker = *broker),
+            Incident::Blackholed => say!(text, StripSilent, broker = *broker),
+            Incident::Thawed | Incident::Reconnected => say!(text, StripBack, broker = *broker),
+            Incident::DiskWiped | Incident::ReplicaDeleted => {
+                say!(text, StripEmptied, broker = *broker)
+            }
+            Incident::LogStartMoved(offset) => {
+                say!(text, StripLogStart, broker = *broker, offset = offset)
+            }
+        },
         _ => String::new(),
     }
 }

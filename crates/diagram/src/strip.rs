@@ -1,7 +1,7 @@
 //! The partition strip, with one lane per broker: thick while it leads, coloured in the ISR, hollow in the ELR and
 //! dotted otherwise. A cross marks a stop, and labels describe each change.
 
-use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::event::{EventKind, Incident};
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_core::kafka::partition::PartitionState;
 use highwater_core::kafka::sort;
@@ -21,6 +21,7 @@ use super::words::Word;
 /// Draws the strip.
 pub fn draw(scene: &Scene<'_>, sheet: &mut Sheet) {
     for replica in &scene.history.replicas {
+        stalls(scene, sheet, replica);
         lane(scene, sheet, replica);
         whole_lane(scene, sheet, replica);
     }
@@ -49,6 +50,7 @@ fn whole_lane(scene: &Scene<'_>, sheet: &mut Sheet, replica: &Replica) {
 /// What a broker is to the partition for a while.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Role {
+    assigned: bool,
     alive: bool,
     leads: bool,
     isr: bool,
@@ -59,6 +61,7 @@ struct Role {
 fn role(replica: &Replica, state: &PartitionState, t: Millis) -> Role {
     let alive = replica.is_alive(t);
     Role {
+        assigned: state.replicas.contains(&replica.broker),
         alive,
         leads: alive && state.leader == Some(replica.broker),
         isr: alive && state.isr.contains(replica.broker),
@@ -163,7 +166,7 @@ fn piece(
             scene.say(Word::LastKnownLetter),
         );
         sheet.label(label.of(of).down(2));
-    } else if role.alive {
+    } else if role.alive && role.assigned {
         sheet.put(
             line(
                 name("out"),
@@ -270,6 +273,9 @@ fn lines_since(
     if before.is_none_or(|b| b.isr != now.isr) {
         lines.push((scene.say(Word::Isr(&now.isr)), false));
     }
+    if before.is_some_and(|b| b.replicas != now.replicas) {
+        lines.push((scene.say(Word::Replicas(&now.replicas)), false));
+    }
     let empty = BrokerSet::new();
     if elr && before.is_none_or(|b| b.elr != now.elr)
         || before.map_or(&empty, |b| &b.elr) != &now.elr
@@ -285,14 +291,29 @@ fn lines_since(
     lines
 }
 
-/// "1 is down".
+/// Hatches a lane while its broker is frozen or in a silent outage.
+fn stalls(scene: &Scene<'_>, sheet: &mut Sheet, replica: &Replica) {
+    let (x, half) = (middle(scene, replica.place), scene.frame.lane / 2);
+    for (nth, span) in replica.stalls.iter().enumerate() {
+        let area = edges(x - half, scene.y(span.from), x + half, scene.to_y(span.to));
+        let name = id("stalled", u64::from(replica.broker.0), nth);
+        sheet.put(rect(name, Look::FoldedGap, area).of(subject(replica)));
+    }
+}
+
+/// Labels stops, restarts and incidents, such as "1 is down".
 fn stops(scene: &Scene<'_>, sheet: &mut Sheet) {
     for event in scene.run.events.iter().take_while(|e| scene.shown(e.at)) {
-        let (word, down, broker) = match &event.kind {
+        let (word, labelled, broker) = match &event.kind {
             EventKind::BrokerStopped { broker, .. } | EventKind::BrokerExited { broker, .. } => {
                 (Word::IsDown(*broker), true, *broker)
             }
             EventKind::BrokerStarted { broker, .. } => (Word::IsBack(*broker), false, *broker),
+            EventKind::Incident { broker, what } => (
+                Word::Incident(*broker, *what),
+                !matches!(what, Incident::Thawed | Incident::Reconnected),
+                *broker,
+            ),
             _ => continue,
         };
         let subject = Subject {
@@ -302,7 +323,7 @@ fn stops(scene: &Scene<'_>, sheet: &mut Sheet) {
         };
         let said = scene.say(word);
         sheet.note(event.at, Some(event.id), subject, said.clone());
-        if down && matches!(scene.frame.room, Room::Full | Room::Middle) {
+        if labelled && matches!(scene.frame.room, Room::Full | Room::Middle) {
             let spot = at(scene.frame.strip_words, scene.y(event.at) + px(12));
             let label = Label::new(
                 id("isdown", u64::from(event.id.0), 0),

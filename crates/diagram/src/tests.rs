@@ -3,6 +3,7 @@
 mod any;
 mod clock;
 mod golden;
+mod incidents;
 mod joined;
 mod marks;
 mod readable;

@@ -7,7 +7,7 @@ use highwater_core::kafka::record::Payload;
 use super::class::Look;
 use super::frame::WORDS;
 use super::label::{Label, Rank};
-use super::lag::under_stair;
+use super::lag::{expired, under_stair};
 use super::replica::Copy;
 use super::series::Interval;
 use super::shape::{Glyph, Subject, at, edges, glyph, line, path, px, rect};
@@ -26,6 +26,7 @@ pub fn draw(scene: &Scene<'_>, sheet: &mut Sheet) {
     {
         sheet.put(path(id("visible", 0, nth), Look::Visible, outline, true));
     }
+    expired(scene, sheet, Panel::Visibility);
     tails(scene, sheet);
     edge(scene, sheet);
     reads(scene, sheet);

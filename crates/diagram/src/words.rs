@@ -1,5 +1,6 @@
 //! Diagram labels as data, so that the layout is independent of the language.
 
+use highwater_core::kafka::event::Incident;
 use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset};
 use highwater_core::scenario::value::Action;
@@ -101,6 +102,10 @@ pub enum Word<'a> {
     IsDown(BrokerId),
     /// "1 is back".
     IsBack(BrokerId),
+    /// "1 is frozen".
+    Incident(BrokerId, Incident),
+    /// "replicas 4 5 1".
+    Replicas(&'a [BrokerId]),
     /// "m3".
     Record(u64),
     /// "m5–m9".

@@ -105,6 +105,7 @@ impl Controls {
                 offer.fetching(text, replica);
                 offer.process(text, replica);
                 offer.network(text, replica);
+                offer.storage(text, snapshot, replica);
             }
             _ => {}
         }
@@ -179,6 +180,20 @@ impl Offer {
             say!(text, ControlElectPreferred),
             Action::Elect(ElectionKind::Preferred),
         );
+        if snapshot.partition.is_reassigning() {
+            self.item(
+                say!(text, ControlCancelReassignment),
+                Action::CancelReassignment,
+            );
+        } else {
+            for &broker in &snapshot.spare_brokers {
+                let replicas = [&snapshot.partition.replicas[..], &[broker]].concat();
+                self.item(
+                    say!(text, ControlAddReplica, broker = broker),
+                    Action::Reassign(replicas),
+                );
+            }
+        }
         if snapshot.partition.leader.is_none() {
             self.item(
                 say!(text, ControlElectUnclean),
@@ -188,7 +203,7 @@ impl Offer {
         if snapshot
             .brokers
             .iter()
-            .any(|replica| !replica.cut_from.is_empty())
+            .any(|replica| replica.blackholed || !replica.cut_from.is_empty())
         {
             self.item(say!(text, ControlHealAll), Action::HealAll);
         }
@@ -196,7 +211,7 @@ impl Offer {
 
     fn fetching(&mut self, text: &Text, replica: &Replica) {
         let broker = replica.id;
-        if !replica.is_up() || replica.leading.is_some() {
+        if !replica.is_up() || replica.frozen || replica.leading.is_some() {
             return;
         }
         if replica.paused {
@@ -232,8 +247,14 @@ impl Offer {
                 },
             );
         }
+        if replica.frozen {
+            self.button(say!(text, ControlThaw), Action::Thaw(broker));
+        }
         self.button(say!(text, ControlCrash), Action::Kill(broker));
-        self.item(say!(text, ControlStop), Action::Stop(broker));
+        if !replica.frozen {
+            self.item(say!(text, ControlStop), Action::Stop(broker));
+            self.item(say!(text, ControlFreeze), Action::Freeze(broker));
+        }
         let power_loss = |keep| Action::PowerLoss { broker, keep };
         if replica.leo.since(replica.log_start) > 1 {
             self.item(
@@ -247,10 +268,43 @@ impl Offer {
         );
     }
 
+    fn storage(&mut self, text: &Text, snapshot: &Snapshot, replica: &Replica) {
+        let partition = &snapshot.partition;
+        let Some(position) = partition.replicas.iter().position(|id| *id == replica.id) else {
+            return;
+        };
+        self.item(say!(text, ControlWipe), Action::Wipe(replica.id));
+        let leads = partition.leader == Some(replica.id) && replica.leading.is_some();
+        if leads && !replica.frozen && replica.hw > replica.log_start {
+            self.item(
+                say!(text, ControlRetention, offset = replica.hw),
+                Action::Retention(replica.hw),
+            );
+        }
+        if !snapshot.controller_up || partition.is_reassigning() {
+            return;
+        }
+        let mut replicas = partition.replicas.clone();
+        for &broker in &snapshot.spare_brokers {
+            replicas[position] = broker;
+            self.item(
+                say!(text, ControlMove, broker = broker),
+                Action::Reassign(replicas.clone()),
+            );
+        }
+        replicas.remove(position);
+        if !replicas.is_empty() {
+            self.item(say!(text, ControlRemoveReplica), Action::Reassign(replicas));
+        }
+    }
+
     fn network(&mut self, text: &Text, replica: &Replica) {
         let broker = replica.id;
-        if !replica.cut_from.is_empty() {
+        if replica.blackholed || !replica.cut_from.is_empty() {
             self.item(say!(text, ControlHeal), Action::Heal(broker));
+        }
+        if !replica.blackholed {
+            self.item(say!(text, ControlBlackhole), Action::Blackhole(broker));
         }
         if replica.cut_from.contains(&Node::Controller) {
             self.item(

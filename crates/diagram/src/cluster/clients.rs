@@ -1,7 +1,7 @@
 //! The producer's sends and the consumer's reads up to an instant.
 
 use highwater_core::kafka::cluster::Cluster;
-use highwater_core::kafka::error::KafkaError;
+
 use highwater_core::kafka::event::{Event, EventKind, Outcome};
 use highwater_core::kafka::ids::{BrokerId, Offset};
 use highwater_core::kafka::map::Map;
@@ -76,7 +76,7 @@ impl Sent {
     fn respond(&mut self, outcome: Outcome, retry: bool) {
         self.may_be_appended |= match outcome {
             Outcome::NoLeader | Outcome::LeaderDown => false,
-            Outcome::Refused(error) => !KafkaError::excludes_append(error),
+            Outcome::Refused(error) => !error.excludes_append(),
             _ => true,
         };
         self.state = match outcome {

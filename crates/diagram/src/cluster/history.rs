@@ -23,21 +23,6 @@ pub fn events(run: &Run, instant: Instant) -> &[Event] {
     &run.events[..before + run.events[before..].iter().take_while(continues).count()]
 }
 
-/// Every broker that has been a replica so far, in a stable order.
-pub fn replicas(run: &Run, events: &[Event]) -> Vec<BrokerId> {
-    let mut replicas = run.scenario.settings.replicas.clone();
-    for event in events {
-        if let EventKind::PartitionChanged { after, .. } = &event.kind {
-            for broker in &after.replicas {
-                if !replicas.contains(broker) {
-                    replicas.push(*broker);
-                }
-            }
-        }
-    }
-    replicas
-}
-
 /// Every batch that a broker has held so far, oldest first, including those it has since dropped.
 pub fn batches(run: &Run, events: &[Event], id: BrokerId) -> Vec<Batch> {
     let mut batches = Vec::new();

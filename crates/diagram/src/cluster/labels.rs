@@ -222,6 +222,12 @@ fn broker_status(text: &Text, snapshot: &Snapshot, replica: &Replica, parts: Par
         Process::ShuttingDown => Some(Tone::Warning.label(say!(text, ClusterStopping))),
         Process::Running => None,
     });
+    if replica.frozen {
+        labels.push(Tone::Bad.label(say!(text, ClusterFrozen)));
+    }
+    if replica.blackholed {
+        labels.push(Tone::Bad.label(say!(text, ClusterBlackholed)));
+    }
     if parts.controller && replica.fenced {
         labels.push(Tone::Bad.label(say!(text, ClusterFenced)).term("fenced"));
     }

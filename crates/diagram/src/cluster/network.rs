@@ -19,7 +19,7 @@ pub enum LinkState {
     Open,
     /// The follower's fetches are held back.
     Paused,
-    /// The link is cut, or the other end is down.
+    /// The link is cut, or the other end is down or unresponsive.
     Broken,
 }
 
@@ -36,7 +36,10 @@ pub struct Link {
 
 impl Link {
     pub(super) fn new(simulation: &Simulation, from: Node, to: Node) -> Link {
-        let state = if simulation.network.is_cut(from, to) || !simulation.cluster.is_up(to) {
+        let state = if simulation.network.is_cut(from, to)
+            || is_stalled(simulation, from, to)
+            || !simulation.cluster.is_up(to)
+        {
             LinkState::Broken
         } else if is_paused(simulation, from) {
             LinkState::Paused
@@ -45,6 +48,11 @@ impl Link {
         };
         Link { from, to, state }
     }
+}
+
+fn is_stalled(simulation: &Simulation, from: Node, to: Node) -> bool {
+    matches!(from, Node::Broker(id) if simulation.is_blackholed(id))
+        || matches!(to, Node::Broker(id) if simulation.is_unresponsive(id))
 }
 
 pub(super) fn is_paused(simulation: &Simulation, node: Node) -> bool {
@@ -146,6 +154,9 @@ pub(super) fn flights(
         let latency = simulation.cluster.settings.link_latency;
         if at_gate(record.id) {
             None
+        } else if is_stalled(simulation, record.message.from, record.message.to) {
+            // Stalled polls would only pile up in front of the messages that matter.
+            (!run.events[record.sent_event.0 as usize].idle).then_some(FlightState::Held)
         } else if held.contains(&record.id) {
             match arrival.filter(|arrival| arrival.since(latency) <= now) {
                 Some(arrival) => Some(FlightState::Travelling {

@@ -30,6 +30,10 @@ pub struct Replica {
     pub leading: Option<LeaderEpoch>,
     /// Whether the controller has fenced it.
     pub fenced: bool,
+    /// Whether its process is paused.
+    pub frozen: bool,
+    /// Whether it is in a silent network outage.
+    pub blackholed: bool,
     /// Whether its fetches are held back.
     pub paused: bool,
     /// Whether it fetches with a delay.
@@ -63,8 +67,10 @@ impl Replica {
         parked.dedup();
         Replica {
             id: broker.id,
-            hue: row % 5 + 1,
+            hue: (row + 1).min(5),
             process: broker.process,
+            frozen: simulation.is_frozen(broker.id),
+            blackholed: simulation.is_blackholed(broker.id),
             leading: broker.leader().map(|leader| leader.epoch),
             fenced: registration.is_none_or(|registration| registration.fenced),
             paused: network::is_paused(simulation, node),
@@ -133,7 +139,9 @@ impl Snapshot {
         let partition = &cluster.controller.partition;
         let events = history::events(run, instant);
 
-        let replicas: Vec<_> = history::replicas(run, events)
+        let replicas: Vec<_> = run
+            .scenario
+            .all_replicas()
             .into_iter()
             .filter_map(|id| Some((cluster.broker(id)?, history::batches(run, events, id))))
             .collect();

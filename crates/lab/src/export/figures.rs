@@ -7,6 +7,7 @@ use highwater_diagram::file::{Line, Part, layers};
 use highwater_diagram::view::View;
 use highwater_diagram::{Picture, overlay};
 use highwater_i18n::headline::headline;
+use highwater_i18n::warnings::{Severity, warnings};
 use highwater_i18n::{Text, say};
 
 use super::messages::MessageLayer;
@@ -64,7 +65,12 @@ fn run_heading(session: &Session, text: &Text, side: usize) -> Option<Line> {
 
 fn verdict(text: &Text, result: &RunResult) -> Vec<Line> {
     let headline = headline(text, &result.verdict);
-    let details = std::iter::once(headline.line).chain(headline.also);
+    let mut details = [vec![headline.line], headline.also].concat();
+    for warning in warnings(text, &result.run) {
+        if warning.severity == Severity::Warning && !details.contains(&warning.text) {
+            details.push(warning.text);
+        }
+    }
     vec![
         (Look::Title, headline.title),
         (Look::Subtitle, text.sentences(details)),

@@ -327,3 +327,81 @@ fn what_a_widget_leaves_out_or_asks_is_about_timelines() {
         assert_eq!(export.link.contains("view=messages"), arrows, "{query}");
     }
 }
+
+#[test]
+fn released_pictures_still_open() {
+    let pictures: [(&[u8], _); 2] = [
+        (
+            include_bytes!("../../tests/released/picture.svg"),
+            "?scenario=state-e&unclean.leader.election.enable=true&lang=ko&v=1",
+        ),
+        (
+            include_bytes!("../../tests/released/picture.png"),
+            "?script=title_One_record~0_produce&acks=1&lang=en&v=1",
+        ),
+    ];
+    for (file, query) in pictures {
+        let link = metadata::link(file).unwrap();
+        assert!(link.ends_with(query), "{link}");
+        assert_eq!(
+            looks_like(&Session::from_link(&link)),
+            looks_like(&Session::from_link(query))
+        );
+    }
+}
+
+#[test]
+fn the_cluster_exports_alone_or_above_the_timelines() {
+    for (link, runs) in [
+        ("?scenario=acknowledged-by-one&v=1", 1),
+        ("?acks=1&b.acks=all&v=1", 2),
+    ] {
+        let session = Session::from_link(link);
+        for text in every_language() {
+            let [timelines, cluster, both] =
+                [(false, false), (true, true), (true, false)].map(|(cluster, hidden)| {
+                    let options = ExportOptions {
+                        cluster,
+                        hidden: [hidden; 3],
+                        ..ExportOptions::default()
+                    };
+                    Export::of(&session, &text, &options)
+                });
+            for (export, cards, has_strip) in [
+                (&timelines, 0, true),
+                (&cluster, 6 * runs, false),
+                (&both, 6 * runs, true),
+            ] {
+                well_formed(&export.svg);
+                assert_eq!(export.svg.matches("class=\"cl-card").count(), cards);
+                assert_eq!(export.svg.contains("class=\"leadbar"), has_strip);
+                assert!(!export.svg.contains("var("));
+            }
+            assert!(both.size.1 > timelines.size.1 && both.size.0 == timelines.size.0);
+            assert!(cluster.about.contains("HW 2, LEO 3"), "{}", cluster.about);
+        }
+    }
+}
+
+#[test]
+fn a_cut_off_run_never_exports_as_a_success() {
+    let text = Text::english();
+    let success = Session::from_link("?script=0_produce&acks=1&v=1");
+    let success = headline(&text, &success.result().verdict).title;
+    let session = Session::from_link(
+        "?script=0_produce~at_3h_pause-fetch_2~-0_pause-fetch_3~-600_produce~-8_kill_1&acks=1&v=1",
+    );
+    assert!(session.result().run.cut_off);
+    let verdict = headline(&text, &session.result().verdict).title;
+    for cluster in [false, true] {
+        let options = ExportOptions {
+            cluster,
+            hidden: [cluster; 3],
+            ..ExportOptions::default()
+        };
+        let export = Export::of(&session, &text, &options);
+        for surface in [export.svg, export.title, export.alt] {
+            assert!(surface.contains(&verdict) && !surface.contains(&success));
+        }
+    }
+}

@@ -3,7 +3,7 @@
 //! Every turning point gets a scene. Any other millisecond in which something visible happens gets one, captioned by its
 //! most telling event. Idle time has none, so playback skips it.
 
-use highwater_core::kafka::event::{Event, EventKind, LinkState};
+use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState};
 use highwater_core::kafka::ids::EventId;
 use highwater_core::scenario::value::{Action, StepOutcome};
 use highwater_core::sim::{Instant, Run};
@@ -116,11 +116,16 @@ fn departure(run: &Run, event: &Event) -> Option<Scene> {
 
 fn weight(run: &Run, event: &Event) -> Option<Weight> {
     Some(match &event.kind {
-        _ if event.idle => return None,
+        _ if event.idle || event.removes_nothing() => return None,
         EventKind::Step { step } => return step_weight(run, *step as usize),
         // The initial leader is not news.
         EventKind::BecameLeader { .. } if event.at.0 == 0 => return None,
-        EventKind::BrokerStopped { .. }
+        EventKind::Incident {
+            what: Incident::LogStartMoved(_),
+            ..
+        } => Weight::Normal,
+        EventKind::Incident { .. }
+        | EventKind::BrokerStopped { .. }
         | EventKind::BrokerStarted { .. }
         | EventKind::BrokerExited { .. }
         | EventKind::BrokerFenced {
@@ -161,6 +166,11 @@ fn step_weight(run: &Run, index: usize) -> Option<Weight> {
         Action::Produce(_)
         | Action::Fetch { .. }
         | Action::Kill(_)
+        | Action::Freeze(_)
+        | Action::Thaw(_)
+        | Action::Blackhole(_)
+        | Action::Wipe(_)
+        | Action::Retention(_)
         | Action::PowerLoss { .. }
         | Action::Start { .. }
         | Action::PauseFetch(_)
