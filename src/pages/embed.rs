@@ -15,7 +15,7 @@ use crate::components::records::RecordsTable;
 use crate::components::timelines::Timelines;
 use crate::components::toggles::Toggles;
 use crate::components::verdict::{CauseChain, Verdict};
-use crate::i18n::{Localized, use_text};
+use crate::i18n::{Localized, use_language, use_text};
 use crate::store::use_lab;
 use errors::Errors;
 pub use state::Widget;
@@ -28,12 +28,19 @@ pub fn EmbedPage(
 ) -> impl IntoView {
     provide_context(widget.lab);
     widget.connect();
+    let language = use_language();
+    let title = Memo::new(move |_| {
+        widget
+            .lab
+            .peek(|session| query::name(language.text(), session))
+    });
+    Effect::new(move || document().set_title(&format!("{} · Highwater", title.get())));
     view! {
-        <main id="main" class="widget">
+        <main id="main" class="widget" aria-label=title>
             <Localized>
                 <Errors widget />
                 // Without its recording the session holds an unrelated default scenario.
-                {widget.load_error.read_value().is_none().then(|| view! { <Content widget /> })}
+                {widget.load_error.read_value().is_none().then(|| view! { <h1>{title}</h1><Content widget /> })}
             </Localized>
         </main>
     }
@@ -42,19 +49,22 @@ pub fn EmbedPage(
 #[component]
 fn Content(widget: Widget) -> impl IntoView {
     let (lab, text, options) = (widget.lab, use_text(), widget.options.get_value());
-    let title = lab.peek(|session| query::name(text, session));
-    document().set_title(&format!("{title} · Highwater"));
+    let timelines = move || {
+        options
+            .show
+            .contains(&true)
+            .then(|| view! { <Timelines panels=options.show /> })
+    };
     let asking = lab.select(|session| session.question().is_some());
     view! {
-        <h1>{title}</h1>
         <Prediction widget />
         {(!options.controls.is_empty()).then(|| view! { <Toggles which=options.controls attr:hidden=asking /> })}
         <Verdict />
         <div class="widget-diagrams" class:widget-pair=move || lab.run_b.read().is_some()>
-            {options.cluster.then(|| view! { <ClusterView /> })}
-            {options.show.contains(&true).then(|| view! { <Timelines panels=options.show /> })}
+            {if options.cluster { view! { <ClusterView /> }.into_any() } else { timelines().into_any() }}
+            <Playback />
+            {options.cluster.then(timelines)}
         </div>
-        <Playback />
         <details class="widget-details" hidden=asking>
             <summary>{say!(text, WidgetDetails)}</summary>
             <RecordsTable />

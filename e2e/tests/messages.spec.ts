@@ -1,0 +1,74 @@
+import { expectAccessible } from "../helpers/axe";
+import { expect, fits, open, test } from "../helpers/page";
+
+const LOSS = "?scenario=acknowledged-by-one&lang=en";
+
+test("a message is explained by keyboard, by pointer and from the list @phone", async ({ page }) => {
+  await open(page, `${LOSS}&view=messages&at=522&v=1`);
+  const diagram = page.getByRole("group", { name: "Message diagram" });
+  const details = page.getByRole("region", { name: "Message details" });
+  const title = details.getByRole("heading", { level: 2 });
+  await diagram.press("ArrowDown");
+  await expect(title).toHaveText("ProduceRequest");
+  await expect(title).toBeInViewport();
+  await expect(details).toContainText("m3");
+  await expect(diagram.locator(".arrow-selected")).toBeInViewport();
+  await page.keyboard.press("ArrowRight");
+  await expect(title).toHaveText("ProduceResponse");
+  await expect(page.getByRole("slider", { name: "Playhead" })).toHaveAttribute("aria-valuetext", "524 ms");
+  await expectAccessible(page);
+  await details.getByRole("button", { name: "ProduceRequest" }).click();
+  await expect(details).toBeFocused();
+  const path = await diagram.locator(".arrow-selected").getAttribute("d");
+  await page.keyboard.press("Escape");
+  await expect(details).toHaveCount(0);
+  await expect(diagram).toBeFocused();
+  await diagram.locator(`.arrow-target[d="${path}"]`).click();
+  await expect(details).toContainText("sent at 522 ms");
+  await details.getByRole("button", { name: "Close" }).click();
+
+  await page.getByText("Message list").click();
+  const range = page.getByText(/^Messages \d+–\d+ of/);
+  const total = async (): Promise<number> => Number((await range.innerText()).split(" ").pop());
+  const busy = await total();
+  await page.getByLabel("Show idle polling").check();
+  await expect.poll(total).toBeGreaterThan(busy);
+  await page.getByRole("button", { name: "Later" }).click();
+  await page.getByRole("list", { name: "Message list" }).getByRole("button", { name: "HeartbeatRequest" }).first().click();
+  await expect(details).toContainText("wantFence");
+  await fits(page);
+});
+
+test("A and B have their own messages, and a new run clears the selection @full", async ({ page }) => {
+  await open(page, `${LOSS}&b.acks=all&view=messages&v=1`);
+  const details = page.getByRole("region", { name: "Message details" });
+  for (const [nth, acks] of ["1", "-1"].entries()) {
+    await page.getByRole("group", { name: "Message diagram" }).nth(nth).press("Home");
+    await expect(details.getByRole("definition").first()).toHaveText(acks);
+  }
+  await page.getByRole("radio", { name: "0", exact: true }).first().check();
+  await expect(details).toHaveCount(0);
+});
+
+test("the inspector and the operator view follow the playhead", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await open(page, `${LOSS}&at=525&v=1`);
+  await page.getByRole("tab", { name: "Inspector" }).click();
+  const log = page.getByRole("table", { name: "broker 1: UnifiedLog" });
+  const playhead = page.getByRole("slider", { name: "Playhead" });
+  await expect(log).toContainText("m3");
+  await expect(log).toBeInViewport();
+  await page.getByText("Field descriptions").first().click();
+  await playhead.press("End");
+  await expect(log).toContainText("m4");
+  await expect(page.getByText("The HW last saved to disk.")).toBeVisible();
+  await expectAccessible(page);
+
+  await page.getByRole("radio", { name: "Operator view" }).check();
+  const describe = page.getByRole("group", { name: "kafka-topics" }).first();
+  await describe.getByRole("button", { name: "Copy" }).click();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain("\tLeader: 2\tReplicas: 1,2,3\t");
+  await playhead.press("Home");
+  await expect(describe).toContainText("Leader: 1");
+  await expectAccessible(page);
+});
