@@ -11,6 +11,7 @@ pub mod messages;
 pub mod playback;
 pub mod question;
 pub mod records;
+pub mod run_warnings;
 pub mod segmented;
 pub mod term;
 pub mod timelines;

@@ -12,6 +12,7 @@ use crate::components::cluster::ClusterView;
 use crate::components::playback::Playback;
 use crate::components::question::Question;
 use crate::components::records::RecordsTable;
+use crate::components::run_warnings::RunWarnings;
 use crate::components::timelines::Timelines;
 use crate::components::toggles::Toggles;
 use crate::components::verdict::{CauseChain, Verdict};
@@ -59,6 +60,7 @@ fn Content(widget: Widget) -> impl IntoView {
     view! {
         <Prediction widget />
         {(!options.controls.is_empty()).then(|| view! { <Toggles which=options.controls attr:hidden=asking /> })}
+        <RunWarnings />
         <Verdict />
         <div class="widget-diagrams" class:widget-pair=move || lab.run_b.read().is_some()>
             {if options.cluster { view! { <ClusterView /> }.into_any() } else { timelines().into_any() }}
@@ -102,7 +104,7 @@ fn Footer() -> impl IntoView {
     view! {
         <p class="widget-footer">
             <a href=href target="_blank" rel="noopener">{say!(text, OpenInLab)}</a>
-            <span>"Highwater · Kafka "{move || lab.settings.read().version.name()}</span>
+            <span>"Highwater · Kafka "{move || lab.settings.read().release_name()}</span>
         </p>
     }
 }

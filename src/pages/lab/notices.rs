@@ -2,7 +2,6 @@
 
 use highwater_i18n::mistake::with_instead;
 use highwater_i18n::say;
-use highwater_i18n::warnings::{Severity, warnings};
 use highwater_lab::link::{self, LONGEST, LinkError};
 use highwater_lab::session::link::Opened;
 use highwater_lab::session::state::CommandError;
@@ -14,6 +13,7 @@ use super::files::SaveButton;
 use super::script::ScriptErrors;
 use super::state::{Modal, Tab, use_page};
 use crate::components::copy_button::CopyButton;
+use crate::components::run_warnings::RunWarnings;
 use crate::i18n::use_text;
 use crate::route::Route;
 
@@ -68,34 +68,6 @@ pub fn Notices() -> impl IntoView {
             <Show when=move || loading.get()><p class="quiet" role="status">{say!(text, MenuLoading)}</p></Show>
             <RunWarnings />
         </div>
-    }
-}
-
-#[component]
-fn RunWarnings() -> impl IntoView {
-    let (lab, text) = (use_page().lab, use_text());
-    move || {
-        let mut all = warnings(text, &lab.run.read().run);
-        for mut warning in lab
-            .run_b
-            .get()
-            .iter()
-            .flat_map(|b| warnings(text, &b.result.run))
-        {
-            if all.iter().all(|known| known.text != warning.text) {
-                warning.text = say!(text, InRun, run = "B", text = warning.text);
-                all.push(warning);
-            }
-        }
-        all.into_iter()
-            .map(|warning| {
-                let (class, role) = match warning.severity {
-                    Severity::Warning => ("lab-warning", "alert"),
-                    Severity::Note => ("quiet", "note"),
-                };
-                view! { <p class=class role=role>{warning.text}</p> }
-            })
-            .collect_view()
     }
 }
 

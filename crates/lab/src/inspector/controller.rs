@@ -23,6 +23,12 @@ pub fn partition(cluster: &Cluster) -> Table {
             Key::MeansProcess,
         ),
         ("replicas", ids(&partition.replicas), Key::MeansReplicas),
+        ("addingReplicas", ids(&partition.adding), Key::MeansAdding),
+        (
+            "removingReplicas",
+            ids(&partition.removing),
+            Key::MeansRemoving,
+        ),
         ("isr", partition.isr.to_string(), Key::FieldIsr),
         ("elr", partition.elr.to_string(), Key::FieldElr),
         (

@@ -1,0 +1,37 @@
+//! Warnings that qualify a verdict.
+
+use highwater_i18n::say;
+use highwater_i18n::warnings::{Severity, warnings};
+use leptos::prelude::*;
+
+use crate::i18n::use_text;
+use crate::store::use_lab;
+
+/// Lists the warnings of run A, then those that only run B has.
+#[component]
+pub fn RunWarnings() -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    move || {
+        let mut all = warnings(text, &lab.run.read().run);
+        for mut warning in lab
+            .run_b
+            .get()
+            .iter()
+            .flat_map(|b| warnings(text, &b.result.run))
+        {
+            if all.iter().all(|known| known.text != warning.text) {
+                warning.text = say!(text, InRun, run = "B", text = warning.text);
+                all.push(warning);
+            }
+        }
+        all.into_iter()
+            .map(|warning| {
+                let (class, role) = match warning.severity {
+                    Severity::Warning => ("lab-warning", "alert"),
+                    Severity::Note => ("quiet", "note"),
+                };
+                view! { <p class=class role=role>{warning.text}</p> }
+            })
+            .collect_view()
+    }
+}
