@@ -133,6 +133,27 @@
     new MutationObserver(() => setTimeout(update)).observe(root, { attributeFilter: ["data-app"] });
   }
 
+  /** Shows one step of a static lesson: before the app arrives, and where it cannot run. */
+  function showStaticStep() {
+    const sheet = new CSSStyleSheet();
+    document.adoptedStyleSheets = [sheet];
+    const [, kind, only] = /^(step|question)-(\d+)/.exec(query.get("only") ?? "") ?? [];
+    const update = () => {
+      const requested = only ?? /^#step-(\d+)$/.exec(location.hash)?.[1] ?? root.dataset.step ?? query.get("step");
+      const step = Number.parseInt(requested ?? "", 10) || 1;
+      root.dataset.step = String(step);
+      sheet.replaceSync(`.lesson-static:has(#${kind ?? "step"}-${step}) .lesson-step:not(#step-${step}) { display: none }`);
+    };
+    if (kind) root.dataset.only = kind;
+    parsed.then(() => document.getElementById(`${kind}-${only}`) ?? root.removeAttribute("data-only"));
+    addEventListener("hashchange", ({ newURL }) => {
+      if (!newURL.includes("#")) root.removeAttribute("data-step");
+      update();
+      if (!embedded && location.hash.startsWith("#step-")) scrollTo(0, 0);
+    });
+    update();
+  }
+
   /** Starts a `load=touch` widget. */
   function wake() {
     if (root.dataset.app === "waiting") start();

@@ -8,6 +8,7 @@ use crate::browser::{root, storage};
 use crate::components::header::Header;
 use crate::components::term::TermTooltip;
 use crate::i18n::Language;
+use crate::pages::course::{self, CoursePage};
 use crate::pages::embed::{EmbedPage, Widget};
 use crate::route::Route;
 
@@ -29,8 +30,12 @@ pub fn start() {
                 mount("app", language, move || view! { <EmbedPage widget /> });
             }
 
-            Route::Course => {}
-            Route::Lesson(_slug) => {}
+            Route::Course | Route::Lesson(_) => {
+                let Some((page, draft)) = course::read_static_page() else {
+                    return root::set_attribute("data-app", Some("failed"));
+                };
+                mount("app", language, move || view! { <CoursePage page draft /> });
+            }
 
             Route::Checker => {}
 

@@ -10,3 +10,4 @@ pub mod popover;
 pub mod raster;
 pub mod root;
 pub mod storage;
+pub mod visibility;

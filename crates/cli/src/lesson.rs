@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use highwater_lessons::render;
+use highwater_lessons::authoring::Course;
 
 use crate::error::{Error, Result};
 use crate::terminal;
@@ -11,7 +11,7 @@ use crate::terminal;
 pub enum Command {
     /// Verify the claims, answers, numbers and translations in ./lessons
     Check {
-        /// Check only this lesson
+        /// Check only this lesson or challenge
         slug: Option<String>,
     },
 }
@@ -19,27 +19,27 @@ pub enum Command {
 impl Command {
     pub fn execute(self) -> Result {
         let Command::Check { slug } = self;
-        let course = render::read(Path::new("."), slug.as_deref())
-            .map_err(|errors| Error::lines(errors.iter().map(ToString::to_string)))?;
+        let course = Course::load(Path::new("."), slug.as_deref())
+            .map_err(|errors| Error::lines(errors.0.iter().map(ToString::to_string)))?;
         for lesson in &course.lessons {
-            let words: Vec<String> = lesson
-                .prose
-                .iter()
-                .map(|(locale, prose)| format!("{} {}", locale.tag(), prose.words))
-                .collect();
-            let questions = lesson.steps.iter().filter(|step| step.ask.is_some());
             terminal::print(&format!(
-                "{}: {} steps, {} questions; words: {}\n",
+                "{}: {} steps, {} questions\n",
                 lesson.slug,
-                lesson.steps.len(),
-                questions.count(),
-                words.join(", ")
+                lesson.step_count(),
+                lesson.question_count()
+            ))?;
+        }
+        for challenge in &course.challenges {
+            terminal::print(&format!(
+                "{}: solutions pass, near misses fail\n",
+                challenge.slug
             ))?;
         }
         if slug.is_none() {
-            let (written, planned) = (course.lessons.len(), course.rows.len());
             terminal::print(&format!(
-                "{written} of {planned} lessons are written and hold\n"
+                "{} lessons and {} challenges are valid\n",
+                course.lessons.len(),
+                course.challenges.len()
             ))?;
         }
         Ok(())

@@ -1,9 +1,102 @@
-//! Writes `lessons/`.
+//! Writes `lessons/`: the index, every lesson and challenge, and the lessons' pictures.
 
-use anyhow::Result;
+use std::path::Path;
 
-use crate::site::Site;
+use anyhow::{Context, Result};
+use highwater::pages::course::{CONTENT_ID, CoursePage};
+use highwater::route::Route;
+use highwater_cli::raster::Rasterizer;
+use highwater_i18n::{Locale, Text, say};
+use highwater_lessons::authoring::{Course, Lesson, preview, step_picture};
+use highwater_lessons::content;
+use leptos::prelude::*;
 
-pub fn write(_site: &Site) -> Result<()> {
+use crate::document::Page;
+use crate::site::{self, Site};
+
+pub fn write(site: &Site) -> Result<()> {
+    let course = Course::load(Path::new("."), None)?;
+    // Only a site with a public address has link previews.
+    let rasterizer = site.address.as_ref().and_then(|_| {
+        Rasterizer::new()
+            .inspect_err(|error| eprintln!("warning: {error}"))
+            .ok()
+    });
+    for text in Locale::ALL.map(site::text) {
+        for content in course.pages(text) {
+            let mut page = metadata(&content, text);
+            if let Route::Lesson(slug) = &page.route
+                && let Some(lesson) = course.lesson(slug)
+            {
+                page.preview =
+                    Some(write_pictures(site, lesson, text, rasterizer.as_ref())?.to_owned());
+            }
+            // Neither sequence may appear inside a <script> element.
+            let json = serde_json::to_string(&content)?
+                .replace("</", r"<\/")
+                .replace("<!", r"<\u0021");
+            site.write_page(page, || {
+                view! {
+                    <CoursePage page=content />
+                    <script type="application/json" id=CONTENT_ID inner_html=json></script>
+                }
+            })?;
+        }
+    }
     Ok(())
+}
+
+fn metadata(content: &content::Page, text: &Text) -> Page {
+    let (route, title, description) = match content {
+        content::Page::Index(_) => (
+            Route::Course,
+            say!(text, CourseTitle),
+            say!(text, CourseIntro),
+        ),
+        content::Page::Lesson(content::Lesson { entry, .. })
+        | content::Page::Challenge(content::Challenge { entry, .. }) => (
+            Route::Lesson(entry.slug.clone()),
+            entry.title.replace('`', ""),
+            entry.description.replace('`', ""),
+        ),
+    };
+    Page {
+        route,
+        locale: text.locale(),
+        title,
+        description,
+        preview: None,
+    }
+}
+
+/// Writes the pictures of a lesson, and returns the name of the one for link previews.
+fn write_pictures(
+    site: &Site,
+    lesson: &Lesson,
+    text: &Text,
+    rasterizer: Option<&Rasterizer>,
+) -> Result<&'static str> {
+    let folder = Route::Lesson(lesson.slug.clone()).path(text.locale());
+    for index in 0..lesson.step_count() {
+        let svg = step_picture(
+            lesson,
+            index,
+            text,
+            site.address.as_deref().unwrap_or_default(),
+        );
+        site.write(&format!("{folder}step-{}.svg", index + 1), svg)?;
+    }
+    if let Some(rasterizer) = rasterizer {
+        let card = preview::card(lesson, text).context("the step picture has no viewBox")?;
+        match rasterizer.draw(&card, preview::SIZE, 1) {
+            Ok(png) => {
+                return site
+                    .write(&(folder + preview::FILE), png)
+                    .map(|()| preview::FILE);
+            }
+            // A missing font should not fail the build.
+            Err(error) => eprintln!("warning: {folder}{}: {error}", preview::FILE),
+        }
+    }
+    Ok("step-1.svg")
 }

@@ -3,6 +3,7 @@
 mod check;
 mod docs;
 mod general;
+mod lesson;
 mod picture;
 mod run;
 mod support;

@@ -154,6 +154,29 @@ fn values(settings: &Settings, which: impl Iterator<Item = impl AsRef<str>>) -> 
 }
 
 impl Session {
+    /// Shows any scenario as B, even one with other steps. Editing A afterwards gives B the steps of A again.
+    pub fn compare_scenario(&mut self, scenario: Scenario) {
+        let (a, b) = (&self.result, self.cache.result(&scenario));
+        let differs = |name: &&str| {
+            names::get(&self.scenario.settings, name) != names::get(&scenario.settings, name)
+        };
+        let set: Vec<_> = [&self.scenario.settings, &scenario.settings]
+            .into_iter()
+            .flat_map(names::entries)
+            .collect();
+        let explicit = names::ALL
+            .iter()
+            .map(|setting| setting.name)
+            .filter(|name| set.iter().any(|(other, _)| other == name));
+        self.compared = Some(Arc::new(ComparedRun {
+            overrides: Arc::new(values(&scenario.settings, explicit.filter(differs))),
+            comparison: compare((&a.run, &a.verdict), (&b.run, &b.verdict)),
+            scenario,
+            result: b,
+        }));
+        self.remake_clock();
+    }
+
     /// The other run, while there is one.
     pub fn compared(&self) -> Option<&Arc<ComparedRun>> {
         self.compared.as_ref()

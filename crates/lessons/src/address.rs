@@ -1,0 +1,76 @@
+//! The URL parameters of a lesson: `step=N`, `#step-N` and `only=step-N|question-N`.
+
+use highwater_i18n::{Text, say};
+use highwater_lab::link::query::{encode, parameters};
+
+use crate::content::Step;
+
+/// What a URL selects.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Address {
+    /// An existing step, from 1.
+    pub step: usize,
+    /// Whether the rest of the lesson is hidden.
+    pub only: bool,
+    /// The message about a parameter that was ignored.
+    pub error: Option<String>,
+}
+
+impl Address {
+    /// Reads `location.search` and `location.hash`.
+    pub fn read(search: &str, hash: &str, steps: &[Step], text: &Text) -> Address {
+        let parameters = parameters(search);
+        let get = |name: &str| {
+            let found = parameters
+                .iter()
+                .find(|p| p.name.eq_ignore_ascii_case(name));
+            found.map(|p| p.value.chars().take(40).collect::<String>())
+        };
+        let existing = |number: &str| {
+            number
+                .parse()
+                .ok()
+                .filter(|n| (1..=steps.len()).contains(n))
+        };
+        let mut error = None;
+        if let Some(only) = get("only") {
+            let (kind, number) = only.split_once('-').unwrap_or_default();
+            let offered = |step: &usize| {
+                kind == "step" || (kind == "question" && steps[step - 1].prediction.is_some())
+            };
+            if let Some(step) = existing(number).filter(offered) {
+                return Address {
+                    step,
+                    only: true,
+                    error: None,
+                };
+            }
+            error = Some(say!(text, LessonNoSuchPart, found = only));
+        }
+        let requested = get("step");
+        let step = hash
+            .strip_prefix("#step-")
+            .and_then(existing)
+            .or_else(|| existing(requested.as_deref()?));
+        if let (None, Some(found)) = (step, requested) {
+            error = Some(say!(text, LessonNoSuchStep, found = found, n = steps.len()));
+        }
+        Address {
+            step: step.unwrap_or(1),
+            only: false,
+            error,
+        }
+    }
+}
+
+/// The query of another step. It keeps the parameters of an embedded lesson.
+pub fn with_step(search: &str, step: usize) -> String {
+    let mut query = format!("?step={step}");
+    for parameter in parameters(search) {
+        if ["embed", "theme"].contains(&parameter.name.as_str()) {
+            query += &format!("&{}=", parameter.name);
+            encode(&mut query, &parameter.value);
+        }
+    }
+    query
+}

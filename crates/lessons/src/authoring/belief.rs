@@ -1,0 +1,130 @@
+//! `lessons/beliefs.toml`: common misconceptions. Each must be a possible answer to a question, and a wrong one.
+
+use std::path::Path;
+
+use highwater_i18n::Text;
+use highwater_lab::session::RunResult;
+use serde::Deserialize;
+use toml::Spanned;
+
+use super::diagnostic::{Diagnostics, Source};
+use super::lesson::Lesson;
+use super::narration;
+use super::outline::Row;
+use super::question::Pick;
+use crate::query::{Mismatch, anchor};
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    #[serde(default)]
+    belief: Vec<Belief>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Belief {
+    says: Spanned<String>,
+    rows: Vec<u32>,
+    #[serde(default)]
+    prediction: Vec<Prediction>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Prediction {
+    lesson: Spanned<String>,
+    step: usize,
+    believed: Vec<String>,
+}
+
+/// Checks the beliefs against the loaded lessons.
+pub fn check(
+    root: &Path,
+    rows: &[Row],
+    lessons: &[Lesson],
+    only: Option<&str>,
+) -> Result<(), Diagnostics> {
+    let mut source = Source::open(root, "lessons/beliefs.toml")?;
+    for belief in source.toml::<File>()?.belief {
+        if belief.prediction.is_empty() {
+            source.error_at(&belief.says, "no prediction contradicts this belief");
+        }
+        let mut related = Vec::new();
+        for number in &belief.rows {
+            match rows.iter().find(|row| row.number == *number) {
+                Some(row) => related.extend(
+                    lessons
+                        .iter()
+                        .find(|lesson| lesson.slug == *row.slug.get_ref()),
+                ),
+                None => source.error_at(&belief.says, format!("path.toml has no row {number}")),
+            }
+        }
+        for Lesson { slug, .. } in &related {
+            if !belief
+                .prediction
+                .iter()
+                .any(|prediction| prediction.lesson.get_ref() == slug)
+            {
+                source.error_at(
+                    &belief.says,
+                    format!("no prediction of `{slug}` contradicts this belief"),
+                );
+            }
+        }
+        for prediction in &belief.prediction {
+            if only.is_none_or(|slug| prediction.lesson.get_ref() == slug) {
+                source.take(&prediction.lesson, check_prediction(prediction, &related));
+            }
+        }
+    }
+    source.check()
+}
+
+fn check_prediction(prediction: &Prediction, lessons: &[&Lesson]) -> Result<(), Mismatch> {
+    let (slug, step) = (prediction.lesson.get_ref(), prediction.step);
+    let lesson = lessons
+        .iter()
+        .find(|lesson| lesson.slug == *slug)
+        .ok_or_else(|| Mismatch::new(slug, "a lesson in the belief's `rows`"))?;
+    let key = step
+        .checked_sub(1)
+        .and_then(|index| lesson.steps.get(index)?.question.as_ref());
+    let key =
+        key.ok_or_else(|| Mismatch::new(format!("step = {step}"), "a step with a question"))?;
+    let result = &lesson.runs[&key.run];
+    let position = |name: &String| {
+        let position = key
+            .choices
+            .iter()
+            .position(|choice| is_named(&choice.pick, name, result));
+        position.ok_or_else(|| Mismatch::new(name, format!("a choice of step {step}")))
+    };
+    let picks = prediction
+        .believed
+        .iter()
+        .map(position)
+        .collect::<Result<Vec<_>, _>>()?;
+    let question = narration::question(&Text::english(), result, key);
+    if !question.accepts(&picks) || question.is_correct(&picks) {
+        return Err(Mismatch::new(
+            prediction.believed.join(", "),
+            format!("a complete but wrong answer to step {step}"),
+        ));
+    }
+    Ok(())
+}
+
+fn is_named(pick: &Pick, name: &str, result: &RunResult) -> bool {
+    match pick {
+        Pick::Offset(offset) => name.parse() == Ok(*offset),
+        Pick::Record(None) | Pick::Broker(None) => name == "none",
+        Pick::Record(record) => anchor::record_number(name) == *record,
+        Pick::Broker(Some(broker)) => name.parse() == Ok(broker.0),
+        Pick::Kept => name == "kept",
+        Pick::Lost => name == "lost",
+        Pick::Literal(word) => name == word,
+        Pick::Event(id) => anchor::event(result, name) == Ok(*id),
+    }
+}

@@ -1,0 +1,211 @@
+//! Loads the folder of a challenge, and checks that its solutions pass and its near misses do not.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use highwater_core::scenario::{names, print};
+use highwater_i18n::Locale;
+use highwater_lab::session::RunResult;
+use serde::Deserialize;
+use toml::Spanned;
+
+use super::claim::{self, Runs};
+use super::diagnostic::{Diagnostics, Source};
+use super::numbers::Allowed;
+use super::prose::{self, Context, Facts, Prose};
+use super::spec::{Expression, Translated};
+use super::{lesson, step};
+use crate::challenge::{Attempt, Rules, present};
+use crate::query::{self, Mismatch};
+
+/// Long enough for the controller to notice a dead broker.
+const DEFAULT_AFTER_MOVE: &str = "after 15s check";
+const DEFAULT_MAX_MOVES: usize = 12;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Spec {
+    #[serde(default)]
+    actions: Vec<Expression>,
+    #[serde(default)]
+    settings: BTreeMap<String, Vec<Expression>>,
+    max_moves: Option<usize>,
+    after_move: Option<Vec<String>>,
+    parts: Option<Expression>,
+    #[serde(default)]
+    names: Vec<String>,
+    #[serde(default)]
+    claims: BTreeMap<String, Expression>,
+    goal: Vec<Goal>,
+    solution: Vec<Spanned<Example>>,
+    near_miss: Vec<Spanned<Example>>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Goal {
+    check: Expression,
+    label: Translated,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct Example {
+    settings: BTreeMap<String, String>,
+    moves: Vec<String>,
+}
+
+fn attempt(example: &Spanned<Example>) -> Attempt {
+    let Example { settings, moves } = example.get_ref();
+    Attempt {
+        settings: settings.clone().into_iter().collect(),
+        moves: moves.clone(),
+    }
+}
+
+/// A challenge that passed all checks.
+pub struct Challenge {
+    /// The name of its folder.
+    pub slug: String,
+    /// Its controls and goals.
+    pub rules: Rules,
+    /// Attempts that pass; at least one. The page offers the first.
+    pub solutions: Vec<Attempt>,
+    /// Plausible attempts that fail; at least one.
+    pub near_misses: Vec<Attempt>,
+    pub(super) goals: Vec<Translated>,
+    pub(super) parts: Vec<String>,
+    pub(super) prose: BTreeMap<Locale, Prose>,
+}
+
+impl Challenge {
+    pub(super) fn file(slug: &str) -> String {
+        format!("lessons/{slug}/challenge.toml")
+    }
+
+    pub(super) fn load(context: &Context<'_>, slug: &str) -> Result<Challenge, Diagnostics> {
+        let source = &mut Source::open(context.root, &Challenge::file(slug))?;
+        let spec: Spec = source.toml()?;
+        let setup = lesson::script(context.root, slug, "scenario.hw")?;
+        let plain = |list: &[Expression]| list.iter().map(|item| item.get_ref().clone()).collect();
+        let rules = Rules {
+            script: print(&setup),
+            settings: spec
+                .settings
+                .iter()
+                .map(|(name, values)| (name.clone(), plain(values)))
+                .collect(),
+            actions: plain(&spec.actions),
+            max_moves: spec.max_moves.unwrap_or(DEFAULT_MAX_MOVES),
+            after_move: spec
+                .after_move
+                .clone()
+                .unwrap_or_else(|| vec![DEFAULT_AFTER_MOVE.to_owned()]),
+            goals: spec
+                .goal
+                .iter()
+                .map(|goal| goal.check.get_ref().clone())
+                .collect(),
+        };
+        for action in &spec.actions {
+            source.take(
+                action,
+                rules.scenario(&Attempt {
+                    moves: vec![action.get_ref().clone()],
+                    ..Attempt::default()
+                }),
+            );
+        }
+        for (name, values) in &spec.settings {
+            for value in values {
+                source.take(
+                    value,
+                    names::set(&mut setup.settings.clone(), name, value.get_ref()),
+                );
+            }
+        }
+        source.check()?;
+
+        let mut runs = Runs::from([("setup".to_owned(), RunResult::of(&setup))]);
+        if !rules.grade(&runs["setup"]).contains(&false) {
+            source.error("doing nothing meets every goal");
+        }
+        runs.extend(
+            check_examples(&spec, &rules, source).map(|result| ("solution".to_owned(), result)),
+        );
+        source.check()?;
+
+        let mut facts = Facts {
+            claims: claim::check_all(&spec.claims, &runs, source),
+            allowed: Allowed::new(&spec.names, &runs),
+        };
+        for (name, values) in &rules.settings {
+            facts
+                .allowed
+                .settings
+                .extend(values.iter().map(|value| format!("{name}={value}")));
+        }
+        let prose = prose::load(context, slug, &facts, source, |sections, source| {
+            if sections.len() < 3 || sections.iter().any(|section| section.prompt.is_some()) {
+                source.error("expected `## ` sections for the task, one or more hints and the explanation, and no `### `");
+            }
+        });
+        let parts = step::parts(spec.parts.as_ref(), source);
+        source.check()?;
+        Ok(Challenge {
+            slug: slug.to_owned(),
+            rules,
+            solutions: spec.solution.iter().map(attempt).collect(),
+            near_misses: spec.near_miss.iter().map(attempt).collect(),
+            goals: spec.goal.into_iter().map(|goal| goal.label).collect(),
+            parts,
+            prose,
+        })
+    }
+}
+
+/// Runs the solutions and near misses. Returns the run of the first solution.
+fn check_examples(spec: &Spec, rules: &Rules, source: &mut Source) -> Option<Arc<RunResult>> {
+    if spec.solution.is_empty() || spec.near_miss.is_empty() {
+        source.error("expected at least one `[[solution]]` and one `[[near_miss]]`");
+    }
+    let run = |example| -> Result<_, Mismatch> {
+        let attempt = attempt(example);
+        let result = RunResult::of(&rules.scenario(&attempt)?);
+        if result.run.cut_off {
+            return Err(Mismatch::new(
+                attempt.moves.join(", "),
+                "a run within the event limit; shorten the timeouts",
+            ));
+        }
+        Ok(result)
+    };
+    for example in &spec.near_miss {
+        if source
+            .take(example, run(example))
+            .is_some_and(|result| !rules.grade(&result).contains(&false))
+        {
+            source.error_at(example, "this near miss meets every goal");
+        }
+    }
+    let mut first = None;
+    for example in &spec.solution {
+        let result = source.take(example, run(example))?;
+        for (Goal { check, .. }, met) in spec.goal.iter().zip(rules.grade(&result)) {
+            let valid = source
+                .take(
+                    check,
+                    query::holds(&result, present(&result), check.get_ref()),
+                )
+                .is_some();
+            if valid && !met {
+                source.error_at(
+                    example,
+                    format!("this solution misses the goal `{}`", check.get_ref()),
+                );
+            }
+        }
+        first.get_or_insert(result);
+    }
+    first
+}

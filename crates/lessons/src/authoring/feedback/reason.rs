@@ -1,0 +1,474 @@
+//! Selects the messages and events that explain a wrong choice, the most direct one first.
+
+use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Offset};
+use highwater_core::kafka::message::Node;
+use highwater_core::kafka::partition::PartitionState;
+use highwater_core::sim::waits::{Fact, waits};
+use highwater_core::sim::{Instant, RecordVerdict};
+use highwater_i18n::Key;
+use highwater_lab::session::RunResult;
+
+use super::message::Message;
+use super::{answers, brokers, offsets};
+
+/// One sentence of feedback.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Reason {
+    /// A message written for this kind of mistake.
+    Message(Message),
+    /// The sentence of an event.
+    Event(EventId),
+    /// The facts of a record.
+    Record(u64),
+    /// What a record still waits for at an instant: why it is not acknowledged, not committed or not visible.
+    Wait {
+        /// The record.
+        record: u64,
+        /// What it lacks.
+        fact: Fact,
+        /// When.
+        at: Instant,
+    },
+}
+
+/// The latest matching event before an instant.
+fn last(result: &RunResult, at: Instant, matches: impl Fn(&EventKind) -> bool) -> Option<&Event> {
+    let happened = result.run.events_before(at);
+    let events = result.run.events.get(..happened).unwrap_or_default();
+    events.iter().rev().find(|event| matches(&event.kind))
+}
+
+/// The first event that was found, as a reason.
+fn first_of<const N: usize>(found: [Option<&Event>; N]) -> Vec<Reason> {
+    let event = found.into_iter().flatten().next();
+    event.map(|e| Reason::Event(e.id)).into_iter().collect()
+}
+
+/// A reason for each of these facts that the record does not have yet.
+fn lacks(result: &RunResult, record: &RecordVerdict, facts: &[Fact], at: Instant) -> Vec<Reason> {
+    let lacking = waits(&result.run, record, at);
+    let of = |fact: &&Fact| lacking.iter().any(|(lacked, _)| lacked == *fact);
+    let list = facts.iter().filter(of);
+    list.map(|fact| Reason::Wait {
+        record: record.record,
+        fact: *fact,
+        at,
+    })
+    .collect()
+}
+
+/// The record at an offset of the leader's log.
+fn record_at(result: &RunResult, offset: Offset, at: Instant) -> Option<&RecordVerdict> {
+    let happened = result.run.events_before(at);
+    result.verdict.records.iter().find(|record| {
+        let last = record.appended.iter().rev();
+        let mut known = last.filter(|append| (append.since.event.0 as usize) < happened);
+        known.next().is_some_and(|append| append.offset == offset)
+    })
+}
+
+/// Why an HW, LEO or consumer's end is not where it was guessed.
+pub fn offset(result: &RunResult, at: Instant, what: &str, guess: u64, key: u64) -> Vec<Reason> {
+    let (name, broker) = match what.split_once(" of ") {
+        Some((name, of)) => (name, of.trim().parse().ok().map(BrokerId)),
+        None => (
+            "hw",
+            result.run.at(at).cluster().controller.partition.leader,
+        ),
+    };
+    let Some(broker) = broker else {
+        return first_of([last(result, at, |k| {
+            matches!(k, EventKind::PartitionChanged { .. })
+        })]);
+    };
+    let about = offsets::Guess {
+        what,
+        broker,
+        offset: guess,
+    };
+    let (guess, key) = (Offset(guess), Offset(key));
+    // These fetch fields carry the follower's LEO and its next HW.
+    let name = match name {
+        "request.fetchOffset" => "leo",
+        "response.highWatermark" => "hw",
+        _ => name,
+    };
+    let cut = (name == "leo" && guess > key).then(|| offsets::cut_off(result, at, &about));
+    let cut = cut.flatten().map(Reason::Message);
+    if cut.is_none()
+        && let Some(beyond) = offsets::beyond(result, at, &about)
+    {
+        return vec![Reason::Message(beyond)];
+    }
+    if name == "lso"
+        && let Some(marker) = offsets::marker(result, at, &about)
+    {
+        return vec![Reason::Message(marker)];
+    }
+    // For a guess that is too high, explain what the record just below it is waiting for.
+    let facts: &[Fact] = match name {
+        _ if what == "consumer_end" => &[Fact::Visible, Fact::Committed],
+        "lso" if leads(result, at, broker) => &[Fact::Visible],
+        "hw" => &[Fact::Committed],
+        _ => &[],
+    };
+    let below = guess.0.checked_sub(1).filter(|_| guess > key);
+    if let Some(record) = below.and_then(|below| record_at(result, Offset(below), at)) {
+        let why = lacks(result, record, facts, at);
+        if !why.is_empty() {
+            return why;
+        }
+    }
+    let events = match name {
+        "leo" => leo(result, at, broker, guess, key),
+        _ => hw(result, at, broker, guess, key),
+    };
+    let own = match name {
+        "leo" if guess > key && cut.is_none() => offsets::elsewhere(result, at, &about),
+        // One event may have moved the end past several offsets: what this guess leaves out.
+        _ if guess > key || is_step(result, &events, guess) => None,
+        "leo" => offsets::left_out(result, at, &about, Key::FeedbackInLog),
+        _ => offsets::left_out(result, at, &about, Key::FeedbackPassed),
+    };
+    let own = cut.or(own.map(Reason::Message));
+    own.into_iter().chain(events).collect()
+}
+
+/// Whether the first event advances an LEO or HW by exactly one from this offset.
+fn is_step(result: &RunResult, events: &[Reason], from_offset: Offset) -> bool {
+    let Some(Reason::Event(id)) = events.first() else {
+        return false;
+    };
+    let event = result.run.events.get(id.0 as usize);
+    event.is_some_and(|event| match &event.kind {
+        EventKind::Appended { batch, .. } => batch.count == 1 && batch.base == from_offset,
+        EventKind::HwChanged { from, to, .. } => *from == from_offset && to.since(*from) == 1,
+        _ => false,
+    })
+}
+
+fn leads(result: &RunResult, at: Instant, broker: BrokerId) -> bool {
+    let state = result.run.at(at);
+    let broker = state.cluster().broker(broker);
+    broker.is_some_and(|b| b.leader().is_some())
+}
+
+fn leo(result: &RunResult, at: Instant, of: BrokerId, guess: Offset, key: Offset) -> Vec<Reason> {
+    let appended = |k: &EventKind| matches!(k, EventKind::Appended { broker, .. } if *broker == of);
+    if guess < key {
+        return first_of([
+            last(result, at, |k| {
+                matches!(k, EventKind::Appended { broker, batch, leo, .. }
+                    if *broker == of && batch.base <= guess && guess < *leo)
+            }),
+            last(result, at, appended),
+        ]);
+    }
+    first_of([
+        last(
+            result,
+            at,
+            |k| matches!(k, EventKind::Truncated { broker, to, .. } if *broker == of && *to == key),
+        ),
+        // Its request is still at the leader, which has nothing for it, or not enough.
+        last(result, at, |k| {
+            matches!(k, EventKind::FetchParked { by: Node::Broker(by), offset, until, .. }
+                if *by == of && *offset == key && *until > at.at)
+        }),
+        // Its latest append, or a later change to its link.
+        last(result, at, |k| {
+            appended(k)
+                || matches!(k, EventKind::LinkChanged { from: Node::Broker(from), .. } if *from == of)
+        }),
+        last(
+            result,
+            at,
+            |k| matches!(k, EventKind::FetchServed { by: Node::Broker(by), .. } if *by == of),
+        ),
+        last(
+            result,
+            at,
+            |k| matches!(k, EventKind::BecameFollower { broker, .. } if *broker == of),
+        ),
+        last(
+            result,
+            at,
+            |k| matches!(k, EventKind::BecameLeader { broker, .. } if *broker == of),
+        ),
+    ])
+}
+
+fn hw(result: &RunResult, at: Instant, of: BrokerId, guess: Offset, key: Offset) -> Vec<Reason> {
+    let moved = |k: &EventKind| matches!(k, EventKind::HwChanged { broker, .. } if *broker == of);
+    if guess < key {
+        return first_of([
+            last(result, at, |k| {
+                matches!(k, EventKind::HwChanged { broker, from, to, .. }
+                    if *broker == of && *from <= guess && guess < *to)
+            }),
+            last(result, at, moved),
+            last(
+                result,
+                at,
+                |k| matches!(k, EventKind::BecameLeader { broker, .. } if *broker == of),
+            ),
+        ]);
+    }
+    if leads(result, at, of) {
+        return first_of([
+            last(
+                result,
+                at,
+                |k| matches!(k, EventKind::HwHeld { broker, at, .. } if *broker == of && *at == key),
+            ),
+            last(
+                result,
+                at,
+                |k| matches!(k, EventKind::HwChanged { broker, to, .. } if *broker == of && *to == key),
+            ),
+            last(
+                result,
+                at,
+                |k| matches!(k, EventKind::Appended { broker, .. } if *broker == of),
+            ),
+            last(
+                result,
+                at,
+                |k| matches!(k, EventKind::BecameLeader { broker, .. } if *broker == of),
+            ),
+        ]);
+    }
+    // The leader may be there already; then the follower has not been told.
+    let passed = last(result, at, |k| {
+        matches!(k, EventKind::HwChanged { broker, from, to, leads: true }
+            if *broker != of && *from < guess && guess <= *to)
+    });
+    let mut reasons = first_of([passed]);
+    reasons.extend(first_of([
+        last(result, at, |k| {
+            matches!(k, EventKind::FetchServed { by: Node::Broker(by), hw, error: None, .. }
+                if *by == of && *hw == key)
+        }),
+        last(result, at, moved),
+        last(
+            result,
+            at,
+            |k| matches!(k, EventKind::BrokerStarted { broker, .. } if *broker == of),
+        ),
+        last(
+            result,
+            at,
+            |k| matches!(k, EventKind::BecameFollower { broker, .. } if *broker == of),
+        ),
+    ]));
+    reasons
+}
+
+/// Why a record does not have a fact.
+pub fn fact(result: &RunResult, record: &RecordVerdict, fact: &str, at: Instant) -> Vec<Reason> {
+    let asked = match fact {
+        "acknowledged" => Fact::Acknowledged,
+        "committed" => Fact::Committed,
+        "visible" => Fact::Visible,
+        _ => return vec![Reason::Record(record.record)],
+    };
+    // A record that was refused is in no log, and that is why.
+    if let Some(refused) = last(
+        result,
+        at,
+        |k| matches!(k, EventKind::AppendRefused { send, .. } if *send == record.send),
+    ) && record.appended.is_empty()
+    {
+        return vec![Reason::Event(refused.id)];
+    }
+    let why = lacks(result, record, &[asked, Fact::Committed], at);
+    if why.is_empty() {
+        return vec![Reason::Record(record.record)];
+    }
+    why
+}
+
+/// The event that made a fact of a record true.
+pub fn event_of_fact(record: &RecordVerdict, fact: &str) -> Option<EventId> {
+    let since = match fact {
+        "acknowledged" => record.acknowledged,
+        "committed" => record.committed,
+        "visible" => record.visible,
+        "lost" => record.lost,
+        "refused" => record.refused.map(|(_, since)| since),
+        "duplicated" => record.appended.last().map(|a| a.since),
+        "unknown" => record.last_outcome.map(|(_, since)| since),
+        _ => None,
+    };
+    since.map(|s| s.event)
+}
+
+/// Why the response for a record is not `pick`.
+pub fn answer(
+    result: &RunResult,
+    record: &RecordVerdict,
+    answered: EventId,
+    pick: &str,
+) -> Vec<Reason> {
+    let at = result.run.after(answered);
+    let of = record.send;
+    let found = |matches: &dyn Fn(&EventKind) -> bool| last(result, at, matches);
+    let refused = found(&|k| matches!(k, EventKind::AppendRefused { send, .. } if *send == of));
+    let completed =
+        found(&|k| matches!(k, EventKind::ProduceCompleted { send, .. } if *send == of));
+    let parked = found(&|k| matches!(k, EventKind::ProduceParked { send, .. } if *send == of));
+    let mut appends = record
+        .appended
+        .iter()
+        .rev()
+        .map(|append| append.since.event);
+    let appended = appends.find(|event| *event < answered);
+    // Look at what the record was waiting for just before the response.
+    let waited = completed.or(parked).map(|event| Instant {
+        at: event.at,
+        position: event.sequence,
+    });
+    let held = |fact| waited.map_or_else(Vec::new, |at| lacks(result, record, &[fact], at));
+    let own = answers::answer(result, record, answered, pick);
+    let mut reasons: Vec<Reason> = own.map(Reason::Message).into_iter().collect();
+    reasons.extend(match pick {
+        // A refusal excludes an append.
+        "NOT_ENOUGH_REPLICAS" => appended.map(Reason::Event).into_iter().collect(),
+        // The error after an append needs an HW that has passed the record.
+        "NOT_ENOUGH_REPLICAS_AFTER_APPEND" if reasons.is_empty() => held(Fact::Committed),
+        "ok" => held(Fact::Acknowledged),
+        _ => Vec::new(),
+    });
+    if reasons.len() < 2 {
+        reasons.extend(first_of([refused, completed, parked]));
+    }
+    if reasons.is_empty() {
+        reasons.push(Reason::Event(answered));
+    }
+    reasons
+}
+
+/// Why the response to a fetch is not `pick`.
+pub fn reply(result: &RunResult, answered: &Event, pick: &str) -> Vec<Reason> {
+    let own = answers::reply(result, answered, pick);
+    let own = own.map(Reason::Message).into_iter();
+    own.chain([Reason::Event(answered.id)]).collect()
+}
+
+/// The last leader that started after a record was appended: its log is why the record is kept.
+pub fn led_since(result: &RunResult, record: &RecordVerdict) -> Option<Reason> {
+    let appended = record.appended.first()?.since.event;
+    let end = result.run.end();
+    let led = last(result, end, |k| matches!(k, EventKind::BecameLeader { .. }))?;
+    (led.id > appended).then_some(Reason::Event(led.id))
+}
+
+/// Why the picked broker is not the leader, and how the leader was elected.
+pub fn leader(
+    result: &RunResult,
+    at: Instant,
+    picked: Option<BrokerId>,
+    key: Option<BrokerId>,
+) -> Vec<Reason> {
+    let mut reasons = Vec::new();
+    if let Some(picked) = picked {
+        let state = result.run.at(at);
+        let down = state.cluster().broker(picked).is_some_and(|b| !b.is_up());
+        reasons.extend(brokers::leader(result, at, picked).map(Reason::Message));
+        // It is down, or it left the ISR before.
+        reasons.extend(if down {
+            first_of([last(
+                result,
+                at,
+                |k| matches!(k, EventKind::BrokerStopped { broker, .. } if *broker == picked),
+            )])
+        } else {
+            first_of([last(result, at, |k| {
+                matches!(k, EventKind::PartitionChanged { before, after, .. }
+                    if eligible(before, picked) && !eligible(after, picked))
+            })])
+        });
+    }
+    reasons.extend(first_of([
+        last(result, at, |k| {
+            matches!(k, EventKind::PartitionChanged { before, after, .. }
+                if after.leader == key && before.leader != after.leader)
+        }),
+        last(
+            result,
+            at,
+            |k| matches!(k, EventKind::BecameLeader { broker, .. } if Some(*broker) == key),
+        ),
+    ]));
+    // Where it left the ISR as the other was elected, one event says both.
+    reasons.dedup();
+    reasons
+}
+
+/// Whether an election may choose a broker without being unclean.
+fn eligible(partition: &PartitionState, broker: BrokerId) -> bool {
+    partition.isr.contains(broker) || partition.elr.contains(broker)
+}
+
+/// Why an epoch or a metric is not `guess`.
+pub fn number(result: &RunResult, at: Instant, what: &str, guess: u64, key: u64) -> Vec<Reason> {
+    let own = brokers::number(result, at, what, guess, key).map(Reason::Message);
+    let changed = last(result, at, |k| {
+        matches!(k, EventKind::PartitionChanged { .. })
+    });
+    let leads = last(result, at, |k| matches!(k, EventKind::BecameLeader { .. }));
+    // The partition as it is, and for an epoch the leader that has it.
+    let leads = leads.filter(|_| !what.starts_with("metric"));
+    let mut both: Vec<_> = leads.into_iter().chain(changed).map(|e| e.id).collect();
+    // As they happened: a change of the ISR comes after the election, an election before its leader starts.
+    both.sort_unstable();
+    let events = both.into_iter().map(Reason::Event);
+    own.into_iter().chain(events).collect()
+}
+
+/// Why a broker is, or is not, in the ISR or ELR.
+pub fn member(result: &RunResult, at: Instant, what: &str, of: BrokerId) -> Vec<Reason> {
+    let own = brokers::member(result, at, what, of).map(Reason::Message);
+    // A rule explains the leader and the ELR; a follower in the ISR also needs its history.
+    let leads = result.run.at(at).cluster().controller.partition.leader == Some(of);
+    if own.is_some() && (what == "elr" || leads) {
+        return own.into_iter().collect();
+    }
+    own.into_iter()
+        .chain(joined(result, at, what, of))
+        .collect()
+}
+
+/// The latest event about a broker's membership of the ISR or ELR.
+fn joined(result: &RunResult, at: Instant, what: &str, of: BrokerId) -> Vec<Reason> {
+    let set = |state: &PartitionState| -> BrokerSet {
+        if what == "elr" {
+            state.elr.clone()
+        } else {
+            state.isr.clone()
+        }
+    };
+    first_of([
+        // It joined or left.
+        last(result, at, |k| {
+            matches!(k, EventKind::PartitionChanged { before, after, .. }
+                if set(before).contains(of) != set(after).contains(of))
+        }),
+        // The leader knows how far it is, and when it last had everything.
+        last(result, at, |k| {
+            what == "isr"
+                && matches!(k, EventKind::FollowerStateUpdated { follower, .. } if *follower == of)
+        }),
+        // The set changed without it.
+        last(
+            result,
+            at,
+            |k| matches!(k, EventKind::PartitionChanged { before, after, .. } if set(before) != set(after)),
+        ),
+        last(result, at, |k| {
+            matches!(k, EventKind::PartitionChanged { .. })
+        }),
+        last(result, at, |k| matches!(k, EventKind::BecameLeader { .. })),
+    ])
+}

@@ -1,0 +1,165 @@
+//! Loads and checks the folder of a lesson.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use highwater_core::scenario::value::Scenario;
+use highwater_core::scenario::{check, names, parse};
+use highwater_i18n::Locale;
+use highwater_lab::session::RunResult;
+
+use super::claim::{self, Runs};
+use super::comparison::{self, Titles};
+use super::diagnostic::{Diagnostics, Source};
+use super::narration;
+use super::numbers::Allowed;
+use super::prose::{self, Context, Facts, Prose, Section};
+use super::spec::{self, Expression};
+use super::step::Step;
+use crate::query::Mismatch;
+
+/// A lesson whose claims hold.
+pub struct Lesson {
+    /// The name of its folder.
+    pub slug: String,
+    pub(super) runs: Runs,
+    pub(super) titles: Titles,
+    pub(super) steps: Vec<Step>,
+    /// The id and Kafka version of each recording that shows the same.
+    pub(super) recordings: Vec<(String, String)>,
+    pub(super) prose: BTreeMap<Locale, Prose>,
+}
+
+impl Lesson {
+    pub(super) fn load(context: &Context<'_>, slug: &str) -> Result<Lesson, Diagnostics> {
+        let source = &mut Source::open(context.root, &format!("lessons/{slug}/lesson.toml"))?;
+        let spec: spec::Lesson = source.toml()?;
+        let mut runs = Runs::new();
+        for (name, run) in &spec.runs {
+            if let Some(scenario) = scenario(context.root, slug, run, source) {
+                runs.insert(name.clone(), RunResult::of(&scenario));
+            }
+        }
+        if spec.runs.is_empty() {
+            source.error("there is no run; expected `A = \"scenario.hw\"` under `[runs]`");
+        }
+        source.check()?;
+
+        let facts = Facts {
+            claims: claim::check_all(&spec.claims, &runs, source),
+            allowed: Allowed::new(&spec.names, &runs),
+        };
+        comparison::check(&spec, &runs, &facts.allowed, source);
+        let mut steps = Vec::new();
+        for written in &spec.steps {
+            let step = Step::resolve(written, &spec, &runs, steps.last(), source);
+            if let (Some(ask), Some(question)) = (
+                &written.ask,
+                step.as_ref().and_then(|step| step.question.as_ref()),
+            ) {
+                source.take(
+                    ask,
+                    narration::check_reasons(&context.texts[0], &runs[&question.run], question),
+                );
+            }
+            steps.extend(step);
+        }
+        if spec.steps.iter().all(|step| step.ask.is_none()) {
+            source.error("there is no question; expected a step with `[step.ask]`");
+        }
+        let recordings = spec
+            .recorded
+            .iter()
+            .filter_map(|id| source.take(id, recording(context.root, id.get_ref())))
+            .collect();
+        let prose = prose::load(context, slug, &facts, source, |sections, source| {
+            check_sections(&spec, sections, source)
+        });
+        source.check()?;
+        Ok(Lesson {
+            slug: slug.to_owned(),
+            runs,
+            titles: spec.title,
+            steps,
+            recordings,
+            prose,
+        })
+    }
+
+    /// The number of steps.
+    pub fn step_count(&self) -> usize {
+        self.steps.len()
+    }
+
+    /// The number of questions.
+    pub fn question_count(&self) -> usize {
+        self.steps
+            .iter()
+            .filter(|step| step.question.is_some())
+            .count()
+    }
+}
+
+/// Loads a script from the folder of a lesson or challenge.
+pub fn script(root: &Path, slug: &str, file: &str) -> Result<Scenario, Diagnostics> {
+    let mut source = Source::open(root, &format!("lessons/{slug}/{file}"))?;
+    let parsed = parse(&source.text);
+    for error in parsed.as_ref().err().into_iter().flatten() {
+        source.error(error);
+    }
+    source.check().map(|()| parsed.unwrap_or_default())
+}
+
+/// Resolves a run such as `scenario.hw acks=1`.
+fn scenario(root: &Path, slug: &str, run: &Expression, source: &mut Source) -> Option<Scenario> {
+    let mut words = run.get_ref().split_whitespace();
+    let mut scenario = source.include(script(root, slug, words.next().unwrap_or_default()))?;
+    for setting in words {
+        let (name, value) = source.take(
+            run,
+            setting
+                .split_once('=')
+                .ok_or(Mismatch::new(setting, "NAME=VALUE")),
+        )?;
+        if let Err(error) = names::set(&mut scenario.settings, name, value) {
+            source.error_at(run, format!("{setting}: {error}"));
+        }
+    }
+    if let Some(error) = check::check(&scenario).first() {
+        source.error_at(run, Mismatch::new(&error.found, error.expected.to_string()));
+        return None;
+    }
+    Some(scenario)
+}
+
+fn recording(root: &Path, id: &str) -> Result<(String, String), Mismatch> {
+    const FOLDER: &str = "core/cases/cluster-traces";
+    let json = std::fs::read_to_string(root.join(FOLDER).join(format!("{id}.json"))).ok();
+    let trace = json.and_then(|json| highwater_core::scenario::trace::read(&json).ok());
+    trace
+        .map(|trace| (trace.id, trace.kafka))
+        .ok_or_else(|| Mismatch::new(id, format!("a recording in {FOLDER}")))
+}
+
+fn check_sections(spec: &spec::Lesson, sections: &[Section], source: &mut Source) {
+    if sections.len() != spec.steps.len() {
+        return source.error(format!(
+            "{} steps (`## `), but lesson.toml has {}",
+            sections.len(),
+            spec.steps.len()
+        ));
+    }
+    for (index, (section, step)) in sections.iter().zip(&spec.steps).enumerate() {
+        let message = match (&section.prompt, &step.ask) {
+            (None, Some(_)) => "this step has `ask` in lesson.toml, but no question (`### `)",
+            (Some(_), None) => "this step has a question (`### `), but no `ask` in lesson.toml",
+            _ if section.has_quote => continue,
+            _ if index == 0 && !spec.introduction => {
+                "the first step must quote a misconception (`> `)"
+            }
+            _ if index + 1 == sections.len() => "the last step must quote the takeaway (`> `)",
+            _ => continue,
+        };
+        source.error_on_line(section.line, message);
+    }
+}

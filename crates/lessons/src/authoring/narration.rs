@@ -1,0 +1,157 @@
+//! Puts events, choices and feedback into words.
+
+use highwater_core::kafka::event::Outcome;
+use highwater_core::kafka::ids::{EventId, Offset};
+use highwater_core::kafka::message::Node;
+use highwater_core::sim::waits::waits;
+use highwater_diagram::words::{Word, Words as _};
+use highwater_i18n::arg::millis;
+use highwater_i18n::because::Narrator;
+use highwater_i18n::describe::record_line;
+use highwater_i18n::waits::sentence;
+use highwater_i18n::{Arg, Text, say};
+use highwater_lab::question::{Choice, Question};
+use highwater_lab::session::RunResult;
+
+use super::feedback::offsets::offset_name;
+use super::feedback::reason::Reason;
+use super::question::{AnswerKey, Kind, Pick};
+use crate::content::{Link, TraceLine};
+use crate::query::{Mismatch, fetch};
+
+/// An event with its cause, labelled with its time.
+pub fn event(text: &Text, result: &RunResult, id: EventId) -> TraceLine {
+    let Some(event) = result.event(id) else {
+        return TraceLine::default();
+    };
+    let sentence = Narrator::new(text, &result.run).because(event);
+    let sources = sentence.links.into_iter().map(|link| Link {
+        label: link.label,
+        href: link.url,
+    });
+    TraceLine {
+        label: millis(event.at),
+        text: sentence.text,
+        sources: sources.collect(),
+    }
+}
+
+/// The question in a language. Each choice gets only its main reason; [`full_reasons`] has the rest.
+pub fn question(text: &Text, result: &RunResult, key: &AnswerKey) -> Question {
+    let choices = key.choices.iter().map(|choice| {
+        let main = choice.reasons.first().filter(|_| key.needs_reason(choice));
+        Choice {
+            label: label(text, result, &key.kind, &choice.pick),
+            reason: main
+                .map(|main| reason(text, result, main).text)
+                .unwrap_or_default(),
+        }
+    });
+    Question {
+        mode: key.mode(),
+        choices: choices.collect(),
+        solution: key.solution(),
+    }
+}
+
+/// All reasons of each choice that a reader can get wrong, labelled with the choice.
+pub fn full_reasons(text: &Text, result: &RunResult, key: &AnswerKey) -> Vec<TraceLine> {
+    let lines = key
+        .choices
+        .iter()
+        .filter(|choice| key.needs_reason(choice))
+        .map(|choice| {
+            let reasons = choice.reasons.iter().map(|one| reason(text, result, one));
+            let (sentences, sources): (Vec<_>, Vec<_>) =
+                reasons.map(|line| (line.text, line.sources)).unzip();
+            let mut sources = sources.concat();
+            sources.dedup();
+            TraceLine {
+                label: label(text, result, &key.kind, &choice.pick),
+                text: text.sentences(sentences),
+                sources,
+            }
+        });
+    lines.collect()
+}
+
+/// Checks that every wrong choice has a reason of its own.
+pub fn check_reasons(text: &Text, result: &RunResult, key: &AnswerKey) -> Result<(), Mismatch> {
+    let lines = full_reasons(text, result, key);
+    for (index, line) in lines.iter().enumerate() {
+        if line.text.is_empty() {
+            return Err(Mismatch::new(
+                &line.label,
+                "a choice that the run can explain",
+            ));
+        }
+        if let Some(other) = lines[..index].iter().find(|other| other.text == line.text) {
+            return Err(Mismatch::new(
+                &line.label,
+                format!(
+                    "a choice that is wrong for another reason than `{}`",
+                    other.label
+                ),
+            ));
+        }
+    }
+    Ok(())
+}
+
+fn reason(text: &Text, result: &RunResult, reason: &Reason) -> TraceLine {
+    let find = |number: &u64| {
+        result
+            .verdict
+            .records
+            .iter()
+            .find(|record| record.record == *number)
+    };
+    let sentence = match reason {
+        Reason::Event(id) => return event(text, result, *id),
+        Reason::Message(message) => Some(message.localized(text)),
+        Reason::Record(number) => find(number).map(|record| record_line(text, record)),
+        Reason::Wait { record, fact, at } => find(record).and_then(|verdict| {
+            let waits = waits(&result.run, verdict, *at);
+            let (_, wait) = waits.iter().find(|(missing, _)| missing == fact)?;
+            Some(sentence(text, *record, *fact, wait))
+        }),
+    };
+    TraceLine {
+        text: sentence.unwrap_or_default(),
+        ..TraceLine::default()
+    }
+}
+
+fn label(text: &Text, result: &RunResult, kind: &Kind, pick: &Pick) -> String {
+    match pick {
+        Pick::Offset(offset) => match kind {
+            Kind::Offset(query) => format!("{} {offset}", offset_name(query)),
+            _ => offset.to_string(),
+        },
+        Pick::Record(Some(record)) => format!("m{record}"),
+        Pick::Record(None) => say!(text, QuestionNone),
+        Pick::Kept => say!(text, ChoiceKept),
+        Pick::Lost => say!(text, ChoiceLost),
+        Pick::Literal(word) => response_label(text, word),
+        Pick::Event(id) => result
+            .event(*id)
+            .map(|event| Narrator::new(text, &result.run).caption(event))
+            .unwrap_or_default(),
+        Pick::Broker(Some(broker)) => Arg::Node(Node::Broker(*broker)).write(text),
+        Pick::Broker(None) => say!(text, QuestionNobody),
+    }
+}
+
+fn response_label(text: &Text, word: &str) -> String {
+    text.say(Word::Outcome(match word {
+        "ok" => Outcome::Ok(Offset(0)),
+        "no answer" => Outcome::NoAnswer,
+        "connection closed" => Outcome::ConnectionClosed,
+        "leader down" => Outcome::LeaderDown,
+        "no leader" => Outcome::NoLeader,
+        "no answer expected" => Outcome::NoAnswerExpected,
+        fetch::RECORDS => return say!(text, ChoiceRecords),
+        fetch::NO_RECORDS => return say!(text, ChoiceNoRecords),
+        _ => return word.to_owned(),
+    }))
+}

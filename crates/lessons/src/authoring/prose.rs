@@ -1,0 +1,176 @@
+//! The Markdown file of one language: `# Title`, `> Description`, then `## ` sections with at most one `### ` question.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use highwater_i18n::template::{self, Form, Piece};
+use highwater_i18n::{Locale, Text, korean, say};
+
+use super::diagnostic::{Diagnostics, Source};
+use super::markdown::{self, Marked, Terms};
+use super::numbers::{self, Allowed};
+use crate::query::{Mismatch, Value};
+
+/// What all lessons are loaded with.
+pub struct Context<'a> {
+    pub root: &'a Path,
+    pub texts: Vec<Text>,
+    pub terms: Terms,
+}
+
+/// The numbers that the prose may use.
+pub struct Facts {
+    pub claims: BTreeMap<String, Value>,
+    pub allowed: Allowed,
+}
+
+#[derive(Debug, Default)]
+pub struct Prose {
+    pub title: String,
+    pub description: String,
+    pub sections: Vec<Section>,
+    pub terms: Marked,
+}
+
+#[derive(Debug, Default)]
+pub struct Section {
+    pub line: usize,
+    pub heading: String,
+    pub body: String,
+    pub prompt: Option<String>,
+    /// The text under the question.
+    pub feedback: String,
+    pub has_quote: bool,
+}
+
+/// Loads the prose of a folder in every language. `check` reports a structure that does not fit the TOML file.
+pub fn load(
+    context: &Context<'_>,
+    slug: &str,
+    facts: &Facts,
+    toml: &mut Source,
+    check: impl Fn(&[Section], &mut Source),
+) -> BTreeMap<Locale, Prose> {
+    let load_one = |text: &Text| -> Result<_, Diagnostics> {
+        let mut source = Source::open(
+            context.root,
+            &format!("lessons/{slug}/{}.md", text.locale().folder()),
+        )?;
+        let mut prose = parse(&mut source, facts, text);
+        render(&mut prose, &context.terms, text, &mut source);
+        check(&prose.sections, &mut source);
+        source.check().map(|()| (text.locale(), prose))
+    };
+    context
+        .texts
+        .iter()
+        .filter_map(|text| toml.include(load_one(text)))
+        .collect()
+}
+
+fn parse(source: &mut Source, facts: &Facts, text: &Text) -> Prose {
+    let mut prose = Prose::default();
+    for (number, line) in (1..).zip(source.text.clone().lines()) {
+        for bare in numbers::bare(line, &facts.allowed) {
+            source.error_on_line(
+                number,
+                format!("the number `{bare}` is unchecked; add a claim and write {{its_name}}"),
+            );
+        }
+        let line = fill(line, facts, text).unwrap_or_else(|error| {
+            source.error_on_line(number, error);
+            line.to_owned()
+        });
+        let (marker, rest) = line.split_once(' ').unwrap_or_default();
+        let rest = rest.trim().to_owned();
+        match (marker, prose.sections.last_mut()) {
+            ("#", _) => prose.title = rest,
+            ("##", _) => prose.sections.push(Section {
+                line: number,
+                heading: rest,
+                ..Section::default()
+            }),
+            ("###", Some(section)) => {
+                if section.prompt.replace(rest).is_some() {
+                    source.error_on_line(number, "a step has at most one question (`### `)");
+                }
+            }
+            (_, Some(section)) => {
+                section.has_quote |= line.trim_start().starts_with('>');
+                let block = if section.prompt.is_some() {
+                    &mut section.feedback
+                } else {
+                    &mut section.body
+                };
+                block.extend([&line, "\n"]);
+            }
+            (">", None) => prose.description += &rest,
+            _ if line.trim().is_empty() => {}
+            _ => source.error_on_line(number, "text before the first step (`## `)"),
+        }
+    }
+    if prose.title.is_empty() {
+        source.error("the title is missing; expected `# Title`");
+    }
+    if prose.description.is_empty() {
+        source.error("the description is missing; expected `> One sentence.` under the title");
+    }
+    prose
+}
+
+/// Replaces the Markdown of each section with HTML.
+fn render(prose: &mut Prose, terms: &Terms, text: &Text, source: &mut Source) {
+    let (misconception, takeaway) = (say!(text, LessonMisconception), say!(text, LessonTakeaway));
+    let last = prose.sections.len().saturating_sub(1);
+    for (index, section) in prose.sections.iter_mut().enumerate() {
+        let closing = (index == last).then_some(("takeaway", takeaway.as_str()));
+        let opening = (index == 0).then_some(("misconception", misconception.as_str()));
+        let mut marked = Marked::new();
+        for (block, quote) in [
+            (&mut section.body, opening.or(closing)),
+            (&mut section.feedback, closing),
+        ] {
+            match markdown::render(block, quote, terms, &mut marked) {
+                Ok(html) => *block = html,
+                Err(error) => source.error_on_line(section.line, error),
+            }
+        }
+        prose.terms.extend(marked);
+    }
+}
+
+/// Replaces each `{claim}` with its value.
+fn fill(line: &str, facts: &Facts, text: &Text) -> Result<String, Mismatch> {
+    let (mut output, mut rest) = (String::new(), line);
+    while let Some((piece, after)) = template::next(rest) {
+        match piece {
+            Piece::Literal(literal) => output += literal,
+            Piece::Slot { name, form } => {
+                let value = facts
+                    .claims
+                    .get(name)
+                    .ok_or_else(|| Mismatch::new(name, "the name of a claim"))?;
+                let starts_line = output.trim_start_matches(['>', ' ']).is_empty();
+                output += &inflect(value, form, text);
+                // "2. It has m2" would start a list.
+                if starts_line && after.starts_with(['.', ')']) {
+                    output.push('\\');
+                }
+            }
+        }
+        rest = after;
+    }
+    Ok(output)
+}
+
+fn inflect(value: &Value, form: Form<'_>, text: &Text) -> String {
+    let word = value.localized(text);
+    match form {
+        Form::Plain | Form::Capital => word,
+        Form::Count(one, many) => if value.count() == 1 { one } else { many }.to_owned(),
+        Form::Particle(after_consonant, after_vowel) => {
+            let particle = korean::particle(&word, after_consonant, after_vowel);
+            word + particle
+        }
+    }
+}

@@ -1,0 +1,254 @@
+//! Turns a checked course into the content of its pages.
+
+use highwater_core::kafka::ids::EventId;
+use highwater_core::scenario::names;
+use highwater_i18n::headline::headline;
+use highwater_i18n::{Text, say};
+use highwater_lab::link::{self, Content};
+use highwater_lab::session::RunResult;
+
+use super::challenge::Challenge;
+use super::comparison::{self, SIDES};
+use super::course::Course;
+use super::lesson::Lesson;
+use super::narration;
+use super::outline::Row;
+use super::prose::Section;
+use super::question::{AnswerKey, Kind, Pick};
+use super::step::Step;
+use crate::content::{self, Chapter, Entry, Link, Page, Prediction, TraceLine};
+
+impl Course {
+    /// All pages of a language: the index, then each lesson and challenge in reading order.
+    pub fn pages(&self, text: &Text) -> Vec<Page> {
+        let entries: Vec<(&Row, Entry)> = self
+            .outline
+            .rows
+            .iter()
+            .filter_map(|row| Some((row, self.entry(row, text)?)))
+            .collect();
+        let mut chapters: Vec<Chapter> = Vec::new();
+        let mut pages = Vec::new();
+        for (index, (row, entry)) in entries.iter().enumerate() {
+            let chapter = self.chapter_title(row, text);
+            match chapters.last_mut() {
+                Some(last) if last.title == chapter => last.entries.push(entry.clone()),
+                _ => chapters.push(Chapter {
+                    title: chapter.clone(),
+                    entries: vec![entry.clone()],
+                }),
+            }
+            let next = next_links(entry, &entries[index + 1..], text);
+            if let Some(lesson) = self.lesson(&entry.slug) {
+                let prose = &lesson.prose[&text.locale()];
+                let needed = entries
+                    .iter()
+                    .filter(|(other, _)| row.needs.contains(&other.number));
+                let needed = needed.map(|(_, entry)| {
+                    link_to(entry, say!(text, LessonBuildsOn, name = entry.title))
+                });
+                pages.push(Page::Lesson(content::Lesson {
+                    entry: entry.clone(),
+                    chapter,
+                    steps: lesson
+                        .steps
+                        .iter()
+                        .zip(&prose.sections)
+                        .map(|(step, section)| step_content(lesson, step, section, text))
+                        .collect(),
+                    next,
+                    related: needed.chain(recording_links(lesson, text)).collect(),
+                    terms: prose.terms.clone().into_iter().collect(),
+                }));
+            } else if let Some(challenge) = self.challenge(&entry.slug) {
+                let sections = challenge.prose[&text.locale()].sections.iter();
+                pages.push(Page::Challenge(content::Challenge {
+                    entry: entry.clone(),
+                    chapter,
+                    sections: sections
+                        .map(|section| (section.heading.clone(), section.body.clone()))
+                        .collect(),
+                    rules: challenge.rules.clone(),
+                    goals: challenge
+                        .goals
+                        .iter()
+                        .map(|label| label.get(text.locale()).get_ref().clone())
+                        .collect(),
+                    parts: challenge.parts.clone(),
+                    solution: challenge.solutions[0].to_query(),
+                    next,
+                }));
+            }
+        }
+        pages.insert(0, Page::Index(chapters));
+        pages
+    }
+
+    /// Looks up a lesson.
+    pub fn lesson(&self, slug: &str) -> Option<&Lesson> {
+        self.lessons.iter().find(|lesson| lesson.slug == slug)
+    }
+
+    /// Looks up a challenge.
+    pub fn challenge(&self, slug: &str) -> Option<&Challenge> {
+        self.challenges
+            .iter()
+            .find(|challenge| challenge.slug == slug)
+    }
+
+    fn entry(&self, row: &Row, text: &Text) -> Option<Entry> {
+        let slug = row.slug.get_ref();
+        let (prose, steps) = match self.lesson(slug) {
+            Some(lesson) => (&lesson.prose, lesson.steps.len()),
+            None => (&self.challenge(slug)?.prose, 0),
+        };
+        let prose = &prose[&text.locale()];
+        Some(Entry {
+            slug: slug.clone(),
+            title: prose.title.clone(),
+            description: prose.description.clone(),
+            minutes: row.minutes,
+            steps,
+            core: row.core,
+        })
+    }
+
+    fn chapter_title(&self, row: &Row, text: &Text) -> String {
+        let index = row.chapter(&self.outline.chapters);
+        match self.outline.chapters.get(index) {
+            Some(chapter) => say!(
+                text,
+                CourseChapter,
+                n = index + 1,
+                name = *chapter.title.get(text.locale()).get_ref()
+            ),
+            None => say!(text, NavLessons),
+        }
+    }
+}
+
+fn link_to(entry: &Entry, label: String) -> Link {
+    Link {
+        label,
+        href: format!("../{}/", entry.slug),
+    }
+}
+
+fn next_links(current: &Entry, later: &[(&Row, Entry)], text: &Text) -> Vec<Link> {
+    let core = later.iter().find(|(_, entry)| current.core && entry.core);
+    let core =
+        core.map(|(_, entry)| link_to(entry, say!(text, LessonNextCore, name = entry.title)));
+    let next = later
+        .first()
+        .map(|(_, entry)| link_to(entry, say!(text, LessonNextUp, name = entry.title)));
+    let index = Link {
+        label: say!(text, LessonAll),
+        href: "../".to_owned(),
+    };
+    let mut links: Vec<Link> = [core, next, Some(index)].into_iter().flatten().collect();
+    links.dedup_by(|a, b| a.href == b.href);
+    links
+}
+
+fn recording_links(lesson: &Lesson, text: &Text) -> impl Iterator<Item = Link> {
+    lesson.recordings.iter().map(|(id, version)| {
+        let query = link::write(&link::View {
+            content: Content::Recording(id.clone()),
+            language: Some(text.locale().folder().to_owned()),
+            ..link::View::default()
+        });
+        Link {
+            label: say!(text, LessonRecording, version = *version, name = *id),
+            href: format!("../../../?{}", query.trim_start_matches('?')),
+        }
+    })
+}
+
+fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) -> content::Step {
+    let result: &RunResult = &lesson.runs[&step.show[0]];
+    let mut trace = events(lesson, step, &step.because, text);
+    let captions = if let [_, second] = &step.show[..] {
+        let runs = [result, &lesson.runs[second]];
+        trace.extend(comparison::differences(runs, step.scene.record, text));
+        let names = comparison::names(&lesson.titles, &step.show, runs, text.locale());
+        let caption = |side: usize| {
+            format!(
+                "{}: {} → {}",
+                SIDES[side],
+                names[side],
+                headline(text, &runs[side].verdict).title
+            )
+        };
+        vec![caption(0), caption(1)]
+    } else {
+        settings_caption(result, text)
+            .filter(|_| step.scene.narrate)
+            .into_iter()
+            .collect()
+    };
+    let prediction = step.question.as_ref().map(|key| Prediction {
+        prompt: section.prompt.clone().unwrap_or_default(),
+        question: narration::question(text, result, key),
+        hw_choices: hw_choices(step, key, result),
+        feedback_html: section.feedback.clone(),
+        trace: [
+            events(lesson, step, &key.because, text),
+            narration::full_reasons(text, result, key),
+        ]
+        .concat(),
+    });
+    content::Step {
+        heading: section.heading.clone(),
+        body_html: section.body.clone(),
+        scene: step.scene.clone(),
+        captions,
+        trace,
+        prediction,
+    }
+}
+
+fn events(
+    lesson: &Lesson,
+    step: &Step,
+    events: &[(String, EventId)],
+    text: &Text,
+) -> Vec<TraceLine> {
+    let lines = events.iter().map(|(run, id)| {
+        let line = narration::event(text, &lesson.runs[run], *id);
+        match step.show.iter().position(|shown| shown == run) {
+            Some(side) if step.show.len() == 2 => TraceLine {
+                label: format!("{} · {}", SIDES[side], line.label),
+                ..line
+            },
+            _ => line,
+        }
+    });
+    lines.collect()
+}
+
+fn settings_caption(result: &RunResult, text: &Text) -> Option<String> {
+    let settings = names::entries(&result.run.scenario.settings);
+    // The latency only spreads the events out.
+    let relevant = settings.iter().filter(|(name, _)| *name != "link.latency");
+    let list: Vec<String> = relevant
+        .map(|(name, value)| format!("`{name}={value}`"))
+        .collect();
+    (!list.is_empty()).then(|| say!(text, LessonSettings, list = list.join(" ")))
+}
+
+fn hw_choices(step: &Step, key: &AnswerKey, result: &RunResult) -> Vec<u64> {
+    let leader = result
+        .run
+        .at(step.scene.pause.into())
+        .cluster()
+        .controller
+        .partition
+        .leader;
+    let draggable = step.scene.spoilers.is_empty()
+        && leader.is_some_and(|id| key.kind == Kind::Offset(format!("hw of {id}")));
+    let offsets = key.choices.iter().filter_map(|choice| match choice.pick {
+        Pick::Offset(offset) if draggable => Some(offset),
+        _ => None,
+    });
+    offsets.collect()
+}

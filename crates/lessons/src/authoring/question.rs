@@ -1,0 +1,430 @@
+//! Computes the choices and the solution of a lesson's question from its run.
+//!
+//! Saved answers are choice indices, so the order of the choices must stay as it is.
+
+use highwater_core::kafka::error::KafkaError;
+use highwater_core::kafka::ids::{BrokerId, EventId};
+use highwater_core::sim::{Instant, RecordVerdict};
+use highwater_diagram::columns::Columns;
+use highwater_diagram::view::Panel;
+use highwater_lab::question::Mode;
+use highwater_lab::session::RunResult;
+use toml::Spanned;
+
+use super::claim::{self, Runs};
+use super::diagnostic::Source;
+use super::feedback::reason::{self, Reason};
+use super::spec::{Ask, Expression};
+use crate::query::eval::{self, OUTCOMES, has_fact, outcome_word};
+use crate::query::{Mismatch, Value, anchor, fetch};
+
+/// What a question asks for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// The offset that this query returns.
+    Offset(String),
+    Record,
+    Fate,
+    /// The response to a produce request.
+    Answer,
+    /// The response to a fetch.
+    Reply,
+    Order,
+    Broker,
+    Brokers,
+    Value,
+}
+
+/// The meaning of a choice.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Pick {
+    Offset(u64),
+    Record(Option<u64>),
+    Kept,
+    Lost,
+    /// A response or a number, as written in `among`.
+    Literal(String),
+    Event(EventId),
+    Broker(Option<BrokerId>),
+}
+
+pub struct Candidate {
+    pub pick: Pick,
+    correct: bool,
+    /// The feedback for a reader who gets it wrong.
+    pub reasons: Vec<Reason>,
+}
+
+/// A question's choices and solution, in no particular language.
+pub struct AnswerKey {
+    pub kind: Kind,
+    pub run: String,
+    /// The instant that the question is about.
+    pub at: Instant,
+    /// How much of the run is shown after the answer.
+    pub reveal: Instant,
+    pub because: Vec<(String, EventId)>,
+    pub choices: Vec<Candidate>,
+}
+
+impl AnswerKey {
+    pub fn mode(&self) -> Mode {
+        match self.kind {
+            Kind::Order => Mode::Order,
+            Kind::Brokers => Mode::Many,
+            _ => Mode::One,
+        }
+    }
+
+    pub fn solution(&self) -> Vec<usize> {
+        let mut solution: Vec<usize> = (0..self.choices.len())
+            .filter(|index| self.choices[*index].correct)
+            .collect();
+        solution.sort_by_key(|index| match self.choices[*index].pick {
+            Pick::Event(id) => Some(id),
+            _ => None,
+        });
+        solution
+    }
+
+    /// Whether a reader can get this choice wrong.
+    pub fn needs_reason(&self, choice: &Candidate) -> bool {
+        self.mode() != Mode::One || !choice.correct
+    }
+
+    /// The timeline that shows the answer.
+    pub fn panel(&self) -> Panel {
+        match &self.kind {
+            Kind::Offset(query) if query == "consumer_end" || query.starts_with("lso") => {
+                Panel::Visibility
+            }
+            Kind::Reply => Panel::Visibility,
+            Kind::Record | Kind::Fate | Kind::Answer => Panel::Acks,
+            _ => Panel::Lag,
+        }
+    }
+}
+
+/// Resolves `[step.ask]` for a step that shows `default_run` up to `until`.
+pub fn resolve(
+    table: &Spanned<Ask>,
+    runs: &Runs,
+    default_run: &str,
+    until: Option<Instant>,
+    source: &mut Source,
+) -> Option<AnswerKey> {
+    let ask = table.get_ref();
+    let run = ask
+        .run
+        .as_ref()
+        .map(|name| name.get_ref().as_str())
+        .filter(|name| !name.is_empty())
+        .unwrap_or(default_run);
+    let result = source.take(table, claim::run(runs, run))?;
+    let [at, reveal] = [&ask.at, &ask.reveal].map(|expression| match expression {
+        Some(expression) => source.take(expression, anchor::instant(result, expression.get_ref())),
+        None => Some(result.run.end()),
+    });
+    let (at, reveal) = (at?, reveal?);
+    let until = source.take(table, until.ok_or("a step with a question needs `until`"))?;
+    let (kind, choices, decided) = Builder {
+        result,
+        at,
+        among: &ask.among,
+    }
+    .build(table, source)?;
+    if decided <= until {
+        source.error_at(
+            table,
+            "the answer is shown before it is asked; make `until` earlier",
+        );
+    }
+    if reveal < decided {
+        source.error_at(table, "`reveal` ends before the answer happens");
+    }
+    let because = claim::events(&ask.because, runs, run, source);
+    let key = AnswerKey {
+        kind,
+        run: run.to_owned(),
+        at: at.max(decided),
+        reveal,
+        because,
+        choices,
+    };
+    if key.mode() == Mode::One && key.solution().len() != 1 {
+        source.error_at(
+            table,
+            format!(
+                "{} choices are correct, expected exactly one",
+                key.solution().len()
+            ),
+        );
+        return None;
+    }
+    Some(key)
+}
+
+/// The kind, the choices, and the instant at which the run shows the answer.
+type Built = (Kind, Vec<Candidate>, Instant);
+
+struct Builder<'a> {
+    result: &'a RunResult,
+    at: Instant,
+    among: &'a [Expression],
+}
+
+fn candidate(pick: Pick, correct: bool, reasons: Vec<Reason>) -> Candidate {
+    Candidate {
+        pick,
+        correct,
+        reasons,
+    }
+}
+
+impl Builder<'_> {
+    fn build(&self, table: &Spanned<Ask>, source: &mut Source) -> Option<Built> {
+        let ask = table.get_ref();
+        let mut kind = |field: &Option<Expression>,
+                        build: fn(&Self, &str) -> Result<Built, Mismatch>| {
+            field
+                .as_ref()
+                .map(|field| source.take(field, build(self, field.get_ref())))
+        };
+        let kinds = [
+            kind(&ask.offset, Self::offset),
+            kind(&ask.record, Self::record),
+            kind(&ask.fate, Self::fate),
+            kind(&ask.answer, Self::answer),
+            kind(&ask.broker, Self::broker),
+            kind(&ask.brokers, Self::brokers),
+            kind(&ask.value, Self::number),
+            ask.order
+                .as_ref()
+                .map(|events| source.take(table, self.order(events))),
+        ];
+        let mut given: Vec<_> = kinds.into_iter().flatten().collect();
+        if given.len() != 1 {
+            source.error_at(table, "a question has exactly one of offset, record, fate, answer, order, broker, brokers and value");
+            return None;
+        }
+        given.pop()?
+    }
+
+    fn offset(&self, query: &str) -> Result<Built, Mismatch> {
+        let Value::Number(actual) = eval::value(self.result, self.at, query)? else {
+            return Err(Mismatch::new(query, "a query for an offset"));
+        };
+        let columns = Columns::new(&[&self.result.run], true);
+        let first = columns.list().first().map(|column| column.from.0);
+        let offsets = first
+            .into_iter()
+            .chain(columns.list().iter().map(|column| column.to.0));
+        let choices = offsets.map(|guess| {
+            let reasons = (guess != actual)
+                .then(|| reason::offset(self.result, self.at, query, guess, actual));
+            candidate(
+                Pick::Offset(guess),
+                guess == actual,
+                reasons.unwrap_or_default(),
+            )
+        });
+        Ok((Kind::Offset(query.to_owned()), choices.collect(), self.at))
+    }
+
+    fn record(&self, fact: &str) -> Result<Built, Mismatch> {
+        let records: Vec<&RecordVerdict> = match self.among {
+            [] => self.result.verdict.records.iter().collect(),
+            names => names
+                .iter()
+                .map(|name| anchor::record(self.result, name.get_ref()))
+                .collect::<Result<_, _>>()?,
+        };
+        if !eval::FACTS.contains(&fact) {
+            return Err(Mismatch::new(fact, eval::FACTS.join(", ")));
+        }
+        let holds = |record: &RecordVerdict| has_fact(record, fact, self.at.at);
+        let actual = records.iter().find(|record| holds(record));
+        let event = actual.and_then(|record| reason::event_of_fact(record, fact));
+        let proof = Vec::from_iter(event.map(Reason::Event));
+        let choices = records.iter().map(|record| {
+            let reasons = [
+                reason::fact(self.result, record, fact, self.at),
+                proof.clone(),
+            ]
+            .concat();
+            candidate(Pick::Record(Some(record.record)), holds(record), reasons)
+        });
+        let none = candidate(Pick::Record(None), actual.is_none(), proof.clone());
+        let decided = event.map_or(self.at, |event| self.result.run.after(event));
+        Ok((Kind::Record, choices.chain([none]).collect(), decided))
+    }
+
+    fn fate(&self, name: &str) -> Result<Built, Mismatch> {
+        let record = anchor::record(self.result, name)?;
+        let (reasons, decided) = match record.lost {
+            Some(since) => (
+                vec![Reason::Event(since.event)],
+                self.result.run.after(since.event),
+            ),
+            None if record.in_final_log => {
+                let committed = record.committed.map(|since| Reason::Event(since.event));
+                let reasons = [
+                    reason::led_since(self.result, record),
+                    committed,
+                    Some(Reason::Record(record.record)),
+                ];
+                (
+                    reasons.into_iter().flatten().collect(),
+                    self.result.run.end(),
+                )
+            }
+            None => return Err(Mismatch::new(name, "a record that is either kept or lost")),
+        };
+        let lost = record.lost.is_some();
+        let choices = vec![
+            candidate(Pick::Kept, !lost, reasons.clone()),
+            candidate(Pick::Lost, lost, reasons),
+        ];
+        Ok((Kind::Fate, choices, decided))
+    }
+
+    fn answer(&self, name: &str) -> Result<Built, Mismatch> {
+        if name.starts_with("step ") {
+            return self.reply(name);
+        }
+        let record = anchor::record(self.result, name)?;
+        let (outcome, since) = record
+            .last_outcome
+            .ok_or_else(|| Mismatch::new(name, "a record with an outcome"))?;
+        let choices = self.literals(outcome_word(outcome), |word| {
+            check_response(word, &OUTCOMES)?;
+            Ok(reason::answer(self.result, record, since.event, word))
+        })?;
+        Ok((Kind::Answer, choices, self.result.run.after(since.event)))
+    }
+
+    fn reply(&self, step: &str) -> Result<Built, Mismatch> {
+        let reply = fetch::answered(self.result, step)
+            .and_then(|event| Some((event, fetch::reply(event)?)));
+        let (event, actual) = reply.ok_or_else(|| Mismatch::new(step, "a `consume` step"))?;
+        let choices = self.literals(actual, |word| {
+            check_response(word, &[fetch::RECORDS, fetch::NO_RECORDS, "no leader"])?;
+            Ok(reason::reply(self.result, event, word))
+        })?;
+        Ok((Kind::Reply, choices, self.result.run.after(event.id)))
+    }
+
+    fn number(&self, query: &str) -> Result<Built, Mismatch> {
+        let Value::Number(actual) = eval::value(self.result, self.at, query)? else {
+            return Err(Mismatch::new(query, "a query for a number"));
+        };
+        let choices = self.literals(&actual.to_string(), |word| {
+            let guess = word.parse().map_err(|_| Mismatch::new(word, "a number"))?;
+            Ok(reason::number(self.result, self.at, query, guess, actual))
+        })?;
+        Ok((Kind::Value, choices, self.at))
+    }
+
+    /// The choices listed in `among`.
+    fn literals(
+        &self,
+        actual: &str,
+        reasons: impl Fn(&str) -> Result<Vec<Reason>, Mismatch>,
+    ) -> Result<Vec<Candidate>, Mismatch> {
+        let words: Vec<&str> = self
+            .among
+            .iter()
+            .map(|word| word.get_ref().as_str())
+            .collect();
+        if !words.contains(&actual) {
+            return Err(Mismatch::new(
+                words.join(", "),
+                format!("`among` to include the answer, `{actual}`"),
+            ));
+        }
+        words
+            .into_iter()
+            .map(|word| {
+                Ok(candidate(
+                    Pick::Literal(word.to_owned()),
+                    word == actual,
+                    reasons(word)?,
+                ))
+            })
+            .collect()
+    }
+
+    fn order(&self, events: &[Expression]) -> Result<Built, Mismatch> {
+        let names: Vec<&str> = events
+            .iter()
+            .map(|event| event.get_ref().as_str())
+            .collect();
+        let ids = names
+            .iter()
+            .map(|name| anchor::event(self.result, name))
+            .collect::<Result<Vec<_>, _>>()?;
+        let mut sorted = ids.clone();
+        sorted.sort();
+        sorted.dedup();
+        if sorted.len() < ids.len().max(3) || sorted == ids {
+            return Err(Mismatch::new(
+                names.join(", "),
+                "three or more different events, shuffled",
+            ));
+        }
+        let choices = ids.iter().map(|id| {
+            let preceding = sorted.iter().rfind(|other| *other < id);
+            let reasons = [id]
+                .into_iter()
+                .chain(preceding)
+                .copied()
+                .map(Reason::Event);
+            candidate(Pick::Event(*id), true, reasons.collect())
+        });
+        // The second event reveals which one came first.
+        Ok((
+            Kind::Order,
+            choices.collect(),
+            self.result.run.after(sorted[1]),
+        ))
+    }
+
+    fn broker(&self, query: &str) -> Result<Built, Mismatch> {
+        let Value::Broker(actual) = eval::value(self.result, self.at, query)? else {
+            return Err(Mismatch::new(query, "`leader`"));
+        };
+        let replicas = self.result.run.scenario.settings.replicas.iter().copied();
+        let choices = replicas.map(Some).chain([None]).map(|pick| {
+            candidate(
+                Pick::Broker(pick),
+                pick == actual,
+                reason::leader(self.result, self.at, pick, actual),
+            )
+        });
+        Ok((Kind::Broker, choices.collect(), self.at))
+    }
+
+    fn brokers(&self, query: &str) -> Result<Built, Mismatch> {
+        let Value::Brokers(actual) = eval::value(self.result, self.at, query)? else {
+            return Err(Mismatch::new(query, "`isr` or `elr`"));
+        };
+        let choices = self.result.run.scenario.settings.replicas.iter().map(|id| {
+            candidate(
+                Pick::Broker(Some(*id)),
+                actual.contains(*id),
+                reason::member(self.result, self.at, query, *id),
+            )
+        });
+        Ok((Kind::Brokers, choices.collect(), self.at))
+    }
+}
+
+fn check_response(word: &str, others: &[&str]) -> Result<(), Mismatch> {
+    if others.contains(&word) || KafkaError::from_name(word).is_some() {
+        return Ok(());
+    }
+    Err(Mismatch::new(
+        word,
+        format!("a Kafka error, {}", others.join(", ")),
+    ))
+}

@@ -1,0 +1,86 @@
+//! The schema of `lesson.toml`. `lessons/README.md` documents each field.
+
+use std::collections::BTreeMap;
+
+use highwater_i18n::Locale;
+use serde::Deserialize;
+use toml::Spanned;
+
+use crate::scene::View;
+
+/// An expression with its position, for error messages.
+pub type Expression = Spanned<String>;
+
+/// A text in every language.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Translated {
+    en: Expression,
+    ko: Expression,
+    zh: Expression,
+}
+
+impl Translated {
+    pub fn get(&self, locale: Locale) -> &Expression {
+        match locale {
+            Locale::En => &self.en,
+            Locale::Ko => &self.ko,
+            Locale::Zh => &self.zh,
+        }
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Lesson {
+    pub runs: BTreeMap<String, Expression>,
+    #[serde(default)]
+    pub names: Vec<String>,
+    #[serde(default)]
+    pub recorded: Vec<Expression>,
+    #[serde(default)]
+    pub title: BTreeMap<String, Translated>,
+    #[serde(default)]
+    pub claims: BTreeMap<String, Expression>,
+    /// An introduction has no misconception to quote.
+    #[serde(default)]
+    pub introduction: bool,
+    pub parts: Option<Expression>,
+    #[serde(rename = "step")]
+    pub steps: Vec<Step>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Step {
+    pub show: Option<Expression>,
+    pub from: Option<Expression>,
+    pub until: Option<Expression>,
+    pub select: Option<Expression>,
+    pub panel: Option<Expression>,
+    pub views: Option<Spanned<Vec<View>>>,
+    pub parts: Option<Expression>,
+    pub narrate: Option<bool>,
+    pub because: Vec<Expression>,
+    pub ask: Option<Spanned<Ask>>,
+}
+
+/// A question. It has exactly one of the fields from `offset` to `value`.
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Ask {
+    pub offset: Option<Expression>,
+    pub record: Option<Expression>,
+    pub fate: Option<Expression>,
+    pub answer: Option<Expression>,
+    pub order: Option<Vec<Expression>>,
+    pub broker: Option<Expression>,
+    pub brokers: Option<Expression>,
+    pub value: Option<Expression>,
+    pub among: Vec<Expression>,
+    pub run: Option<Expression>,
+    pub at: Option<Expression>,
+    pub reveal: Option<Expression>,
+    pub hide: Option<Expression>,
+    pub because: Vec<Expression>,
+}

@@ -1,0 +1,156 @@
+//! Challenges: the learner chooses settings and actions, and any run that meets the goals is a solution.
+
+use highwater_core::scenario::value::{Action, Scenario};
+use highwater_core::scenario::{names, parse};
+use highwater_core::sim::Instant;
+use highwater_lab::link::query::{encode, parameters};
+use highwater_lab::link::tracking::is_tracking;
+use highwater_lab::session::RunResult;
+use serde::{Deserialize, Serialize};
+
+use crate::query::{self, Mismatch};
+
+/// The controls and goals of a challenge.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Rules {
+    /// The script that runs before the learner's first move.
+    pub script: String,
+    /// The settings that the learner may change, with their allowed values.
+    pub settings: Vec<(String, Vec<String>)>,
+    /// The actions that the learner may take, as a script writes them.
+    pub actions: Vec<String>,
+    /// The most actions in an attempt.
+    pub max_moves: usize,
+    /// The script lines that follow every move.
+    pub after_move: Vec<String>,
+    /// The conditions that must hold at the last step.
+    pub goals: Vec<String>,
+}
+
+/// The learner's choices.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Attempt {
+    /// Changed settings: name and value.
+    pub settings: Vec<(String, String)>,
+    /// Actions in order.
+    pub moves: Vec<String>,
+}
+
+impl Attempt {
+    /// Changes a setting.
+    pub fn set(&mut self, name: &str, value: &str) {
+        self.settings.retain(|(other, _)| other != name);
+        self.settings.push((name.to_owned(), value.to_owned()));
+    }
+
+    /// The query of a link to this attempt. It spells the moves out, so it survives a reordering of the actions.
+    pub fn to_query(&self) -> String {
+        let settings = self
+            .settings
+            .iter()
+            .map(|(name, value)| (name.as_str(), value));
+        let mut query = String::new();
+        for (name, value) in settings.chain(self.moves.iter().map(|action| ("do", action))) {
+            query.push(if query.is_empty() { '?' } else { '&' });
+            encode(&mut query, &format!("{name}={value}"));
+        }
+        query
+    }
+}
+
+impl Rules {
+    /// Reads a link's attempt. Parts that break the rules are left out and reported.
+    pub fn read_attempt(&self, query: &str) -> (Attempt, Vec<Mismatch>) {
+        let (mut attempt, mut errors) = (Attempt::default(), Vec::new());
+        for parameter in parameters(query) {
+            let mut next = attempt.clone();
+            match parameter.name.as_str() {
+                "embed" | "theme" | "lang" => {}
+                name if is_tracking(name) => {}
+                "do" => next.moves.push(parameter.value),
+                name => next.set(name, &parameter.value),
+            }
+            match self.allow(&next) {
+                Ok(()) => attempt = next,
+                Err(error) => errors.push(error),
+            }
+        }
+        (attempt, errors)
+    }
+
+    /// Its errors list the alternatives without prose, because the page shows them in every language.
+    fn allow(&self, attempt: &Attempt) -> Result<(), Mismatch> {
+        for (name, value) in &attempt.settings {
+            let Some((_, values)) = self.settings.iter().find(|(other, _)| other == name) else {
+                let known: Vec<&str> = self
+                    .settings
+                    .iter()
+                    .map(|(name, _)| name.as_str())
+                    .chain(["do"])
+                    .collect();
+                return Err(Mismatch::new(name, known.join(", ")));
+            };
+            if !values.contains(value) {
+                return Err(Mismatch::new(format!("{name}={value}"), values.join(", ")));
+            }
+        }
+        if attempt.moves.len() > self.max_moves {
+            return Err(Mismatch::new(
+                format!("{} × do", attempt.moves.len()),
+                format!("≤ {}", self.max_moves),
+            ));
+        }
+        match attempt
+            .moves
+            .iter()
+            .find(|action| !self.actions.contains(action))
+        {
+            Some(action) => Err(Mismatch::new(action, self.actions.join(", "))),
+            None => Ok(()),
+        }
+    }
+
+    /// The scenario of an attempt.
+    pub fn scenario(&self, attempt: &Attempt) -> Result<Scenario, Mismatch> {
+        self.allow(attempt)?;
+        let mut script = self.script.clone();
+        for action in &attempt.moves {
+            script += &format!("\nafter 10ms {action}\n{}", self.after_move.join("\n"));
+        }
+        let mut scenario = parse(&script).map_err(|errors| {
+            let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
+            Mismatch::new(
+                attempt.moves.join(", "),
+                format!("valid steps ({})", errors.join("; ")),
+            )
+        })?;
+        for (name, value) in &attempt.settings {
+            names::set(&mut scenario.settings, name, value).map_err(|error| {
+                Mismatch::new(
+                    format!("{name}={value}"),
+                    format!("a valid setting ({error})"),
+                )
+            })?;
+        }
+        Ok(scenario)
+    }
+
+    /// Parses one of [`Rules::actions`].
+    pub fn action(&self, action: &str) -> Option<Action> {
+        let mut scenario = parse(&format!("{}\nthen {action}", self.script)).ok()?;
+        scenario.steps.pop().map(|step| step.action)
+    }
+
+    /// Which goals a run meets. A goal about a record that was never sent is not met, and a cut-off run meets none.
+    pub fn grade(&self, result: &RunResult) -> Vec<bool> {
+        let met = |goal: &String| {
+            !result.run.cut_off && query::holds(result, present(result), goal) == Ok(true)
+        };
+        self.goals.iter().map(met).collect()
+    }
+}
+
+/// The instant at which the cluster waits for the next move: the last step of the script.
+pub fn present(result: &RunResult) -> Instant {
+    result.settle(result.times.last().copied().unwrap_or_default())
+}

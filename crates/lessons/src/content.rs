@@ -1,0 +1,143 @@
+//! The content of a course page in one language. The build renders it and embeds it in the page for the app.
+//!
+//! Fields that end in `_html` hold rendered Markdown. Titles, headings and prompts may have `code` in backticks.
+
+use highwater_lab::question::Question;
+use serde::{Deserialize, Serialize};
+
+use crate::challenge::Rules;
+use crate::scene::Scene;
+
+/// A page under `lessons/`.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub enum Page {
+    /// The index.
+    Index(Vec<Chapter>),
+    /// A lesson.
+    Lesson(Lesson),
+    /// A challenge.
+    Challenge(Challenge),
+}
+
+/// A chapter of the index.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Chapter {
+    /// Its title with its number.
+    pub title: String,
+    /// Its lessons and challenges.
+    pub entries: Vec<Entry>,
+}
+
+/// The summary of a lesson or challenge.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Entry {
+    /// The name of its folder.
+    pub slug: String,
+    /// Its title.
+    pub title: String,
+    /// One sentence about it.
+    pub description: String,
+    /// The estimated duration.
+    pub minutes: usize,
+    /// The number of steps; 0 for a challenge.
+    pub steps: usize,
+    /// Whether it is on the core path.
+    pub core: bool,
+}
+
+impl Entry {
+    /// Whether it is a challenge.
+    pub fn is_challenge(&self) -> bool {
+        self.steps == 0
+    }
+}
+
+/// A labelled link.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Link {
+    /// Its text.
+    pub label: String,
+    /// An absolute URL, or one relative to the page.
+    pub href: String,
+}
+
+/// A lesson.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Lesson {
+    /// Its summary.
+    pub entry: Entry,
+    /// The title of its chapter.
+    pub chapter: String,
+    /// Its steps; at least one.
+    pub steps: Vec<Step>,
+    /// Where to go next, the recommended page first.
+    pub next: Vec<Link>,
+    /// Prerequisite lessons, and recordings of real clusters that show the same.
+    pub related: Vec<Link>,
+    /// The glossary terms in its prose: id and wording.
+    pub terms: Vec<(String, String)>,
+}
+
+/// A step of a lesson.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Step {
+    /// Its heading.
+    pub heading: String,
+    /// Its text.
+    pub body_html: String,
+    /// What it plays.
+    pub scene: Scene,
+    /// The settings that differ from the lab's; for two runs, the name and outcome of each.
+    pub captions: Vec<String>,
+    /// The events behind the text.
+    pub trace: Vec<TraceLine>,
+    /// Its question.
+    pub prediction: Option<Prediction>,
+}
+
+/// The question of a step.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Prediction {
+    /// Its wording.
+    pub prompt: String,
+    /// The choices and the solution.
+    pub question: Question,
+    /// If it asks for the leader's HW, the offset of each choice, so that dragging the marker can choose.
+    pub hw_choices: Vec<u64>,
+    /// The author's explanation.
+    pub feedback_html: String,
+    /// The events behind the solution, and why each other choice is wrong.
+    pub trace: Vec<TraceLine>,
+}
+
+/// A sentence about the run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TraceLine {
+    /// The run, choice or time that it is about. May be empty.
+    pub label: String,
+    /// What happened and why.
+    pub text: String,
+    /// The rule in Kafka's source or in a KIP.
+    pub sources: Vec<Link>,
+}
+
+/// A challenge.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Challenge {
+    /// Its summary.
+    pub entry: Entry,
+    /// The title of its chapter.
+    pub chapter: String,
+    /// The task, then each hint, then the explanation for those who solved it: heading and rendered Markdown.
+    pub sections: Vec<(String, String)>,
+    /// The controls and goals.
+    pub rules: Rules,
+    /// The wording of each goal.
+    pub goals: Vec<String>,
+    /// The parts of the cluster view to show; empty for all.
+    pub parts: Vec<String>,
+    /// The reference solution, as a query string.
+    pub solution: String,
+    /// Where to go next.
+    pub next: Vec<Link>,
+}

@@ -1,0 +1,112 @@
+//! The reader's progress, stored as `{slug: {seen: [1], done: true, picks: {"3": ["0"] | "shown"}}}`.
+//!
+//! It stays untyped JSON so that one damaged or unknown field never costs the reader the rest.
+
+use highwater_lab::question::{Question, Response};
+use serde_json::{Map, Value};
+
+use crate::content::Entry;
+
+/// The key in `localStorage`.
+pub const STORAGE_KEY: &str = "highwater.lessons";
+
+/// The progress of all lessons and challenges.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Progress(Value);
+
+impl Progress {
+    /// Reads stored progress. Anything unreadable counts as not started.
+    pub fn read(json: &str) -> Progress {
+        Progress(serde_json::from_str(json).unwrap_or_default())
+    }
+
+    /// The text to store.
+    pub fn to_json(&self) -> String {
+        self.0.to_string()
+    }
+
+    /// Whether a lesson is finished, or a challenge solved.
+    pub fn is_done(&self, slug: &str) -> bool {
+        self.0[slug]["done"] == true
+    }
+
+    /// The steps that were opened, the most recent one last.
+    pub fn seen(&self, slug: &str) -> Vec<usize> {
+        let steps = self.0[slug]["seen"].as_array().into_iter().flatten();
+        steps
+            .filter_map(|step| step.as_u64()?.try_into().ok())
+            .collect()
+    }
+
+    /// The saved response to a step's question, if it fits that question.
+    pub fn response(&self, slug: &str, step: usize, question: &Question) -> Option<Response> {
+        let saved = &self.0[slug]["picks"][step.to_string()];
+        if saved == "shown" {
+            return Some(Response::Revealed);
+        }
+        let picks: Option<Vec<usize>> = saved
+            .as_array()?
+            .iter()
+            .map(|pick| pick.as_str()?.parse().ok())
+            .collect();
+        picks
+            .filter(|picks| question.accepts(picks))
+            .map(Response::Picked)
+    }
+
+    /// Records that a step was opened, and makes its lesson the current one.
+    pub fn visit(&mut self, slug: &str, step: usize) {
+        let mut seen = self.seen(slug);
+        seen.retain(|other| *other != step);
+        seen.push(step);
+        for lesson in object(&mut self.0).values_mut() {
+            object(lesson).remove("current");
+        }
+        *self.field(slug, "seen") = seen.into();
+        *self.field(slug, "current") = true.into();
+    }
+
+    /// Marks a lesson as finished, or a challenge as solved.
+    pub fn finish(&mut self, slug: &str) {
+        *self.field(slug, "done") = true.into();
+    }
+
+    /// Saves a response, or forgets it for `None`.
+    pub fn respond(&mut self, slug: &str, step: usize, response: Option<&Response>) {
+        let (saved, step) = (object(self.field(slug, "picks")), step.to_string());
+        match response {
+            Some(Response::Picked(picks)) => {
+                saved.insert(step, picks.iter().map(usize::to_string).collect())
+            }
+            Some(Response::Revealed) => saved.insert(step, "shown".into()),
+            None => saved.remove(&step),
+        };
+    }
+
+    /// Where "continue" leads: the current lesson, another started one, the core path, then the rest.
+    pub fn resume<'a>(&self, entries: &'a [Entry]) -> Option<(&'a Entry, usize)> {
+        let unfinished = entries.iter().filter(|entry| !self.is_done(&entry.slug));
+        let entry = unfinished.min_by_key(|entry| {
+            let current = self.0[&entry.slug]["current"] == true;
+            (!current, self.seen(&entry.slug).is_empty(), !entry.core)
+        })?;
+        let step = self
+            .seen(&entry.slug)
+            .pop()
+            .filter(|step| (1..=entry.steps).contains(step));
+        Some((entry, step.unwrap_or(1)))
+    }
+
+    fn field(&mut self, slug: &str, name: &str) -> &mut Value {
+        let lesson = object(&mut self.0).entry(slug).or_insert(Value::Null);
+        object(lesson).entry(name).or_insert(Value::Null)
+    }
+}
+
+/// The value as an object. Any other value is replaced by an empty one.
+fn object(value: &mut Value) -> &mut Map<String, Value> {
+    if !value.is_object() {
+        *value = Value::Object(Map::new());
+    }
+    value.as_object_mut().expect("it was made an object above")
+}

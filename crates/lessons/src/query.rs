@@ -1,0 +1,13 @@
+//! The expression language of claims, questions and challenge goals. See `lessons/README.md`.
+
+pub mod anchor;
+mod condition;
+pub mod eval;
+pub mod fetch;
+mod mismatch;
+mod operator;
+mod value;
+
+pub use condition::holds;
+pub use mismatch::Mismatch;
+pub use value::Value;

@@ -1,0 +1,261 @@
+//! Names for the instants and events of a run: `m3.acknowledged`, `step 4`, `leader 2`, `530ms`.
+
+use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Millis, Offset};
+use highwater_core::scenario::time;
+use highwater_core::sim::{Instant, RecordVerdict};
+use highwater_lab::session::RunResult;
+
+use super::mismatch::Mismatch;
+
+const FORMS: &str = "a time such as `530ms`, `start`, `end`, `step N`, `mN.sent`, `mN.appended`, `mN.appended@BROKER`, \
+     `mN.noted@BROKER`, `mN.known@BROKER`, `mN.read`, `mN.answered`, `mN.acknowledged`, `mN.committed`, `mN.visible`, `mN.lost`, `leader BROKER`, \
+     `isr BROKERS`, `elr BROKERS`, `stopped BROKER`, `started BROKER`, `fenced BROKER`, `unfenced BROKER`, \
+     `truncated BROKER`, `held BROKER`, `refused mN`, `reply N`, each with `#2` for the second one, or `+ 5ms`";
+
+/// The instant that an expression names.
+pub fn instant(result: &RunResult, text: &str) -> Result<Instant, Mismatch> {
+    let text = text.trim();
+    if let Some((front, after)) = text.rsplit_once('+') {
+        let more = time::read(after.trim()).ok_or_else(|| unknown(text))?;
+        let at = instant(result, front)?.at.plus(more);
+        return Ok(end_of(at));
+    }
+    match text {
+        "start" => return Ok(Instant::default()),
+        "end" => return Ok(result.run.end()),
+        _ => {}
+    }
+    if let Some(at) = time::read(text) {
+        return Ok(end_of(at));
+    }
+    event(result, text).map(|id| result.run.after(id))
+}
+
+/// The instant after all events of a millisecond.
+fn end_of(at: Millis) -> Instant {
+    Instant {
+        at,
+        position: u32::MAX,
+    }
+}
+
+fn unknown(text: &str) -> Mismatch {
+    Mismatch::new(text, FORMS)
+}
+
+/// The event that an expression names.
+pub fn event(result: &RunResult, text: &str) -> Result<EventId, Mismatch> {
+    let text = text.trim();
+    let (what, nth) = match text.rsplit_once('#') {
+        Some((what, nth)) => (
+            what.trim(),
+            nth.trim().parse::<usize>().map_err(|_| unknown(text))?,
+        ),
+        None => (text, 1),
+    };
+    let never =
+        |hint: &str| Mismatch::new(text, format!("an event that happens in this run{hint}"));
+    if let Some((record, fact)) = what.split_once('.') {
+        let number = record_number(record).ok_or_else(|| unknown(text))?;
+        return of_record(result, number, fact, nth)
+            .ok_or_else(|| unknown(text))?
+            .ok_or_else(|| never(""));
+    }
+    let (word, of) = what.split_once(' ').unwrap_or((what, ""));
+    let matches = predicate(result, word, of.trim()).ok_or_else(|| unknown(text))?;
+    let found: Vec<&Event> = result
+        .run
+        .events
+        .iter()
+        .filter(|event| matches(event))
+        .collect();
+    let event = found.get(nth.saturating_sub(1));
+    event.map(|event| event.id).ok_or_else(|| {
+        let times: Vec<String> = found.iter().map(|e| time::print(e.at)).collect();
+        let why = match word {
+            _ if !found.is_empty() => format!(": `{what}` happens only at {}", times.join(", ")),
+            "leader" | "isr" | "elr" => ": the initial state is not an event".to_owned(),
+            _ => String::new(),
+        };
+        never(&why)
+    })
+}
+
+/// The verdict of a record such as `m3`.
+pub fn record<'a>(result: &'a RunResult, name: &str) -> Result<&'a RecordVerdict, Mismatch> {
+    let number = record_number(name);
+    let found = result
+        .verdict
+        .records
+        .iter()
+        .find(|record| Some(record.record) == number);
+    found.ok_or_else(|| Mismatch::new(name, "a record that the script sends, such as `m1`"))
+}
+
+/// Parses a record's name: `m3` is 3.
+pub fn record_number(text: &str) -> Option<u64> {
+    text.trim().strip_prefix('m')?.parse().ok()
+}
+
+/// Parses `1,2` or `none`.
+pub fn brokers(text: &str) -> Option<BrokerSet> {
+    if text == "none" {
+        return Some(BrokerSet::new());
+    }
+    text.split(',')
+        .map(|part| part.trim().parse().ok().map(BrokerId))
+        .collect()
+}
+
+/// `None` for an unknown record or fact; `Some(None)` if it never happens.
+fn of_record(result: &RunResult, number: u64, fact: &str, nth: usize) -> Option<Option<EventId>> {
+    let record = result.verdict.records.iter().find(|r| r.record == number)?;
+    let (fact, broker) = match fact.split_once('@') {
+        Some((fact, broker)) => (fact, Some(BrokerId(broker.parse().ok()?))),
+        None => (fact, None),
+    };
+    Some(match (fact, broker) {
+        ("sent", None) => Some(record.sent.event),
+        ("acknowledged", None) => record.acknowledged.map(|s| s.event),
+        ("answered", None) => record.last_outcome.map(|(_, s)| s.event),
+        ("committed", None) => record.committed.map(|s| s.event),
+        ("visible", None) => record.visible.map(|s| s.event),
+        ("lost", None) => record.lost.map(|s| s.event),
+        ("appended", None) => record
+            .appended
+            .get(nth.saturating_sub(1))
+            .map(|a| a.since.event),
+        ("appended", Some(broker)) => {
+            nth_event(result, nth, |event| appends(event, broker, number))
+        }
+        ("known", Some(broker)) => {
+            let offset = record.appended.last().map(|a| a.offset)?;
+            nth_event(result, nth, |event| learns(event, broker, offset))
+        }
+        ("noted", Some(broker)) => {
+            let offset = record.appended.last().map(|a| a.offset)?;
+            nth_event(result, nth, |event| {
+                matches!(&event.kind, EventKind::FollowerStateUpdated { follower, leo, .. }
+                    if *follower == broker && *leo > offset)
+            })
+        }
+        ("read", None) => {
+            let offset = record.appended.last().map(|a| a.offset)?;
+            nth_event(result, nth, |event| {
+                matches!(&event.kind, EventKind::Consumed { from, to, .. }
+                    if *from <= offset && offset < *to)
+            })
+        }
+        _ => return None,
+    })
+}
+
+fn nth_event(result: &RunResult, nth: usize, matches: impl Fn(&Event) -> bool) -> Option<EventId> {
+    let mut found = result.run.events.iter().filter(|event| matches(event));
+    found.nth(nth.saturating_sub(1)).map(|event| event.id)
+}
+
+fn appends(event: &Event, of: BrokerId, number: u64) -> bool {
+    let EventKind::Appended { broker, .. } = &event.kind else {
+        return false;
+    };
+    let records = event.kind.records();
+    *broker == of && records.is_some_and(|(first, n)| (first..first + n).contains(&number))
+}
+
+/// Whether the HW of a broker passes an offset.
+fn learns(event: &Event, of: BrokerId, offset: Offset) -> bool {
+    matches!(&event.kind, EventKind::HwChanged { broker, from, to, .. }
+        if *broker == of && *from <= offset && offset < *to)
+}
+
+type Predicate = Box<dyn Fn(&Event) -> bool>;
+
+fn predicate(result: &RunResult, word: &str, of: &str) -> Option<Predicate> {
+    let broker = of.parse().ok().map(BrokerId);
+    let set = brokers(of);
+    Some(match word {
+        "step" => {
+            let step = of.parse::<u32>().ok()?.checked_sub(1)?;
+            Box::new(move |e| matches!(e.kind, EventKind::Step { step: s } if s == step))
+        }
+        "reply" => {
+            let step = of.parse::<u32>().ok()?.checked_sub(1)?;
+            Box::new(
+                move |e| matches!(e.kind, EventKind::QueryAnswered { step: s, .. } if s == step),
+            )
+        }
+        "leader" => {
+            let wanted = if of == "none" { None } else { Some(broker?) };
+            Box::new(move |e| {
+                matches!(&e.kind, EventKind::PartitionChanged { before, after, .. }
+                    if before.leader != after.leader && after.leader == wanted)
+            })
+        }
+        "isr" => {
+            let wanted = set?;
+            Box::new(move |e| {
+                matches!(&e.kind, EventKind::PartitionChanged { before, after, .. }
+                    if before.isr != after.isr && after.isr == wanted)
+            })
+        }
+        "elr" => {
+            let wanted = set?;
+            Box::new(move |e| {
+                matches!(&e.kind, EventKind::PartitionChanged { before, after, .. }
+                    if before.elr != after.elr && after.elr == wanted)
+            })
+        }
+        "refused" => {
+            let number = record_number(of)?;
+            let record = result.verdict.records.iter().find(|r| r.record == number)?;
+            let wanted = record.send;
+            Box::new(
+                move |e| matches!(&e.kind, EventKind::AppendRefused { send, .. } if *send == wanted),
+            )
+        }
+        _ => {
+            let wanted = broker?;
+            let is = of_broker(word)?;
+            Box::new(move |e| is(&e.kind) == Some(wanted))
+        }
+    })
+}
+
+type BrokerOf = fn(&EventKind) -> Option<BrokerId>;
+
+/// Maps a word such as `stopped` to a function that returns the broker of such an event.
+fn of_broker(word: &str) -> Option<BrokerOf> {
+    Some(match word {
+        "stopped" => |kind| match kind {
+            EventKind::BrokerStopped { broker, .. } => Some(*broker),
+            _ => None,
+        },
+        "started" => |kind| match kind {
+            EventKind::BrokerStarted { broker, .. } => Some(*broker),
+            _ => None,
+        },
+        "fenced" => |kind| match kind {
+            EventKind::BrokerFenced { broker, .. } => Some(*broker),
+            _ => None,
+        },
+        "unfenced" => |kind| match kind {
+            EventKind::BrokerUnfenced { broker } => Some(*broker),
+            _ => None,
+        },
+        "truncated" => |kind| match kind {
+            EventKind::Truncated { broker, .. } => Some(*broker),
+            _ => None,
+        },
+        "diverged" => |kind| match kind {
+            EventKind::Diverged { broker, .. } => Some(*broker),
+            _ => None,
+        },
+        "held" => |kind| match kind {
+            EventKind::HwHeld { broker, .. } => Some(*broker),
+            _ => None,
+        },
+        _ => return None,
+    })
+}

@@ -1,0 +1,21 @@
+//! The error of an invalid expression.
+
+/// An input that is not what its place requires.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("found `{found}`, expected {expected}")]
+pub struct Mismatch {
+    /// The input.
+    pub found: String,
+    /// What would be valid.
+    pub expected: String,
+}
+
+impl Mismatch {
+    /// Creates the error.
+    pub fn new(found: impl Into<String>, expected: impl Into<String>) -> Mismatch {
+        Mismatch {
+            found: found.into(),
+            expected: expected.into(),
+        }
+    }
+}

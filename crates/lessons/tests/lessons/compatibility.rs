@@ -1,0 +1,121 @@
+//! Published URLs, step numbers and saved progress keep their meaning.
+
+use highwater_i18n::Text;
+use highwater_lab::question::Response;
+use highwater_lessons::address::Address;
+use highwater_lessons::progress::{Progress, STORAGE_KEY};
+
+use super::{chapters, lesson};
+
+const FETCH: &str = "the-fetch-is-the-ack";
+const HW: &str = "hw-is-the-lowest-leo";
+
+fn resume(progress: &Progress) -> (String, usize) {
+    let entries: Vec<_> = chapters()
+        .iter()
+        .flat_map(|chapter| chapter.entries.clone())
+        .collect();
+    progress
+        .resume(&entries)
+        .map(|(entry, step)| (entry.slug.clone(), step))
+        .unwrap()
+}
+
+#[test]
+fn released_steps_and_choices_have_not_moved() {
+    for released in include_str!("released/questions.txt").lines().skip(1) {
+        let lesson = lesson(released.split(' ').next().unwrap());
+        let questions = (1..).zip(&lesson.steps).filter_map(|(number, step)| {
+            let question = &step.prediction.as_ref()?.question;
+            Some(
+                format!(
+                    " {number}:{}:{:?}",
+                    question.choices.len(),
+                    question.solution
+                )
+                .replace(", ", ","),
+            )
+        });
+        assert_eq!(
+            format!(
+                "{} {}{}",
+                lesson.entry.slug,
+                lesson.steps.len(),
+                questions.collect::<String>()
+            ),
+            released
+        );
+    }
+}
+
+#[test]
+fn released_progress_opens_whole() {
+    let storage: serde_json::Value =
+        serde_json::from_str(include_str!("released/storage.json")).unwrap();
+    let mut progress = Progress::read(storage[STORAGE_KEY].as_str().unwrap());
+    assert!(progress.is_done(FETCH) && !progress.is_done(HW));
+    assert_eq!(resume(&progress), (HW.to_owned(), 2));
+    progress.visit("interview", 3);
+    assert_eq!(resume(&progress), ("interview".to_owned(), 3));
+    for (slug, step, label, correct) in [
+        (FETCH, 2, "HW", false),
+        (FETCH, 3, "HW 1", true),
+        (HW, 1, "HW 4", true),
+        (HW, 2, "HW 4", false),
+    ] {
+        let question = &lesson(slug).steps[step - 1]
+            .prediction
+            .as_ref()
+            .unwrap()
+            .question;
+        let Some(Response::Picked(picks)) = progress.response(slug, step, question) else {
+            panic!("{slug} {step}")
+        };
+        assert!(question.choices[picks[0]].label.contains(label));
+        assert_eq!(question.is_correct(&picks), correct);
+    }
+}
+
+#[test]
+fn damaged_progress_is_ignored_and_can_be_overwritten() {
+    let question = &lesson(HW).steps[0].prediction.as_ref().unwrap().question;
+    for json in [
+        "",
+        "[1]",
+        "7",
+        r#"{"x":3}"#,
+        r#"{"x":{"seen":"a","picks":[]}}"#,
+        r#"{"x":{"picks":{"1":["99"]}}}"#,
+    ] {
+        let mut progress = Progress::read(json);
+        assert_eq!(progress.response("x", 1, question), None);
+        progress.visit("x", 1);
+        progress.respond("x", 1, Some(&Response::Revealed));
+        assert_eq!(
+            Progress::read(&progress.to_json()).response("x", 1, question),
+            Some(Response::Revealed)
+        );
+    }
+}
+
+#[test]
+fn urls_select_a_step_even_after_a_blog_mangled_them() {
+    for (search, hash, expected) in [
+        ("", "", (1, false, false)),
+        ("?step=2", "#step-4", (4, false, false)),
+        ("?embed&amp;STEP=3).", "", (3, false, false)),
+        ("?step%253D3", "", (3, false, false)),
+        ("?only=question-3", "", (3, true, false)),
+        ("?only=step-1", "", (1, true, false)),
+        ("?only=question-1", "", (1, false, true)),
+        ("?step=0", "", (1, false, true)),
+        ("?step=6", "", (1, false, true)),
+    ] {
+        let address = Address::read(search, hash, &lesson(FETCH).steps, &Text::english());
+        assert_eq!(
+            (address.step, address.only, address.error.is_some()),
+            expected,
+            "{search}"
+        );
+    }
+}

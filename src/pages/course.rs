@@ -1,0 +1,46 @@
+//! The course: its index, lessons and challenges.
+//!
+//! The build renders each page to static HTML and embeds its content as JSON. The app reads that and mounts over it.
+
+mod challenge;
+mod draft;
+mod index;
+mod lesson;
+mod progress;
+mod prose;
+
+pub use draft::Draft;
+use highwater_lessons::content::Page;
+use leptos::prelude::*;
+
+use challenge::ChallengePage;
+use index::IndexPage;
+use lesson::LessonPage;
+use progress::SavedProgress;
+
+/// The id of the element that holds the page's content as JSON.
+pub const CONTENT_ID: &str = "course-content";
+
+/// Reads the content of the static page, and what the reader has entered in it.
+pub fn read_static_page() -> Option<(Page, Draft)> {
+    let json = document().get_element_by_id(CONTENT_ID)?.text_content()?;
+    Some((serde_json::from_str(&json).ok()?, Draft::from_document()))
+}
+
+/// Any page of the course.
+#[component]
+pub fn CoursePage(
+    /// Its content.
+    page: Page,
+    /// The answers entered before the app started.
+    #[prop(optional)]
+    draft: Draft,
+) -> impl IntoView {
+    provide_context(SavedProgress::load());
+    provide_context(StoredValue::new(draft));
+    match page {
+        Page::Index(chapters) => view! { <IndexPage chapters /> }.into_any(),
+        Page::Lesson(lesson) => view! { <LessonPage lesson /> }.into_any(),
+        Page::Challenge(challenge) => view! { <ChallengePage challenge /> }.into_any(),
+    }
+}

@@ -1,0 +1,112 @@
+//! The learner's attempt at a challenge, kept in sync with the run and the URL.
+
+use highwater_core::scenario::print;
+use highwater_core::sim::Instant;
+use highwater_lab::session::{Command, Session};
+use highwater_lessons::challenge::{Attempt, present};
+use highwater_lessons::content::Challenge;
+use highwater_lessons::query::Mismatch;
+use leptos::prelude::*;
+use wasm_bindgen::JsValue;
+
+use crate::browser::root;
+use crate::pages::course::progress::{SavedProgress, use_progress};
+use crate::store::Lab;
+
+#[derive(Clone, Copy)]
+pub struct Game {
+    pub challenge: StoredValue<Challenge>,
+    pub attempt: RwSignal<Attempt>,
+    pub lab: Lab,
+    /// Whether each goal is met.
+    pub goals: Memo<Vec<bool>>,
+    pub errors: RwSignal<Vec<Mismatch>>,
+    progress: SavedProgress,
+}
+
+impl Game {
+    /// Starts with the attempt in the URL.
+    pub fn new(challenge: Challenge) -> Game {
+        let search = cfg!(target_arch = "wasm32").then(|| location().search().unwrap_or_default());
+        let (attempt, errors) = challenge.rules.read_attempt(&search.unwrap_or_default());
+        let (challenge, lab) = (StoredValue::new(challenge), Lab::new(Session::default()));
+        let game = Game {
+            challenge,
+            attempt: RwSignal::default(),
+            lab,
+            goals: Memo::new(move |_| challenge.read_value().rules.grade(&lab.run.read())),
+            errors: RwSignal::new(errors),
+            progress: use_progress(),
+        };
+        game.run(attempt);
+        game
+    }
+
+    pub fn solved(self) -> bool {
+        !self.goals.read().contains(&false)
+    }
+
+    /// Changes the attempt and shows where it ends.
+    pub fn change(self, change: impl FnOnce(&mut Attempt)) {
+        let mut attempt = self.attempt.get_untracked();
+        change(&mut attempt);
+        self.open(attempt);
+        if untrack(|| self.solved()) {
+            self.progress
+                .update(|progress| progress.finish(&self.challenge.read_value().entry.slug));
+        }
+    }
+
+    /// Adds a move and plays its consequences.
+    pub fn act(self, action: String) {
+        let from = Some(present(&self.lab.run.get_untracked()));
+        self.change(|attempt| attempt.moves.push(action));
+        self.lab.dispatch(Command::Play { from, to: None });
+    }
+
+    /// Plays the reference solution, which does not count as solving the challenge.
+    pub fn show_solution(self) {
+        self.open(
+            self.challenge
+                .with_value(|challenge| challenge.rules.read_attempt(&challenge.solution).0),
+        );
+        self.lab.dispatch(Command::Play {
+            from: Some(Instant::default()),
+            to: None,
+        });
+    }
+
+    /// The URL of the current attempt.
+    pub fn url(self) -> String {
+        let href = location().href().unwrap_or_default();
+        format!(
+            "{}{}",
+            href.split(['?', '#']).next().unwrap_or_default(),
+            self.attempt.read_untracked().to_query()
+        )
+    }
+
+    fn open(self, attempt: Attempt) {
+        self.errors.set(Vec::new());
+        self.run(attempt);
+        if root::attribute("data-embed").is_none() {
+            // If the browser refuses, only the address bar is out of date.
+            let _ = window().history().and_then(|history| {
+                history.replace_state_with_url(&JsValue::NULL, "", Some(&self.url()))
+            });
+        }
+    }
+
+    fn run(self, attempt: Attempt) {
+        let scenario = match self.challenge.read_value().rules.scenario(&attempt) {
+            Ok(scenario) => scenario,
+            Err(error) => return self.errors.write().push(error),
+        };
+        self.attempt.set(attempt);
+        self.lab.update(|session| {
+            session.apply(Command::OpenText(print(&scenario)));
+            session.set_until(Some(present(session.result())));
+            session.apply(Command::Last);
+        });
+    }
+}

@@ -1,0 +1,51 @@
+//! Carries answers over from the static page, which is usable while the app loads.
+
+use leptos::prelude::document;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
+
+/// The state of one static question.
+pub struct Answer {
+    id: String,
+    pub picks: Vec<usize>,
+    pub submitted: bool,
+}
+
+/// The state of all static questions.
+#[derive(Default)]
+pub struct Draft(Vec<Answer>);
+
+impl Draft {
+    pub(super) fn from_document() -> Draft {
+        let questions = document().body().map(|body| select(&body, ".question"));
+        Draft(questions.iter().flatten().map(answer).collect())
+    }
+
+    /// Removes and returns the state of a question.
+    pub(super) fn take(&mut self, id: &str) -> Option<Answer> {
+        let index = self.0.iter().position(|answer| answer.id == id)?;
+        Some(self.0.swap_remove(index))
+    }
+}
+
+fn answer(question: &Element) -> Answer {
+    let positions: Vec<HtmlSelectElement> = select(question, "select");
+    let inputs: Vec<HtmlInputElement> = select(question, "input");
+    let mut picks: Vec<usize> = (0..positions.len()).collect();
+    picks.sort_by_key(|index| positions[*index].selected_index());
+    picks.extend((0..inputs.len()).filter(|index| inputs[*index].checked()));
+    Answer {
+        id: question.id(),
+        picks,
+        submitted: !select::<Element>(question, ":scope > [open]").is_empty(),
+    }
+}
+
+fn select<T: JsCast>(parent: &Element, selector: &str) -> Vec<T> {
+    let Ok(nodes) = parent.query_selector_all(selector) else {
+        return Vec::new();
+    };
+    (0..nodes.length())
+        .filter_map(|index| nodes.item(index)?.dyn_into().ok())
+        .collect()
+}

@@ -1,0 +1,130 @@
+//! The course index: the core path, "continue" and the chapters.
+
+use highwater_i18n::say;
+use highwater_lessons::content::{Chapter, Entry};
+use leptos::prelude::*;
+
+use super::progress::use_progress;
+use super::prose::inline;
+use crate::i18n::use_text;
+
+#[component]
+pub fn IndexPage(chapters: Vec<Chapter>) -> impl IntoView {
+    let text = use_text();
+    let entries: Vec<Entry> = chapters
+        .iter()
+        .flat_map(|chapter| chapter.entries.clone())
+        .collect();
+    let core: Vec<Entry> = entries.iter().filter(|entry| entry.core).cloned().collect();
+    let chapters = chapters.into_iter().map(|chapter| {
+        view! {
+            <section class="course-chapter">
+                <h2>{chapter.title}</h2>
+                <ol>{chapter.entries.into_iter().map(|entry| view! { <Card entry /> }).collect_view()}</ol>
+            </section>
+        }
+    });
+    view! {
+        <main id="main" class="course">
+            <div class="course-top">
+                <div>
+                    <h1>{say!(text, CourseTitle)}</h1>
+                    <p class="course-intro">{say!(text, CourseIntro)}</p>
+                    <Resume entries />
+                </div>
+                {(!core.is_empty()).then(|| view! { <CorePath entries=core /> })}
+            </div>
+            {chapters.collect_view()}
+        </main>
+    }
+}
+
+#[component]
+fn Resume(entries: Vec<Entry>) -> impl IntoView {
+    let (text, progress) = (use_text(), use_progress());
+    move || {
+        let progress = progress.with(Clone::clone);
+        let started = entries
+            .iter()
+            .any(|entry| progress.is_done(&entry.slug) || !progress.seen(&entry.slug).is_empty());
+        let link = progress.resume(&entries).map(|(entry, step)| {
+            let label = if started {
+                say!(text, CourseContinue, name = entry.title)
+            } else {
+                say!(text, CourseStart, name = entry.title)
+            };
+            let href = match step {
+                1 => format!("{}/", entry.slug),
+                _ => format!("{}/?step={step}", entry.slug),
+            };
+            view! { <a class="btn main course-resume" href=href><span>{inline(&label)}</span></a> }
+        });
+        let [lessons, challenges] = [false, true].map(|challenge| {
+            let all = entries
+                .iter()
+                .filter(|entry| entry.is_challenge() == challenge);
+            (
+                all.clone()
+                    .filter(|entry| progress.is_done(&entry.slug))
+                    .count(),
+                all.count(),
+            )
+        });
+        view! {
+            {link}
+            <p class="quiet">
+                {say!(text, CourseLessonsDone, n = lessons.0, all = lessons.1)}" · "
+                {say!(text, CourseChallengesDone, n = challenges.0, all = challenges.1)}
+            </p>
+        }
+    }
+}
+
+#[component]
+fn CorePath(entries: Vec<Entry>) -> impl IntoView {
+    let text = use_text();
+    let minutes: usize = entries.iter().map(|entry| entry.minutes).sum();
+    let links = entries.into_iter().map(|entry| {
+        let href = format!("{}/", entry.slug);
+        view! { <li><a href=href>{inline(&entry.title)}</a>" "<Done slug=entry.slug /></li> }
+    });
+    view! {
+        <section class="course-core">
+            <h2>{say!(text, CourseCorePath)}</h2>
+            <p>{say!(text, CourseCoreIntro, n = minutes)}</p>
+            <ol>{links.collect_view()}</ol>
+        </section>
+    }
+}
+
+#[component]
+fn Card(entry: Entry) -> impl IntoView {
+    let text = use_text();
+    let (challenge, href) = (entry.is_challenge(), format!("{}/", entry.slug));
+    let tag = if challenge {
+        Some(say!(text, Challenge))
+    } else {
+        entry.core.then(|| say!(text, CourseCore))
+    };
+    view! {
+        <li class="course-card" class:course-challenge=challenge>
+            <a href=href>{inline(&entry.title)}</a>
+            <p>{inline(&entry.description)}</p>
+            <p class="course-meta">
+                {tag.map(|tag| view! { <b class="course-tag">{tag}</b> })}
+                {say!(text, CourseMinutes, n = entry.minutes)}
+                <Done slug=entry.slug />
+            </p>
+        </li>
+    }
+}
+
+#[component]
+fn Done(slug: String) -> impl IntoView {
+    let (text, progress) = (use_text(), use_progress());
+    move || {
+        progress
+            .with(|progress| progress.is_done(&slug))
+            .then(|| view! { <b class="course-done">"✓ "{say!(text, CourseDone)}</b> })
+    }
+}

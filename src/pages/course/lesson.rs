@@ -1,0 +1,50 @@
+//! A lesson. The static page has all its steps; the app mounts only the current one.
+
+mod footer;
+mod navigation;
+mod stage;
+mod step;
+mod views;
+
+use highwater_i18n::say;
+use highwater_lessons::content::Lesson;
+use leptos::prelude::*;
+
+use super::prose::{Title, inline};
+use crate::i18n::use_text;
+use footer::{Reference, Share};
+use navigation::Navigator;
+use step::Step;
+
+#[component]
+pub fn LessonPage(lesson: Lesson) -> impl IntoView {
+    let live = cfg!(target_arch = "wasm32");
+    let (chapter, title, count) = (
+        lesson.chapter.clone(),
+        lesson.entry.title.clone(),
+        lesson.steps.len(),
+    );
+    let whole = say!(use_text(), LessonWhole, name = title);
+    let navigator = Navigator::new(lesson);
+    let shown = move || {
+        if live {
+            navigator.step()..=navigator.step()
+        } else {
+            1..=count
+        }
+    };
+    view! {
+        <main id="main" class="lesson" class:lesson-static=!live>
+            {move || navigator.error().map(|error| view! { <p class="lesson-error" role="alert">{error}</p> })}
+            <Title chapter title />
+            <For each=shown key=|number| *number let:number><Step navigator number /></For>
+            <a class="lesson-whole" href=move || format!("./?step={}", navigator.step()) target="_blank">
+                {inline(&whole)}
+            </a>
+            <footer class="lesson-footer">
+                <Reference navigator />
+                {live.then(|| view! { <Share navigator /> })}
+            </footer>
+        </main>
+    }
+}

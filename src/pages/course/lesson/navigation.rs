@@ -1,0 +1,128 @@
+//! The current step, kept in sync with the URL and the saved progress.
+
+use highwater_i18n::say;
+use highwater_lessons::address::{self, Address};
+use highwater_lessons::content::Lesson;
+use leptos::ev;
+use leptos::prelude::*;
+use wasm_bindgen::JsValue;
+
+use crate::browser::observe::on_window;
+use crate::browser::{focus, root};
+use crate::i18n::use_text;
+use crate::pages::course::progress::use_progress;
+use crate::pages::course::prose::NextLinks;
+
+#[derive(Clone, Copy)]
+pub struct Navigator {
+    pub lesson: StoredValue<Lesson>,
+    address: RwSignal<Address>,
+}
+
+impl Navigator {
+    pub fn new(lesson: Lesson) -> Navigator {
+        let (text, progress, lesson) = (use_text(), use_progress(), StoredValue::new(lesson));
+        let read = move || {
+            let url = cfg!(target_arch = "wasm32")
+                .then(|| [location().search(), location().hash()].map(Result::unwrap_or_default));
+            let [search, hash] = url.unwrap_or_default();
+            Address::read(&search, &hash, &lesson.read_value().steps, text)
+        };
+        let address = RwSignal::new(read());
+        on_window(ev::popstate, move |_| {
+            // The skip link changes the fragment too.
+            if location().hash().as_deref() != Ok("#main") {
+                address.set(read());
+            }
+        });
+        Effect::new(move || {
+            let (Address { step, only, .. }, lesson) = (address.get(), lesson.read_value());
+            root::set_attribute("data-only", only.then_some(""));
+            progress.update(|progress| {
+                progress.visit(&lesson.entry.slug, step);
+                if step == lesson.steps.len() && !only {
+                    progress.finish(&lesson.entry.slug);
+                }
+            });
+        });
+        Navigator { lesson, address }
+    }
+
+    pub fn step(self) -> usize {
+        self.address.read().step
+    }
+
+    pub fn error(self) -> Option<String> {
+        self.address.read().error.clone()
+    }
+
+    /// Handles a click on a link to a step.
+    fn follow(self, step: usize, event: &ev::MouseEvent) {
+        if event.ctrl_key() || event.meta_key() || event.shift_key() {
+            return;
+        }
+        event.prevent_default();
+        let url = address::with_step(&location().search().unwrap_or_default(), step);
+        // A sandboxed frame may not change its URL. The step changes anyway.
+        let _ = window()
+            .history()
+            .and_then(|history| history.push_state_with_url(&JsValue::NULL, "", Some(&url)));
+        self.address.set(Address {
+            step,
+            only: false,
+            error: None,
+        });
+        window().scroll_to_with_x_and_y(0.0, 0.0);
+        focus::after_render(format!("heading-{step}"));
+    }
+}
+
+/// A numbered link to each step.
+#[component]
+pub fn StepList(navigator: Navigator, current: usize) -> impl IntoView {
+    let (text, progress, lesson) = (use_text(), use_progress(), navigator.lesson.read_value());
+    let seen = untrack(|| progress.with(|progress| progress.seen(&lesson.entry.slug)));
+    let links = (1_usize..).zip(&lesson.steps).map(|(number, step)| {
+        let label = say!(
+            text,
+            LessonStepOf,
+            n = number,
+            all = lesson.steps.len(),
+            name = step.heading.replace('`', "")
+        );
+        view! {
+            <li>
+                <a
+                    href=format!("#step-{number}")
+                    title=label.clone()
+                    aria-label=label.clone()
+                    aria-current=(number == current).then_some("step")
+                    class:lesson-seen=seen.contains(&number)
+                    on:click=move |event| navigator.follow(number, &event)
+                >
+                    {number}
+                </a>
+            </li>
+        }
+    });
+    view! { <ol class="lesson-steps" aria-label=say!(text, LessonSteps)>{links.collect_view()}</ol> }
+}
+
+/// Back and Next. Next stands out once no question is `waiting`.
+#[component]
+pub fn Pager(navigator: Navigator, current: usize, waiting: Signal<bool>) -> impl IntoView {
+    let (text, lesson) = (use_text(), navigator.lesson.read_value());
+    let ready = Signal::derive(move || !waiting.get());
+    let link = |step: usize, label: String| {
+        let main = move || step > current && ready.get();
+        let follow = move |event| navigator.follow(step, &event);
+        view! { <a class="btn" class:main=main href=format!("#step-{step}") on:click=follow>{label}</a> }
+    };
+    let back = (current > 1).then(|| link(current - 1, say!(text, LessonBack)));
+    let next = if current < lesson.steps.len() {
+        link(current + 1, say!(text, LessonNext)).into_any()
+    } else {
+        view! { <NextLinks links=lesson.next.clone() recommend=ready /> }.into_any()
+    };
+    view! { <div class="lesson-pager">{back}{next}</div> }
+}

@@ -1,0 +1,67 @@
+//! Text elements that the course pages share.
+
+use highwater_i18n::say;
+use highwater_lessons::content::{Link, TraceLine};
+use leptos::prelude::*;
+
+use crate::i18n::use_text;
+
+/// A line of text with `code` in backticks.
+pub fn inline(line: &str) -> AnyView {
+    let parts = line
+        .split('`')
+        .map(str::to_owned)
+        .enumerate()
+        .filter(|(_, part)| !part.is_empty());
+    let parts = parts.map(|(index, part)| match index % 2 {
+        0 => part.into_any(),
+        _ => view! { <code>{part}</code> }.into_any(),
+    });
+    parts.collect_view().into_any()
+}
+
+/// Markdown that the build rendered.
+#[component]
+pub fn Prose(html: String) -> impl IntoView {
+    view! { <div class="lesson-prose" inner_html=html></div> }
+}
+
+#[component]
+pub fn Title(chapter: String, title: String) -> impl IntoView {
+    view! {
+        <header class="lesson-title">
+            <a href="../">{chapter}</a>
+            <h1>{inline(&title)}</h1>
+        </header>
+    }
+}
+
+/// The pages to go on to. An embedded page opens them outside its frame.
+#[component]
+pub fn NextLinks(links: Vec<Link>, #[prop(into)] recommend: Signal<bool>) -> impl IntoView {
+    let embedded =
+        cfg!(target_arch = "wasm32") && crate::browser::root::attribute("data-embed").is_some();
+    let target = embedded.then_some("_blank");
+    let links = links.into_iter().enumerate().map(|(index, link)| {
+        let main = move || index == 0 && recommend.get();
+        view! { <a class="btn" class:main=main href=link.href target=target><span>{inline(&link.label)}</span></a> }
+    });
+    links.collect_view()
+}
+
+/// Events and their sources, folded away.
+#[component]
+pub fn Trace(lines: Vec<TraceLine>) -> impl IntoView {
+    let source = |link: Link| view! { " "<a href=link.href target="_blank" rel="noreferrer">{link.label}</a> };
+    let line = |line: TraceLine| {
+        view! { <li><b>{line.label}</b>" "{line.text}{line.sources.into_iter().map(source).collect_view()}</li> }
+    };
+    (!lines.is_empty()).then(|| {
+        view! {
+            <details class="lesson-fold">
+                <summary>{say!(use_text(), LessonTrace)}</summary>
+                <ul class="lesson-list">{lines.into_iter().map(line).collect_view()}</ul>
+            </details>
+        }
+    })
+}
