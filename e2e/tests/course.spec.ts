@@ -1,0 +1,211 @@
+// Journeys through the course. The native tests check every lesson's claims and every challenge's solutions.
+import { readFileSync } from "node:fs";
+import type { FrameLocator, Page } from "@playwright/test";
+import { expectAccessible } from "../helpers/axe";
+import { post, test } from "../helpers/blog";
+import { expect, fits, open, ready } from "../helpers/page";
+
+const HW = "lessons/en/hw-is-the-lowest-leo/";
+const FETCH = "lessons/en/the-fetch-is-the-ack/";
+
+const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
+const radio = (page: Page | FrameLocator, name: string) => page.getByRole("radio", { name, exact: true });
+const cluster = (page: Page) => page.locator(".cluster-view:visible");
+const status = (page: Page) => page.locator(".question").getByRole("status");
+
+/** Scrolls to the picture if the layout has one column, and expects the whole question to be on screen with it. */
+async function expectQuestionWithPicture(page: Page): Promise<void> {
+  await cluster(page).evaluate((element) => innerWidth < 960 && element.scrollIntoView());
+  await expect.soft(cluster(page), page.url()).toBeInViewport({ ratio: 0.99, timeout: 1000 });
+  await expect.soft(page.locator(".question"), page.url()).toBeInViewport({ ratio: 0.99, timeout: 1000 });
+}
+
+test("a step plays to its question, waits, then plays the outcome @phone", async ({ page }) => {
+  await open(page, `${HW}?step=2`);
+  await expectQuestionWithPicture(page);
+  await expect(button(page, "Pause")).toBeVisible();
+  await page.getByRole("combobox", { name: /speed/i }).selectOption("4");
+  await expect(page.getByText("Paused until you answer.")).toBeVisible({ timeout: 20_000 });
+  await expect(cluster(page)).not.toContainText("HW 5");
+  await button(page, "Check and play").click();
+  await expect(status(page)).toHaveText("Choose an answer first.");
+  await radio(page, "HW 6").check();
+  await page.keyboard.press("Enter");
+  await expect(status(page)).toContainText(/Not quite\. Answer: HW 5\..*m2/);
+  await expect(status(page)).toBeFocused();
+  await expect(status(page)).toBeInViewport();
+  await expect(cluster(page)).toContainText("HW 5", { timeout: 20_000 });
+  await expectAccessible(page);
+  await fits(page);
+  await page.reload();
+  await ready(page);
+  await expect(radio(page, "HW 6")).toBeChecked();
+  await button(page, "Ask me again").click();
+  await expect(cluster(page)).not.toContainText("HW 5");
+  await cluster(page).getByRole("slider").press("ArrowRight");
+  await expect(radio(page, "HW 5")).toBeChecked();
+});
+
+test("a newcomer starts the course, leaves and continues", async ({ page }) => {
+  await open(page, "lessons/en/");
+  await expectAccessible(page);
+  await page.getByRole("link", { name: /^Start:/ }).click();
+  await page.waitForURL(/first-ten-minutes/);
+  await ready(page);
+  await expect(cluster(page)).not.toContainText(/HW|LEO|ISR|epoch/);
+  await button(page, "offset").click();
+  await expect(page.getByRole("tooltip")).toBeInViewport();
+  await page.getByRole("link", { name: /^Step 6 / }).click();
+  await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
+  for (const name of ["broker 1", "broker 2"]) await page.getByRole("checkbox", { name }).check();
+  await button(page, "Check and play").click();
+  await expect(status(page)).toContainText("Correct.");
+  await page.getByRole("link", { name: "Next", exact: true }).click();
+  await page.goBack();
+  await expect(status(page)).toContainText("Correct.");
+  await open(page, "lessons/en/");
+  await expect(page.getByRole("link", { name: /^Continue:/ })).toHaveAttribute("href", "first-ten-minutes/?step=6");
+});
+
+test("released progress is restored, and events can be ordered by keyboard", async ({ page }) => {
+  const file = `${test.info().project.testDir}/../../crates/lessons/tests/lessons/released/storage.json`;
+  await page.addInitScript((items) => Object.assign(localStorage, items), JSON.parse(readFileSync(file, "utf8")));
+  await open(page, "lessons/en/");
+  await expect(page.getByText(/^1 of \d+ lessons done/)).toBeVisible();
+  await open(page, `${FETCH}#step-2`);
+  await expect(status(page)).toContainText("Not quite.");
+  await button(page, "Ask me again").click();
+  for (const moves of [3, 2]) {
+    const later = button(page, /^Move later/);
+    await later.first().focus();
+    for (let position = 1; position <= moves; position++) {
+      await page.keyboard.press("ArrowDown");
+      await expect(later.nth(position)).toBeFocused();
+    }
+  }
+  await button(page, "Check and play").click();
+  await expect(status(page)).toContainText("Correct.");
+});
+
+test("try it yourself can be reset and does not affect grading", async ({ page }) => {
+  await open(page, `${HW}?step=2`);
+  await button(page, "Try it yourself").click();
+  await radio(page, "3").check();
+  await button(page, /^Crash/).first().click();
+  await expect(button(page, /^Restart/)).toBeVisible();
+  await expectAccessible(page);
+  await button(page, "Reset").click();
+  await expect(button(page, /^Restart/)).toHaveCount(0);
+  await expect(radio(page, "3")).not.toBeChecked();
+  await radio(page, "3").check();
+  await radio(page, "HW 5").check();
+  await button(page, "Check and play").click();
+  await expect(status(page)).toContainText("Correct.");
+  await expect(button(page, "Try it yourself")).toBeVisible();
+});
+
+test("a challenge is solved after a near miss, and its link replays the solution @phone", async ({ page }) => {
+  await open(page, "lessons/en/hide-a-record/?do=kill+1");
+  await expect(page.getByRole("alert")).toContainText("found “kill 1”");
+  await button(page, /^pause/).click();
+  await button(page, /m2$/).click();
+  await expect(status(page)).toHaveText("Goals met: 0 of 1");
+  await page.getByText("Hint", { exact: true }).click();
+  await expect(page.getByText("Another hint")).toBeVisible();
+  await radio(page, "1").check();
+  await expect(status(page)).toHaveText("Solved!");
+  await expect(status(page)).toBeInViewport();
+  await expectAccessible(page);
+  await fits(page);
+  await page.reload();
+  await ready(page);
+  await expect(status(page)).toHaveText("Solved!");
+  await button(page, "Undo").click();
+  await expect(status(page)).toHaveText("Goals met: 0 of 1");
+  await open(page, "lessons/en/");
+  await expect(page.getByText(/1 of \d+ challenges solved/)).toBeVisible();
+});
+
+test("nothing moves or is forgotten when the app arrives @phone", async ({ page }) => {
+  let release = () => {};
+  const held = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route("**/*.wasm", (route) => held.then(() => route.continue()));
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`./${FETCH}?step=3`);
+  await radio(page, "HW 1").check();
+  const boxes = () => Promise.all([cluster(page), radio(page, "HW 1")].map((element) => element.boundingBox()));
+  const before = await boxes();
+  release();
+  await ready(page);
+  await expect(radio(page, "HW 1")).toBeChecked();
+  expect(await boxes()).toEqual(before);
+});
+
+test("the embed code of a step works on another origin", async ({ page, site }) => {
+  await open(page, `${HW}?step=99`);
+  await expect(page.getByRole("alert")).toContainText("steps 1 to 4");
+  await page.getByText("Share or embed this step").click();
+  await page.goto(site.put("/post", post(await page.getByLabel("Embed code").inputValue())));
+  const frame = page.frameLocator("iframe");
+  await ready(frame);
+  await frame.getByRole("button", { name: "Show me" }).click();
+  await expect(frame.getByText("Answer: HW 4.")).toBeVisible();
+  await expect(frame.getByRole("banner")).toHaveCount(0);
+  await expect(frame.getByRole("link", { name: /^From the lesson/ })).toBeVisible();
+});
+
+test("a sandboxed question works when the app cannot load", async ({ page, site, watched }) => {
+  watched.expected.push(/Failed to load|CORS/);
+  await page.route("**/*.wasm", (route) => route.abort());
+  await page.addInitScript(() => addEventListener("message", ({ data }) => Object.assign(document, { title: data })));
+  const src = site.at(`${HW}?embed&theme=dark&only=question-2`);
+  await page.goto(site.put("/post", post(`<iframe sandbox="allow-scripts" src="${src}" width="700" height="900"></iframe>`)));
+  const frame = page.frameLocator("iframe");
+  await expect(frame.locator("html")).toHaveAttribute("data-app", "failed");
+  await expect(frame.locator("html")).toHaveAttribute("data-theme", "dark");
+  await expect(page).toHaveTitle(/^highwater:1\?height=\d{3,4}$/);
+  await radio(frame, "HW 5").check();
+  await frame.getByRole("region").getByText("Check answer").click();
+  await expect(frame.getByRole("region").getByText("Correct.")).toBeVisible();
+});
+
+test.describe("without scripts", () => {
+  test.use({ javaScriptEnabled: false });
+
+  test("a lesson is read and answered", async ({ page }) => {
+    await page.goto(`./${FETCH}`);
+    await expect(page.getByRole("heading", { level: 2 })).toHaveCount(5);
+    const [order, offset] = [page.getByRole("region").nth(1), page.getByRole("region").nth(2)];
+    await radio(page, "HW 2").check();
+    await expect(offset.getByText("Answer: HW 1.")).toBeHidden();
+    await offset.getByText("Check answer").click();
+    await expect(offset.getByText("Not quite.")).toBeVisible();
+    await expect(offset.getByText("Correct.")).toBeHidden();
+    for (const [index, position] of [..."4312"].entries()) await order.getByRole("combobox").nth(index).selectOption(position);
+    await order.getByText("Check answer").click();
+    await expect(order.getByText("Correct.")).toBeVisible();
+    await expect(order.getByText("Not quite.")).toBeHidden();
+  });
+});
+
+for (const language of ["en", "ko", "zh"]) {
+  test(`every step in ${language} opens and fits the screen @phone @full`, async ({ page }) => {
+    test.setTimeout(900_000);
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await open(page, `lessons/${language}/`);
+    const paths = await page.locator(".course-card a").evaluateAll((links) => links.map((a) => a.getAttribute("href")));
+    expect(paths.length).toBeGreaterThan(30);
+    for (const path of paths) {
+      await open(page, `lessons/${language}/${path}`);
+      await fits(page);
+      for (const link of await page.locator(".lesson-steps a").all()) {
+        await link.click();
+        await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
+        await fits(page);
+        if (await page.locator(".question").count()) await expectQuestionWithPicture(page);
+      }
+    }
+  });
+}
