@@ -30,6 +30,7 @@ pub mod partition_change;
 mod produce;
 pub mod producer;
 pub mod producer_state;
+pub(crate) mod reachability;
 pub mod read_replica;
 pub mod reassignment;
 pub mod record;

@@ -3,8 +3,10 @@
 mod agenda;
 mod align;
 mod chain;
+mod client_links;
 mod client_steps;
 pub mod compare;
+mod connections;
 mod incidents;
 mod initial_records;
 mod isr_order;
@@ -23,6 +25,8 @@ mod settle;
 mod simulation;
 mod start;
 mod steps;
+mod transaction_state;
+mod transactions;
 pub mod verdict;
 pub mod waits;
 

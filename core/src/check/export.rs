@@ -10,7 +10,7 @@ use super::question::Question;
 use super::trace::{Counterexample, Snapshot};
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset};
 use crate::kafka::partition::PartitionState;
-use crate::kafka::settings::{FetchMode, IsrMode, Settings};
+use crate::kafka::settings::{FetchMode, IsrMode, ProducerMetadata, Settings};
 use crate::scenario::value::{Action, ElectionKind, Produce, Scenario, Step, When};
 use crate::sim::run;
 
@@ -96,6 +96,8 @@ fn settings(question: &Question, order: Vec<BrokerId>) -> Settings {
         isr_mode: IsrMode::Manual,
         idempotence: stamped,
         retries: u32::from(stamped),
+        // The search sends each request on a connection of its own.
+        producer_metadata: ProducerMetadata::Fresh,
         request_timeout: PATIENCE,
         delivery_timeout: PATIENCE,
         replica_lag_time_max: LAG_TIME,

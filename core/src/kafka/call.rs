@@ -1,7 +1,7 @@
 //! A produce call of the script, and who makes it.
 
 use super::event::Outcome;
-use super::ids::{BrokerId, MessageId, Millis, ProducerId, SendId};
+use super::ids::{BrokerId, LeaderEpoch, MessageId, Millis, ProducerId, SendId};
 use super::record::{Batch, ProducerStamp};
 use super::settings::Acks;
 
@@ -41,6 +41,19 @@ pub struct Call {
     pub not_before: Millis,
     /// Where it is.
     pub state: CallState,
+    /// The index of its idempotent producer.
+    pub(crate) identity: Option<usize>,
+    /// Whether it is a hand-made request with a connection of its own.
+    pub(crate) standalone: bool,
+    /// Whether its sequence number has been assigned.
+    pub(crate) sequenced: bool,
+    /// Whether its sequence number changed after the last attempt was sent.
+    pub(crate) renumbered: bool,
+    pub(crate) expires_at: Millis,
+    /// The leader epoch in the client's metadata at the last attempt.
+    pub(crate) leader_epoch: LeaderEpoch,
+    /// The last request and its connection.
+    pub(crate) request: Option<(MessageId, ConnectionId)>,
 }
 
 /// An idempotent producer.
@@ -73,12 +86,31 @@ pub struct CallSpec {
     pub own_sequence: bool,
 }
 
-/// Calls with other acks, another identity or a broker of their own are those of another producer.
-pub(super) type Queue = (Acks, Option<ProducerId>, Option<BrokerId>);
+/// A connection from a producer to a broker.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct ConnectionId(pub u32);
+
+/// Calls with the same key come from the same producer and share its queue and connections.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct ClientKey {
+    acks: Acks,
+    identity: Option<usize>,
+    to: Option<BrokerId>,
+    pub standalone: Option<SendId>,
+}
 
 impl Call {
-    pub(super) fn queue(&self) -> Queue {
-        let identity = self.batch.producer.map(|stamp| stamp.id);
-        (self.acks, identity, self.to)
+    /// Whether the call has not completed yet.
+    pub fn is_open(&self) -> bool {
+        !matches!(self.state, CallState::Done(_))
+    }
+
+    pub(super) fn client(&self) -> ClientKey {
+        ClientKey {
+            acks: self.acks,
+            identity: self.identity,
+            to: self.to,
+            standalone: self.standalone.then_some(self.send),
+        }
     }
 }

@@ -327,6 +327,34 @@ rules! {
     ProducerRequestTimeout: "NetworkClient.handleTimedOutRequests", None;
     /// A batch is older than delivery.timeout.ms.
     ProducerDeliveryTimeout: "ProducerBatch.hasReachedDeliveryTimeout", Some(91);
+    /// A broker handles one request per connection at a time.
+    OneRequestAtATime: "Processor.processCompletedReceives", None;
+    /// A broken connection fails every request in flight on it.
+    ProducerDisconnect: "NetworkClient.cancelInFlightRequests", None;
+    /// With acks=0 a closed connection is the only sign of failure, and nothing is resent.
+    AcksNoneDisconnect: "NetworkClient.processDisconnection", None;
+    /// The producer knows a newer leader, so it retries without a back-off.
+    ProducerNewLeader: "RecordAccumulator.shouldBackoff", Some(951);
+    /// Retention deleted this producer's records, so it retries with sequence numbers from 0.
+    ProducerSequenceRestart: "TransactionManager.canRetry", Some(98);
+    /// Before Kafka 2.1 a batch expires after waiting request.timeout.ms to be sent.
+    ProducerBatchExpiry: "ProducerBatch.maybeExpire", None;
+    /// A transactional record needs an open transaction that has not failed.
+    TransactionUnusable: "TransactionManager.maybeAddPartition", Some(98);
+    /// After a failed send a transaction can only be aborted.
+    TransactionSendFailed: "TransactionManager.maybeFailWithError", Some(98);
+    /// The coordinator aborted the transaction after its timeout and raised the producer epoch.
+    TransactionFenced: "TransactionCoordinator.endTransaction", Some(98);
+    /// The partition never joined the transaction, so no marker is written.
+    TransactionEmpty: "TransactionManager.nextRequest", Some(98);
+    /// The leader epoch of the consumer's position ends there in the leader's log.
+    ConsumerValidation: "SubscriptionState.maybeCompleteValidation", Some(320);
+    /// A restarted consumer continues from its committed offset.
+    ConsumerCommittedOffset: "ConsumerUtils.refreshCommittedOffsets", Some(320);
+    /// With auto.offset.reset=none the application has to choose a new position.
+    ConsumerNoReset: "SubscriptionState.hasDefaultOffsetResetPolicy", None;
+    /// No response arrived within the consumer's request.timeout.ms.
+    ConsumerRequestTimeout: "NetworkClient.handleTimedOutRequests", None;
     /// The leader appends a batch.
     LeaderAppend: "Partition.appendRecordsToLeader", None;
     /// The min-ISR gate before an append.

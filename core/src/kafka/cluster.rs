@@ -1,14 +1,16 @@
 //! The whole cluster behind one door: [`Cluster::step`] takes an input, changes state, and pushes messages, timers and
 //! events into a sink. It performs nothing itself: links, clocks and scripts belong to the simulator and the checker.
 
+mod clients;
+
 use super::broker::Broker;
 use super::consumer::Consumer;
 use super::context::Context;
 use super::controller::Controller;
 use super::ids::{BrokerId, MessageId, Millis, Offset};
 use super::message::{Body, Message, Node};
-use super::producer::{LeaderLookup, Producer};
-use super::settings::{IsrMode, ProducerMetadata, Settings};
+use super::producer::Producer;
+use super::settings::{IsrMode, Settings};
 use super::sink::{Sink, Timer};
 
 /// Something that a cluster reacts to.
@@ -68,32 +70,6 @@ impl Cluster {
         let epoch = self.controller.partition.leader_epoch;
         (broker.is_up() && broker.leader().is_some_and(|leader| leader.epoch == epoch))
             .then_some(broker)
-    }
-
-    /// What a client finds when it looks for the leader, having `cached` one.
-    pub fn lookup(&self, cached: Option<BrokerId>) -> LeaderLookup {
-        let up = |broker: Option<BrokerId>| broker.is_some_and(|b| self.is_up(Node::Broker(b)));
-        let newest = self
-            .brokers
-            .iter()
-            .filter(|b| b.is_up())
-            .map(|b| &b.metadata)
-            .max_by_key(|m| m.offset);
-        let partition = match (self.settings.producer_metadata, newest) {
-            (ProducerMetadata::Cached, Some(image)) => &image.partition,
-            _ => &self.controller.partition,
-        };
-        LeaderLookup {
-            leader: partition.leader,
-            leader_up: up(partition.leader),
-            cached_up: up(cached),
-            epoch: partition.leader_epoch,
-        }
-    }
-
-    /// The producer's look-up.
-    pub fn producer_lookup(&self) -> LeaderLookup {
-        self.lookup(self.producer.known_leader)
     }
 
     /// Handles one input at the instant `now`. Never fails: an input that fits nothing has no effect.
@@ -220,83 +196,6 @@ impl Cluster {
         });
     }
 
-    fn deliver_to_producer<S: Sink>(
-        &mut self,
-        now: Millis,
-        message: &Message,
-        response_lost: bool,
-        sink: &mut S,
-    ) {
-        let Some(request) = message.reply_to else {
-            return;
-        };
-        let context = Context {
-            settings: &self.settings,
-            now,
-        };
-        match &message.body {
-            Body::ProduceResponse(response) => {
-                self.producer.answered(&context, request, response, sink)
-            }
-            Body::Disconnected => {
-                self.producer
-                    .disconnected(&context, request, response_lost, sink)
-            }
-            _ => return,
-        }
-        self.dispatch(now, sink);
-    }
-
-    /// Sends what the producer may send now.
-    pub fn dispatch<S: Sink>(&mut self, now: Millis, sink: &mut S) {
-        let lookup = self.producer_lookup();
-        self.producer.dispatch(
-            &Context {
-                settings: &self.settings,
-                now,
-            },
-            lookup,
-            sink,
-        );
-    }
-
-    fn deliver_to_consumer<S: Sink>(&mut self, now: Millis, message: &Message, sink: &mut S) {
-        let Some(request) = message.reply_to else {
-            return;
-        };
-        let response = match &message.body {
-            Body::FetchResponse(response) => Some(response),
-            Body::Disconnected => None,
-            _ => return,
-        };
-        let context = Context {
-            settings: &self.settings,
-            now,
-        };
-        if self
-            .consumer
-            .answered(&context, message.from, request, response, sink)
-        {
-            self.poll(now, sink);
-        }
-    }
-
-    /// Lets the consumer ask.
-    pub fn poll<S: Sink>(&mut self, now: Millis, sink: &mut S) {
-        let lookup = self.lookup(self.consumer.asks);
-        let mut consumer = std::mem::take(&mut self.consumer);
-        consumer.poll(
-            &Context {
-                settings: &self.settings,
-                now,
-            },
-            lookup,
-            |broker| self.is_up(Node::Broker(broker)),
-            sink,
-        );
-        self.consumer = consumer;
-    }
-
     fn timer<S: Sink>(&mut self, now: Millis, timer: Timer, sink: &mut S) {
         match timer {
             Timer::ProduceExpires { broker, request } => {
@@ -359,29 +258,12 @@ impl Cluster {
             Timer::SessionCheck | Timer::UncleanElection | Timer::LeaderRebalance => {
                 self.controller_timer(now, timer, sink)
             }
-            Timer::ProducerRetry { .. } => self.dispatch(now, sink),
-            Timer::ProducerRequestTimeout { send, attempt } => {
-                let context = Context {
-                    settings: &self.settings,
-                    now,
-                };
-                self.producer
-                    .request_timed_out(&context, send, attempt, sink);
-                self.dispatch(now, sink);
-            }
-            Timer::ProducerDeliveryTimeout { send } => {
-                let context = Context {
-                    settings: &self.settings,
-                    now,
-                };
-                self.producer.delivery_timed_out(&context, send, sink);
-                self.dispatch(now, sink);
-            }
-            Timer::ConsumerFetch { generation } => {
-                if self.consumer.generation == generation {
-                    self.poll(now, sink);
-                }
-            }
+            Timer::ProducerRetry { .. }
+            | Timer::ProducerRequestTimeout { .. }
+            | Timer::ProducerDeliveryTimeout { .. }
+            | Timer::ClientMetadata
+            | Timer::ConsumerRequestTimeout
+            | Timer::ConsumerFetch { .. } => self.client_timer(now, timer, sink),
         }
     }
 

@@ -1,21 +1,39 @@
-//! The consumer: its position, its fetch loop, and what it does with empty answers and errors.
+//! The Java consumer's fetch loop (`AbstractFetch`, `FetchCollector`).
+
+mod position;
 
 use super::cause::{Cause, Quantity, Rule};
 use super::context::Context;
 use super::error::KafkaError;
 use super::event::EventKind;
-use super::ids::{BrokerId, MessageId, Millis, Offset};
+use super::ids::{BrokerId, LeaderEpoch, MessageId, Millis, Offset};
 use super::message::{Body, FetchRequest, FetchResponse, Node};
-use super::producer::LeaderLookup;
+use super::producer::{LeaderLookup, METADATA_MAX_AGE};
+use super::reachability::Reachability;
 use super::record::{Batch, Payload};
 use super::settings::Isolation;
 use super::sink::{Sink, Timer};
 
-/// The consumer's `metadata.max.age.ms`: so long it stays with the replica that it was sent to.
-const METADATA_MAX_AGE: Millis = Millis(300_000);
-
 /// The consumer's `reconnect.backoff.max.ms`.
 const RECONNECT_BACKOFF_MAX: Millis = Millis(1_000);
+
+/// Whether the consumer may fetch from its position (`SubscriptionState.FetchStates`).
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum PositionState {
+    #[default]
+    Valid,
+    Validating,
+    Resetting {
+        truncated: bool,
+    },
+    /// `poll` threw because `auto.offset.reset` is `none`.
+    Failed,
+}
+
+/// Whether the client implements KIP-320.
+fn validates(context: &Context<'_>) -> bool {
+    context.rules().consumer_validates_position && context.settings.consumer_validates_position
+}
 
 /// A consumer of the partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -32,6 +50,18 @@ pub struct Consumer {
     pub in_flight: Option<MessageId>,
     /// A timer of an older generation has no effect.
     pub generation: u32,
+    /// The leader epoch of the record before the position.
+    pub position_epoch: Option<LeaderEpoch>,
+    pub(crate) state: PositionState,
+    pub(crate) reachability: Reachability,
+    pub(crate) metadata_expired: bool,
+    /// The leader epoch in the cached metadata.
+    pub(crate) leader_epoch: Option<LeaderEpoch>,
+    /// The receiver of the last request.
+    connected_to: Option<BrokerId>,
+    request_expires: Millis,
+    /// One timer serves all requests, which keeps idle polling cheap.
+    timeout_scheduled: bool,
 }
 
 impl Consumer {
@@ -43,12 +73,21 @@ impl Consumer {
         is_up: impl Fn(BrokerId) -> bool,
         sink: &mut S,
     ) {
-        if self.in_flight.is_some() {
+        if self.in_flight.is_some() || self.state == PositionState::Failed {
             return;
         }
         let settings = context.settings;
-        if self.asks.is_none() || !lookup.cached_up {
-            self.asks = lookup.leader.filter(|_| lookup.leader_up);
+        if std::mem::take(&mut self.metadata_expired) || !lookup.cached_up {
+            // A committed epoch counts as seen too (`Metadata.updateLastSeenEpochIfNewer`).
+            let stale = validates(context)
+                && Some(lookup.epoch) < self.leader_epoch.max(self.position_epoch);
+            self.asks = lookup.leader.filter(|_| lookup.leader_up && !stale);
+            if lookup.leader.is_some() && !stale {
+                self.note_leader_epoch(lookup.epoch, context);
+            }
+        }
+        if let Some(body) = self.position_request(context) {
+            return self.send(self.asks, body, context, sink);
         }
         match self.preferred {
             Some((_, until)) if context.now >= until => self.preferred = None,
@@ -64,12 +103,7 @@ impl Consumer {
             .filter(|broker| is_up(*broker))
             .or(self.preferred.map(|(broker, _)| broker))
             .filter(|_| !self.asks_leader);
-        let Some(broker) = follower.or(self.asks) else {
-            return self.poll_later(context, sink);
-        };
-        self.asks_leader = false;
-        let epoch =
-            (context.rules().epoch_fencing && self.asks == lookup.leader).then_some(lookup.epoch);
+        self.asks_leader &= self.asks.is_none();
         let fetch = FetchRequest {
             replica: None,
             broker_epoch: None,
@@ -77,17 +111,84 @@ impl Consumer {
             min_bytes: settings.consumer_fetch_min_bytes,
             max_bytes: 1 << 20,
             isolation: settings.isolation,
-            current_leader_epoch: epoch,
+            current_leader_epoch: self.request_epoch(context),
             fetch_offset: self.position,
             last_fetched_epoch: None,
             log_start: Offset(0),
             client_metadata: follower.is_some() || !settings.client_rack.is_empty(),
         };
-        self.in_flight = Some(sink.request(
-            Node::Consumer,
-            Node::Broker(broker),
+        self.send(
+            follower.or(self.asks),
             Body::FetchRequest(fetch),
-        ));
+            context,
+            sink,
+        );
+    }
+
+    fn request_epoch(&self, context: &Context<'_>) -> Option<LeaderEpoch> {
+        self.leader_epoch
+            .filter(|_| context.rules().epoch_fencing && validates(context))
+    }
+
+    fn send<S: Sink>(
+        &mut self,
+        to: Option<BrokerId>,
+        body: Body,
+        context: &Context<'_>,
+        sink: &mut S,
+    ) {
+        // A new connection needs a broker that responds to the handshake.
+        let Some(broker) =
+            to.filter(|broker| to == self.connected_to || self.reachability.responds(*broker))
+        else {
+            self.find_leader(context, sink);
+            return;
+        };
+        self.connected_to = to;
+        self.in_flight = Some(sink.request(Node::Consumer, Node::Broker(broker), body));
+        self.request_expires = context.now.plus(context.settings.consumer_request_timeout);
+        if !std::mem::replace(&mut self.timeout_scheduled, true) {
+            sink.timer(self.request_expires, Timer::ConsumerRequestTimeout);
+        }
+    }
+
+    /// Closes the connection if the request in flight is older than `request.timeout.ms`.
+    pub(crate) fn check_timeout<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
+        self.timeout_scheduled = self.in_flight.is_some() && context.now < self.request_expires;
+        if self.timeout_scheduled {
+            sink.timer(self.request_expires, Timer::ConsumerRequestTimeout);
+        } else if self.in_flight.take().is_some()
+            && let Some(broker) = self.connected_to.take()
+        {
+            sink.event(|| {
+                (
+                    EventKind::ClientDisconnected {
+                        client: Node::Consumer,
+                        broker,
+                    },
+                    Cause::of(Rule::ConsumerRequestTimeout).number(
+                        Quantity::RequestTimeout,
+                        context.settings.consumer_request_timeout,
+                    ),
+                )
+            });
+            self.find_leader(context, sink);
+        }
+    }
+
+    /// Ends the wait for `request`; returns false if the consumer has already given up on it.
+    fn complete(&mut self, request: MessageId) -> bool {
+        self.in_flight
+            .take_if(|awaited| *awaited == request)
+            .is_some()
+    }
+
+    /// Refreshes the metadata after a back-off. Returns false, as there is nothing to poll for before that.
+    fn find_leader<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) -> bool {
+        self.asks = None;
+        self.preferred = None;
+        self.poll_later(context, sink);
+        false
     }
 
     fn poll_later<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
@@ -114,15 +215,12 @@ impl Consumer {
         response: Option<&FetchResponse>,
         sink: &mut S,
     ) -> bool {
-        if self.in_flight != Some(request) {
+        if !self.complete(request) {
             return false;
         }
-        self.in_flight = None;
         let Some(response) = response else {
-            self.asks = None;
-            self.preferred = None;
-            self.poll_later(context, sink);
-            return false;
+            self.connected_to = None;
+            return self.find_leader(context, sink);
         };
         match response.error {
             None => {
@@ -154,29 +252,10 @@ impl Consumer {
                 false
             }
             Some(KafkaError::OffsetOutOfRange) => {
-                // auto.offset.reset: it starts over at what the log offers now.
-                self.position = response.high_watermark.max(response.log_start);
-                let position = self.position;
-                sink.event(|| {
-                    (
-                        EventKind::ConsumerFailed {
-                            error: KafkaError::OffsetOutOfRange,
-                            position,
-                        },
-                        Cause::of(Rule::ConsumerReset)
-                            .number(Quantity::FetchOffset, response.fetch_offset)
-                            .number(Quantity::ResponseHw, response.high_watermark),
-                    )
-                });
-                self.poll_later(context, sink);
-                false
+                self.begin_reset(false, context, sink);
+                true
             }
-            Some(_) => {
-                self.asks = None;
-                self.preferred = None;
-                self.poll_later(context, sink);
-                false
-            }
+            Some(_) => self.find_leader(context, sink),
         }
     }
 
@@ -223,6 +302,7 @@ impl Consumer {
         let Node::Broker(broker) = from else { return };
         let start = self.position;
         self.position = end;
+        self.position_epoch = response.batches.last().map(|batch| batch.epoch);
         sink.event(|| {
             let committed = context.settings.isolation == Isolation::ReadCommitted;
             let rule = if committed {

@@ -80,6 +80,8 @@ errors! {
     EligibleLeadersNotAvailable = 83 "ELIGIBLE_LEADERS_NOT_AVAILABLE";
     /// The election would change nothing.
     ElectionNotNeeded = 84 "ELECTION_NOT_NEEDED";
+    /// The coordinator has raised the producer epoch.
+    ProducerFenced = 90 "PRODUCER_FENCED";
     /// The partition epoch of the request is older than the controller's.
     InvalidUpdateVersion = 95 "INVALID_UPDATE_VERSION";
     /// The topic id is not known.
@@ -98,6 +100,8 @@ errors! {
     NoReassignmentInProgress = 85 "NO_REASSIGNMENT_IN_PROGRESS";
     /// ZooKeeper still holds the node of the broker's previous session. The code is ZooKeeper's.
     NodeExists = -110 "NodeExistsException";
+    /// The transaction can only be aborted.
+    TransactionAbortable = 120 "TRANSACTION_ABORTABLE";
     /// An answer of a broker this model has no finer word for.
     UnknownServerError = -1 "UNKNOWN_SERVER_ERROR";
 }
@@ -143,6 +147,7 @@ impl KafkaError {
                 | KafkaError::OutOfOrderSequenceNumber
                 | KafkaError::InvalidProducerEpoch
                 | KafkaError::InvalidTxnState
+                | KafkaError::TransactionAbortable
                 | KafkaError::UnknownProducerId
         )
     }

@@ -312,6 +312,21 @@ pub enum EventKind {
         send: SendId,
     },
 
+    /// A request waits, unread, behind an earlier one on its connection.
+    ProduceQueued {
+        /// The receiver.
+        broker: BrokerId,
+        /// The call.
+        send: SendId,
+    },
+    /// A client's connection closed without failing a send.
+    ClientDisconnected {
+        /// The producer or the consumer.
+        client: Node,
+        /// The other end.
+        broker: BrokerId,
+    },
+
     // --- log ---
     /// Records were written at the end of a log: the LEO moved.
     Appended {
@@ -620,6 +635,20 @@ pub enum EventKind {
         /// Where it goes on.
         position: Offset,
     },
+    /// The consumer's position jumped after a validation or a restart.
+    ConsumerMoved {
+        /// The old position.
+        from: Offset,
+        /// The new position.
+        to: Offset,
+    },
+    /// The consumer threw an exception because it has no reset policy.
+    ConsumerStopped {
+        /// Its position.
+        position: Offset,
+        /// `LogTruncationException` if true, otherwise `OffsetOutOfRangeException`.
+        truncated: bool,
+    },
     /// The leader named the replica that the consumer reads from now (KIP-392).
     ConsumerSentTo {
         /// That replica.
@@ -638,6 +667,15 @@ pub enum EventKind {
     },
 
     // --- transactions ---
+    /// A commit or abort call threw an exception.
+    TransactionEndFailed {
+        /// The transaction's number.
+        transaction: u32,
+        /// Whether the call was a commit.
+        commit: bool,
+        /// The cause.
+        error: KafkaError,
+    },
     /// A transaction began, or ended with a marker being written.
     TransactionChanged {
         /// Its name in the script.
@@ -798,9 +836,9 @@ impl EventKind {
                 all(&[Quantity::InControlledShutdown(*broker)])
             }
             EventKind::ConfigSet { .. } => all(&[Quantity::MinIsr, Quantity::UncleanElection]),
-            EventKind::Consumed { .. } | EventKind::ConsumerFailed { .. } => {
-                all(&[Quantity::ConsumerPosition])
-            }
+            EventKind::Consumed { .. }
+            | EventKind::ConsumerFailed { .. }
+            | EventKind::ConsumerMoved { .. } => all(&[Quantity::ConsumerPosition]),
             _ => {}
         }
     }

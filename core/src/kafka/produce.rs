@@ -270,7 +270,7 @@ impl Broker {
     }
 
     /// Refuses a batch before it is appended. With acks=0 there is no answer: the broker closes the connection.
-    fn refuse_produce<S: Sink>(
+    pub(crate) fn refuse_produce<S: Sink>(
         &self,
         request: MessageId,
         produce: &ProduceRequest,

@@ -43,6 +43,17 @@ pub enum Isolation {
     ReadCommitted,
 }
 
+/// A consumer's `auto.offset.reset`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum OffsetReset {
+    /// Continue at the end of the visible log.
+    Latest,
+    /// Continue at the log start.
+    Earliest,
+    /// Throw an exception.
+    None,
+}
+
 /// Whether followers fetch by themselves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum FetchMode {
@@ -156,6 +167,16 @@ pub struct Settings {
     pub consumer_fetch_wait_max: Millis,
     /// The consumer's `fetch.min.bytes`.
     pub consumer_fetch_min_bytes: u64,
+    /// The consumer's `auto.offset.reset`.
+    pub auto_offset_reset: OffsetReset,
+    /// Whether the consumer's client library implements KIP-320, where the release has it.
+    pub consumer_validates_position: bool,
+    /// The consumer's `request.timeout.ms`.
+    pub consumer_request_timeout: Millis,
+    /// `transaction.timeout.ms`.
+    pub transaction_timeout: Millis,
+    /// `transaction.abort.timed.out.transaction.cleanup.interval.ms`.
+    pub transaction_cleanup_interval: Millis,
     /// The broker that the consumer reads from whatever the leader says, when not the leader.
     pub consumer_reads_from: Option<BrokerId>,
     /// `broker.rack` of those that have one, by id. Where any is set, the brokers select by rack (KIP-392,
@@ -215,6 +236,11 @@ impl Default for Settings {
             isolation: Isolation::ReadUncommitted,
             consumer_fetch_wait_max: Millis(500),
             consumer_fetch_min_bytes: 1,
+            auto_offset_reset: OffsetReset::Latest,
+            consumer_validates_position: true,
+            consumer_request_timeout: Millis(30_000),
+            transaction_timeout: Millis(60_000),
+            transaction_cleanup_interval: Millis(10_000),
             consumer_reads_from: None,
             broker_racks: Vec::new(),
             client_rack: String::new(),

@@ -90,6 +90,10 @@ pub enum Timer {
         /// The call.
         send: SendId,
     },
+    /// The clients refresh their metadata (`metadata.max.age.ms`).
+    ClientMetadata,
+    /// The consumer checks whether its request has timed out.
+    ConsumerRequestTimeout,
     /// The consumer asks (again).
     ConsumerFetch {
         /// A timer of an older generation is ignored.

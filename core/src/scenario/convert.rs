@@ -201,6 +201,12 @@ pub(crate) fn form_of(action: &Action) -> (&'static str, Form) {
                 .with("epoch", Value::Number(u64::from(epoch.0)))
                 .maybe("from", broker.map(id)),
         ),
+        Action::RestartConsumer { offset, epoch } => (
+            "restart-consumer",
+            none()
+                .with("offset", Value::Number(offset.0))
+                .maybe_number("epoch", epoch.map(|e| u64::from(e.0))),
+        ),
         Action::TransactionBegin => ("begin-transaction", none()),
         Action::TransactionEnd { commit: true } => ("commit-transaction", none()),
         Action::TransactionEnd { commit: false } => ("abort-transaction", none()),
@@ -336,6 +342,10 @@ pub(crate) fn action_of(word: &str, form: &Form) -> Result<Action, Expected> {
         "epoch-end" => Action::EpochEnd {
             epoch: form.epoch("epoch").unwrap_or_default(),
             broker: form.maybe_broker("from"),
+        },
+        "restart-consumer" => Action::RestartConsumer {
+            offset: form.offset("offset").unwrap_or_default(),
+            epoch: form.epoch("epoch"),
         },
         "begin-transaction" => Action::TransactionBegin,
         "commit-transaction" => Action::TransactionEnd { commit: true },

@@ -5,7 +5,7 @@ mod setting;
 use crate::kafka::ids::Millis;
 use crate::kafka::rules::{ControllerKind, LastKnownLeader, Truncation, Version};
 use crate::kafka::settings::{
-    Acks, Defaults, FetchMode, Isolation, IsrMode, ProducerMetadata, Settings,
+    Acks, Defaults, FetchMode, Isolation, IsrMode, OffsetReset, ProducerMetadata, Settings,
 };
 use crate::kafka::sort;
 
@@ -120,6 +120,12 @@ const ACKS: &[Acks] = &[Acks::All, Acks::Leader, Acks::None];
 const ACKS_WORDS: &[&str] = &["all|-1", "1", "0"];
 const ISOLATION: &[Isolation] = &[Isolation::ReadUncommitted, Isolation::ReadCommitted];
 const ISOLATION_WORDS: &[&str] = &["read_uncommitted", "read_committed"];
+const RESET: &[OffsetReset] = &[
+    OffsetReset::Latest,
+    OffsetReset::Earliest,
+    OffsetReset::None,
+];
+const RESET_WORDS: &[&str] = &["latest", "earliest", "none"];
 const METADATA: &[ProducerMetadata] = &[ProducerMetadata::Cached, ProducerMetadata::Fresh];
 const METADATA_WORDS: &[&str] = &["cached", "fresh"];
 const FETCH: &[FetchMode] = &[FetchMode::Auto, FetchMode::Manual];
@@ -206,6 +212,8 @@ settings! {
     "retry.backoff.ms" => field!(time retry_backoff 0 Ms);
     "retry.backoff.max.ms" => field!(time retry_backoff_max 0 Ms);
     "max.in.flight.requests.per.connection" / "max.in.flight" => field!(u32 max_in_flight 1);
+    "transaction.timeout.ms" => field!(time transaction_timeout 1 Ms);
+    "transaction.abort.timed.out.transaction.cleanup.interval.ms" => field!(time transaction_cleanup_interval 1 Ms);
     "producer.metadata" => field!(words METADATA METADATA_WORDS producer_metadata);
     "replica.lag.time.max.ms" => field!(time replica_lag_time_max 1 Ms);
     "isr.tick.phase" => field!(time isr_tick_phase 0 Written);
@@ -224,6 +232,9 @@ settings! {
     "isolation.level" => field!(words ISOLATION ISOLATION_WORDS isolation);
     "fetch.max.wait.ms" => field!(time consumer_fetch_wait_max 0 Ms);
     "fetch.min.bytes" => field!(u64 consumer_fetch_min_bytes 0);
+    "auto.offset.reset" => field!(words RESET RESET_WORDS auto_offset_reset);
+    "consumer.validate.position" => field!(ours consumer_validates_position);
+    "consumer.request.timeout.ms" => field!(time consumer_request_timeout 1 Ms);
     "consumer.reads.from" => Kind::ReadsFrom;
     "broker.rack" => Kind::BrokerRacks;
     "client.rack" => Kind::ClientRack;

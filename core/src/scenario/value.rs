@@ -308,6 +308,13 @@ pub enum Action {
         /// The broker; none = the leader.
         broker: Option<BrokerId>,
     },
+    /// The consumer restarts from a committed offset.
+    RestartConsumer {
+        /// The committed offset.
+        offset: Offset,
+        /// The leader epoch committed with it.
+        epoch: Option<LeaderEpoch>,
+    },
     /// A transaction begins.
     TransactionBegin,
     /// It ends.

@@ -118,6 +118,7 @@ pub(crate) static VERBS: &[Verb] = verbs! {
         option("isolation", ISOLATION);
     "list-offset": option("isolation", ISOLATION);
     "epoch-end": needed("epoch", EPOCH), option("from", Kind::Broker);
+    "restart-consumer": needed("offset", OFFSET), option("epoch", EPOCH);
     "begin-transaction": ;
     "commit-transaction": ;
     "abort-transaction": ;

@@ -3,7 +3,6 @@
 
 use crate::kafka::ids::{EventId, MessageId, Millis};
 use crate::kafka::message::{Message, Node};
-use crate::kafka::record::ProducerStamp;
 use crate::kafka::sink::Timer;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -41,21 +40,9 @@ pub enum Due {
     },
 }
 
-/// What the transaction coordinator does by itself.
+/// A wake-up call for the transaction coordinator, which keeps its deadlines itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Coordinated {
-    /// It writes a marker that the leader did not take so far.
-    Marker {
-        /// Whose transaction.
-        stamp: ProducerStamp,
-        /// COMMIT, or else ABORT.
-        commit: bool,
-        /// The event that ended the transaction.
-        ended: EventId,
-    },
-    /// It aborts the transaction of that number when it is still open.
-    Timeout(u32),
-}
+pub struct Coordinated;
 
 /// Time, then kind and receiver ([`rank`]), then sequence.
 type Key = (Millis, u64, u64);
@@ -161,7 +148,9 @@ pub(super) fn timer_owner(timer: Timer) -> Node {
         Timer::ProducerRetry { .. }
         | Timer::ProducerRequestTimeout { .. }
         | Timer::ProducerDeliveryTimeout { .. } => Node::Producer,
-        Timer::ConsumerFetch { .. } => Node::Consumer,
+        Timer::ConsumerFetch { .. } | Timer::ConsumerRequestTimeout | Timer::ClientMetadata => {
+            Node::Consumer
+        }
     }
 }
 
@@ -174,5 +163,7 @@ pub fn is_recurring(timer: Timer) -> bool {
             | Timer::SessionCheck
             | Timer::UncleanElection
             | Timer::LeaderRebalance
+            | Timer::ClientMetadata
+            | Timer::ConsumerRequestTimeout
     )
 }

@@ -1,22 +1,16 @@
-//! The script's steps that clients take: produce calls and transactions.
+//! Script steps that call the producer or restart the consumer.
 
-use super::agenda::{Coordinated, Due};
 use super::recorder::Recorder;
 use super::simulation::Simulation;
 use crate::kafka::cause::Rule;
 use crate::kafka::context::Context;
-use crate::kafka::event::{EventKind, TransactionState};
-use crate::kafka::ids::{EventId, Millis, SendId};
+use crate::kafka::error::KafkaError;
+use crate::kafka::event::Outcome;
+use crate::kafka::ids::{EventId, LeaderEpoch, Offset, SendId};
 use crate::kafka::producer::CallSpec;
 use crate::kafka::record::{Payload, ProducerStamp};
 use crate::kafka::settings::Acks;
-use crate::scenario::value::{Action, Produce, StepOutcome};
-
-/// The producer's `transaction.timeout.ms`.
-const TRANSACTION_TIMEOUT: Millis = Millis(60_000);
-
-/// So long the coordinator waits before it sends a marker again.
-const MARKER_BACKOFF: Millis = Millis(100);
+use crate::scenario::value::{Produce, StepOutcome};
 
 impl Simulation {
     pub(super) fn perform_produce(
@@ -34,6 +28,11 @@ impl Simulation {
             .as_ref()
             .and_then(|id| self.progress.named.get(id))
             .copied();
+        if let Some(first) = again {
+            self.cluster
+                .producer
+                .assign_sequences_through(first.0 as usize);
+        }
         let spec = match again.and_then(|send| self.cluster.producer.calls.get(send.0 as usize)) {
             Some(first) => {
                 let Payload::Records { first: record } = first.batch.payload else {
@@ -76,16 +75,31 @@ impl Simulation {
         if let Some(id) = &produce.id {
             self.progress.named.insert(id.clone(), send);
         }
+        let closed = self
+            .progress
+            .transaction
+            .is_none()
+            .then_some(KafkaError::InvalidTxnState);
+        let thrown = self.transaction_error().or(closed).filter(|_| {
+            produce.transactional && self.cluster.settings.rules.transactions && again.is_none()
+        });
         self.with_outputs(recorder, Some(event), |simulation, outputs| {
-            let lookup = simulation.cluster.producer_lookup();
+            let cluster = &mut simulation.cluster;
             let context = Context {
-                settings: &simulation.cluster.settings,
+                settings: &cluster.settings,
                 now,
             };
-            simulation
-                .cluster
-                .producer
-                .call(&context, spec, lookup, outputs);
+            cluster.producer.enqueue(&context, &spec, outputs);
+            if let Some(error) = thrown {
+                cluster.producer.finish(
+                    send.0 as usize,
+                    Outcome::Refused(error),
+                    Rule::TransactionUnusable,
+                    &context,
+                    outputs,
+                );
+            }
+            cluster.dispatch(now, outputs);
         });
         StepOutcome::Done
     }
@@ -99,114 +113,31 @@ impl Simulation {
             (None, _) if idempotent => 0,
             _ => return None,
         };
-        let count = produce.records;
         let identity = self.cluster.producer.identity(place);
-        let first_sequence = produce.sequence.unwrap_or(identity.next_sequence);
-        let next = (u64::from(first_sequence) + count) % (1 << 31);
-        identity.next_sequence = u32::try_from(next).unwrap_or(0);
-        Some(ProducerStamp {
-            id: identity.id,
-            epoch: identity.epoch,
-            first_sequence,
-            transactional,
-        })
-    }
-
-    pub(super) fn perform_transaction(
-        &mut self,
-        action: &Action,
-        recorder: &mut Recorder,
-    ) -> StepOutcome {
-        let is_open = match *action {
-            Action::TransactionBegin => {
-                self.progress.begin_transaction();
-                let transaction = self.progress.transactions;
-                let kind = EventKind::TransactionChanged {
-                    transaction,
-                    state: TransactionState::Began,
-                };
-                self.tell(recorder, kind, Rule::Transaction);
-                let timeout = Due::Coordinator(Coordinated::Timeout(transaction));
-                self.agenda.add(self.now.plus(TRANSACTION_TIMEOUT), timeout);
-                true
-            }
-            Action::TransactionEnd { commit } => {
-                self.end_transaction(commit, Rule::Transaction, recorder)
-            }
-            _ => true,
-        };
-        match is_open {
-            true => StepOutcome::Done,
-            false => StepOutcome::Impossible("no transaction is open"),
-        }
-    }
-
-    /// Ends the open transaction; false when there is none.
-    fn end_transaction(&mut self, commit: bool, rule: Rule, recorder: &mut Recorder) -> bool {
-        let Some(place) = self.progress.transaction.take() else {
-            return false;
-        };
-        let kind = EventKind::TransactionChanged {
-            transaction: self.progress.transactions,
-            state: match commit {
-                true => TransactionState::Committed,
-                false => TransactionState::Aborted,
-            },
-        };
-        let ended = self.tell(recorder, kind, rule);
-        let identity = *self.cluster.producer.identity(place);
+        // Unless the script chooses a sequence number, the producer assigns one when it sends the batch.
         let stamp = ProducerStamp {
             id: identity.id,
             epoch: identity.epoch,
-            first_sequence: 0,
-            transactional: true,
+            first_sequence: produce.sequence.unwrap_or_default(),
+            transactional,
         };
-        self.write_marker(stamp, commit, ended, recorder);
-        true
-    }
-
-    /// What the transaction coordinator does by itself (rules 7).
-    pub(super) fn coordinate(&mut self, act: Coordinated, recorder: &mut Recorder) {
-        match act {
-            Coordinated::Marker {
-                stamp,
-                commit,
-                ended,
-            } => self.write_marker(stamp, commit, ended, recorder),
-            Coordinated::Timeout(number) if self.progress.transactions == number => {
-                recorder.begin(self.now, None);
-                self.end_transaction(false, Rule::TransactionTimeout, recorder);
-            }
-            Coordinated::Timeout(_) => {}
+        if produce.sequence.is_some() {
+            identity.next_sequence = stamp.advanced(produce.records).first_sequence;
         }
+        Some(stamp)
     }
 
-    /// Writes the marker, or tries it again later: until there is a leader that takes it
-    /// (`TransactionMarkerChannelManager`).
-    fn write_marker(
+    pub(super) fn restart_consumer(
         &mut self,
-        stamp: ProducerStamp,
-        commit: bool,
-        ended: EventId,
+        offset: Offset,
+        epoch: Option<LeaderEpoch>,
+        event: EventId,
         recorder: &mut Recorder,
-    ) {
-        let now = self.now;
-        let leader = self.cluster.acting_leader().map(|b| b.id);
-        let mut written = false;
-        self.with_outputs(recorder, Some(ended), |simulation, outputs| {
-            let cluster = &mut simulation.cluster;
-            cluster.with_broker(now, leader.unwrap_or_default(), |b, context| {
-                written = b.write_marker(context, stamp, commit, outputs);
-            });
+    ) -> StepOutcome {
+        self.with_outputs(recorder, Some(event), |simulation, outputs| {
+            simulation.cluster.consumer.restart(offset, epoch, outputs);
+            simulation.cluster.poll(simulation.now, outputs);
         });
-        if !written {
-            let again = Coordinated::Marker {
-                stamp,
-                commit,
-                ended,
-            };
-            self.agenda
-                .add(now.plus(MARKER_BACKOFF), Due::Coordinator(again));
-        }
+        StepOutcome::Done
     }
 }

@@ -201,6 +201,11 @@ impl Network {
         self.cut.contains(&(from, to))
     }
 
+    /// Whether messages from one node to another are held.
+    pub fn is_held(&self, from: Node, to: Node) -> bool {
+        self.held.contains_key(&(from, to))
+    }
+
     /// Whether a request still waits for its answer.
     pub fn is_outstanding(&self, request: MessageId) -> bool {
         self.outstanding.contains_key(&request)

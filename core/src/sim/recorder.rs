@@ -3,6 +3,7 @@
 use super::network::Waiting;
 use super::run::{MessageRecord, StepRecord};
 use crate::kafka::cause::{Cause, Rule};
+use crate::kafka::error::KafkaError;
 use crate::kafka::event::{Event, EventKind, Loss};
 use crate::kafka::ids::{EventId, MessageId, Millis};
 use crate::kafka::map::Map;
@@ -285,6 +286,9 @@ pub fn message_is_idle(body: &Body) -> bool {
         | Body::Metadata(_) => true,
         Body::FetchResponse(response) => {
             response.batches.is_empty() && response.error.is_none() && response.diverging.is_none()
+        }
+        Body::ListOffsetsResponse(response) => {
+            response.error == Some(KafkaError::OffsetNotAvailable)
         }
         // Sent again and again while the other side cannot be reached; what they are for is an event of its own.
         Body::AlterPartitionRequest(_)

@@ -3,12 +3,13 @@
 use super::recorder::Recorder;
 use super::simulation::Simulation;
 use crate::kafka::broker::{Broker, Process};
+use crate::kafka::consumer::PositionState;
 use crate::kafka::follower::Phase;
 use crate::kafka::ids::Millis;
 use crate::kafka::leader::Leader;
 use crate::kafka::message::Node;
 
-/// The longest time that a run goes on after its last step.
+/// The longest time that a run goes on after its last step and its last completed send.
 pub const TAIL_LIMIT: Millis = Millis(120_000);
 
 /// How long it must have been quiet with nothing due: two rounds of parked fetches.
@@ -31,7 +32,11 @@ pub fn rest(simulation: &Simulation, recorder: &Recorder) -> Rest {
     if progress.next < simulation.scenario.steps.len() || progress.active.is_some() {
         return Rest::Until(Millis(u64::MAX));
     }
-    let limit = progress.done_at.plus(TAIL_LIMIT);
+    let producer = &simulation.cluster.producer;
+    if producer.is_busy() && simulation.now <= producer.deadline {
+        return Rest::Until(producer.deadline.plus(Millis(1)));
+    }
+    let limit = progress.done_at.max(producer.completed_at).plus(TAIL_LIMIT);
     let last = recorder.last_significant.max(progress.done_at);
     let settings = &simulation.cluster.settings;
     let polls = settings
@@ -52,7 +57,7 @@ pub fn rest(simulation: &Simulation, recorder: &Recorder) -> Rest {
         return Rest::Until(until);
     }
     if until == limit && is_due(simulation) {
-        Rest::CutOff(limit)
+        Rest::CutOff(limit.max(simulation.now))
     } else {
         Rest::Over(last)
     }
@@ -63,6 +68,7 @@ pub fn rest(simulation: &Simulation, recorder: &Recorder) -> Rest {
 pub fn is_due(simulation: &Simulation) -> bool {
     let cluster = &simulation.cluster;
     cluster.producer.is_busy()
+        || simulation.transactions.has_pending_marker()
         || simulation
             .cluster
             .brokers
@@ -143,7 +149,15 @@ fn leader_is_due(simulation: &Simulation, leader: &Broker) -> bool {
     let held = simulation.network.holds_alter_partition(leader.id);
     let pending = state.pending.as_ref().is_some_and(|p| !p.stuck) && reaches && !held;
     let behind = reaches && !held && lags(state, leader);
-    let unread = simulation.cluster.consumer.position < leader.log.lso().min(leader.hw());
+    let consumer = &simulation.cluster.consumer;
+    let unread = match consumer.state {
+        PositionState::Valid => {
+            !(leader.log.lso()..=leader.leo()).contains(&consumer.position)
+                || consumer.asks.is_some_and(|asked| asked != leader.id)
+        }
+        PositionState::Validating | PositionState::Resetting { .. } => true,
+        PositionState::Failed => false,
+    };
     pending || behind || unread || !state.parked.is_empty()
 }
 

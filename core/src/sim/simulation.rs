@@ -1,12 +1,14 @@
 //! The simulator: a cluster, its links, an agenda and a script. `advance` performs one thing at a time.
 
 use super::agenda::{Agenda, Due, is_recurring};
+use super::connections::Connections;
 use super::incidents::Stalls;
 use super::isr_order::IsrOrder;
 use super::network::{Fate, Network, Waiting, is_request};
 use super::progress::Progress;
 use super::recorder::Recorder;
 use super::start::{controller_start, leader_at_work, load};
+use super::transaction_state::Transactions;
 use crate::kafka::broker::{Broker, Process};
 use crate::kafka::cause::{Cause, Rule};
 use crate::kafka::cluster::{Cluster, Input};
@@ -15,7 +17,7 @@ use crate::kafka::controller::{Controller, is_kept_without_controller};
 use crate::kafka::event::{EventKind, Loss};
 use crate::kafka::ids::{BrokerId, EventId, MessageId, Millis, Offset};
 use crate::kafka::message::{Body, Message, Node};
-use crate::kafka::producer::Producer;
+use crate::kafka::producer::{METADATA_MAX_AGE, Producer};
 use crate::kafka::release::Feature;
 use crate::kafka::sink::{Sink, Timer};
 use crate::scenario::value::Scenario;
@@ -30,6 +32,8 @@ pub struct Simulation {
     pub cluster: Cluster,
     /// The links.
     pub network: Network,
+    pub(super) connections: Connections,
+    pub(super) transactions: Transactions,
     /// What is to come.
     pub agenda: Agenda,
     /// The script's progress.
@@ -131,12 +135,18 @@ impl Simulation {
             network: Network::new(settings),
             stalls: Stalls::default(),
             isr_order: IsrOrder::new(&cluster.controller.partition),
+            connections: Connections::default(),
+            transactions: Transactions::default(),
             cluster,
             agenda: Agenda::default(),
             progress,
             now: Millis(0),
             controller_found_at: Millis(0),
         };
+        if let Some(identity) = simulation.progress.transaction {
+            simulation.track_transaction(identity, None);
+            simulation.add_partition(0);
+        }
         simulation.begin(recorder);
         simulation
     }
@@ -185,14 +195,21 @@ impl Simulation {
                 settings.leader_imbalance_check_interval,
                 Timer::LeaderRebalance,
             );
-            let leader = simulation.cluster.controller.partition.leader;
-            simulation.cluster.producer.known_leader = leader;
-            let first = simulation
-                .cluster
-                .broker(leader.unwrap_or_default())
-                .map_or(Offset(0), |b| b.hw());
-            simulation.cluster.consumer.position = first;
-            simulation.cluster.poll(now, outputs);
+            outputs.timer(METADATA_MAX_AGE, Timer::ClientMetadata);
+            let cluster = &mut simulation.cluster;
+            cluster.refresh_producer_metadata();
+            // The consumer has read everything that is visible at the start.
+            if let Some(leader) = image.partition.leader.and_then(|id| cluster.broker(id)) {
+                let position = leader.hw();
+                let last_read = position
+                    .0
+                    .checked_sub(1)
+                    .and_then(|last| leader.log.epoch_at(Offset(last)));
+                cluster.consumer.position = position;
+                cluster.consumer.position_epoch = last_read.filter(|read| *read <= epoch);
+                cluster.consumer.leader_epoch = Some(epoch);
+            }
+            cluster.poll(now, outputs);
         });
     }
 
@@ -206,10 +223,13 @@ impl Simulation {
             (Some(at), due) if at <= until && due.is_none_or(|due| at <= due) => {
                 self.now = at.max(self.now);
                 self.begin_step(recorder);
+                self.update_reachability();
+                self.resume_clients(recorder);
                 true
             }
             (_, Some(at)) if at <= until => {
                 self.take_due(recorder);
+                self.resume_clients(recorder);
                 true
             }
             _ => {
@@ -254,18 +274,21 @@ impl Simulation {
                     );
                 }
             }
-            Due::Coordinator(act) => self.coordinate(act, recorder),
+            Due::Coordinator(_) => recorder.begin(self.now, None),
             Due::Timer { timer, set_by } => self.input(recorder, set_by, &Input::Timer(timer)),
         }
     }
 
     fn arrive(&mut self, id: MessageId, message: &Arc<Message>, recorder: &mut Recorder) {
         recorder.begin(self.now, None);
+        let is_produce = matches!(message.body, Body::ProduceRequest(_));
         let loss = if self.network.is_cut(message.from, message.to) {
             Some(Loss::LinkCut)
         } else if self.nobody_answers(message) {
             Some(Loss::ReceiverDown)
-        } else if is_request(&message.body) && !self.network.is_outstanding(id) {
+        } else if (is_request(&message.body) && !self.network.is_outstanding(id))
+            || (is_produce && self.connections.is_severed(id))
+        {
             Some(Loss::ConnectionClosed)
         } else {
             None
@@ -275,6 +298,9 @@ impl Simulation {
             return self.breaks(id, message, false);
         }
         recorder.arrived(id, message);
+        if is_produce {
+            return self.receive_produce(id, message, recorder);
+        }
         if let Some(request) = message.reply_to {
             self.round_ends(request);
         }
@@ -313,7 +339,8 @@ impl Simulation {
     fn breaks(&mut self, id: MessageId, message: &Message, response_lost: bool) {
         let (request, asked, requester) = match message.reply_to {
             Some(request) => (request, message.from, message.to),
-            None if is_request(&message.body) => {
+            None if is_request(&message.body) || message.from == Node::Producer => {
+                self.connections.sever(id);
                 self.network.forget(id);
                 (id, message.to, message.from)
             }
@@ -394,10 +421,22 @@ impl Simulation {
     }
 
     fn send(&mut self, id: MessageId, message: Arc<Message>, recorder: &mut Recorder) {
-        match self
-            .network
-            .send(&self.cluster.settings, self.now, id, &message)
+        if message.to == Node::Producer
+            && let Some(request) = message.reply_to
+            && self.connections.is_reset(request)
         {
+            self.network.forget(request);
+            self.connections.complete(request, false);
+            recorder.lost(id, &message, Loss::ConnectionClosed);
+            return;
+        }
+        let fate = self
+            .network
+            .send(&self.cluster.settings, self.now, id, &message);
+        if message.from == Node::Producer || message.to == Node::Producer {
+            self.track_connection(id, &message, matches!(fate, Fate::Dropped | Fate::Cut));
+        }
+        match fate {
             Fate::Arrives(at) => self.agenda.add(at, Due::Arrival { id, message }),
             Fate::Dropped => {
                 recorder.lost(id, &message, Loss::Dropped);
@@ -474,6 +513,7 @@ impl Simulation {
     pub fn node_died(&mut self, node: Node) {
         let broken = self.network.node_died(node);
         self.break_requests(broken);
+        self.close_connections(node);
     }
 
     /// Tells requesters that their connections broke.

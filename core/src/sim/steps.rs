@@ -220,8 +220,10 @@ impl Simulation {
             Action::Consume { .. } | Action::ListOffset { .. } | Action::EpochEnd { .. } => {
                 self.perform_query(index, action, recorder)
             }
-            Action::TransactionBegin | Action::TransactionEnd { .. } => {
-                self.perform_transaction(action, recorder)
+            Action::TransactionBegin => self.begin_transaction(recorder),
+            Action::TransactionEnd { commit } => self.end_transaction(*commit, index),
+            Action::RestartConsumer { offset, epoch } => {
+                self.restart_consumer(*offset, *epoch, event, recorder)
             }
             Action::Freeze(_)
             | Action::Thaw(_)
@@ -312,6 +314,9 @@ impl Simulation {
                     _ => {}
                 });
         });
+        if matches!(action, Action::Bounce { .. }) {
+            self.close_connections(Node::Broker(broker));
+        }
         StepOutcome::Done
     }
 

@@ -410,7 +410,7 @@ fn many_messages_on_their_way_are_not_kept_in_every_checkpoint() {
 #[test]
 fn a_broker_that_is_not_registered_yet_answers_nobody() {
     // The controller refuses it until the session of its last process is over.
-    let script = "set acks=1 retries=0\nat 0ms produce\nat 600ms kill 1\nat 1200ms start 1 no-wait\nat 2s produce";
+    let script = "set acks=1 retries=0\nat 0ms produce\nat 600ms kill 1\nat 1200ms start 1 no-wait\nat 2s produce to=1";
     let run = run(&parse(script).expect("a script"));
     let record = &verdict(&run).records[1];
     let outcome = record.last_outcome.map(|(outcome, _)| outcome);

@@ -2,6 +2,7 @@
 //!
 //! Nothing is computed again here: every number comes from the event, its cause, or the message it names.
 
+mod clients;
 mod cluster;
 mod incident;
 mod leader;

@@ -166,6 +166,7 @@ fn marked(text: &Text, action: &Action, records: Option<(u64, u64)>) -> String {
         Action::Consume { .. }
         | Action::ListOffset { .. }
         | Action::EpochEnd { .. }
+        | Action::RestartConsumer { .. }
         | Action::TransactionBegin
         | Action::TransactionEnd { .. }
         | Action::AwaitFenced(_)
@@ -338,6 +339,19 @@ fn clients(text: &Text, action: &Action) -> String {
         } => say!(text, StepConsumeFrom, offset = *offset, broker = *broker),
         Action::ListOffset { .. } => say!(text, StepListOffset),
         Action::EpochEnd { epoch, .. } => say!(text, StepEpochEnd, epoch = *epoch),
+        Action::RestartConsumer {
+            offset,
+            epoch: None,
+        } => say!(text, StepRestartConsumer, offset = *offset),
+        Action::RestartConsumer {
+            offset,
+            epoch: Some(epoch),
+        } => say!(
+            text,
+            StepRestartConsumerEpoch,
+            offset = *offset,
+            epoch = *epoch
+        ),
         Action::TransactionBegin => say!(text, StepTransactionBegin),
         Action::TransactionEnd { commit: true } => say!(text, StepCommit),
         Action::TransactionEnd { commit: false } => say!(text, StepAbort),

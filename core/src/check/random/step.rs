@@ -170,7 +170,7 @@ fn question(draft: &mut Draft) -> Action {
         .pick(&[Isolation::ReadUncommitted, Isolation::ReadCommitted])
         .unwrap_or(Isolation::ReadUncommitted);
     let epoch = LeaderEpoch(u32::try_from(random.below(6)).unwrap_or(0));
-    match random.below(3) {
+    match random.below(4) {
         0 => Action::Consume {
             offset,
             from: random.maybe(2, |_| broker),
@@ -178,6 +178,10 @@ fn question(draft: &mut Draft) -> Action {
             isolation,
         },
         1 => Action::ListOffset { isolation },
+        2 => Action::RestartConsumer {
+            offset,
+            epoch: random.maybe(2, |_| epoch),
+        },
         _ => Action::EpochEnd {
             epoch,
             broker: random.maybe(2, |_| broker),

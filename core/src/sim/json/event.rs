@@ -40,6 +40,8 @@ kinds! {
     ProduceSent { send, attempt, to }
     ProduceAnswered { send, attempt, outcome, retry }
     DeliveryTimedOut { send }
+    ProduceQueued { broker, send }
+    ClientDisconnected { client, broker }
     Appended { broker, batch, send, leo }
     Truncated { broker, from, to, hw }
     HwChanged { broker, from, to, leads }
@@ -71,7 +73,10 @@ kinds! {
     ControlledShutdownBegan { broker }
     Consumed { from, to, broker, skipped }
     ConsumerFailed { error, position }
+    ConsumerMoved { from, to }
+    ConsumerStopped { position, truncated }
     ConsumerSentTo { broker, by, until }
     QueryAnswered { step, answer }
+    TransactionEndFailed { transaction, commit, error }
     TransactionChanged { transaction, state }
 }

@@ -4,6 +4,7 @@ use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::event::{Event, EventKind, HwHold, LinkState, Outcome, Stop};
 
 use super::Narrator;
+use super::clients::decided_by_client;
 use super::numbers::find;
 use crate::Arg;
 use crate::describe::{config_value, step_of_run};
@@ -55,6 +56,14 @@ impl Narrator<'_> {
             | EventKind::MessageLost { .. }
             | EventKind::MessageHeld { .. }
             | EventKind::MessageIgnored { .. } => self.message_event(kind),
+            EventKind::ProduceAnswered { .. } if decided_by_client(event) => {
+                self.client_event(event)
+            }
+            EventKind::ProduceQueued { .. }
+            | EventKind::ClientDisconnected { .. }
+            | EventKind::ConsumerMoved { .. }
+            | EventKind::ConsumerStopped { .. }
+            | EventKind::TransactionEndFailed { .. } => self.client_event(event),
             EventKind::ProduceCalled { .. }
             | EventKind::ProduceSent { .. }
             | EventKind::ProduceAnswered { .. }

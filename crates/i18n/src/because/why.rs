@@ -8,6 +8,7 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offse
 use highwater_core::kafka::message::Node;
 
 use super::Narrator;
+use super::clients::decided_by_client;
 use super::numbers::find;
 use crate::say;
 
@@ -22,7 +23,7 @@ impl Narrator<'_> {
                 send,
                 outcome: Outcome::Ok(_) | Outcome::Refused(_),
                 ..
-            } => return self.broker_decided(event, send),
+            } if !decided_by_client(event) => return self.broker_decided(event, send),
             EventKind::PartitionChanged {
                 ref before,
                 ref after,
@@ -95,6 +96,10 @@ impl Narrator<'_> {
     fn retry(&self, cause: &Cause) -> String {
         match millis(cause, Quantity::Backoff) {
             _ if cause.rule == Rule::ProducerEpochBump => say!(self.text, WhyProducerEpochBump),
+            _ if cause.rule == Rule::ProducerNewLeader => say!(self.text, WhyProducerNewLeader),
+            _ if cause.rule == Rule::ProducerSequenceRestart => {
+                say!(self.text, WhyProducerSequenceRestart)
+            }
             Some(backoff) => say!(self.text, WhyProducerRetryAfter, backoff = backoff),
             None => say!(self.text, RetryFollows),
         }
@@ -359,7 +364,7 @@ impl Narrator<'_> {
             Rule::EpochEnd => say!(text, WhyEpochEnd),
             Rule::Transaction => say!(text, WhyTransaction),
             Rule::TransactionTimeout => say!(text, WhyTransactionTimeout),
-            _ => return None,
+            _ => return self.client_reason(rule),
         })
     }
 }

@@ -5,8 +5,9 @@ use highwater_core::kafka::event::{
     ChangeReason, Election, EventKind, QueryAnswer, TransactionState,
 };
 use highwater_core::kafka::ids::{
-    BrokerEpoch, LeaderEpoch, MetadataOffset, Millis, Offset, PartitionEpoch,
+    BrokerEpoch, LeaderEpoch, MetadataOffset, Millis, Offset, PartitionEpoch, SendId,
 };
+use highwater_core::kafka::message::Node;
 use highwater_core::kafka::record::Payload;
 
 use super::{B1, B2, batch, partition, set};
@@ -154,6 +155,28 @@ pub fn clients() -> Vec<EventKind> {
             until: Millis(300_000),
         },
     ];
+    kinds.push(EventKind::ProduceQueued {
+        broker: B1,
+        send: SendId(0),
+    });
+    kinds.push(EventKind::ConsumerMoved {
+        from: Offset(4),
+        to: Offset(1),
+    });
+    for (flag, client) in [(true, Node::Producer), (false, Node::Consumer)] {
+        kinds.extend([
+            EventKind::ClientDisconnected { client, broker: B1 },
+            EventKind::ConsumerStopped {
+                position: Offset(4),
+                truncated: flag,
+            },
+            EventKind::TransactionEndFailed {
+                transaction: 1,
+                commit: flag,
+                error: KafkaError::ProducerFenced,
+            },
+        ]);
+    }
     let fetch = |error, aborted| QueryAnswer::Fetch {
         error,
         hw: Offset(3),

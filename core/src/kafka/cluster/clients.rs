@@ -1,0 +1,200 @@
+//! Routes messages and timers to the producer and the consumer, and answers their metadata requests.
+
+use super::Cluster;
+use crate::kafka::broker::{Broker, Process};
+use crate::kafka::context::Context;
+use crate::kafka::ids::{BrokerId, LeaderEpoch, Millis};
+use crate::kafka::message::{Body, Message, Node};
+use crate::kafka::producer::{LeaderLookup, METADATA_MAX_AGE};
+use crate::kafka::reachability::Reachability;
+use crate::kafka::settings::ProducerMetadata;
+use crate::kafka::sink::{Sink, Timer};
+
+/// A broker opens its listeners only after it has registered.
+fn accepts(broker: &Broker, reachability: &Reachability) -> bool {
+    matches!(broker.process, Process::Running | Process::ShuttingDown)
+        && !reachability.cut.contains(broker.id)
+}
+
+impl Cluster {
+    /// The metadata that a client with working links and a `cached` leader would get.
+    pub fn lookup(&self, cached: Option<BrokerId>) -> LeaderLookup {
+        self.lookup_through(&Reachability::default(), cached)
+    }
+
+    /// The metadata that the producer would get.
+    pub fn producer_lookup(&self) -> LeaderLookup {
+        self.lookup_through(&self.producer.reachability, self.producer.known_leader)
+    }
+
+    fn lookup_through(
+        &self,
+        reachability: &Reachability,
+        cached: Option<BrokerId>,
+    ) -> LeaderLookup {
+        let raw = self.settings.producer_metadata == ProducerMetadata::Fresh;
+        let partition = if raw {
+            Some(&self.controller.partition)
+        } else {
+            self.brokers
+                .iter()
+                .filter(|broker| accepts(broker, reachability) && reachability.responds(broker.id))
+                .max_by_key(|broker| broker.metadata.offset)
+                .map(|broker| &broker.metadata.partition)
+        };
+        let (leader, epoch) = partition.map_or((cached, LeaderEpoch(0)), |known| {
+            (known.leader, known.leader_epoch)
+        });
+        let up = |id: Option<BrokerId>| {
+            id.and_then(|id| self.broker(id)).is_some_and(|broker| {
+                if raw {
+                    broker.is_up()
+                } else {
+                    accepts(broker, reachability)
+                }
+            })
+        };
+        LeaderLookup {
+            leader,
+            leader_up: up(leader),
+            cached_up: up(cached),
+            epoch,
+        }
+    }
+
+    pub(crate) fn refresh_producer_metadata(&mut self) {
+        self.producer.refresh_metadata(self.producer_lookup());
+    }
+
+    pub(super) fn deliver_to_producer<S: Sink>(
+        &mut self,
+        now: Millis,
+        message: &Message,
+        response_lost: bool,
+        sink: &mut S,
+    ) {
+        let (Some(request), Node::Broker(from)) = (message.reply_to, message.from) else {
+            return;
+        };
+        let context = Context {
+            settings: &self.settings,
+            now,
+        };
+        match &message.body {
+            Body::ProduceResponse(response) => {
+                if let Err(error) = response.result {
+                    self.producer.log_start = self
+                        .broker(from)
+                        .map(|broker| broker.log.log_start())
+                        .unwrap_or_default();
+                    if error.is_not_leader()
+                        && self
+                            .producer
+                            .awaiting(response.send, response.attempt)
+                            .is_some()
+                    {
+                        self.producer.refresh_metadata(self.producer_lookup());
+                    }
+                }
+                self.producer.answered(&context, request, response, sink);
+            }
+            Body::Disconnected => {
+                self.producer.refresh_metadata(self.producer_lookup());
+                self.producer
+                    .disconnected(&context, request, response_lost, sink);
+            }
+            _ => return,
+        }
+        self.dispatch(now, sink);
+    }
+
+    /// Sends the batches that the producer may send now.
+    pub fn dispatch<S: Sink>(&mut self, now: Millis, sink: &mut S) {
+        let context = Context {
+            settings: &self.settings,
+            now,
+        };
+        self.producer
+            .dispatch(&context, self.producer_lookup(), sink);
+    }
+
+    pub(super) fn deliver_to_consumer<S: Sink>(
+        &mut self,
+        now: Millis,
+        message: &Message,
+        sink: &mut S,
+    ) {
+        let Some(request) = message.reply_to else {
+            return;
+        };
+        let context = Context {
+            settings: &self.settings,
+            now,
+        };
+        let consumer = &mut self.consumer;
+        let polls = match &message.body {
+            Body::FetchResponse(response) => {
+                consumer.answered(&context, message.from, request, Some(response), sink)
+            }
+            Body::Disconnected => consumer.answered(&context, message.from, request, None, sink),
+            Body::OffsetsForLeaderEpochResponse(response) => {
+                consumer.validated(&context, request, response, sink)
+            }
+            Body::ListOffsetsResponse(response) => {
+                consumer.offsets_listed(&context, request, response, sink)
+            }
+            _ => false,
+        };
+        if polls {
+            self.poll(now, sink);
+        }
+    }
+
+    /// Lets the consumer send its next request.
+    pub fn poll<S: Sink>(&mut self, now: Millis, sink: &mut S) {
+        let lookup = self.lookup_through(&self.consumer.reachability, self.consumer.asks);
+        let context = Context {
+            settings: &self.settings,
+            now,
+        };
+        let is_up = |id| {
+            self.brokers
+                .iter()
+                .any(|broker| broker.id == id && broker.is_up())
+        };
+        self.consumer.poll(&context, lookup, is_up, sink);
+    }
+
+    pub(super) fn client_timer<S: Sink>(&mut self, now: Millis, timer: Timer, sink: &mut S) {
+        let context = Context {
+            settings: &self.settings,
+            now,
+        };
+        match timer {
+            Timer::ConsumerFetch { generation } if generation == self.consumer.generation => {
+                return self.poll(now, sink);
+            }
+            Timer::ConsumerRequestTimeout => return self.consumer.check_timeout(&context, sink),
+            Timer::ProducerRequestTimeout { send, attempt }
+                if self.producer.awaiting(send, attempt).is_some() =>
+            {
+                self.producer.refresh_metadata(self.producer_lookup());
+                self.producer
+                    .request_timed_out(&context, send, attempt, sink);
+            }
+            Timer::ProducerDeliveryTimeout { send } => {
+                self.producer.delivery_timed_out(&context, send, sink)
+            }
+            Timer::ClientMetadata => {
+                self.refresh_producer_metadata();
+                self.consumer.metadata_expired = true;
+                sink.timer(now.plus(METADATA_MAX_AGE), timer);
+            }
+            Timer::ProducerRetry { .. } => {}
+            _ => return,
+        }
+        if self.producer.is_busy() {
+            self.dispatch(now, sink);
+        }
+    }
+}

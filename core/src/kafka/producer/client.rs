@@ -1,0 +1,96 @@
+//! One producer's queue and connections (`NetworkClient`, `InFlightRequests`).
+
+use crate::kafka::call::{ClientKey, ConnectionId};
+use crate::kafka::ids::{BrokerId, Millis};
+use crate::kafka::map::Map;
+use std::collections::VecDeque;
+
+/// `reconnect.backoff.ms`.
+pub(super) const RECONNECT_BACKOFF: Millis = Millis(50);
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct Connection {
+    pub id: ConnectionId,
+    /// Calls that await a response, oldest first. A call that expired still occupies its slot.
+    pub in_flight: Vec<usize>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct Client {
+    pub key: ClientKey,
+    /// Calls in the order in which they will be sent.
+    pub waiting: VecDeque<usize>,
+    connections: Map<BrokerId, Connection>,
+    disconnected_at: Map<BrokerId, Millis>,
+}
+
+impl Client {
+    pub fn new(key: ClientKey) -> Client {
+        Client {
+            key,
+            waiting: VecDeque::new(),
+            connections: Map::new(),
+            disconnected_at: Map::new(),
+        }
+    }
+
+    /// False once the client of a standalone call has nothing left to do.
+    pub fn is_needed(&self) -> bool {
+        self.key.standalone.is_none() || !self.waiting.is_empty() || !self.is_idle()
+    }
+
+    fn is_idle(&self) -> bool {
+        self.connections
+            .values()
+            .all(|connection| connection.in_flight.is_empty())
+    }
+
+    /// Applies `max.in.flight.requests.per.connection`; a limit of 1 covers all brokers (`guaranteeMessageOrder`).
+    pub fn has_room(&self, broker: BrokerId, limit: usize) -> bool {
+        if limit == 1 {
+            return self.is_idle();
+        }
+        self.connections
+            .get(&broker)
+            .is_none_or(|connection| connection.in_flight.len() < limit)
+    }
+
+    /// A reconnection waits for its back-off, and its handshake needs a broker that responds.
+    pub fn can_connect(&self, broker: BrokerId, silent: bool, now: Millis) -> bool {
+        self.disconnected_at
+            .get(&broker)
+            .is_none_or(|at| !silent && now >= at.plus(RECONNECT_BACKOFF))
+    }
+
+    /// The connection to a broker; a new one gets `id`.
+    pub fn connect(&mut self, broker: BrokerId, id: ConnectionId) -> &mut Connection {
+        self.disconnected_at.remove(&broker);
+        self.connections.get_or(broker, || Connection {
+            id,
+            in_flight: Vec::new(),
+        })
+    }
+
+    /// The connection of that id, if it is still open.
+    pub fn connection(&mut self, id: ConnectionId) -> Option<&mut Connection> {
+        self.connections
+            .values_mut()
+            .find(|connection| connection.id == id)
+    }
+
+    pub fn is_open(&self, id: ConnectionId) -> bool {
+        self.connections
+            .values()
+            .any(|connection| connection.id == id)
+    }
+
+    /// Closes a connection, if it is open, and returns its broker and the calls in flight.
+    pub fn disconnect(&mut self, id: ConnectionId, now: Millis) -> Option<(BrokerId, Vec<usize>)> {
+        let (&broker, _) = self
+            .connections
+            .iter()
+            .find(|(_, connection)| connection.id == id)?;
+        self.disconnected_at.insert(broker, now);
+        Some((broker, self.connections.remove(&broker)?.in_flight))
+    }
+}

@@ -1,0 +1,270 @@
+//! Responses, disconnections and timeouts: whether a batch is retried or fails (`Sender.completeBatch`).
+
+use super::{Call, CallState, ConnectionId, Producer, is_raw};
+use crate::kafka::cause::{Cause, Quantity, Rule};
+use crate::kafka::context::Context;
+use crate::kafka::error::KafkaError;
+use crate::kafka::event::{EventKind, Outcome, Stale};
+use crate::kafka::ids::{MessageId, Millis, SendId};
+use crate::kafka::message::{Node, ProduceResponse};
+use crate::kafka::settings::Acks;
+use crate::kafka::sink::{Sink, Timer};
+
+impl Producer {
+    /// Whether the producer still has this connection open.
+    pub(crate) fn is_connected(&self, id: ConnectionId) -> bool {
+        self.clients.iter().any(|client| client.is_open(id))
+    }
+
+    /// The connection on which this attempt awaits its response, if it still does.
+    pub(crate) fn awaiting(&mut self, send: SendId, attempt: u32) -> Option<ConnectionId> {
+        let place = send.0 as usize;
+        let (_, id) = self
+            .calls
+            .get(place)
+            .filter(|call| call.attempt == attempt)?
+            .request?;
+        self.client_of(place)
+            .connection(id)?
+            .in_flight
+            .contains(&place)
+            .then_some(id)
+    }
+
+    /// Handles the response to a produce request.
+    pub fn answered<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        request: MessageId,
+        response: &ProduceResponse,
+        sink: &mut S,
+    ) {
+        let place = response.send.0 as usize;
+        if let Some(id) = self.awaiting(response.send, response.attempt)
+            && let Some(connection) = self.client_of(place).connection(id)
+        {
+            connection.in_flight.retain(|call| *call != place);
+            if let Ok(base) = response.result {
+                self.note_acknowledged(place, base);
+            }
+        }
+        if self
+            .calls
+            .get(place)
+            .is_none_or(|call| call.state != CallState::InFlight(request))
+        {
+            let kind = EventKind::MessageIgnored {
+                message: None,
+                by: Node::Producer,
+                why: Stale::Attempt,
+            };
+            sink.event(|| (kind, Cause::of(Rule::ProducerAnswer)));
+            return;
+        }
+        let error = match response.result {
+            Ok(base) => {
+                return self.finish(
+                    place,
+                    Outcome::Ok(base),
+                    Rule::ProducerAnswer,
+                    context,
+                    sink,
+                );
+            }
+            Err(error) => error,
+        };
+        if self.has_attempts_left(place, context)
+            && let Some(rule) = self.recover(place, error, context)
+        {
+            return self.retry(place, Outcome::Refused(error), rule, context, sink);
+        }
+        self.finish(
+            place,
+            Outcome::Refused(error),
+            Rule::ProducerAnswer,
+            context,
+            sink,
+        );
+        self.reset_after_failure(place, error, context);
+    }
+
+    /// Fails every request on the connection that carried `request` (`NetworkClient.cancelInFlightRequests`).
+    pub fn disconnected<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        request: MessageId,
+        response_lost: bool,
+        sink: &mut S,
+    ) {
+        let carried = |call: &Call| call.request.is_some_and(|(sent, _)| sent == request);
+        let outcome = if is_raw(context) && response_lost {
+            Outcome::ResponseLost
+        } else {
+            Outcome::ConnectionClosed
+        };
+        if let Some(place) = self.calls.iter().rposition(carried) {
+            self.close_connection(place, outcome, Rule::ProducerDisconnect, context, sink);
+        }
+    }
+
+    /// Closes the connection of an attempt that got no response within `request.timeout.ms`.
+    pub fn request_timed_out<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        send: SendId,
+        attempt: u32,
+        sink: &mut S,
+    ) {
+        if self.awaiting(send, attempt).is_some() {
+            let error = if context.rules().client_timeout_error {
+                KafkaError::RequestTimedOut
+            } else {
+                KafkaError::NetworkException
+            };
+            self.close_connection(
+                send.0 as usize,
+                Outcome::Refused(error),
+                Rule::ProducerRequestTimeout,
+                context,
+                sink,
+            );
+        }
+    }
+
+    fn close_connection<S: Sink>(
+        &mut self,
+        place: usize,
+        outcome: Outcome,
+        rule: Rule,
+        context: &Context<'_>,
+        sink: &mut S,
+    ) {
+        let Some((_, id)) = self.calls[place].request else {
+            return;
+        };
+        let Some((broker, in_flight)) = self.client_of(place).disconnect(id, context.now) else {
+            return;
+        };
+        // With acks=0 no send fails, so nothing else would show the disconnection.
+        if self.calls[place].acks == Acks::None && !is_raw(context) {
+            sink.event(|| {
+                (
+                    EventKind::ClientDisconnected {
+                        client: Node::Producer,
+                        broker,
+                    },
+                    Cause::of(Rule::AcksNoneDisconnect),
+                )
+            });
+        }
+        for place in in_flight {
+            if !self.calls[place].is_open() {
+                continue;
+            }
+            if self.has_attempts_left(place, context) {
+                self.retry(place, outcome, rule, context, sink);
+            } else {
+                self.finish(place, outcome, rule, context, sink);
+            }
+        }
+    }
+
+    /// Gives up on a batch that has expired, whatever becomes of its records.
+    pub fn delivery_timed_out<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        send: SendId,
+        sink: &mut S,
+    ) {
+        let place = send.0 as usize;
+        let Some(call) = self
+            .calls
+            .get(place)
+            .filter(|call| call.is_open() && call.expires_at <= context.now)
+        else {
+            return;
+        };
+        let cause = if context.rules().delivery_timeout {
+            Cause::of(Rule::ProducerDeliveryTimeout)
+                .number(Quantity::DeliveryTimeout, context.settings.delivery_timeout)
+        } else if call.state == CallState::Waiting {
+            Cause::of(Rule::ProducerBatchExpiry).number(Quantity::RequestTimeout, call.timeout)
+        } else {
+            return;
+        };
+        self.mark_unresolved(place);
+        self.close(place, Outcome::NoAnswer, context.now);
+        sink.event(|| (EventKind::DeliveryTimedOut { send }, cause));
+    }
+
+    fn has_attempts_left(&self, place: usize, context: &Context<'_>) -> bool {
+        let call = &self.calls[place];
+        call.retries_left > 0
+            && (context.now < call.expires_at || !context.rules().delivery_timeout)
+            && self.has_current_id(call)
+    }
+
+    fn retry<S: Sink>(
+        &mut self,
+        place: usize,
+        outcome: Outcome,
+        rule: Rule,
+        context: &Context<'_>,
+        sink: &mut S,
+    ) {
+        let (backoff, rule) = match (self.has_new_leader(place, context), rule) {
+            (true, Rule::ProducerRetry) => (Millis(0), Rule::ProducerNewLeader),
+            (true, _) => (Millis(0), rule),
+            (false, _) => (backoff(self.calls[place].attempt, context), rule),
+        };
+        let call = &mut self.calls[place];
+        call.retries_left -= 1;
+        call.state = CallState::Waiting;
+        call.not_before = context.now.plus(backoff);
+        let Call {
+            send,
+            attempt,
+            retries_left,
+            sequenced,
+            ..
+        } = *call;
+        sink.event(|| {
+            (
+                EventKind::ProduceAnswered {
+                    send,
+                    attempt,
+                    outcome,
+                    retry: true,
+                },
+                Cause::of(rule)
+                    .number(Quantity::Backoff, backoff)
+                    .number(Quantity::Retries, retries_left)
+                    .number(Quantity::Attempt, attempt),
+            )
+        });
+        sink.timer(call.not_before, Timer::ProducerRetry { send, attempt });
+        if !context.rules().delivery_timeout {
+            call.expires_at = call.not_before.plus(call.timeout);
+            sink.timer(call.expires_at, Timer::ProducerDeliveryTimeout { send });
+        }
+        // `RecordAccumulator.reenqueue` restores the order only with idempotence. Without it each batch goes to the
+        // front, so batches that fail together are retried in reverse.
+        let waiting = &mut self.client_of(place).waiting;
+        let position = if sequenced {
+            waiting.partition_point(|other| *other < place)
+        } else {
+            0
+        };
+        waiting.insert(position, place);
+    }
+}
+
+/// The wait after a failed attempt, without jitter. Since KIP-580 it doubles up to `retry.backoff.max.ms`.
+fn backoff(attempt: u32, context: &Context<'_>) -> Millis {
+    let settings = context.settings;
+    if !context.rules().exponential_backoff {
+        return settings.retry_backoff;
+    }
+    let factor = 1 << attempt.saturating_sub(1).min(30);
+    Millis(settings.retry_backoff.0.saturating_mul(factor)).min(settings.retry_backoff_max)
+}

@@ -1,0 +1,275 @@
+//! Sequence numbers of idempotent producers and their recovery after failures (`TransactionManager`; rules 4.3).
+
+use super::{Call, CallState, Identity, Producer};
+use crate::kafka::cause::Rule;
+use crate::kafka::context::Context;
+use crate::kafka::error::KafkaError;
+use crate::kafka::event::Outcome;
+use crate::kafka::ids::{Offset, ProducerId};
+use crate::kafka::record::ProducerStamp;
+use crate::kafka::sink::Sink;
+
+/// Added to a producer id to get an unused one; larger than the number of producers a script can have.
+const ID_BLOCK: u64 = 10_000;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct SequenceState {
+    /// The sequence number after the last acknowledged one.
+    acked_sequence: u32,
+    /// The offset after the last acknowledged record.
+    acked_offset: Offset,
+    /// The sequence number after a batch that expired during its retries and may or may not be in the log.
+    unresolved: Option<u32>,
+    /// The error of a failed transactional send.
+    failure: Option<KafkaError>,
+    /// Whether the batches wait for the previous transaction's marker.
+    blocked: bool,
+}
+
+impl Producer {
+    /// The idempotent producer at `place`, created on first use.
+    pub fn identity(&mut self, place: usize) -> &mut Identity {
+        while self.identities.len() <= place {
+            let id = ProducerId(self.identities.len() as u64 + 1);
+            self.identities.push(Identity {
+                id,
+                epoch: 0,
+                next_sequence: 0,
+            });
+            self.sequences.push(SequenceState::default());
+        }
+        &mut self.identities[place]
+    }
+
+    /// A call's identity and stamp, if the client manages its sequence numbers.
+    fn managed(&self, place: usize) -> Option<(usize, ProducerStamp)> {
+        let call = &self.calls[place];
+        call.identity
+            .zip(call.batch.producer)
+            .filter(|_| !call.standalone)
+    }
+
+    /// Numbers a batch when it first leaves the queue, so that one that expires unsent leaves no gap.
+    pub(super) fn assign_sequence(&mut self, place: usize) {
+        let call = &mut self.calls[place];
+        if let (false, Some(identity), Some(stamp)) =
+            (call.sequenced, call.identity, &mut call.batch.producer)
+        {
+            let identity = &mut self.identities[identity];
+            (stamp.id, stamp.epoch, stamp.first_sequence) =
+                (identity.id, identity.epoch, identity.next_sequence);
+            identity.next_sequence = stamp.advanced(call.batch.count).first_sequence;
+            call.sequenced = true;
+        }
+    }
+
+    /// Numbers a batch, and the open ones before it, so that the script can send an exact copy.
+    pub(crate) fn assign_sequences_through(&mut self, place: usize) {
+        for earlier in self.open_from..place {
+            if self.calls[earlier].is_open()
+                && self.calls[earlier].identity == self.calls[place].identity
+            {
+                self.assign_sequence(earlier);
+            }
+        }
+        self.assign_sequence(place);
+    }
+
+    /// Retries go one at a time, and new batches wait for unresolved ones
+    /// (`RecordAccumulator.shouldStopDrainBatchesForPartition`).
+    pub(super) fn awaits_earlier_batch(&self, place: usize) -> bool {
+        let Some((identity, _)) = self.managed(place) else {
+            return false;
+        };
+        let (call, state) = (&self.calls[place], &self.sequences[identity]);
+        if !call.sequenced {
+            return state.blocked || state.unresolved.is_some() || state.failure.is_some();
+        }
+        let first = self
+            .open_calls(identity)
+            .find(|other| other.client() == call.client());
+        first.is_some_and(|first| first.send != call.send)
+    }
+
+    /// Batches stamped with a producer id that was since replaced are not retried.
+    pub(super) fn has_current_id(&self, call: &Call) -> bool {
+        call.identity
+            .zip(call.batch.producer)
+            .is_none_or(|(identity, stamp)| self.identities[identity].id == stamp.id)
+    }
+
+    pub(super) fn note_acknowledged(&mut self, place: usize, base: Offset) {
+        let call = &self.calls[place];
+        let Some((identity, stamp)) = call.identity.zip(call.batch.producer) else {
+            return;
+        };
+        let Identity { id, epoch, .. } = self.identities[identity];
+        if (id, epoch) == (stamp.id, stamp.epoch) {
+            let state = &mut self.sequences[identity];
+            state.acked_sequence = state
+                .acked_sequence
+                .max(stamp.advanced(call.batch.count).first_sequence);
+            state.acked_offset = state.acked_offset.max(base.plus(call.batch.count));
+        }
+    }
+
+    /// Any failed send dooms its transaction (`maybeTransitionToErrorState`).
+    pub(super) fn note_outcome(&mut self, place: usize, outcome: Outcome) {
+        let Some((identity, _)) = self.managed(place).filter(|(_, stamp)| stamp.transactional)
+        else {
+            return;
+        };
+        let error = match outcome {
+            Outcome::Ok(_) | Outcome::NoAnswerExpected => return,
+            Outcome::Refused(error) if !error.retriable() => error,
+            _ => KafkaError::TransactionAbortable,
+        };
+        self.sequences[identity].failure.get_or_insert(error);
+    }
+
+    /// Prepares a retry and returns its reason, or `None` if the error is final (`canRetry`).
+    pub(super) fn recover(
+        &mut self,
+        place: usize,
+        error: KafkaError,
+        context: &Context<'_>,
+    ) -> Option<Rule> {
+        if error.retriable() {
+            return Some(Rule::ProducerRetry);
+        }
+        let (identity, stamp) = self.managed(place)?;
+        let state = &self.sequences[identity];
+        let renumbered = self.calls[place].renumbered;
+        let can_bump = context.rules().producer_epoch_bump && !stamp.transactional;
+        match error {
+            KafkaError::OutOfOrderSequenceNumber => {
+                let follows_gap = match state.unresolved {
+                    None => renumbered || stamp.first_sequence != state.acked_sequence,
+                    Some(next) => can_bump && stamp.first_sequence != next,
+                };
+                if follows_gap {
+                    return Some(Rule::ProducerRetry);
+                }
+            }
+            KafkaError::UnknownProducerId if renumbered => return Some(Rule::ProducerRetry),
+            KafkaError::UnknownProducerId if !can_bump && state.acked_offset <= self.log_start => {
+                self.renumber(identity);
+                return Some(Rule::ProducerSequenceRestart);
+            }
+            KafkaError::UnknownProducerId => {}
+            _ => return None,
+        }
+        can_bump.then(|| {
+            self.reset_identity(identity, context);
+            Rule::ProducerEpochBump
+        })
+    }
+
+    /// Starts over after a batch has finally failed for its sequence number (`handleFailedBatch`).
+    pub(super) fn reset_after_failure(
+        &mut self,
+        place: usize,
+        error: KafkaError,
+        context: &Context<'_>,
+    ) {
+        // Kafka's `UnknownProducerIdException` is an `OutOfOrderSequenceException`.
+        if matches!(
+            error,
+            KafkaError::OutOfOrderSequenceNumber | KafkaError::UnknownProducerId
+        ) && let Some((identity, stamp)) = self.managed(place)
+            && !stamp.transactional
+            && self.has_current_id(&self.calls[place])
+        {
+            self.reset_identity(identity, context);
+        }
+    }
+
+    pub(super) fn mark_unresolved(&mut self, place: usize) {
+        let call = &self.calls[place];
+        let in_retry = call.sequenced && (call.attempt > 1 || call.state == CallState::Waiting);
+        if let Some((identity, stamp)) = self
+            .managed(place)
+            .filter(|(_, stamp)| in_retry && !stamp.transactional)
+        {
+            self.sequences[identity].unresolved =
+                Some(stamp.advanced(call.batch.count).first_sequence);
+        }
+    }
+
+    /// Starts over unless a later acknowledgement proved that an expired batch was written (`maybeResolveSequences`).
+    pub(super) fn resolve_sequences(&mut self, context: &Context<'_>) {
+        for identity in 0..self.sequences.len() {
+            if self.sequences[identity].unresolved.is_none()
+                || self.open_calls(identity).any(|call| call.sequenced)
+            {
+                continue;
+            }
+            self.sequences[identity].unresolved = None;
+            if self.sequences[identity].acked_sequence != self.identities[identity].next_sequence {
+                self.reset_identity(identity, context);
+            }
+        }
+    }
+
+    /// Bumps the producer epoch (KIP-360); older clients request a new producer id.
+    fn reset_identity(&mut self, place: usize, context: &Context<'_>) {
+        let identity = &mut self.identities[place];
+        self.sequences[place] = SequenceState::default();
+        if context.rules().producer_epoch_bump {
+            identity.epoch = identity.epoch.saturating_add(1);
+            self.renumber(place);
+        } else {
+            identity.id.0 += ID_BLOCK;
+            identity.next_sequence = 0;
+        }
+    }
+
+    /// Numbers the unfinished batches from 0 (`startSequencesAtBeginning`).
+    fn renumber(&mut self, identity: usize) {
+        self.identities[identity].next_sequence = 0;
+        self.sequences[identity].acked_sequence = 0;
+        for place in self.open_from..self.calls.len() {
+            let call = &mut self.calls[place];
+            if call.identity == Some(identity)
+                && call.is_open()
+                && call.sequenced
+                && !call.standalone
+            {
+                (call.sequenced, call.renumbered) = (false, true);
+                self.assign_sequence(place);
+            }
+        }
+    }
+
+    /// The error that prevents this identity's transaction from committing.
+    pub(crate) fn transaction_failure(&self, identity: usize) -> Option<KafkaError> {
+        self.sequences.get(identity)?.failure
+    }
+
+    /// Holds back or releases a transaction's batches; returns whether that is a change.
+    pub(crate) fn set_blocked(&mut self, identity: usize, blocked: bool) -> bool {
+        std::mem::replace(&mut self.sequences[identity].blocked, blocked) != blocked
+    }
+
+    /// Fails a transaction's batches that were never sent (`RecordAccumulator.abortUndrainedBatches`).
+    pub(crate) fn abort_unsent<S: Sink>(
+        &mut self,
+        identity: usize,
+        error: KafkaError,
+        context: &Context<'_>,
+        sink: &mut S,
+    ) {
+        for place in self.open_from..self.calls.len() {
+            let call = &self.calls[place];
+            if call.identity == Some(identity) && call.is_open() && !call.sequenced {
+                self.finish(
+                    place,
+                    Outcome::Refused(error),
+                    Rule::TransactionUnusable,
+                    context,
+                    sink,
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,70 @@
+//! What the producer and the coordinator know about each transaction.
+
+use crate::kafka::error::KafkaError;
+use crate::kafka::ids::{BrokerId, EventId, Millis, Offset};
+
+/// The coordinator's progress with a transaction.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Phase {
+    /// The coordinator has not heard of it.
+    Empty,
+    /// The partition was added; the coordinator aborts it at `expires`.
+    Ongoing {
+        expires: Millis,
+    },
+    /// The outcome is decided, and the marker is sent at `at`.
+    MarkerDue {
+        at: Millis,
+    },
+    /// A leader appended the marker; the request succeeds when its HW reaches `end`.
+    MarkerAppended {
+        broker: BrokerId,
+        incarnation: u32,
+        end: Offset,
+        expires: Millis,
+    },
+    Complete,
+}
+
+/// A commit or abort call that waits for unfinished batches.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct EndCall {
+    pub commit: bool,
+    pub step: usize,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Transaction {
+    pub number: u32,
+    /// Each transaction has a producer identity of its own.
+    pub identity: usize,
+    pub phase: Phase,
+    pub ending: Option<EndCall>,
+    pub committed: bool,
+    pub timed_out: bool,
+    /// The event that decided the outcome.
+    pub decided_by: Option<EventId>,
+    /// The index of the same producer's previous transaction, which has to complete first.
+    pub follows: Option<usize>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Transactions {
+    pub all: Vec<Transaction>,
+    /// Transactions before this index need no more work.
+    pub active_from: usize,
+    /// The error with which the coordinator fenced the producer for good.
+    pub fatal: Option<KafkaError>,
+}
+
+impl Transactions {
+    /// Whether a marker still has to be written or acknowledged.
+    pub fn has_pending_marker(&self) -> bool {
+        self.all[self.active_from..].iter().any(|transaction| {
+            matches!(
+                transaction.phase,
+                Phase::MarkerDue { .. } | Phase::MarkerAppended { .. }
+            )
+        })
+    }
+}

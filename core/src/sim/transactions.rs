@@ -1,0 +1,379 @@
+//! Transactions: the producer's calls (`TransactionManager`) and an always available coordinator (rules 7).
+
+use super::agenda::{Coordinated, Due};
+use super::recorder::Recorder;
+use super::simulation::Simulation;
+use super::transaction_state::{EndCall, Phase, Transaction};
+use crate::kafka::cause::{Cause, Rule};
+use crate::kafka::context::Context;
+use crate::kafka::error::KafkaError;
+use crate::kafka::event::{EventKind, TransactionState};
+use crate::kafka::ids::{BrokerId, MessageId, Millis};
+use crate::kafka::message::ProduceRequest;
+use crate::kafka::record::ProducerStamp;
+use crate::scenario::value::StepOutcome;
+
+/// The coordinator's wait before it resends a marker.
+const MARKER_BACKOFF: Millis = Millis(100);
+
+/// The brokers' `request.timeout.ms`, which limits the wait for a marker's replication.
+const MARKER_TIMEOUT: Millis = Millis(30_000);
+
+impl Simulation {
+    /// Starts tracking the transaction that the script has just opened.
+    pub(super) fn track_transaction(&mut self, identity: usize, follows: Option<usize>) {
+        self.cluster.producer.identity(identity);
+        self.transactions.all.push(Transaction {
+            number: self.progress.transactions,
+            identity,
+            phase: Phase::Empty,
+            ending: None,
+            committed: false,
+            timed_out: false,
+            decided_by: None,
+            follows,
+        });
+    }
+
+    /// The error that the producer throws on any call but an abort (`maybeFailWithError`).
+    pub(super) fn transaction_error(&self) -> Option<KafkaError> {
+        self.transactions.fatal.or_else(|| {
+            self.cluster
+                .producer
+                .transaction_failure(self.progress.transaction?)
+        })
+    }
+
+    pub(super) fn begin_transaction(&mut self, recorder: &mut Recorder) -> StepOutcome {
+        if let Some(error) = self.transaction_error() {
+            return StepOutcome::Error(error);
+        }
+        // A transaction that begins while another is open belongs to a second producer.
+        let follows = self
+            .transactions
+            .all
+            .len()
+            .checked_sub(1)
+            .filter(|_| self.progress.transaction.is_none());
+        let identity = self.progress.begin_transaction();
+        self.track_transaction(identity, follows);
+        let kind = EventKind::TransactionChanged {
+            transaction: self.progress.transactions,
+            state: TransactionState::Began,
+        };
+        self.tell(recorder, kind, Rule::Transaction);
+        StepOutcome::Done
+    }
+
+    /// Calls commit or abort. If the call fails later, the step's outcome is corrected then.
+    pub(super) fn end_transaction(&mut self, commit: bool, step: usize) -> StepOutcome {
+        if let Some(error) = self.transactions.fatal {
+            return StepOutcome::Error(error);
+        }
+        let transactions = &mut self.transactions;
+        let (Some(_), Some(open)) = (
+            self.progress.transaction.take(),
+            transactions.all.last_mut(),
+        ) else {
+            return StepOutcome::Impossible("no transaction is open");
+        };
+        open.ending = Some(EndCall { commit, step });
+        transactions.active_from = transactions.active_from.min(transactions.all.len() - 1);
+        StepOutcome::Done
+    }
+
+    /// Starts the timeout clock. The coordinator looks for expired transactions only periodically.
+    pub(super) fn add_partition(&mut self, index: usize) {
+        if self.transactions.all[index].phase == Phase::Empty {
+            let settings = &self.cluster.settings;
+            let interval = settings.transaction_cleanup_interval.0.max(1);
+            let expires =
+                Millis((self.now.plus(settings.transaction_timeout).0 / interval + 1) * interval);
+            self.enter(index, Phase::Ongoing { expires });
+        }
+    }
+
+    fn enter(&mut self, index: usize, phase: Phase) {
+        self.transactions.all[index].phase = phase;
+        if let Phase::Ongoing { expires: at }
+        | Phase::MarkerDue { at }
+        | Phase::MarkerAppended { expires: at, .. } = phase
+        {
+            self.agenda.add(at, Due::Coordinator(Coordinated));
+        }
+    }
+
+    /// Checks a batch with the coordinator (KIP-890); returns false if the leader rejected it for a finished transaction.
+    pub(super) fn verify_transaction(
+        &mut self,
+        id: MessageId,
+        broker: BrokerId,
+        request: &ProduceRequest,
+        recorder: &mut Recorder,
+    ) -> bool {
+        let Some(stamp) = request.batch.producer.filter(|stamp| stamp.transactional) else {
+            return true;
+        };
+        let identities = &self.cluster.producer.identities;
+        let index = self
+            .transactions
+            .all
+            .iter()
+            .rposition(|own| identities[own.identity].id == stamp.id);
+        let leader = self
+            .cluster
+            .broker(broker)
+            .filter(|broker| broker.leader().is_some());
+        let (Some(index), Some(leader)) = (index, leader) else {
+            return true;
+        };
+        let open_in_log = leader
+            .log
+            .producers()
+            .entry(stamp.id)
+            .is_some_and(|entry| entry.open.is_some());
+        self.add_partition(index);
+        let transaction = &self.transactions.all[index];
+        let rules = &self.cluster.settings.rules;
+        if transaction.decided_by.is_none() || open_in_log || !rules.transaction_verification {
+            return true;
+        }
+        let (error, rule) = if transaction.timed_out || rules.transaction_v2 {
+            (KafkaError::InvalidProducerEpoch, Rule::ProducerEpochCheck)
+        } else {
+            (KafkaError::InvalidTxnState, Rule::TransactionUnusable)
+        };
+        let trigger = recorder.trigger();
+        self.with_outputs(recorder, trigger, |simulation, outputs| {
+            if let Some(leader) = simulation.cluster.broker(broker) {
+                leader.refuse_produce(id, request, error, || Cause::of(rule), outputs);
+            }
+        });
+        false
+    }
+
+    /// Takes every transaction as far as it can go now.
+    pub(super) fn advance_transactions(&mut self, recorder: &mut Recorder) {
+        for index in self.transactions.active_from..self.transactions.all.len() {
+            self.advance_producer(index, recorder);
+            self.advance_coordinator(index, recorder);
+            let transaction = &self.transactions.all[index];
+            let finished = transaction.phase == Phase::Complete
+                && transaction.ending.is_none()
+                && self.progress.transaction != Some(transaction.identity);
+            if finished && index == self.transactions.active_from {
+                self.transactions.active_from += 1;
+            }
+        }
+    }
+
+    fn advance_producer(&mut self, index: usize, recorder: &mut Recorder) {
+        let Transaction {
+            identity,
+            ending,
+            follows,
+            ..
+        } = self.transactions.all[index];
+        let blocked = follows.is_some_and(|previous| {
+            let previous = &self.transactions.all[previous];
+            previous.ending.is_some() || !matches!(previous.phase, Phase::Empty | Phase::Complete)
+        });
+        let producer = &mut self.cluster.producer;
+        let released = producer.set_blocked(identity, blocked) && !blocked;
+        let aborting = ending
+            .is_some_and(|call| !call.commit)
+            .then_some(KafkaError::TransactionAbortable);
+        let failure = producer.transaction_failure(identity).or(aborting);
+        if producer.open_calls(identity).next().is_some() {
+            // Before transactions V2 the client adds the partition itself, before it sends.
+            if !blocked && !self.cluster.settings.rules.transaction_v2 {
+                self.add_partition(index);
+            }
+            if released || failure.is_some() {
+                self.release_batches(identity, failure, recorder);
+            }
+        }
+        if let Some(call) = ending
+            && !blocked
+            && self.is_flushed(identity)
+        {
+            self.transactions.all[index].ending = None;
+            self.send_end(index, call, recorder);
+        }
+    }
+
+    /// Sends a transaction's queued batches, or fails them with `failure`.
+    fn release_batches(
+        &mut self,
+        identity: usize,
+        failure: Option<KafkaError>,
+        recorder: &mut Recorder,
+    ) {
+        let trigger = recorder.trigger();
+        self.with_outputs(recorder, trigger, |simulation, outputs| {
+            let (cluster, now) = (&mut simulation.cluster, simulation.now);
+            match failure {
+                Some(error) => cluster.producer.abort_unsent(
+                    identity,
+                    error,
+                    &Context {
+                        settings: &cluster.settings,
+                        now,
+                    },
+                    outputs,
+                ),
+                None => cluster.dispatch(now, outputs),
+            }
+        });
+    }
+
+    /// EndTxn waits for every unfinished batch (`TransactionManager.nextRequest`).
+    fn is_flushed(&self, identity: usize) -> bool {
+        self.cluster.producer.open_calls(identity).next().is_none()
+    }
+
+    fn send_end(&mut self, index: usize, call: EndCall, recorder: &mut Recorder) {
+        let Transaction {
+            number,
+            identity,
+            timed_out,
+            phase,
+            ..
+        } = self.transactions.all[index];
+        let v2 = self.cluster.settings.rules.transaction_v2;
+        let (error, rule) = match self.cluster.producer.transaction_failure(identity) {
+            Some(error) if call.commit => {
+                // The transaction stays open until the application or the coordinator aborts it.
+                if number == self.progress.transactions {
+                    self.progress.transaction = Some(identity);
+                }
+                (error, Rule::TransactionSendFailed)
+            }
+            // V2 treats this abort as a retry of the coordinator's own and returns the new epoch.
+            _ if timed_out && v2 && !call.commit => return,
+            _ if timed_out => {
+                let error = if v2 {
+                    KafkaError::InvalidTxnState
+                } else {
+                    KafkaError::ProducerFenced
+                };
+                self.transactions.fatal = Some(error);
+                (error, Rule::TransactionFenced)
+            }
+            _ if phase == Phase::Empty => {
+                return self.decide(index, call.commit, Rule::TransactionEmpty, recorder);
+            }
+            _ => return self.decide(index, call.commit, Rule::Transaction, recorder),
+        };
+        self.tell(
+            recorder,
+            EventKind::TransactionEndFailed {
+                transaction: number,
+                commit: call.commit,
+                error,
+            },
+            rule,
+        );
+        recorder.step_done(call.step, self.now, StepOutcome::Error(error));
+    }
+
+    fn decide(&mut self, index: usize, commit: bool, rule: Rule, recorder: &mut Recorder) {
+        let kind = EventKind::TransactionChanged {
+            transaction: self.transactions.all[index].number,
+            state: if commit {
+                TransactionState::Committed
+            } else {
+                TransactionState::Aborted
+            },
+        };
+        let event = self.tell(recorder, kind, rule);
+        let transaction = &mut self.transactions.all[index];
+        (transaction.committed, transaction.decided_by) = (commit, Some(event));
+        match transaction.phase {
+            Phase::Empty => transaction.phase = Phase::Complete,
+            _ => self.write_marker(index, recorder),
+        }
+    }
+
+    /// Aborts an expired transaction, and resends a marker until the ISR has it
+    /// (`TransactionMarkerRequestCompletionHandler.onComplete`).
+    fn advance_coordinator(&mut self, index: usize, recorder: &mut Recorder) {
+        let now = self.now;
+        match self.transactions.all[index].phase {
+            Phase::Ongoing { expires } if now >= expires => {
+                self.transactions.all[index].timed_out = true;
+                recorder.begin(now, None);
+                self.decide(index, false, Rule::TransactionTimeout, recorder);
+            }
+            Phase::MarkerDue { at } if now >= at => self.write_marker(index, recorder),
+            Phase::MarkerAppended {
+                broker,
+                incarnation,
+                end,
+                expires,
+            } => {
+                let context = Context {
+                    settings: &self.cluster.settings,
+                    now,
+                };
+                let leader = self
+                    .cluster
+                    .broker(broker)
+                    .filter(|b| b.leader().is_some() && b.incarnation == incarnation);
+                match leader {
+                    Some(leader) if leader.hw() < end && now < expires => {}
+                    Some(leader) if leader.hw() >= end && !leader.is_under_min_isr(&context) => {
+                        self.enter(index, Phase::Complete)
+                    }
+                    _ => self.enter(
+                        index,
+                        Phase::MarkerDue {
+                            at: now.plus(MARKER_BACKOFF),
+                        },
+                    ),
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn write_marker(&mut self, index: usize, recorder: &mut Recorder) {
+        let Transaction {
+            identity,
+            committed,
+            timed_out,
+            decided_by,
+            ..
+        } = self.transactions.all[index];
+        let identity = self.cluster.producer.identities[identity];
+        let fences = timed_out || self.cluster.settings.rules.transaction_v2;
+        let stamp = ProducerStamp {
+            id: identity.id,
+            epoch: identity.epoch + u32::from(fences),
+            first_sequence: 0,
+            transactional: true,
+        };
+        let now = self.now;
+        let mut phase = Phase::MarkerDue {
+            at: now.plus(MARKER_BACKOFF),
+        };
+        let leader = self.cluster.acting_leader().map(|leader| leader.id);
+        if let Some(broker) = leader.filter(|id| !self.is_unresponsive(*id)) {
+            self.with_outputs(recorder, decided_by, |simulation, outputs| {
+                simulation
+                    .cluster
+                    .with_broker(now, broker, |leader, context| {
+                        if leader.write_marker(context, stamp, committed, outputs) {
+                            phase = Phase::MarkerAppended {
+                                broker,
+                                incarnation: leader.incarnation,
+                                end: leader.leo(),
+                                expires: now.plus(MARKER_TIMEOUT),
+                            };
+                        }
+                    });
+            });
+        }
+        self.enter(index, phase);
+    }
+}

@@ -1,0 +1,109 @@
+//! Captions for connections, transaction failures and the consumer's position.
+
+use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::event::{Event, EventKind, Outcome};
+use highwater_core::kafka::message::Node;
+
+use super::Narrator;
+use crate::say;
+
+/// Whether the producer decided a send's outcome without a response from the broker.
+pub(super) fn decided_by_client(event: &Event) -> bool {
+    matches!(
+        event.cause.rule,
+        Rule::ProducerRequestTimeout | Rule::TransactionUnusable
+    )
+}
+
+impl Narrator<'_> {
+    pub(super) fn client_event(&self, event: &Event) -> String {
+        let text = self.text;
+        match event.kind {
+            EventKind::ProduceAnswered {
+                send,
+                outcome: Outcome::Refused(error),
+                ..
+            } if event.cause.rule == Rule::ProducerRequestTimeout => say!(
+                text,
+                ProducerTimedOut,
+                records = self.records(send),
+                error = error
+            ),
+            EventKind::ProduceAnswered { send, .. } => {
+                say!(text, ProducerDiscarded, records = self.records(send))
+            }
+            EventKind::ProduceQueued { broker, send } => say!(
+                text,
+                ProduceQueued,
+                records = self.records(send),
+                broker = broker
+            ),
+            EventKind::ClientDisconnected {
+                client: Node::Consumer,
+                broker,
+            } => say!(text, ConsumerDisconnected, broker = broker),
+            EventKind::ClientDisconnected { broker, .. } => {
+                say!(text, ProducerDisconnected, broker = broker)
+            }
+            EventKind::ConsumerMoved { from, to } => {
+                say!(text, ConsumerMoved, from = from, to = to)
+            }
+            EventKind::ConsumerStopped {
+                position,
+                truncated,
+            } => {
+                let exception = if truncated {
+                    "LogTruncationException"
+                } else {
+                    "OffsetOutOfRangeException"
+                };
+                say!(
+                    text,
+                    ConsumerStopped,
+                    position = position,
+                    exception = exception
+                )
+            }
+            EventKind::TransactionEndFailed {
+                transaction,
+                commit: true,
+                error,
+            } => say!(
+                text,
+                TransactionCommitFailed,
+                transaction = transaction,
+                error = error
+            ),
+            EventKind::TransactionEndFailed {
+                transaction, error, ..
+            } => say!(
+                text,
+                TransactionAbortFailed,
+                transaction = transaction,
+                error = error
+            ),
+            _ => String::new(),
+        }
+    }
+
+    pub(super) fn client_reason(&self, rule: Rule) -> Option<String> {
+        let text = self.text;
+        Some(match rule {
+            Rule::OneRequestAtATime => say!(text, WhyOneRequestAtATime),
+            Rule::ProducerDisconnect => say!(text, WhyProducerDisconnect),
+            Rule::AcksNoneDisconnect => say!(text, WhyAcksNoneDisconnect),
+            Rule::ProducerNewLeader => say!(text, WhyProducerNewLeader),
+            Rule::ProducerSequenceRestart => say!(text, WhyProducerSequenceRestart),
+            Rule::ProducerBatchExpiry => say!(text, WhyProducerBatchExpiry),
+            Rule::TransactionUnusable => say!(text, WhyTransactionUnusable),
+            Rule::TransactionSendFailed => say!(text, WhyTransactionSendFailed),
+            Rule::TransactionFenced => say!(text, WhyTransactionFenced),
+            Rule::TransactionEmpty => say!(text, WhyTransactionEmpty),
+            Rule::ConsumerValidation => say!(text, WhyConsumerValidation),
+            Rule::ConsumerCommittedOffset => say!(text, WhyConsumerCommittedOffset),
+            Rule::ConsumerNoReset => say!(text, WhyConsumerNoReset),
+            Rule::ConsumerRequestTimeout => say!(text, WhyConsumerRequestTimeout),
+            _ => return None,
+        })
+    }
+}
