@@ -62,9 +62,16 @@ pub struct Consumer {
     request_expires: Millis,
     /// One timer serves all requests, which keeps idle polling cheap.
     timeout_scheduled: bool,
+    /// The numbers of the records given to the application, as half-open ranges.
+    received: Vec<(u64, u64)>,
 }
 
 impl Consumer {
+    /// The numbers of the script's records that the application has received, in order.
+    pub fn received(&self) -> impl Iterator<Item = u64> {
+        self.received.iter().flat_map(|&(first, end)| first..end)
+    }
+
     /// Asks for what follows its position, or waits for a broker that it can ask.
     pub fn poll<S: Sink>(
         &mut self,
@@ -303,6 +310,16 @@ impl Consumer {
         let start = self.position;
         self.position = end;
         self.position_epoch = response.batches.last().map(|batch| batch.epoch);
+        let mut skipped: u64 = response.batches.iter().map(|batch| batch.count).sum();
+        for batch in deliverable(response) {
+            skipped -= batch.count;
+            if let Payload::Records { first } = batch.payload {
+                match self.received.last_mut() {
+                    Some((_, end)) if *end == first => *end += batch.count,
+                    _ => self.received.push((first, first + batch.count)),
+                }
+            }
+        }
         sink.event(|| {
             let committed = context.settings.isolation == Isolation::ReadCommitted;
             let rule = if committed {
@@ -320,7 +337,7 @@ impl Consumer {
                     from: start,
                     to: end,
                     broker,
-                    skipped: skipped(response),
+                    skipped,
                 },
                 Cause::of(rule)
                     .number(Quantity::ConsumerPosition, start)
@@ -337,24 +354,27 @@ impl Consumer {
     }
 }
 
-/// Records that the application does not get: markers, and those of aborted transactions, each of which goes from its first
-/// offset to the next marker (`CompletedFetch.nextFetchedRecord`).
-fn skipped(response: &FetchResponse) -> u64 {
-    let mut ended: Option<Offset> = None;
-    response.batches.iter().fold(0, |sum: u64, batch| {
-        let marker = matches!(batch.payload, Payload::Marker { .. });
-        let transactional = batch.producer.is_some_and(|stamp| stamp.transactional);
-        let mut open = response
-            .aborted
-            .iter()
-            .filter(|first| Some(**first) > ended);
-        let aborted = transactional && open.any(|first| *first <= batch.base);
-        if marker {
-            ended = Some(batch.base);
+/// Drops markers and aborted transactions, each of which runs from its first offset to its producer's next marker
+/// (`CompletedFetch.nextFetchedRecord`).
+fn deliverable(response: &FetchResponse) -> impl Iterator<Item = &Batch> {
+    let mut aborted = Vec::new();
+    // The response does not name the producer of a transaction that began before the fetch offset.
+    let mut continued = response
+        .aborted
+        .iter()
+        .any(|first| *first < response.fetch_offset);
+    response.batches.iter().filter(move |batch| {
+        let Some(stamp) = batch.producer.filter(|stamp| stamp.transactional) else {
+            return true;
+        };
+        if let Payload::Marker { commit } = batch.payload {
+            aborted.retain(|id| *id != stamp.id);
+            continued &= commit;
+            return false;
         }
-        match marker || aborted {
-            true => sum.saturating_add(batch.count),
-            false => sum,
+        if response.aborted.contains(&batch.base) {
+            aborted.push(stamp.id);
         }
+        !continued && !aborted.contains(&stamp.id)
     })
 }

@@ -4,6 +4,7 @@
 
 mod observation;
 mod read;
+mod scripted;
 mod step;
 
 pub use observation::{Ack, End, Known, LogEntry, Observation};
@@ -37,6 +38,8 @@ pub struct Trace {
     pub steps: Vec<TraceStep>,
     /// Brokers whose HW is unknown throughout.
     pub hw_not_recorded: Vec<BrokerId>,
+    /// When each step is due, if a script was recorded with the Java clients; empty for raw recordings.
+    pub schedule: Vec<When>,
 }
 
 /// One step of a recording.
@@ -129,18 +132,18 @@ pub struct PartitionRecord {
 }
 
 impl Trace {
-    /// The scenario that does what was recorded: each step when the one before it has settled.
+    /// The scenario that does what was recorded. Without a schedule each step waits for the last to settle.
     pub fn scenario(&self) -> Scenario {
         let actions = self.steps.iter().flat_map(|step| &step.actions);
-        let step = |action: &Action| Step {
-            when: When::Settled,
+        let step = |(index, action): (usize, &Action)| Step {
+            when: self.schedule.get(index).copied().unwrap_or(When::Settled),
             action: action.clone(),
         };
         Scenario {
             title: self.title.clone(),
             settings: self.settings.clone(),
             start: self.start_section(),
-            steps: actions.map(step).collect(),
+            steps: actions.enumerate().map(step).collect(),
         }
     }
 

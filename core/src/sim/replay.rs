@@ -1,6 +1,7 @@
 //! Replays a recording of a real cluster step by step, and holds the model's state against what the cluster showed.
 
 mod compare;
+mod scheduled;
 mod words;
 
 use super::outside::latest_at_leader;
@@ -103,6 +104,9 @@ pub fn replay_observed(
     observe: &mut Observe<'_>,
     mut watch: impl FnMut(Option<u64>, &Simulation, &Recorder),
 ) -> Vec<StepComparison> {
+    if !trace.schedule.is_empty() {
+        return scheduled::replay(trace, isr_tick_phase, observe, watch);
+    }
     let base = trace.scenario();
     let settings = Settings {
         isr_tick_phase,
@@ -379,6 +383,16 @@ pub fn observe(simulation: &Simulation) -> Observation {
         ),
         consumer_end: Some(end(simulation, Isolation::ReadUncommitted)),
         read_committed_end: Some(end(simulation, Isolation::ReadCommitted)),
+        consumed: Some(
+            cluster
+                .consumer
+                .received()
+                .map(|number| LogEntry {
+                    record: Some(number),
+                    epoch: None,
+                })
+                .collect(),
+        ),
         acks: simulation
             .progress
             .named

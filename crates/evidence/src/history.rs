@@ -150,6 +150,7 @@ fn as_recorded(model: &Observation, known: &Known) -> Observation {
     like(&mut state.fenced, &told.fenced);
     like(&mut state.running, &told.running);
     like(&mut state.consumer_end, &told.consumer_end);
+    like(&mut state.consumed, &told.consumed);
     like(&mut state.read_committed_end, &told.read_committed_end);
     state.leo.retain(|broker, _| told.leo.contains_key(broker));
     state.hw.retain(|broker, _| told.hw.contains_key(broker));

@@ -30,6 +30,7 @@ impl Consumer {
             position_epoch: epoch,
             generation: self.generation.wrapping_add(1),
             reachability: std::mem::take(&mut self.reachability),
+            received: std::mem::take(&mut self.received),
             timeout_scheduled: self.timeout_scheduled,
             ..Consumer::default()
         };

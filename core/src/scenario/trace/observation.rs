@@ -84,6 +84,8 @@ pub struct Observation {
     pub read_committed_end: Option<End>,
     /// Answers by produce id.
     pub acks: BTreeMap<String, Ack>,
+    /// The records that the consumer's application has received, in order.
+    pub consumed: Option<Vec<LogEntry>>,
 }
 
 impl Observation {
@@ -112,6 +114,7 @@ impl Observation {
         take(&mut self.running, &difference.running);
         take(&mut self.consumer_end, &difference.consumer_end);
         take(&mut self.read_committed_end, &difference.read_committed_end);
+        take(&mut self.consumed, &difference.consumed);
         each(&mut self.acks, &difference.acks);
     }
 
@@ -126,6 +129,7 @@ impl Observation {
             ("last_known_elr", self.last_known_elr.is_some()),
             ("recovery", self.recovery.is_some()),
             ("fenced", self.fenced.is_some()),
+            ("consumed", self.consumed.is_some()),
             ("running", self.running.is_some()),
             ("consumer_end", self.consumer_end.is_some()),
             ("read_committed_end", self.read_committed_end.is_some()),

@@ -14,6 +14,7 @@ use super::super::json_item::{Item, Read, Segment, Wrong, as_text, document};
 use super::super::lists::{read_broker, read_number};
 use super::super::names::{self, INT_MAX};
 use super::super::parser::MAX_ERRORS;
+use super::scripted::read_scripted;
 use super::step::read_step;
 use super::{Ack, End, LogEntry, Observation, PartitionRecord, Trace, acks_as_setting};
 
@@ -55,6 +56,9 @@ fn path_of(trace: &Trace, place: Place) -> Vec<Segment> {
 }
 
 fn read_trace(root: &Item<'_>) -> Read<Trace> {
+    if root.maybe("script").is_some() {
+        return read_scripted(root);
+    }
     root.only(&[
         "id",
         "title",
@@ -92,6 +96,7 @@ fn read_trace(root: &Item<'_>) -> Read<Trace> {
         start,
         partition_history: history.iter().map(record).collect::<Read<_>>()?,
         steps,
+        schedule: Vec::new(),
         hw_not_recorded: list("hw_not_recorded")?
             .iter()
             .map(broker)
@@ -256,6 +261,7 @@ pub(super) fn observation(item: &Item<'_>) -> Read<Observation> {
         "consumer_end",
         "read_committed_end",
         "acks",
+        "consumed",
     ])?;
     fn maybe<T>(
         item: &Item<'_>,
@@ -281,6 +287,7 @@ pub(super) fn observation(item: &Item<'_>) -> Read<Observation> {
         running: maybe(item, "running", broker_set)?,
         consumer_end: maybe(item, "consumer_end", end)?,
         read_committed_end: maybe(item, "read_committed_end", end)?,
+        consumed: maybe(item, "consumed", entries)?,
         acks: match item.maybe("acks") {
             Some(acks) => acks
                 .entries()?

@@ -42,6 +42,7 @@ pub(super) fn compare(
     );
     comparing.value("recovery", &seen.recovery, &model.recovery);
     comparing.value("fenced", &seen.fenced, &model.fenced);
+    comparing.value("consumed", &seen.consumed, &model.consumed);
     comparing.value("running", &seen.running, &model.running);
     comparing.value("consumer_end", &seen.consumer_end, &model.consumer_end);
     // The recorder asks for it only where there is a leader to ask: in no recording is it ever "no leader".

@@ -85,6 +85,12 @@ pub fn value(simulation: &Simulation, what: &str, like: &str) -> String {
         "running" => brokers(cluster.brokers.iter().filter(|b| b.is_up()).map(|b| b.id)),
         "consumer_end" => end(simulation, Isolation::ReadUncommitted),
         "read_committed_end" => end(simulation, Isolation::ReadCommitted),
+        "consumed" => words(
+            cluster
+                .consumer
+                .received()
+                .map(|number| entry(Some(number), None)),
+        ),
         "acks" => ack(simulation, of),
         _ => of_broker(simulation, name, of, like).unwrap_or_default(),
     }

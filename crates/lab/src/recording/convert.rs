@@ -104,6 +104,9 @@ fn not_asked(seen: &Observation, name: &str) -> bool {
 fn script(recording: &Trace, isr_tick_phase: Millis) -> (Scenario, Vec<usize>) {
     let mut scenario = recording.scenario();
     scenario.settings.isr_tick_phase = isr_tick_phase;
+    if !recording.schedule.is_empty() {
+        return (scenario, (0..recording.steps.len()).collect());
+    }
     scenario.steps.clear();
     let mut ends = Vec::new();
     let mut push = |action: Action| {
@@ -156,6 +159,12 @@ fn value(seen: &Observation, what: &str) -> Option<String> {
                 .get(&id()?)?
                 .iter()
                 .map(|one| entry(one.record, one.epoch)),
+        ),
+        "consumed" => words(
+            seen.consumed
+                .as_ref()?
+                .iter()
+                .map(|one| entry(one.record, None)),
         ),
         "acks" => ack(*seen.acks.get(of)?),
         _ => return None,

@@ -1,0 +1,81 @@
+//! Reads a recording made by `cargo xtask record`: a script, and what was observed after its steps.
+
+use super::read::{error_name, observation};
+use super::{StepResult, Trace, TraceStep};
+use crate::kafka::ids::Millis;
+use crate::scenario::error::Expected;
+use crate::scenario::form::OFFSET_MAX;
+use crate::scenario::json_item::{Item, Read, Wrong};
+use crate::scenario::{Scenario, parse, print_action};
+
+pub(super) fn read_scripted(root: &Item<'_>) -> Read<Trace> {
+    root.only(&["id", "title", "kafka", "script", "start", "steps"])?;
+    let scenario = script(&root.need("script")?)?;
+    let start = observation(&root.need("start")?)?;
+    let list = root.need("steps")?;
+    let items = list.list()?;
+    if items.len() != scenario.steps.len() {
+        return Err(list.wrong(Expected::Json("one entry for each step of the script")));
+    }
+    let mut steps: Vec<TraceStep> = Vec::new();
+    for (item, step) in items.iter().zip(&scenario.steps) {
+        item.only(&["t_ms", "observed", "result"])?;
+        let observed = item
+            .maybe("observed")
+            .map(|state| observation(&state))
+            .transpose()?
+            .unwrap_or_default();
+        // Observations are whole states here, so a value that is left out is unknown.
+        let present: std::collections::BTreeSet<String> = observed.names().into_iter().collect();
+        let mut varies = steps
+            .last()
+            .map_or(&start, |previous| &previous.observed)
+            .names();
+        varies.retain(|name| !present.contains(name));
+        steps.push(TraceStep {
+            index: steps.len() as u64,
+            word: print_action(&step.action).split(' ').take(1).collect(),
+            actions: vec![step.action.clone()],
+            at: Millis(item.need("t_ms")?.number(OFFSET_MAX)?),
+            observed,
+            varies,
+            result: item
+                .maybe("result")
+                .map(|name| error_name(&name))
+                .transpose()?
+                .map(StepResult::Done),
+            rounds_possible: None,
+        });
+    }
+    Ok(Trace {
+        id: root.need("id")?.text()?.to_owned(),
+        title: root.need("title")?.text()?.to_owned(),
+        kafka: root.need("kafka")?.text()?.to_owned(),
+        recorded: 1,
+        settings: scenario.settings,
+        start,
+        partition_history: Vec::new(),
+        steps,
+        hw_not_recorded: Vec::new(),
+        schedule: scenario.steps.iter().map(|step| step.when).collect(),
+    })
+}
+
+fn script(item: &Item<'_>) -> Read<Scenario> {
+    let lines = item.list()?;
+    let text = lines
+        .iter()
+        .map(Item::text)
+        .collect::<Read<Vec<_>>>()?
+        .join("\n");
+    parse(&text).map_err(|mut errors| {
+        let error = errors.swap_remove(0);
+        let line = lines
+            .get((error.line as usize).saturating_sub(1))
+            .unwrap_or(item);
+        Wrong {
+            found: error.found,
+            ..line.wrong(error.expected)
+        }
+    })
+}

@@ -1,0 +1,119 @@
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.utils.Utils;
+
+/** The controller and broker processes. Each has a directory, named after it, in the working directory. */
+final class Cluster {
+    static final String CONTROLLER = "controller";
+
+    private final Driver.Plan plan;
+    private final Gate gate;
+    private final String id = Uuid.randomUuid().toString();
+    private final Map<String, Process> processes = new HashMap<>();
+    private final List<String> addresses = new ArrayList<>();
+    private boolean closed;
+
+    Cluster(Driver.Plan plan, Gate gate) throws IOException {
+        this.plan = plan;
+        this.gate = gate;
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+        // Ports stay reserved until all are chosen, so that no two listeners get the same one.
+        var reserved = new ArrayList<ServerSocket>();
+        var controller = listener("CONTROLLER", CONTROLLER, reserved);
+        var listeners = new ArrayList<>(List.of(controller));
+        // The model's transaction coordinator never fails, so it runs beside the controller.
+        if (plan.transactional()) listeners.add(listener("PLAINTEXT", "coordinator", reserved));
+        configure(CONTROLLER, plan.controllerId(), plan.transactional() ? "broker,controller" : "controller", listeners, controller);
+        for (String broker : plan.brokers()) {
+            var listener = listener("PLAINTEXT", broker, reserved);
+            addresses.add(listener.advertised);
+            configure(broker, Integer.parseInt(broker), "broker", List.of(listener), controller);
+        }
+        for (var socket : reserved) socket.close();
+    }
+
+    private record Listener(String name, String bound, String advertised) {}
+
+    private Listener listener(String name, String node, List<ServerSocket> reserved) throws IOException {
+        var socket = Gate.bind();
+        reserved.add(socket);
+        int port = socket.getLocalPort();
+        return new Listener(name, Gate.HOST + ":" + port, Gate.HOST + ":" + gate.listen(node, port));
+    }
+
+    private void configure(String node, int nodeId, String roles, List<Listener> listeners, Listener controller) throws IOException {
+        var config = new Properties();
+        try (var fixed = Node.class.getResourceAsStream("server.properties")) {
+            config.load(fixed);
+        }
+        config.putAll(plan.server());
+        config.put("node.id", "" + nodeId);
+        config.put("process.roles", roles);
+        config.put("log.dirs", data(node).toString());
+        config.put("controller.quorum.voters", plan.controllerId() + "@" + controller.advertised);
+        config.put("listeners", String.join(",", listeners.stream().map(l -> l.name + "://" + l.bound).toList()));
+        config.put("advertised.listeners", String.join(",", listeners.stream().map(l -> l.name + "://" + l.advertised).toList()));
+        if (plan.racks().containsKey(node)) config.put("broker.rack", plan.racks().get(node));
+        try (var file = Files.newBufferedWriter(Files.createDirectories(Path.of(node)).resolve("server.properties"))) {
+            config.store(file, null);
+        }
+        format(node);
+    }
+
+    static Path data(String node) {
+        return Path.of(node, "data").toAbsolutePath();
+    }
+
+    String bootstrap() {
+        return String.join(",", addresses);
+    }
+
+    /** Gives a stopped node an empty disk. */
+    void format(String node) throws IOException {
+        Utils.delete(data(node).toFile());
+        var args = new ArrayList<>(List.of("format", "--cluster-id=" + id, "--config=" + node + "/server.properties"));
+        plan.features().forEach(feature -> args.add("--feature=" + feature));
+        if (kafka.tools.StorageTool.execute(args.toArray(String[]::new), System.err) != 0) {
+            throw new IOException("cannot format node " + node);
+        }
+    }
+
+    synchronized void start(String node) throws IOException {
+        if (closed || isRunning(node)) return;
+        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), "Node", "server.properties"));
+        var log = ProcessBuilder.Redirect.appendTo(Path.of(node, "server.log").toFile());
+        var builder = new ProcessBuilder(command).directory(Path.of(node).toFile());
+        processes.put(node, builder.redirectErrorStream(true).redirectOutput(log).start());
+    }
+
+    synchronized boolean isRunning(String node) {
+        return processes.containsKey(node) && processes.get(node).isAlive();
+    }
+
+    synchronized void signal(String node, String signal) throws Exception {
+        if (!isRunning(node)) return;
+        var kill = new ProcessBuilder("sh", "-c", "kill -" + signal + " " + processes.get(node).pid()).start();
+        if (kill.waitFor() != 0) throw new IOException("cannot send SIG" + signal + " to node " + node);
+    }
+
+    synchronized void kill(String node) {
+        processes.get(node).destroyForcibly().onExit().join();
+        gate.disconnect((from, to) -> from.equals(node) || to.equals(node));
+    }
+
+    private synchronized void close() {
+        closed = true;
+        processes.keySet().forEach(this::kill);
+    }
+}

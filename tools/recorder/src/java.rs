@@ -1,0 +1,209 @@
+//! Gets Kafka through Maven, compiles the driver, and runs it.
+
+use std::collections::BTreeSet;
+use std::fs::{self, File};
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use anyhow::{Context, Result, ensure};
+
+use crate::plan::Plan;
+use crate::recording::Observed;
+
+const SOURCES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/java");
+const CACHE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../target/recorder");
+
+/// Favours startup time and size. The driver passes its own options on to the nodes.
+const JVM_OPTIONS: &[&str] = &[
+    "-Xmx320m",
+    "-XX:+UseSerialGC",
+    "-XX:TieredStopAtLevel=1",
+    "-XX:-UsePerfData",
+    "-Dorg.slf4j.simpleLogger.showDateTime=true",
+];
+const CLASS_LIST: &str = "classes.lst";
+
+/// One Kafka release with the driver compiled against it.
+pub struct Runtime {
+    cache: PathBuf,
+    jars: String,
+    classes: PathBuf,
+}
+
+impl Runtime {
+    /// Downloads and compiles whatever is not cached yet.
+    pub fn install(release: &str) -> Result<Runtime> {
+        let path = std::env::var_os("PATH").unwrap_or_default();
+        let mut missing = vec!["java", "javac", "mvn"];
+        missing.retain(|tool| {
+            !std::env::split_paths(&path).any(|directory| directory.join(tool).is_file())
+        });
+        ensure!(
+            missing.is_empty(),
+            "recording needs Java (JDK 17 or later) and Maven; not found on PATH: {}",
+            missing.join(", ")
+        );
+        let cache = Path::new(CACHE).join(release);
+        fs::create_dir_all(&cache)?;
+        let cache = cache.canonicalize()?;
+        let jars = resolve_jars(release, &cache)?;
+        let classes = compile(&jars, &cache)?;
+        Ok(Runtime {
+            cache,
+            jars,
+            classes,
+        })
+    }
+
+    /// Performs a plan on a new cluster. Its logs stay in the cache until the next run.
+    pub fn run(&self, plan: &Plan) -> Result<Observed> {
+        let lock = File::create(self.cache.join("lock"))?;
+        if lock.try_lock().is_err() {
+            println!("Waiting for another recording to finish");
+            lock.lock()?;
+        }
+        let directory = self.cache.join("cluster");
+        if directory.exists() {
+            fs::remove_dir_all(&directory)?;
+        }
+        fs::create_dir(&directory)?;
+        fs::write(directory.join("plan.json"), serde_json::to_vec(plan)?)?;
+        let archive = self.cache.join("classes.jsa");
+        let share = format!("-XX:SharedArchiveFile={}", archive.display());
+        let list = format!("-XX:DumpLoadedClassList={CLASS_LIST}");
+        println!("Starting a cluster in {}", directory.display());
+        let mut driver = Command::new("java")
+            .args(JVM_OPTIONS)
+            .arg(if archive.exists() { &share } else { &list })
+            .args([
+                "-cp",
+                &format!("{}:{}:{SOURCES}", self.jars, self.classes.display()),
+                "Driver",
+            ])
+            .current_dir(&directory)
+            .stdin(Stdio::piped())
+            .stderr(File::create(directory.join("driver.log"))?)
+            .spawn()?;
+        // The driver stops the cluster when this pipe closes, which also happens if we are killed.
+        let _lifeline = driver.stdin.take();
+        ensure!(
+            driver.wait()?.success(),
+            "the recording failed; see the logs in {}",
+            directory.display()
+        );
+        if !archive.exists()
+            && let Err(error) = self.archive_classes(&directory, &share)
+        {
+            eprintln!("warning: class-data sharing is unavailable: {error:#}");
+        }
+        Ok(serde_json::from_slice(&fs::read(
+            directory.join("observed.json"),
+        )?)?)
+    }
+
+    /// Archives the classes that the first run loaded, so that later JVMs start faster.
+    fn archive_classes(&self, directory: &Path, share: &str) -> Result<()> {
+        let mut classes = BTreeSet::new();
+        let nodes = fs::read_dir(directory)?.flatten().map(|entry| entry.path());
+        for process in nodes.chain([directory.to_owned()]) {
+            let list = fs::read_to_string(process.join(CLASS_LIST)).unwrap_or_default();
+            // A killed process may leave half a line, and ids are valid only within one list.
+            let lines = list
+                .lines()
+                .rev()
+                .skip(1)
+                .filter_map(|line| line.split(" id: ").next());
+            classes.extend(lines.map(|line| (line.starts_with('@'), format!("{line}\n"))));
+        }
+        fs::write(
+            self.cache.join(CLASS_LIST),
+            classes
+                .into_iter()
+                .map(|(_, line)| line)
+                .collect::<String>(),
+        )?;
+        execute(
+            Command::new("java")
+                .args(JVM_OPTIONS)
+                .args([
+                    "-Xshare:dump",
+                    share,
+                    &format!("-XX:SharedClassListFile={CLASS_LIST}"),
+                    "-cp",
+                    &self.jars,
+                ])
+                .current_dir(&self.cache),
+        )
+    }
+}
+
+fn resolve_jars(release: &str, cache: &Path) -> Result<String> {
+    let file = cache.join("classpath");
+    if let Ok(jars) = fs::read_to_string(&file)
+        && std::env::split_paths(&jars).all(|jar| jar.is_file())
+    {
+        return Ok(jars);
+    }
+    println!("Getting Kafka {release} through Maven");
+    execute(
+        Command::new("mvn")
+            .args([
+                "-B",
+                "-q",
+                "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath",
+            ])
+            .arg(format!("-Dkafka.version={release}"))
+            .arg(format!("-Dmdep.outputFile={}", file.display()))
+            .current_dir(SOURCES),
+    )
+    .with_context(|| format!("Maven cannot get Kafka {release}"))?;
+    Ok(fs::read_to_string(file)?)
+}
+
+fn compile(jars: &str, cache: &Path) -> Result<PathBuf> {
+    let mut sources: BTreeSet<PathBuf> = fs::read_dir(SOURCES)?
+        .flatten()
+        .map(|entry| entry.path())
+        .collect();
+    sources.retain(|file| {
+        file.extension()
+            .is_some_and(|extension| extension == "java")
+    });
+    let mut hasher = DefaultHasher::new();
+    for source in &sources {
+        fs::read(source)?.hash(&mut hasher);
+    }
+    let classes = cache.join(format!("driver-{:x}", hasher.finish()));
+    let complete = classes.join("complete");
+    if !complete.exists() {
+        execute(
+            Command::new("javac")
+                .args([
+                    "-J-XX:TieredStopAtLevel=1",
+                    "--release",
+                    "17",
+                    "-proc:none",
+                    "-cp",
+                    jars,
+                    "-d",
+                ])
+                .arg(&classes)
+                .args(sources),
+        )
+        .context("cannot compile the driver, which needs JDK 17 or later")?;
+        File::create(complete)?;
+    }
+    Ok(classes)
+}
+
+fn execute(command: &mut Command) -> Result<()> {
+    let output = command.output()?;
+    ensure!(
+        output.status.success(),
+        "{}{}",
+        String::from_utf8_lossy(&output.stdout),
+        String::from_utf8_lossy(&output.stderr)
+    );
+    Ok(())
+}

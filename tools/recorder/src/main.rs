@@ -1,0 +1,101 @@
+//! Runs a scenario on a real Kafka cluster, writes a recording, and compares it with the model.
+
+mod java;
+mod plan;
+mod recording;
+mod support;
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+use anyhow::{Context, Result, anyhow, ensure};
+use clap::Parser;
+use highwater_core::scenario::{self, ScriptError, names};
+
+/// Runs a scenario on real Kafka and prints where the model differs. Needs a JDK (17 or later) and Maven.
+///
+/// Exits with 0 if the model agrees, 1 if it differs, and 2 on an error.
+#[derive(Parser)]
+#[command(bin_name = "cargo xtask record")]
+struct Args {
+    /// The script to run
+    #[arg(value_name = "FILE.hw")]
+    file: PathBuf,
+    /// The Kafka release, 3.9 or later [default: the script's]
+    #[arg(long, value_name = "VERSION")]
+    kafka: Option<String>,
+    /// Where to write the recording [default: FILE.kafka-VERSION.json in the current directory]
+    #[arg(short, long)]
+    out: Option<PathBuf>,
+}
+
+fn main() -> ExitCode {
+    match record(Args::parse()) {
+        Ok(true) => ExitCode::SUCCESS,
+        Ok(false) => ExitCode::from(1),
+        Err(error) => {
+            eprintln!("error: {error:#}");
+            ExitCode::from(2)
+        }
+    }
+}
+
+/// Returns whether the model agrees with the cluster.
+fn record(args: Args) -> Result<bool> {
+    let bytes =
+        fs::read(&args.file).with_context(|| format!("cannot read {}", args.file.display()))?;
+    let mut scenario = scenario::parse_bytes(&bytes)
+        .map_err(|errors| invalid(&args.file, &errors))?
+        .scenario;
+    let release = support::release(
+        &args
+            .kafka
+            .or_else(|| names::get(&scenario.settings, "kafka.version"))
+            .unwrap_or_default(),
+    )?;
+    support::check(&scenario)?;
+    names::set(&mut scenario.settings, "kafka.version", &release)
+        .map_err(|_| anyhow!("the model does not know Kafka {release}"))?;
+    let scenario = plan::prepare(scenario);
+    let plan = plan::Plan::new(&scenario)?;
+
+    let out = args
+        .out
+        .unwrap_or_else(|| format!("{}.kafka-{release}.json", stem(&args.file)).into());
+    let writable = !out.is_dir()
+        && std::path::absolute(&out)?
+            .parent()
+            .is_some_and(Path::is_dir);
+    ensure!(
+        writable,
+        "cannot write {}: expected a file in an existing directory",
+        out.display()
+    );
+    ensure!(
+        out.canonicalize().ok() != args.file.canonicalize().ok(),
+        "the recording would overwrite the script"
+    );
+
+    let observed = java::Runtime::install(&release)?.run(&plan)?;
+    let text = recording::to_json(&stem(&out), &release, &scenario, &observed);
+    fs::write(&out, &text).with_context(|| format!("cannot write {}", out.display()))?;
+    println!("Wrote {}", out.display());
+    let trace = scenario::trace::read(&text).map_err(|errors| invalid(&out, &errors))?;
+    Ok(recording::report(&trace))
+}
+
+fn stem(path: &Path) -> String {
+    path.file_stem()
+        .unwrap_or_default()
+        .to_string_lossy()
+        .into_owned()
+}
+
+fn invalid(file: &Path, errors: &[ScriptError]) -> anyhow::Error {
+    let lines: Vec<String> = errors
+        .iter()
+        .map(|error| format!("{}: {error}", file.display()))
+        .collect();
+    anyhow!(lines.join("\n"))
+}

@@ -1,0 +1,294 @@
+//! Translates a scenario into Kafka configs and a schedule for the Java driver.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use anyhow::{Result, ensure};
+use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::settings::{Acks, Settings};
+use highwater_core::scenario::value::{AWAIT_LIMIT, StepOutcome};
+use highwater_core::scenario::{self, Action, Produce, Scenario, Step, When, names};
+use highwater_core::sim::{self, Run};
+use serde::Serialize;
+use serde_json::Value;
+
+use crate::support::is_transactional;
+
+/// Longer than a fetch back-off, a parked fetch and a checkpoint together.
+const SETTLE: Millis = Millis(2_500);
+/// The high watermark is read from its checkpoint file.
+const CHECKPOINT_INTERVAL: Millis = Millis(200);
+/// Time for the records of one call to join the same batch.
+const LINGER: Millis = Millis(50);
+
+const SERVER: &[&str] = &[
+    "auto.leader.rebalance.enable",
+    "broker.heartbeat.interval.ms",
+    "broker.session.timeout.ms",
+    "leader.imbalance.check.interval.seconds",
+    "replica.fetch.backoff.ms",
+    "replica.fetch.wait.max.ms",
+    "replica.high.watermark.checkpoint.interval.ms",
+    "replica.lag.time.max.ms",
+    "transaction.abort.timed.out.transaction.cleanup.interval.ms",
+    "unclean.leader.election.interval.ms",
+];
+const TOPIC: &[&str] = &["min.insync.replicas", "unclean.leader.election.enable"];
+const CONSUMER: &[&str] = &[
+    "auto.offset.reset",
+    "fetch.max.wait.ms",
+    "isolation.level",
+    "retry.backoff.ms",
+];
+const PRODUCER: &[&str] = &[
+    "acks",
+    "delivery.timeout.ms",
+    "enable.idempotence",
+    "max.in.flight.requests.per.connection",
+    "request.timeout.ms",
+    "retries",
+    "retry.backoff.max.ms",
+    "retry.backoff.ms",
+    "transaction.timeout.ms",
+];
+
+type Config = BTreeMap<&'static str, String>;
+
+/// The input of `Driver.java`. Times are in milliseconds.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Plan {
+    brokers: Vec<String>,
+    replicas: Vec<u32>,
+    controller_id: u32,
+    transactional: bool,
+    features: Vec<String>,
+    racks: BTreeMap<u32, String>,
+    server: Config,
+    topic: Config,
+    consumer: Config,
+    producers: BTreeMap<String, Config>,
+    /// The delay added to every frame.
+    latency: u64,
+    settle: u64,
+    steps: Vec<PlannedStep>,
+}
+
+#[derive(Serialize)]
+struct PlannedStep {
+    text: String,
+    /// The step in the JSON form of the scenario language.
+    action: Value,
+    producer: Option<String>,
+    /// How long the step may take.
+    limit: u64,
+    /// The least time from its end to the next step.
+    pause: u64,
+    /// Sends that the script expects to complete during the pause; a slow machine gets extra time for them.
+    awaited: Vec<String>,
+    /// Whether the pause lasts until the cluster is quiet.
+    settles: bool,
+    /// Whether the pause is long enough to read a stable state at its end.
+    observes: bool,
+}
+
+/// Makes a scenario observable: names every send, allows time to settle, and ends with a check.
+pub fn prepare(mut scenario: Scenario) -> Scenario {
+    let settings = &mut scenario.settings;
+    settings.settle = settings.settle.max(SETTLE);
+    settings.hw_checkpoint_interval = settings.hw_checkpoint_interval.min(CHECKPOINT_INTERVAL);
+    let mut taken: BTreeSet<String> = calls(&scenario)
+        .filter_map(|call| call.id.clone())
+        .collect();
+    let mut record = 1;
+    for step in &mut scenario.steps {
+        if let Action::Produce(call) = &mut step.action {
+            call.id.get_or_insert_with(|| {
+                let mut id = format!("m{record}");
+                while !taken.insert(id.clone()) {
+                    id.push('_');
+                }
+                id
+            });
+            record += call.records;
+        }
+    }
+    let run = sim::run(&scenario);
+    let tail = run.end.since(
+        run.steps
+            .last()
+            .and_then(|step| step.done)
+            .unwrap_or_default(),
+    );
+    scenario.steps.push(Step {
+        when: When::After(tail.plus(scenario.settings.settle)),
+        action: Action::Check,
+    });
+    scenario
+}
+
+impl Plan {
+    /// Plans a prepared scenario. The model supplies the pauses between steps, and nothing that is recorded.
+    pub fn new(scenario: &Scenario) -> Result<Plan> {
+        let settings = &scenario.settings;
+        let run = sim::run(scenario);
+        ensure!(
+            !run.cut_off,
+            "this scenario cannot be recorded: the model does not reach its end"
+        );
+        let json: Value = serde_json::from_str(&scenario::to_json(scenario))?;
+        let transactional = is_transactional(scenario);
+        let transaction = transactional.then(|| Produce {
+            transactional,
+            acks: Some(Acks::All),
+            ..Produce::default()
+        });
+        let mut server = config(settings, SERVER);
+        if !settings.broker_racks.is_empty() {
+            server.insert(
+                "replica.selector.class",
+                "org.apache.kafka.common.replica.RackAwareReplicaSelector".to_owned(),
+            );
+        }
+        let mut consumer = config(settings, CONSUMER);
+        consumer.insert(
+            "request.timeout.ms",
+            settings.consumer_request_timeout.to_string(),
+        );
+        consumer.insert("client.rack", settings.client_rack.clone());
+        let elr = format!(
+            "eligible.leader.replicas.version={}",
+            u8::from(settings.elr)
+        );
+        Ok(Plan {
+            brokers: settings.brokers.iter().map(ToString::to_string).collect(),
+            replicas: settings.replicas.iter().map(|id| id.0).collect(),
+            controller_id: (100..200)
+                .find(|id| settings.brokers.iter().all(|broker| broker.0 != *id))
+                .unwrap_or_default(),
+            transactional,
+            features: settings
+                .rules
+                .elr_available
+                .then_some(elr)
+                .into_iter()
+                .collect(),
+            racks: settings
+                .broker_racks
+                .iter()
+                .map(|(id, rack)| (id.0, rack.clone()))
+                .collect(),
+            server,
+            topic: config(settings, TOPIC),
+            consumer,
+            producers: calls(scenario)
+                .chain(&transaction)
+                .map(|call| {
+                    (
+                        producer_name(call, settings),
+                        producer_config(call, scenario),
+                    )
+                })
+                .collect(),
+            // Loopback itself stands for the first millisecond.
+            latency: settings.link_latency.0.saturating_sub(1),
+            settle: settings.settle.0,
+            steps: (0..scenario.steps.len())
+                .map(|index| plan_step(&run, index, json["steps"][index].clone()))
+                .collect(),
+        })
+    }
+}
+
+fn calls(scenario: &Scenario) -> impl Iterator<Item = &Produce> {
+    scenario.steps.iter().filter_map(|step| match &step.action {
+        Action::Produce(call) => Some(call),
+        _ => None,
+    })
+}
+
+fn config(settings: &Settings, keys: &[&'static str]) -> Config {
+    keys.iter()
+        .filter_map(|key| Some((*key, names::get(settings, key)?)))
+        .collect()
+}
+
+fn producer_name(call: &Produce, settings: &Settings) -> String {
+    if call.transactional {
+        return "transactional".to_owned();
+    }
+    format!(
+        "{:?}/{}",
+        call.acks.unwrap_or(settings.acks),
+        call.producer.as_deref().unwrap_or_default()
+    )
+}
+
+fn producer_config(call: &Produce, scenario: &Scenario) -> Config {
+    let base = &scenario.settings;
+    let acks = call.acks.unwrap_or(base.acks);
+    let linger = if calls(scenario).any(|call| call.records > 1) {
+        LINGER
+    } else {
+        Millis(0)
+    };
+    let settings = Settings {
+        acks,
+        idempotence: call.transactional
+            || call.producer.is_some()
+            || (base.idempotence_in_force() && acks == Acks::All),
+        delivery_timeout: base.delivery_timeout.plus(linger),
+        ..base.clone()
+    };
+    let mut config = config(&settings, PRODUCER);
+    config.insert("linger.ms", linger.to_string());
+    if call.transactional {
+        config.insert("transactional.id", "highwater".to_owned());
+    }
+    config
+}
+
+fn plan_step(run: &Run, index: usize, action: Value) -> PlannedStep {
+    let scenario = &run.scenario;
+    let (step, record) = (&scenario.steps[index], &run.steps[index]);
+    let (began, done) = (
+        record.began.unwrap_or_default(),
+        record.done.unwrap_or_default(),
+    );
+    let next = run
+        .steps
+        .get(index + 1)
+        .and_then(|next| next.began)
+        .unwrap_or(done);
+    let completed = run
+        .events
+        .iter()
+        .filter(|event| (began..next).contains(&event.at))
+        .filter_map(|event| match event.kind {
+            EventKind::ProduceAnswered {
+                send, retry: false, ..
+            } => calls(scenario).nth(send.0 as usize)?.id.clone(),
+            _ => None,
+        });
+    let settles = index + 2 == scenario.steps.len()
+        || scenario
+            .steps
+            .get(index + 1)
+            .is_some_and(|next| next.when == When::Settled);
+    PlannedStep {
+        text: scenario::print_step(step),
+        action,
+        producer: match &step.action {
+            Action::Produce(call) => Some(producer_name(call, &scenario.settings)),
+            _ => None,
+        },
+        limit: match record.outcome {
+            StepOutcome::NeverHappened => done.since(began).0,
+            _ => done.since(began).max(AWAIT_LIMIT).0,
+        },
+        pause: next.since(done).0,
+        awaited: completed.collect(),
+        settles,
+        observes: next.since(done) >= SETTLE,
+    }
+}

@@ -1,0 +1,69 @@
+//! Writes a recording and reports how the model compares with it.
+
+use highwater_core::scenario::trace::Trace;
+use highwater_core::scenario::{self, Scenario};
+use highwater_core::sim::replay::replay;
+use serde::Deserialize;
+use serde_json::Value;
+
+/// The output of `Driver.java`.
+#[derive(Deserialize)]
+pub struct Observed {
+    start: Value,
+    steps: Vec<Value>,
+}
+
+/// The recording's file, with one line per script line and step so that diffs are readable.
+pub fn to_json(id: &str, release: &str, scenario: &Scenario, observed: &Observed) -> String {
+    let list = |items: &[Value]| {
+        let lines: Vec<String> = items.iter().map(|item| format!("  {item}")).collect();
+        format!("[\n{}\n ]", lines.join(",\n"))
+    };
+    let script: Vec<Value> = scenario::print(scenario).lines().map(Value::from).collect();
+    let fields = [
+        ("id", Value::from(id).to_string()),
+        ("title", Value::from(scenario.title.as_str()).to_string()),
+        ("kafka", Value::from(release).to_string()),
+        ("script", list(&script)),
+        ("start", observed.start.to_string()),
+        ("steps", list(&observed.steps)),
+    ];
+    format!(
+        "{{\n{}\n}}\n",
+        fields
+            .map(|(key, value)| format!(" \"{key}\": {value}"))
+            .join(",\n")
+    )
+}
+
+/// Prints every difference and returns whether there are none.
+pub fn report(trace: &Trace) -> bool {
+    let steps = trace.scenario().steps;
+    let (mut compared, mut different) = (0, 0);
+    for comparison in replay(trace) {
+        compared += comparison.compared;
+        different += comparison.differences.len();
+        if comparison.differences.is_empty() {
+            continue;
+        }
+        match comparison.step {
+            Some(index) => println!(
+                "After step {} `{}`:",
+                index + 1,
+                scenario::print_step(&steps[index as usize])
+            ),
+            None => println!("At the start:"),
+        }
+        for difference in comparison.differences {
+            println!(
+                "  {}: Kafka {}, model {}",
+                difference.name, difference.recorded, difference.model
+            );
+        }
+    }
+    println!(
+        "{different} of {compared} values differ between Kafka {} and the model.",
+        trace.kafka
+    );
+    different == 0
+}

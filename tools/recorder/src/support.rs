@@ -1,0 +1,129 @@
+//! Decides, before anything starts, whether a real cluster can perform a scenario.
+
+use anyhow::{Result, bail, ensure};
+use highwater_core::kafka::settings::Acks;
+use highwater_core::scenario::{Action, Scenario, names, print_step};
+
+/// Settings that exist only in the model, or that depend on record sizes, which the recorder chooses itself.
+const MODEL_ONLY: &[&str] = &[
+    "consumer.reads.from",
+    "consumer.validate.position",
+    "fetch",
+    "fetch.min.bytes",
+    "isr",
+    "metadata.latency",
+    "producer.metadata",
+    "record.bytes",
+    "replica.fetch.max.bytes",
+    "replica.fetch.min.bytes",
+];
+
+/// The number of records that fit into one of the driver's batches.
+const MAX_BATCH: u64 = 200;
+
+/// The Maven version of a release: `4.1` is `4.1.0`.
+pub fn release(version: &str) -> Result<String> {
+    let parts: Result<Vec<u32>, _> = version.split('.').map(str::parse).collect();
+    let (major, minor, patch) = match parts.as_deref() {
+        Ok(&[major, minor]) => (major, minor, 0),
+        Ok(&[major, minor, patch] | &[major @ 0, minor, patch, _]) => (major, minor, patch),
+        _ => bail!("found version `{version}`, expected a release such as 4.1.1"),
+    };
+    ensure!(
+        (major, minor) >= (3, 9),
+        "found Kafka {version}, expected 3.9 or later; choose a release with --kafka"
+    );
+    Ok(format!("{major}.{minor}.{patch}"))
+}
+
+/// Whether the script needs the transactional producer.
+pub fn is_transactional(scenario: &Scenario) -> bool {
+    scenario.steps.iter().any(|step| match &step.action {
+        Action::Produce(produce) => produce.transactional,
+        action => matches!(
+            action,
+            Action::TransactionBegin | Action::TransactionEnd { .. }
+        ),
+    })
+}
+
+/// Fails with a list of everything that cannot be recorded.
+pub fn check(scenario: &Scenario) -> Result<()> {
+    let settings = &scenario.settings;
+    let transactional = is_transactional(scenario);
+    let named = scenario
+        .steps
+        .iter()
+        .any(|step| matches!(&step.action, Action::Produce(produce) if produce.producer.is_some()));
+    let idempotent = settings.idempotence_in_force() || transactional || named;
+    let mut problems: Vec<String> = [
+        (scenario.start.is_some(), "start section: a real cluster starts empty"),
+        (idempotent && (settings.retries == 0 || settings.max_in_flight > 5), "idempotent and transactional producers need retries above 0 and at most 5 requests in flight"),
+        (settings.delivery_timeout < settings.request_timeout, "Kafka rejects a delivery.timeout.ms below request.timeout.ms"),
+        (settings.replica_fetch_wait_max > settings.replica_lag_time_max, "Kafka rejects a replica.fetch.wait.max.ms above replica.lag.time.max.ms"),
+    ].into_iter().filter(|(applies, _)| *applies).map(|(_, problem)| problem.to_owned()).collect();
+    for (name, value) in names::entries(settings) {
+        if name.starts_with("rule.") || MODEL_ONLY.contains(&name) {
+            problems.push(format!(
+                "{name}={value}: the recorder cannot apply this setting"
+            ));
+        }
+    }
+    for (index, step) in scenario.steps.iter().enumerate() {
+        if let Some(reason) = obstacle(&step.action, settings.acks, transactional) {
+            problems.push(format!(
+                "step {} `{}`: {reason}",
+                index + 1,
+                print_step(step)
+            ));
+        }
+    }
+    ensure!(
+        problems.is_empty(),
+        "this scenario cannot be recorded:\n  {}",
+        problems.join("\n  ")
+    );
+    Ok(())
+}
+
+fn obstacle(action: &Action, acks: Acks, transactional: bool) -> Option<&'static str> {
+    Some(match action {
+        Action::Produce(call)
+            if call.to.is_some()
+                || call.sequence.is_some()
+                || call.retry_of.is_some()
+                || call.timeout.is_some() =>
+        {
+            "the Java producer has no per-call `to`, `seq`, `retry-of` or `timeout`"
+        }
+        Action::Produce(call) if call.records > MAX_BATCH => "a batch holds at most 200 records",
+        Action::Produce(call)
+            if (call.transactional || call.producer.is_some())
+                && call.acks.unwrap_or(acks) != Acks::All =>
+        {
+            "idempotent and transactional producers need acks=all"
+        }
+        Action::Consume { .. } | Action::ListOffset { .. } | Action::EpochEnd { .. } => {
+            "the recorder sends no raw requests"
+        }
+        Action::Fetch { .. }
+        | Action::SlowFetch { .. }
+        | Action::LimitFetch { .. }
+        | Action::LoseNext { .. }
+        | Action::LoseAlterPartitionResponse(_)
+        | Action::Release { count: Some(_), .. }
+        | Action::DeliverMetadata { count: Some(_), .. } => {
+            "the recorder does not control single messages"
+        }
+        Action::Bounce { .. }
+        | Action::Start { clean: Some(_), .. }
+        | Action::Fence(_)
+        | Action::Unfence(_)
+        | Action::ProposeIsr(_)
+        | Action::IsrCheck(_) => "Kafka has no way to force this",
+        Action::KillController if transactional => {
+            "the transaction coordinator runs in the controller's process"
+        }
+        _ => return None,
+    })
+}
