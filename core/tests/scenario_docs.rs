@@ -25,7 +25,7 @@ fn examples(text: &str) -> Vec<(String, String)> {
 fn every_example_is_read_and_runs() {
     let text = reference();
     let examples = examples(&text);
-    assert_eq!(examples.len(), 10);
+    assert!(examples.len() >= 11);
     for (word, body) in &examples {
         let read = if word == "json" {
             from_json(body)

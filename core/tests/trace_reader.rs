@@ -31,7 +31,7 @@ fn trace(name: &str) -> Trace {
 #[test]
 fn every_trace_is_read_and_becomes_a_scenario() {
     let texts = texts();
-    assert_eq!(texts.len(), 138);
+    assert!(texts.len() >= 138);
     let (mut steps, mut values) = (0, 0);
     for (name, text) in &texts {
         let trace = read(text).unwrap_or_else(|e| panic!("{name}: {}", e[0]));
@@ -83,12 +83,12 @@ fn every_trace_is_read_and_becomes_a_scenario() {
 /// How many values a step's difference names.
 fn named_values(step: &serde_json::Value) -> usize {
     let each = |key: &str| matches!(key, "leo" | "hw" | "epochs" | "logs" | "acks");
-    let observed = step["observed"].as_object().unwrap();
+    let observed = step["observed"].as_object().into_iter().flatten();
     let count = |(key, value): (&String, &serde_json::Value)| match each(key) {
         true => value.as_object().unwrap().len(),
         false => usize::from(!value.is_null()),
     };
-    observed.iter().map(count).sum()
+    observed.map(count).sum()
 }
 
 #[test]

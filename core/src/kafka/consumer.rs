@@ -62,6 +62,8 @@ pub struct Consumer {
     request_expires: Millis,
     /// One timer serves all requests, which keeps idle polling cheap.
     timeout_scheduled: bool,
+    /// A follower has refused to serve it, in a release without follower reads.
+    leader_only: bool,
     /// The numbers of the records given to the application, as half-open ranges.
     received: Vec<(u64, u64)>,
 }
@@ -107,7 +109,7 @@ impl Consumer {
         }
         let follower = settings
             .consumer_reads_from
-            .filter(|broker| is_up(*broker))
+            .filter(|broker| is_up(*broker) && !self.leader_only)
             .or(self.preferred.map(|(broker, _)| broker))
             .filter(|_| !self.asks_leader);
         self.asks_leader &= self.asks.is_none();
@@ -262,7 +264,10 @@ impl Consumer {
                 self.begin_reset(false, context, sink);
                 true
             }
-            Some(_) => self.find_leader(context, sink),
+            Some(error) => {
+                self.leader_only |= error.is_not_leader() && !context.rules().follower_reads;
+                self.find_leader(context, sink)
+            }
         }
     }
 

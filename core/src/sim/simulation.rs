@@ -346,9 +346,12 @@ impl Simulation {
             }
             None => return,
         };
-        let at = self
-            .now
-            .plus(self.cluster.settings.link_latency.max(Millis(1)));
+        let settings = &self.cluster.settings;
+        let at = match requester {
+            // The break takes the lost message's place on the link, behind the responses already in transit.
+            Node::Producer => self.network.arrival(settings, self.now, message),
+            _ => self.now.plus(settings.link_latency.max(Millis(1))),
+        };
         self.agenda.add(
             at,
             Due::Broken {

@@ -64,3 +64,11 @@ fn the_consumer_leaves_a_silent_leader_after_its_request_timeout() {
         [0]
     );
 }
+
+#[test]
+fn before_follower_reads_the_consumer_falls_back_to_the_leader() {
+    assert_eq!(
+        fetched(&of("set version=2.0 consumer.reads.from=2\nat 1s produce")),
+        [0]
+    );
+}

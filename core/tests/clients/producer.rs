@@ -116,3 +116,11 @@ fn an_old_client_takes_a_new_producer_id_after_a_sequence_error() {
     assert_eq!(outcomes(&run, 2), [Refused(OutOfOrderSequenceNumber); 3]);
     assert_eq!(outcomes(&run, 3), [ok(1)]);
 }
+
+#[test]
+fn an_old_client_restarts_its_sequence_after_retention() {
+    let run = of(
+        "set version=2.1 enable.idempotence=true retries=5\nthen produce 5\nthen retention 5\nthen produce",
+    );
+    assert_eq!(outcomes(&run, 1), [Refused(UnknownProducerId), ok(5)]);
+}

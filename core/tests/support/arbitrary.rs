@@ -399,6 +399,10 @@ impl Choices<'_> {
             37 => Action::ListOffset {
                 isolation: self.isolation(),
             },
+            38 if self.flag() => Action::RestartConsumer {
+                offset: Offset(self.below(100)),
+                epoch: self.maybe(Self::epoch),
+            },
             38 => Action::EpochEnd {
                 epoch: self.epoch(),
                 broker: self.maybe(Self::broker),

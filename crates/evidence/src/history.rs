@@ -110,6 +110,7 @@ fn without_unknown(state: &Observation, known: &Known) -> Observation {
         ("recovery", &mut state.recovery),
         ("fenced", &mut state.fenced),
         ("running", &mut state.running),
+        ("consumed", &mut state.consumed),
         ("consumer_end", &mut state.consumer_end),
         ("read_committed_end", &mut state.read_committed_end),
     ] {
