@@ -45,8 +45,8 @@ final class Clients {
     private final Driver.Plan plan;
     private final String bootstrap;
     private final Map<String, KafkaProducer<String, String>> producers = new HashMap<>();
-    /** Commit and abort block this thread, not the script. */
-    private final ExecutorService application = Executors.newSingleThreadExecutor();
+    /** One thread per producer: a commit, or a send that lacks metadata, must not block the script. */
+    private final Map<String, ExecutorService> applications = new HashMap<>();
     private KafkaConsumer<String, String> consumer;
     private int nextRecord = 1;
 
@@ -72,6 +72,7 @@ final class Clients {
         for (var entry : plan.producers().entrySet()) {
             var producer = producer(entry.getValue());
             producers.put(entry.getKey(), producer);
+            applications.put(entry.getKey(), Executors.newSingleThreadExecutor());
             producer.partitionsFor(TOPIC);
             boolean transactional = entry.getKey().equals(TRANSACTIONAL);
             if (transactional) {
@@ -108,20 +109,18 @@ final class Clients {
             records.add(new ProducerRecord<>(TOPIC, 0, null, nextValue() + (i == 0 ? PADDING : "")));
         }
         acks.put(id, PENDING);
-        Runnable send = () -> {
+        applications.get(producer).execute(() -> {
             try {
                 producers.get(producer).send(records.get(0), (metadata, error) -> acks.put(id, outcome(metadata, error)));
                 records.stream().skip(1).forEach(producers.get(producer)::send);
             } catch (KafkaException | IllegalStateException error) {
                 acks.put(id, errorName(error));
             }
-        };
-        if (producer.equals(TRANSACTIONAL)) application.execute(send);
-        else send.run();
+        });
     }
 
     void transaction(Consumer<KafkaProducer<String, String>> call, Consumer<String> result) {
-        application.execute(() -> {
+        applications.get(TRANSACTIONAL).execute(() -> {
             try {
                 call.accept(producers.get(TRANSACTIONAL));
                 result.accept("NONE");
