@@ -8,8 +8,10 @@ use crate::browser::{root, storage};
 use crate::components::header::Header;
 use crate::components::term::TermTooltip;
 use crate::i18n::Language;
+use crate::pages::checker::CheckerPage;
 use crate::pages::course::{self, CoursePage};
 use crate::pages::embed::{EmbedPage, Widget};
+use crate::pages::import::ImportPage;
 use crate::route::Route;
 
 /// Mounts the page that `<html data-page>` names.
@@ -37,9 +39,12 @@ pub fn start() {
                 mount("app", language, move || view! { <CoursePage page draft /> });
             }
 
-            Route::Checker => {}
+            Route::Checker => {
+                let search = location().search().unwrap_or_default();
+                mount("app", language, move || view! { <CheckerPage search /> });
+            }
 
-            Route::Import => {}
+            Route::Import => mount("app", language, ImportPage),
 
             // The evidence page has no interactive parts.
             Route::Evidence => {}

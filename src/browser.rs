@@ -11,3 +11,4 @@ pub mod raster;
 pub mod root;
 pub mod storage;
 pub mod visibility;
+pub mod worker;

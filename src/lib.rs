@@ -5,6 +5,7 @@ pub mod app;
 pub mod browser;
 pub mod components;
 pub mod i18n;
+pub mod import_handover;
 pub mod pages;
 pub mod recordings;
 pub mod route;

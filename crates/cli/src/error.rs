@@ -11,6 +11,8 @@ pub enum Error {
     /// Invalid arguments or input. The message says where, what was found and what was expected.
     #[error("{0}")]
     Input(String),
+    #[error("risk: {0}")]
+    Risk(&'static str),
     #[error("cannot write {target}: {source}")]
     Write {
         target: String,
@@ -20,6 +22,8 @@ pub enum Error {
     Json(#[from] serde_json::Error),
     #[error(transparent)]
     Raster(#[from] RasterError),
+    #[error(transparent)]
+    Png(#[from] highwater_lab::export::png::PngError),
 }
 
 impl Error {

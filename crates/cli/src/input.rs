@@ -8,6 +8,7 @@ use std::{fmt, fs};
 use highwater_core::scenario::file::{self, File};
 
 use crate::error::{Error, Result};
+use crate::terminal;
 
 #[derive(Clone)]
 pub enum Input {
@@ -72,7 +73,14 @@ impl Input {
 
     /// Parses this input's bytes as a script, a JSON scenario or a recording.
     pub fn parse(&self, bytes: &[u8]) -> Result<File> {
-        file::read(bytes)
-            .map_err(|errors| Error::lines(errors.iter().map(|error| format!("{self}: {error}"))))
+        let parsed = file::read(bytes).map_err(|errors| {
+            Error::lines(errors.iter().map(|error| format!("{self}: {error}")))
+        })?;
+        for duplicate in file::duplicate_settings(bytes) {
+            terminal::warn(&format!(
+                "warning: {self}: {duplicate}; the last value is used"
+            ));
+        }
+        Ok(parsed)
     }
 }

@@ -2,6 +2,7 @@
 
 mod check;
 mod error;
+mod import;
 mod input;
 mod lesson;
 mod link;
@@ -25,6 +26,8 @@ enum Command {
     Run(run::Args),
     /// Search every order of events within a budget of faults for a lost record
     Check(check::Args),
+    /// Read Kafka tool output and config files, and report what a failure would do
+    Import(import::Args),
     /// Draw a link or a scenario as SVG or PNG
     Picture(picture::Args),
     /// Print the URL that opens a scenario in the lab
@@ -49,6 +52,7 @@ fn execute() -> Result {
         Ok(Command::Run(args)) => args.execute(),
         Ok(Command::Check(args)) => args.execute(),
         Ok(Command::Picture(args)) => args.execute(),
+        Ok(Command::Import(args)) => args.execute(),
         Ok(Command::Link(args)) => args.execute(),
         Ok(Command::Lesson(command)) => command.execute(),
         // clap quotes the arguments, so its messages are escaped like any other output.

@@ -40,7 +40,7 @@ impl Overrides {
     }
 }
 
-fn parse_pair(text: &str) -> Result<(String, String)> {
+pub fn parse_pair(text: &str) -> Result<(String, String)> {
     match text.split_once('=') {
         Some((name, value)) if !name.is_empty() => {
             Ok((name.trim().to_owned(), value.trim().to_owned()))

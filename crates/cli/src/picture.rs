@@ -9,7 +9,7 @@ use highwater_core::scenario::{nearest, trace};
 use highwater_diagram::style::Theme;
 use highwater_i18n::mistake::{expected, mistake};
 use highwater_i18n::{Locale, Text};
-use highwater_lab::export::{Export, WIDTHS, Wanted, png};
+use highwater_lab::export::{Export, ExportOptions, WIDTHS};
 use highwater_lab::link::widget::{self, Options as Widget};
 use highwater_lab::link::{self, LinkError, query};
 use highwater_lab::session::{Command, Session};
@@ -46,12 +46,7 @@ impl Args {
         let export = self.export()?;
         let bytes = if has_extension(&self.out, "png") {
             let image = Rasterizer::new()?.draw(&export.svg, export.size, self.scale)?;
-            let texts = [
-                (png::LINK, export.link.as_str()),
-                ("Title", &export.title),
-                ("Description", &export.about),
-            ];
-            png::with_texts(&image, &texts)
+            export.annotate_png(&image)?
         } else {
             export.svg.into_bytes()
         };
@@ -72,13 +67,14 @@ impl Args {
             .view
             .language
             .and_then(|tag| Locale::of_tag(&tag));
-        let options = Wanted {
+        let options = ExportOptions {
             width: self.width,
             theme: self.theme.or(Theme::of(widget.theme)).unwrap_or_default(),
             page: link.split_once('?').map_or("", |(page, _)| page),
             hidden: widget.show.map(|shown| !shown),
             cluster: widget.cluster,
             caption: &widget.caption,
+            cluster: widget.cluster,
         };
         Ok(Export::of(
             &session,

@@ -9,8 +9,8 @@ use highwater_core::scenario::trace::Trace;
 use highwater_core::scenario::{Scenario, time};
 use highwater_core::sim::{self, json as run_json, replay};
 use highwater_i18n::Text;
-use highwater_i18n::in_force::not_in_force;
 use highwater_i18n::transcript::{Detail, transcript, verdict_text};
+use highwater_i18n::warnings::{Severity, warnings};
 use serde_json::{Value, json};
 
 use crate::error::{Error, Result};
@@ -104,20 +104,24 @@ impl Args {
         ));
         out.push('\n');
         out.push_str(&verdict_text(&text, &sim::verdict(run)));
-        for sentence in not_in_force(&text, &run.scenario) {
-            out.push_str(&format!("{sentence}\n"));
-        }
-        if run.cut_off {
-            let at = run.end;
-            out.push_str(&format!(
-                "The run was cut off at {at} ms with something still due.\n"
-            ));
+        for warning in warnings(&text, run) {
+            let label = if warning.severity == Severity::Warning {
+                "Warning"
+            } else {
+                "Note"
+            };
+            out.push_str(&format!("{label}: {}\n", warning.text));
         }
         out
     }
 
     /// The tool output, logs and metrics after every event up to `--at`.
     fn operator_view(&self, run: &sim::Run) -> String {
+        for warning in warnings(&Text::english(), run) {
+            if warning.severity == Severity::Warning {
+                terminal::warn(&format!("warning: {}", warning.text));
+            }
+        }
         let topic = Topic::default();
         let instant = self.at.map_or(run.end(), |at| sim::Instant {
             at,

@@ -7,6 +7,7 @@ mod lessons;
 mod recordings;
 mod shell;
 mod site;
+mod tools;
 
 use std::path::PathBuf;
 
@@ -33,6 +34,7 @@ enum Part {
     Embed,
     Lessons,
     Evidence,
+    Tools,
 }
 
 fn main() -> Result<()> {
@@ -50,6 +52,7 @@ fn main() -> Result<()> {
     parts.iter().try_for_each(|part| match part {
         Part::Languages => write_languages(&site),
         Part::Recordings => recordings::write(&site),
+        Part::Tools => tools::write(&site),
         Part::Embed => embed::write(&site),
         Part::Lessons => lessons::write(&site),
         Part::Evidence => evidence::write(&site),

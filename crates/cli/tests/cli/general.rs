@@ -49,3 +49,16 @@ fn control_characters_are_escaped() {
         );
     }
 }
+
+#[test]
+fn a_duplicate_json_setting_is_a_warning() {
+    let json = r#"{"settings": {"acks": "all", "acks": "1"}, "steps": [{"do": "produce"}]}"#;
+    let output = highwater("run", &["-"], json);
+    assert!(
+        output
+            .stderr
+            .starts_with(b"warning: standard input: line 1"),
+        "{output:?}"
+    );
+    assert!(success(output).contains("acks=1"));
+}

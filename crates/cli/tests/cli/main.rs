@@ -3,6 +3,7 @@
 mod check;
 mod docs;
 mod general;
+mod import;
 mod lesson;
 mod picture;
 mod run;

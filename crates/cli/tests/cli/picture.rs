@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Output;
 
-use highwater_lab::export::found;
+use highwater_lab::export::metadata;
 use highwater_lab::session::Session;
 
 fn picture(arguments: &[&str]) -> Output {
@@ -63,8 +63,8 @@ fn a_picture_opens_the_view_that_it_shows() {
     {
         let svg = drawn(link, &format!("{place}.svg"), &[]);
         let png = drawn(link, &format!("{place}.png"), &["--scale", "1"]);
-        let inside = found::link(&svg).expect("a link");
-        assert_eq!(found::link(&png), Some(inside.clone()));
+        let inside = metadata::link(&svg).expect("a link");
+        assert_eq!(metadata::link(&png), Some(inside.clone()));
         assert_eq!(
             inside.starts_with("https://example.org/lab/?"),
             place == 0,
@@ -101,7 +101,7 @@ fn a_recording_of_a_cluster_is_drawn() {
         "recording.svg",
         &["--width", "900"],
     );
-    let link = found::link(&svg).expect("a link");
+    let link = metadata::link(&svg).expect("a link");
     assert!(
         link.starts_with("?recording=acks-1-lost-on-crash.elr&"),
         "{link}"

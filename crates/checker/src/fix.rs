@@ -1,0 +1,42 @@
+//! Changes of settings that may prevent a loss. The ladder checks each one before suggesting it.
+
+use highwater_core::kafka::settings::{Acks, Settings};
+
+use crate::query::Query;
+
+/// Every combination of the applicable changes, smallest first. An upgrade of Kafka is the last resort.
+pub fn candidates(settings: &Settings) -> Vec<Query> {
+    let elr = ("eligible.leader.replicas", "on");
+    let changes = [
+        (settings.acks != Acks::All, ("acks", "all")),
+        (
+            settings.min_insync_replicas < 2,
+            ("min.insync.replicas", "2"),
+        ),
+        (
+            settings.unclean_leader_election,
+            ("unclean.leader.election.enable", "false"),
+        ),
+        (settings.rules.elr_available && !settings.elr, elr),
+        (settings.replicas.len() < 3, ("replication.factor", "3")),
+    ];
+    let mut subsets = vec![Vec::new()];
+    for (_, change) in changes.into_iter().filter(|(applies, _)| *applies) {
+        let extended: Vec<_> = subsets
+            .iter()
+            .map(|subset| [subset.as_slice(), &[change]].concat())
+            .collect();
+        subsets.extend(extended);
+    }
+    subsets.sort_by_key(Vec::len);
+    let mut candidates: Vec<Query> = subsets[1..].iter().cloned().map(Query::from_iter).collect();
+    if !settings.rules.elr_available {
+        let upgrade = [("kafka.version", "4.1"), elr];
+        candidates.extend(
+            subsets
+                .into_iter()
+                .map(|subset| subset.into_iter().chain(upgrade).collect()),
+        );
+    }
+    candidates
+}

@@ -1,0 +1,195 @@
+//! The parameters of the checker page's URL.
+
+use highwater_core::check::{Bounds, Budget, Fault, NoBudget, Property, Question};
+use highwater_core::kafka::settings::Settings;
+use highwater_core::scenario::{Expected, SettingError, names};
+use serde::{Deserialize, Serialize};
+
+/// The parameters of a custom search, with their defaults. All other parameters are settings.
+const SEARCH_PARAMETERS: [(&str, &str); 4] = [
+    ("faults", "power_loss=1,fence=1"),
+    ("records", "2"),
+    ("epochs", "3"),
+    ("property", "AckedDurable"),
+];
+
+/// A parameter with an unknown name or an invalid value.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{name}: {error}")]
+pub struct InvalidParameter {
+    /// The parameter.
+    pub name: String,
+    /// What was found and what was expected.
+    pub error: SettingError,
+}
+
+/// Settings by their Kafka names, plus `faults`, `records`, `epochs` and `property`. Invalid values are kept.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Query(Vec<(String, String)>);
+
+impl<N: AsRef<str>, V: AsRef<str>> FromIterator<(N, V)> for Query {
+    fn from_iter<I: IntoIterator<Item = (N, V)>>(pairs: I) -> Query {
+        let mut query = Query::default();
+        for (name, value) in pairs {
+            query.set(name.as_ref(), value.as_ref());
+        }
+        query
+    }
+}
+
+impl Query {
+    /// The parameters, with aliases resolved.
+    pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.0
+            .iter()
+            .map(|(name, value)| (name.as_str(), value.as_str()))
+    }
+
+    /// Only the settings.
+    pub fn setting_pairs(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.pairs()
+            .filter(|(name, _)| SEARCH_PARAMETERS.iter().all(|(other, _)| other != name))
+    }
+
+    /// Whether any parameter of a custom search is given.
+    pub fn is_custom(&self) -> bool {
+        self.setting_pairs().count() < self.0.len()
+    }
+
+    /// Sets or replaces a parameter.
+    pub fn set(&mut self, name: &str, value: &str) {
+        let name = names::find(name).map_or(name, |setting| setting.name);
+        match name {
+            "replication.factor" => self.remove("replicas"),
+            "replicas" => self.remove("replication.factor"),
+            _ => {}
+        }
+        match self.0.iter_mut().find(|(other, _)| other == name) {
+            Some((_, old)) => *old = value.to_owned(),
+            None => self.0.push((name.to_owned(), value.to_owned())),
+        }
+    }
+
+    /// Removes a parameter.
+    pub fn remove(&mut self, name: &str) {
+        self.0.retain(|(other, _)| other != name);
+    }
+
+    /// The value of a parameter or its default, as a form shows it.
+    pub fn value(&self, name: &str) -> String {
+        names::get(&self.resolve().0, name).unwrap_or_else(|| self.raw(name).to_owned())
+    }
+
+    /// How often a fault may happen: a number or `unbounded`.
+    pub fn fault(&self, fault: Fault) -> String {
+        let times = self.faults().unwrap_or_default().budget(fault);
+        times.map_or_else(|| "unbounded".to_owned(), |times| times.to_string())
+    }
+
+    /// Changes how often one fault may happen.
+    pub fn set_fault(&mut self, fault: Fault, times: &str) {
+        let items = Fault::ALL.into_iter().filter_map(|kind| {
+            let times = if kind == fault {
+                times.to_owned()
+            } else {
+                self.fault(kind)
+            };
+            (times != "0").then(|| format!("{}={times}", kind.name()))
+        });
+        self.set("faults", &Vec::from_iter(items).join(","));
+    }
+
+    /// The settings, starting from the lab's defaults.
+    pub fn settings(&self) -> Result<Settings, InvalidParameter> {
+        let (settings, error) = self.resolve();
+        error.map_or(Ok(settings), Err)
+    }
+
+    /// The custom search.
+    pub fn question(&self) -> Result<Question, InvalidParameter> {
+        let name = self.raw("property");
+        let property = Property::from_name(name).ok_or_else(|| {
+            invalid(
+                "property",
+                name,
+                Expected::Words(Property::ALL.map(Property::name).into()),
+            )
+        })?;
+        Ok(Question {
+            faults: self.faults()?,
+            bounds: Bounds {
+                records: self.bound("records", Bounds::MOST_RECORDS)?,
+                epochs: self.bound("epochs", Bounds::MOST_EPOCHS)?,
+            },
+            properties: [property].into_iter().collect(),
+            ..Question::of(self.settings()?)
+        })
+    }
+
+    /// The valid settings, and the first invalid one.
+    fn resolve(&self) -> (Settings, Option<InvalidParameter>) {
+        let pairs: Vec<_> = self.setting_pairs().collect();
+        let mut settings = Settings::default();
+        let errors = names::set_all(&mut settings, &pairs)
+            .err()
+            .unwrap_or_default();
+        let first = errors.into_iter().next();
+        (
+            settings,
+            first.map(|(index, error)| InvalidParameter {
+                name: pairs[index].0.to_owned(),
+                error,
+            }),
+        )
+    }
+
+    fn raw(&self, name: &str) -> &str {
+        self.pairs()
+            .chain(SEARCH_PARAMETERS)
+            .find(|(other, _)| *other == name)
+            .map_or("", |(_, value)| value)
+    }
+
+    fn faults(&self) -> Result<Budget, InvalidParameter> {
+        Budget::read(self.raw("faults")).map_err(|error| match error {
+            NoBudget::Kind(kind) => invalid(
+                "faults",
+                &kind,
+                Expected::Words(Fault::ALL.map(Fault::name).into()),
+            ),
+            NoBudget::Times(_, times) => invalid(
+                "faults",
+                &times,
+                Expected::Number {
+                    min: 0,
+                    max: Budget::MOST.into(),
+                },
+            ),
+        })
+    }
+
+    fn bound(&self, name: &str, max: u8) -> Result<u8, InvalidParameter> {
+        let value = self.raw(name);
+        let number = value
+            .parse()
+            .ok()
+            .filter(|number| (1..=max).contains(number));
+        number.ok_or_else(|| {
+            invalid(
+                name,
+                value,
+                Expected::Number {
+                    min: 1,
+                    max: max.into(),
+                },
+            )
+        })
+    }
+}
+
+fn invalid(name: &str, found: &str, expected: Expected) -> InvalidParameter {
+    InvalidParameter {
+        name: name.to_owned(),
+        error: SettingError::new(found, expected),
+    }
+}

@@ -1,0 +1,150 @@
+//! One search for one property, run in slices.
+
+use highwater_core::check::{Answer, Checker, Property, Question};
+use highwater_core::kafka::settings::{Acks, Settings};
+use highwater_core::scenario::print;
+use serde::{Deserialize, Serialize};
+
+/// The number of states expanded per item.
+const SLICE: u64 = 10_000;
+
+/// The result of a finished search.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Outcome {
+    /// The property holds in every state within the bounds.
+    Safe,
+    /// The property can be violated.
+    Violated {
+        /// The length of the counterexample.
+        events: u32,
+        /// The untitled script that replays it, if the simulator reproduces it.
+        script: Option<String>,
+    },
+    /// The search ended early. No counterexample has this many events or fewer.
+    Unknown(u32),
+    /// The settings never acknowledge a record, so a property about acknowledged records says nothing.
+    NothingAcknowledged,
+    /// The question is outside the checker's limits, for this reason.
+    Unsupported(String),
+}
+
+/// The state of a search.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SearchReport {
+    /// Distinct states found.
+    pub states: u64,
+    /// The length of the sequences being explored.
+    pub depth: u32,
+    /// States waiting to be expanded.
+    pub queued: u64,
+    /// Memory in use.
+    pub bytes: u64,
+    /// Set in the last report.
+    pub outcome: Option<Outcome>,
+}
+
+/// A search that yields a report after each slice.
+pub struct Search(State);
+
+enum State {
+    Running {
+        checker: Box<Checker>,
+        property: Property,
+        max_states: u64,
+    },
+    Decided(Outcome),
+    Finished,
+}
+
+impl Search {
+    /// Searches for a violation of the question's first property, and gives up after `max_states`.
+    pub fn new(question: Question, max_states: u64) -> Search {
+        use Property::{AckedDurable, AckedSomewhere, CandidatesComplete};
+        let property = question.properties.iter().next().unwrap_or(AckedDurable);
+        if matches!(property, AckedDurable | AckedSomewhere | CandidatesComplete)
+            && !can_acknowledge(&question.settings)
+        {
+            return Search::decided(Outcome::NothingAcknowledged);
+        }
+        match Checker::new(question) {
+            Ok(checker) => Search(State::Running {
+                checker: Box::new(checker),
+                property,
+                max_states,
+            }),
+            Err(error) => Search::decided(Outcome::Unsupported(error.to_string())),
+        }
+    }
+
+    pub(crate) fn decided(outcome: Outcome) -> Search {
+        Search(State::Decided(outcome))
+    }
+}
+
+impl Iterator for Search {
+    type Item = SearchReport;
+
+    fn next(&mut self) -> Option<SearchReport> {
+        let report = match &mut self.0 {
+            State::Finished => return None,
+            State::Decided(outcome) => SearchReport {
+                outcome: Some(outcome.clone()),
+                ..SearchReport::default()
+            },
+            State::Running {
+                checker,
+                property,
+                max_states,
+            } => {
+                let progress = checker.advance(SLICE);
+                SearchReport {
+                    states: progress.states,
+                    depth: progress.depth,
+                    queued: progress.queue,
+                    bytes: progress.bytes,
+                    outcome: (progress.done || progress.states >= *max_states)
+                        .then(|| outcome(checker, *property)),
+                }
+            }
+        };
+        if report.outcome.is_some() {
+            self.0 = State::Finished;
+        }
+        Some(report)
+    }
+}
+
+fn can_acknowledge(settings: &Settings) -> bool {
+    match settings.acks {
+        Acks::None => false,
+        Acks::Leader => true,
+        Acks::All => {
+            settings.effective_min_isr(settings.min_insync_replicas) as usize
+                <= settings.replicas.len()
+        }
+    }
+}
+
+fn outcome(checker: &Checker, property: Property) -> Outcome {
+    match checker.answer(property) {
+        Answer::Holds { .. } => Outcome::Safe,
+        Answer::Unknown { none_up_to } => Outcome::Unknown(none_up_to),
+        Answer::Violated { length } => Outcome::Violated {
+            events: length,
+            script: script(checker, property),
+        },
+    }
+}
+
+fn script(checker: &Checker, property: Property) -> Option<String> {
+    let found = checker
+        .found()
+        .iter()
+        .find(|found| found.property == property)?;
+    let mut scenario = checker
+        .counterexample(found)
+        .scenario(checker.question())
+        .ok()?;
+    scenario.title.clear();
+    Some(print(&scenario))
+}

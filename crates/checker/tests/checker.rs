@@ -1,0 +1,154 @@
+//! The ladder's answers, and the page's query parameters.
+
+use highwater_checker::{Failure, Ladder, LadderReport, Outcome, Query, Search, text};
+use highwater_core::check::Fault;
+use highwater_core::{scenario, sim};
+
+fn query(text: &str) -> Query {
+    text.split('&')
+        .filter_map(|pair| pair.split_once('='))
+        .collect()
+}
+
+fn climb(settings: &str) -> LadderReport {
+    Ladder::new(query(settings).settings().expect("valid settings"), 1)
+        .last()
+        .expect("a report")
+}
+
+/// One character per rung: `.` safe, `x` a loss that its script reproduces, `?` anything else.
+fn rungs(report: &LadderReport) -> String {
+    let mark = |failure| match &report.rung(failure).outcome {
+        Some(Outcome::Safe) => '.',
+        Some(Outcome::Violated {
+            script: Some(script),
+            ..
+        }) => {
+            let verdict =
+                sim::verdict(&sim::run(&scenario::parse(script).expect("a valid script")));
+            let mut missing = verdict.records.iter().filter(|record| !record.in_final_log);
+            assert!(
+                missing.any(|record| report.unacknowledged || record.acknowledged.is_some()),
+                "{script}"
+            );
+            'x'
+        }
+        _ => '?',
+    };
+    Failure::ALL.into_iter().map(mark).collect()
+}
+
+#[test]
+fn each_weak_setting_fails_on_its_rung_and_gets_its_fix() {
+    for (settings, expected, fix) in [
+        ("", "....x", ""),
+        ("acks=1", "xxxxx", "acks=all"),
+        ("acks=0", "xxxxx", "acks=all"),
+        ("acks=0&rf=1", "xxxxx", "acks=all"),
+        (
+            "unclean=true",
+            "..x.x",
+            "unclean.leader.election.enable=false",
+        ),
+        (
+            "elr=off&replicas=1013,7,0",
+            "...xx",
+            "eligible.leader.replicas=on",
+        ),
+        ("rf=2&min.isr=1", "...xx", "min.insync.replicas=2"),
+        (
+            "rf=1&min.isr=1",
+            "...xx",
+            "min.insync.replicas=2, replication.factor=3",
+        ),
+        (
+            "version=2.8&rf=2",
+            "...xx",
+            "kafka.version=4.1, eligible.leader.replicas=on",
+        ),
+    ] {
+        let report = climb(settings);
+        assert_eq!(rungs(&report), expected, "{settings}");
+        assert_eq!(report.approximate, settings.contains("2.8"));
+        assert_eq!(
+            text::settings(&report.fix.unwrap_or_default()),
+            fix,
+            "{settings}"
+        );
+    }
+}
+
+#[test]
+fn a_vacuous_or_unfinished_search_is_not_called_safe() {
+    let rejecting = climb("version=3.6&rf=2&min.isr=3");
+    assert_eq!(
+        rejecting.rungs[0].outcome,
+        Some(Outcome::NothingAcknowledged)
+    );
+    assert_eq!(search("acks=0", u64::MAX), Outcome::NothingAcknowledged);
+    assert!(matches!(search("records=3", 1), Outcome::Unknown(_)));
+    assert!(matches!(
+        search("kafka.version=2.8", 1),
+        Outcome::Unsupported(_)
+    ));
+}
+
+fn search(parameters: &str, max_states: u64) -> Outcome {
+    let search = Search::new(
+        query(parameters).question().expect("a valid query"),
+        max_states,
+    );
+    search
+        .last()
+        .and_then(|report| report.outcome)
+        .expect("an outcome")
+}
+
+#[test]
+fn released_parameters_keep_their_meaning() {
+    let link = "min.insync.replicas=1&eligible.leader.replicas=true&faults=power=1&rule.higher.epoch.batches.skipped=false";
+    assert!(matches!(
+        search(link, u64::MAX),
+        Outcome::Violated {
+            events: 5,
+            script: Some(_)
+        }
+    ));
+    assert_eq!(
+        search(
+            "acks=1&faults=&records=1&epochs=2&property=ackeddurable",
+            u64::MAX
+        ),
+        Outcome::Safe
+    );
+}
+
+#[test]
+fn edits_replace_aliases_and_keep_other_faults() {
+    let mut query = query("min.isr=1&replicas=4,5");
+    assert!(!query.is_custom());
+    query.set("min.insync.replicas", "3");
+    query.set("rf", "4");
+    query.set_fault(Fault::Crash, "unbounded");
+    query.set_fault(Fault::Fence, "0");
+    assert_eq!(
+        text::settings(&query),
+        "min.insync.replicas=3, replication.factor=4, faults=crash=unbounded,power_loss=1"
+    );
+}
+
+#[test]
+fn an_invalid_parameter_is_named() {
+    for pair in [
+        "faults=crsh=1",
+        "faults=crash=15",
+        "records=0",
+        "epochs=x",
+        "property=Safe",
+        "acks=2",
+        "ack=1",
+    ] {
+        let error = query(pair).question().expect_err(pair);
+        assert!(pair.starts_with(&format!("{}=", error.name)), "{error}");
+    }
+}

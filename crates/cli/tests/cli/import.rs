@@ -1,0 +1,90 @@
+//! `highwater import`.
+
+use highwater_lab::session::Session;
+use serde_json::{Value, json};
+
+use crate::support::{highwater, rejection, success};
+
+const DEGRADED: &str = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1 Elr:\n";
+const HEALTHY: &str = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2 Elr:\n";
+
+#[test]
+fn fail_on_risk_guards_a_restart() {
+    let truncated = format!("{HEALTHY}Topic: t Partition: 1 Leader: 2 Repl");
+    for (input, options, code) in [
+        (HEALTHY, "", 0),
+        (HEALTHY, "--stop 1", 0),
+        (HEALTHY, "--stop 1,2", 1),
+        (HEALTHY, "--stop 2 --assume min.insync.replicas=2", 1),
+        (HEALTHY, "--set acks=1", 1),
+        (DEGRADED, "", 1),
+        (DEGRADED, "--stop 1", 1),
+        (DEGRADED, "--stop 2", 0),
+        (&truncated, "--stop 1", 1),
+        (HEALTHY, "--stop 12", 2),
+        (HEALTHY, "--set acks=2", 2),
+        ("acks=all", "--stop 1", 2),
+        ("", "--stop 1", 2),
+    ] {
+        let arguments: Vec<&str> = ["-", "--fail-on-risk"]
+            .into_iter()
+            .chain(options.split_whitespace())
+            .collect();
+        let output = highwater("import", &arguments, input);
+        assert_eq!(
+            output.status.code(),
+            Some(code),
+            "{input} {options}: {output:?}"
+        );
+    }
+}
+
+#[test]
+fn json_combines_several_inputs() {
+    let spring = "crates/import/tests/pastes/spring-application-yml.txt";
+    let output = success(highwater(
+        "import",
+        &["-", spring, "--json", "--stop", "1"],
+        DEGRADED,
+    ));
+    let report: Value = serde_json::from_str(&output).expect("JSON");
+    assert_eq!(
+        report["partitions"],
+        json!([{"topic": "t", "partition": 0, "leader": 1, "replicas": [1, 2], "isr": [1]}])
+    );
+    assert_eq!(report["settings"]["acks"], "1");
+    assert_eq!(report["findings"][0]["status"], "one_failure_away");
+    assert_eq!(
+        report["stop"]["impacts"],
+        json!([{"effect": "offline", "count": 1, "partitions": ["t-0"]}])
+    );
+    assert_eq!(report["durability"][0]["fix"], json!({"acks": "all"}));
+    assert_eq!(report["risk"], true);
+}
+
+#[test]
+fn links_open_in_the_lab() {
+    let output = success(highwater("import", &["-", "--links"], DEGRADED));
+    let links: Vec<&str> = output
+        .lines()
+        .map(str::trim)
+        .filter(|line| line.starts_with("http"))
+        .collect();
+    assert!(links.len() >= 5, "{output}");
+    for link in links {
+        let session = Session::from_link(link);
+        assert!(
+            session.errors().is_empty() && session.text().contains("defaults=kafka"),
+            "{link}"
+        );
+    }
+}
+
+#[test]
+fn unrecognized_text_gets_one_message() {
+    let message = rejection(highwater("import", &["-"], "hello\nworld\n"));
+    assert!(
+        message.lines().count() == 1 && message.contains("kcat -L"),
+        "{message}"
+    );
+}

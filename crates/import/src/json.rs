@@ -1,0 +1,168 @@
+//! A report as the JSON that `docs/import.md` describes.
+
+use std::collections::BTreeMap;
+
+use highwater_i18n::Text;
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use crate::config::{Origin, SettingRow};
+use crate::keys::VERSION;
+use crate::reading::{Format, Location};
+use crate::report::{Effect, Impact, Report, Status};
+use crate::text;
+
+/// The serializable form of a [`Report`].
+#[derive(Serialize)]
+pub struct Document<'a> {
+    form: &'static str,
+    formats: &'a [Format],
+    kafka_version: Option<&'a str>,
+    partitions: Vec<PartitionState<'a>>,
+    settings: BTreeMap<&'a str, &'a str>,
+    assumed: BTreeMap<&'a str, &'a str>,
+    setting_sources: Vec<Value>,
+    epochs: &'a [(u32, u64)],
+    warnings: Vec<Value>,
+    findings: Vec<PartitionFinding<'a>>,
+    brokers: Vec<Broker>,
+}
+
+#[derive(Serialize)]
+struct PartitionState<'a> {
+    topic: &'a str,
+    partition: u32,
+    leader: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    replicas: Option<&'a [u32]>,
+    isr: &'a [u32],
+    #[serde(skip_serializing_if = "<[u32]>::is_empty")]
+    elr: &'a [u32],
+}
+
+#[derive(Serialize)]
+struct PartitionFinding<'a> {
+    status: Status,
+    topic: &'a str,
+    partition: u32,
+    min_isr: u32,
+    at: Option<Location>,
+    weakest_broker: Option<u32>,
+}
+
+#[derive(Serialize)]
+struct Broker {
+    broker: u32,
+    stop: Vec<ImpactSummary>,
+    crash: Vec<ImpactSummary>,
+}
+
+/// The serializable form of an [`Impact`]. Only partitions at risk are named.
+#[derive(Serialize)]
+pub struct ImpactSummary {
+    effect: Effect,
+    count: usize,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    partitions: Vec<String>,
+}
+
+impl<'a> Document<'a> {
+    /// Borrows the report.
+    pub fn new(report: &'a Report) -> Self {
+        let english = Text::english();
+        let rows = || report.settings.iter();
+        let pair = |row: &'a SettingRow| (row.name.as_str(), row.value.as_str());
+        // Later pairs replace earlier ones: topics override the cluster, and the most common value wins.
+        let mut stated: Vec<_> = rows()
+            .filter(|row| !row.is_assumed() && row.name != VERSION)
+            .collect();
+        stated.sort_by_key(|row| row.topics.len());
+        Document {
+            form: "highwater-import/1",
+            formats: &report.formats,
+            kafka_version: rows()
+                .find(|row| row.name == VERSION)
+                .map(|row| row.value.as_str()),
+            partitions: partitions(report),
+            settings: stated.into_iter().map(pair).collect(),
+            assumed: rows().filter(|row| row.is_assumed()).map(pair).collect(),
+            setting_sources: rows().map(source).collect(),
+            epochs: report.epochs.as_ref().map_or(&[], |(_, epochs)| epochs),
+            warnings: report
+                .problems
+                .iter()
+                .map(|(at, problem)| json!({"at": at, "message": text::problem(&english, problem)}))
+                .collect(),
+            findings: findings(report),
+            brokers: report
+                .brokers
+                .iter()
+                .map(|broker| Broker {
+                    broker: broker.id,
+                    stop: impacts(report, &broker.stop),
+                    crash: impacts(report, &broker.crash),
+                })
+                .collect(),
+        }
+    }
+}
+
+/// Summarizes the impacts of one outage.
+pub fn impacts(report: &Report, impacts: &[Impact]) -> Vec<ImpactSummary> {
+    let summary = |impact: &Impact| ImpactSummary {
+        effect: impact.effect,
+        count: impact.partitions.len(),
+        partitions: if impact.effect.is_risk() {
+            report.names(&impact.partitions).collect()
+        } else {
+            Vec::new()
+        },
+    };
+    impacts.iter().map(summary).collect()
+}
+
+fn partitions(report: &Report) -> Vec<PartitionState<'_>> {
+    let read = report
+        .findings
+        .iter()
+        .filter(|finding| finding.at.is_some())
+        .map(|finding| &finding.partition);
+    read.map(|partition| PartitionState {
+        topic: &partition.topic,
+        partition: partition.number,
+        leader: partition.leader,
+        replicas: (!partition.from_log).then_some(&partition.replicas[..]),
+        isr: &partition.isr,
+        elr: &partition.elr,
+    })
+    .collect()
+}
+
+fn findings(report: &Report) -> Vec<PartitionFinding<'_>> {
+    let unhealthy = report
+        .by_status()
+        .into_iter()
+        .filter(|(status, _)| *status != Status::Healthy);
+    unhealthy
+        .flat_map(|(_, indexes)| indexes)
+        .map(|index| &report.findings[index])
+        .map(|finding| PartitionFinding {
+            status: finding.status,
+            topic: &finding.partition.topic,
+            partition: finding.partition.number,
+            min_isr: report.profiles[finding.profile].min_isr,
+            at: finding.at,
+            weakest_broker: finding.weakest.map(|(broker, _)| broker),
+        })
+        .collect()
+}
+
+fn source(row: &SettingRow) -> Value {
+    let (origin, at) = match row.origin {
+        Origin::Read(at) => ("read", Some(at)),
+        Origin::Inferred(at) => ("inferred", Some(at)),
+        Origin::Default => ("default", None),
+        Origin::Edited => ("edited", None),
+    };
+    json!({"name": row.name, "value": row.value, "topics": row.topics, "origin": origin, "at": at})
+}

@@ -1,0 +1,79 @@
+//! A partition's state as a tool printed it.
+
+use serde::{Deserialize, Serialize};
+
+/// The state of one partition. Brokers are listed in the order of the input.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Partition {
+    /// The topic; empty if the input does not name it.
+    pub topic: String,
+    /// The partition number.
+    pub number: u32,
+    /// The leader, if there is one.
+    pub leader: Option<u32>,
+    /// The assigned replicas.
+    pub replicas: Vec<u32>,
+    /// The in-sync replicas.
+    pub isr: Vec<u32>,
+    /// The eligible leader replicas.
+    pub elr: Vec<u32>,
+    /// The last known ELR.
+    pub last_known_elr: Vec<u32>,
+    /// The replicas that are known to be down.
+    pub offline: Vec<u32>,
+    /// Whether a reassignment is in progress.
+    pub reassigning: bool,
+    /// Whether `replicas` is only the brokers that log lines mention.
+    pub from_log: bool,
+}
+
+/// A replica's part in a partition. Partitions with the same roles behave alike.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Role {
+    Leader,
+    InSync,
+    Eligible,
+    Lagging,
+}
+
+impl Partition {
+    /// Kafka's notation, `topic-0`.
+    pub fn name(&self) -> String {
+        let topic = if self.topic.is_empty() {
+            "topic"
+        } else {
+            &self.topic
+        };
+        format!("{topic}-{}", self.number)
+    }
+
+    pub(crate) fn role(&self, broker: u32) -> Role {
+        if self.leader == Some(broker) {
+            Role::Leader
+        } else if self.isr.contains(&broker) {
+            Role::InSync
+        } else if self.elr.contains(&broker) {
+            Role::Eligible
+        } else {
+            Role::Lagging
+        }
+    }
+
+    /// Whether Kafka can be in this state.
+    pub(crate) fn is_consistent(&self) -> bool {
+        let is_unique = |ids: &[u32]| {
+            ids.iter()
+                .enumerate()
+                .all(|(index, id)| !ids[..index].contains(id))
+        };
+        let members = [self.isr.as_slice(), &self.elr].concat();
+        !self.replicas.is_empty()
+            && is_unique(&self.replicas)
+            && is_unique(&members)
+            && members
+                .iter()
+                .chain(&self.last_known_elr)
+                .all(|id| self.replicas.contains(id))
+            && self.leader.is_none_or(|leader| self.isr.contains(&leader))
+    }
+}

@@ -1,0 +1,44 @@
+//! Finds `leader-epoch-checkpoint` files: a line `0`, a count, then pairs of numbers.
+
+use highwater_core::operator::evidence::read_epochs;
+
+use super::line::{Line, mark_used};
+use crate::reading::{Format, Problem, Reading};
+
+pub fn read(lines: &mut [Line], reading: &mut Reading) {
+    for start in 0..lines.len() {
+        let [version, count, rest @ ..] = &lines[start..] else {
+            break;
+        };
+        if version.text.trim() != "0" || !is_numbers(count, 1) {
+            continue;
+        }
+        let entries = rest.iter().take_while(|line| is_numbers(line, 2)).count();
+        if entries == 0 {
+            continue;
+        }
+        let file = &mut lines[start..start + 2 + entries];
+        match read_epochs(&Vec::from_iter(file.iter().map(|line| line.text)).join("\n")) {
+            Ok(epochs) => {
+                reading.formats.insert(Format::Checkpoint);
+                reading.checkpoints.push((
+                    file[0].at,
+                    epochs
+                        .iter()
+                        .map(|(epoch, offset)| (epoch.0, offset.0))
+                        .collect(),
+                ));
+            }
+            Err(error) => reading.problems.push((
+                file[error.line.clamp(1, file.len()) - 1].at,
+                Problem::InvalidCheckpoint,
+            )),
+        }
+        mark_used(file);
+    }
+}
+
+fn is_numbers(line: &Line, count: usize) -> bool {
+    let words = || line.text.split_whitespace();
+    words().all(|word| word.parse::<i64>().is_ok()) && words().count() == count
+}

@@ -1,0 +1,175 @@
+//! `kafka-topics.sh --describe`.
+//!
+//! Whitespace is not trusted: a terminal wraps lines in the middle of a word, and a chat joins them. Wrapped lines are
+//! concatenated, and the result is cut at its labels.
+
+use std::ops::Range;
+
+use super::fields::{Field, Fields, LABELS, topic_name};
+use super::line::{Line, mark_used};
+use super::properties;
+use crate::keys;
+use crate::reading::{Format, Location, Reading, Scope};
+
+/// The most lines that one wrapped line may span.
+const MAX_WRAPPED: usize = 60;
+
+pub fn read(lines: &mut [Line], reading: &mut Reading) {
+    let mut topic = String::new();
+    let mut index = 0;
+    while let Some(&Line { at, text }) = lines.get(index) {
+        if !starts_record(text) {
+            index += 1;
+            continue;
+        }
+        let (joined, count) = unwrap_lines(&lines[index..lines.len().min(index + MAX_WRAPPED)]);
+        for record in records(&joined) {
+            if let Some(name) = record.get(Field::Topic).and_then(topic_name) {
+                name.clone_into(&mut topic);
+            }
+            let has = |field| record.get(field).is_some();
+            if has(Field::Partition) || has(Field::Leader) || has(Field::Isr) {
+                record.add_to(reading, Format::Describe, at, &topic);
+                infer_release(&record, at, reading);
+            } else {
+                read_header(&record, &topic, at, reading);
+            }
+        }
+        mark_used(&mut lines[index..index + count]);
+        index += count;
+    }
+}
+
+/// The labels in a text. Each range includes the colon.
+fn labels(text: &str) -> impl Iterator<Item = (Field, Range<usize>)> {
+    let mut offset = 0;
+    text.split_inclusive(':').filter_map(move |part| {
+        let start = offset;
+        offset += part.len();
+        let before = part.strip_suffix(':')?.trim_end();
+        let word = before.rsplit(|c: char| !c.is_ascii_alphabetic()).next()?;
+        // Unwrapping may have glued a label to a value, but `PreferredLeader` is a column of its own.
+        let is_column = word.starts_with(char::is_uppercase)
+            && before[..before.len() - word.len()].ends_with([' ', '\t']);
+        let follows_value = before.trim_start().len() > word.len();
+        let known = LABELS.iter().find(|(label, _)| {
+            word.eq_ignore_ascii_case(label)
+                || (before.ends_with(label)
+                    && (label.len() > word.len() || !(is_column && follows_value)))
+        });
+        let (label, field) = known
+            .copied()
+            .or(is_column.then_some((word, Field::Other)))?;
+        Some((field, start + before.len() - label.len()..offset))
+    })
+}
+
+fn starts_record(line: &str) -> bool {
+    let has = |wanted| labels(line).any(|(field, _)| field == wanted);
+    line.trim_start().starts_with("Topic:")
+        || has(Field::PartitionCount)
+        || (has(Field::Leader) && has(Field::Replicas))
+}
+
+/// Joins the first line with its continuations, and counts the lines used.
+fn unwrap_lines(lines: &[Line]) -> (String, usize) {
+    let mut joined = lines[0].text.to_owned();
+    let mut count = 1;
+    while count < lines.len() && continues(&joined, &lines[count..]) {
+        joined += lines[count].text;
+        count += 1;
+    }
+    (joined, count)
+}
+
+fn continues(record: &str, rest: &[Line]) -> bool {
+    let next = rest[0].text.trim();
+    if next.is_empty() || next.starts_with("Topic:") || rest[0].is_comment() {
+        return false;
+    }
+    let seen: Vec<Field> = labels(record).map(|(field, _)| field).collect();
+    let in_configs = seen.last() == Some(&Field::Configs);
+    let is_complete = seen.contains(&Field::Configs) || seen.contains(&Field::Isr);
+    if is_complete && starts_record(next) {
+        return false;
+    }
+    let is_word = |line: &Line| !line.text.trim().contains(char::is_whitespace);
+    let leads_to_record = || {
+        rest.iter()
+            .find(|line| !is_word(line))
+            .is_some_and(|line| starts_record(line.text))
+    };
+    if in_configs {
+        return record.trim_end().ends_with(',') || (is_word(&rest[0]) && leads_to_record());
+    }
+    let joined = format!("{record}{}", rest[0].text);
+    let adds_column = labels(&joined).skip(seen.len()).any(|(field, range)| {
+        let is_label = LABELS
+            .iter()
+            .any(|(label, _)| joined[range.clone()].starts_with(label));
+        is_label && (field == Field::Other || !seen.contains(&field))
+    });
+    let is_value = next
+        .chars()
+        .all(|c| c.is_ascii_digit() || ", N/A".contains(c));
+    adds_column || is_value || (!is_complete && is_word(&rest[0]) && !next.contains(['=', ':']))
+}
+
+/// Cuts text into records. A new one starts when a topic, partition or leader is named again.
+fn records(text: &str) -> Vec<Fields<'_>> {
+    let mut records = Vec::new();
+    let mut record = Fields::default();
+    let mut labels = labels(text).peekable();
+    while let Some((field, label)) = labels.next() {
+        let end = labels.peek().map_or(text.len(), |(_, next)| next.start);
+        let is_separate = text[..label.start].ends_with(|c: char| !c.is_ascii_lowercase());
+        if is_separate
+            && matches!(field, Field::Topic | Field::Partition | Field::Leader)
+            && record.get(field).is_some()
+        {
+            records.push(std::mem::take(&mut record));
+        }
+        if record.get(field).is_none() {
+            record.0.push((field, &text[label.end..end]));
+        }
+    }
+    records.push(record);
+    records
+}
+
+fn read_header(record: &Fields, topic: &str, at: Location, reading: &mut Reading) {
+    let scope = Scope::Topic(topic.to_owned());
+    if let Some(count) = record
+        .get(Field::PartitionCount)
+        .and_then(|count| count.parse().ok())
+    {
+        reading
+            .partition_counts
+            .insert(topic.to_owned(), (at, count));
+    }
+    if let Some(factor) = record.get(Field::ReplicationFactor) {
+        reading.add_setting(
+            Format::Describe,
+            at,
+            scope.clone(),
+            keys::REPLICATION_FACTOR,
+            factor,
+        );
+    }
+    for (key, value) in properties::pairs(record.get(Field::Configs).unwrap_or_default()) {
+        if let Some((name, _)) = keys::find(&keys::dotted(key)) {
+            reading.add_setting(Format::Describe, at, scope.clone(), name, value);
+        }
+    }
+}
+
+fn infer_release(record: &Fields, at: Location, reading: &mut Reading) {
+    match record.get(Field::Elr) {
+        // The newest release without ELR.
+        None | Some("N/A") => reading.add_hint(at, Scope::Inferred, keys::VERSION, "3.9"),
+        Some(elr) if elr.starts_with(|c: char| c.is_ascii_digit()) => {
+            reading.add_hint(at, Scope::Inferred, keys::ELR, "on")
+        }
+        Some(_) => {}
+    }
+}

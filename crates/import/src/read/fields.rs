@@ -1,0 +1,138 @@
+//! Builds a partition from labelled values, whichever tool printed them.
+
+use crate::keys::MAX_LISTED_REPLICAS;
+use crate::partition::Partition;
+use crate::reading::{Format, Location, Problem, Reading};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Field {
+    Topic,
+    PartitionCount,
+    ReplicationFactor,
+    Configs,
+    Partition,
+    Leader,
+    Replicas,
+    Isr,
+    Elr,
+    LastKnownElr,
+    Offline,
+    Adding,
+    Removing,
+    Other,
+}
+
+/// A label comes before the shorter ones that it ends with.
+pub const LABELS: [(&str, Field); 25] = [
+    ("Topic", Field::Topic),
+    ("Partition", Field::Partition),
+    ("Leader", Field::Leader),
+    ("Isr", Field::Isr),
+    ("Isrs", Field::Isr),
+    ("In Sync Replicas", Field::Isr),
+    ("Adding Replicas", Field::Adding),
+    ("AddingReplicas", Field::Adding),
+    ("Removing Replicas", Field::Removing),
+    ("RemovingReplicas", Field::Removing),
+    ("Offline Replicas", Field::Offline),
+    ("OfflineReplicas", Field::Offline),
+    ("Replicas", Field::Replicas),
+    ("LastKnownElr", Field::LastKnownElr),
+    ("Elr", Field::Elr),
+    ("Offline", Field::Offline),
+    ("PartitionCount", Field::PartitionCount),
+    ("Partition Count", Field::PartitionCount),
+    ("ReplicationFactor", Field::ReplicationFactor),
+    ("Replication Factor", Field::ReplicationFactor),
+    ("Configs", Field::Configs),
+    ("TopicId", Field::Other),
+    ("LiveObservers", Field::Other),
+    ("Observers", Field::Other),
+    ("MarkedForDeletion", Field::Other),
+];
+
+#[derive(Default)]
+pub struct Fields<'a>(pub Vec<(Field, &'a str)>);
+
+impl<'a> Fields<'a> {
+    pub fn get(&self, wanted: Field) -> Option<&'a str> {
+        self.0
+            .iter()
+            .find(|(field, _)| *field == wanted)
+            .map(|(_, value)| value.trim_matches(is_separator))
+    }
+
+    /// Adds the partition, or a problem that names the invalid field. `topic` applies if the fields name none.
+    pub fn add_to(&self, reading: &mut Reading, format: Format, at: Location, topic: &str) {
+        match self.partition(topic) {
+            Ok(partition) => reading.add_partition(format, at, partition),
+            Err(problem) => reading.problems.push((at, problem)),
+        }
+    }
+
+    pub fn partition(&self, topic: &str) -> Result<Partition, Problem> {
+        let invalid = |field: Field| Problem::InvalidField(format!("{field:?}"));
+        let required = |field| self.get(field).and_then(ids).ok_or_else(|| invalid(field));
+        let optional = |field| self.get(field).map_or(Ok(Vec::new()), |_| required(field));
+        Ok(Partition {
+            topic: self
+                .get(Field::Topic)
+                .map_or(Some(topic), topic_name)
+                .ok_or_else(|| invalid(Field::Topic))?
+                .to_owned(),
+            number: self
+                .get(Field::Partition)
+                .map_or(Some(0), id)
+                .ok_or_else(|| invalid(Field::Partition))?,
+            leader: match required(Field::Leader)?[..] {
+                [] => None,
+                [leader] => Some(leader),
+                _ => return Err(invalid(Field::Leader)),
+            },
+            replicas: required(Field::Replicas)?,
+            isr: required(Field::Isr)?,
+            elr: optional(Field::Elr)?,
+            last_known_elr: optional(Field::LastKnownElr)?,
+            offline: optional(Field::Offline)?,
+            reassigning: !optional(Field::Adding)?.is_empty()
+                || !optional(Field::Removing)?.is_empty(),
+            from_log: false,
+        })
+    }
+}
+
+fn is_separator(c: char) -> bool {
+    c.is_whitespace() || matches!(c, ',' | ';' | '|' | '[' | ']' | '"' | '\'' | '`' | '*')
+}
+
+/// The name, if Kafka allows it for a topic.
+pub fn topic_name(text: &str) -> Option<&str> {
+    let name = text.trim_matches(|c| is_separator(c) || c == '<' || c == '>');
+    let is_legal = name
+        .chars()
+        .all(|c| c.is_alphanumeric() || matches!(c, '.' | '_' | '-'));
+    (is_legal && (1..=249).contains(&name.len())).then_some(name)
+}
+
+/// A broker id or partition number.
+pub fn id(text: &str) -> Option<u32> {
+    text.parse::<i32>().ok()?.try_into().ok()
+}
+
+/// A list of broker ids. A remark after it, such as `<-- stuck`, is ignored.
+pub fn ids(text: &str) -> Option<Vec<u32>> {
+    let list = text.split(['#', '<', '←', '(']).next()?;
+    let words = list
+        .split(is_separator)
+        .take_while(|word| !word.starts_with("//"));
+    let is_nothing = |word: &str| {
+        ["", "none", "null", "n/a", "-1", "-"]
+            .iter()
+            .any(|none| word.eq_ignore_ascii_case(none))
+    };
+    let ids: Vec<u32> = words
+        .filter(|word| !is_nothing(word))
+        .map(id)
+        .collect::<Option<_>>()?;
+    (ids.len() <= MAX_LISTED_REPLICAS).then_some(ids)
+}

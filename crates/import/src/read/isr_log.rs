@@ -1,0 +1,53 @@
+//! The lines that a leader logs when its ISR changes, from Kafka 0.8 on.
+
+use super::fields::{id, ids, topic_name};
+use super::line::Line;
+use crate::partition::Partition;
+use crate::reading::{Format, Problem, Reading, union};
+
+pub fn read(lines: &mut [Line], reading: &mut Reading) {
+    for line in lines.iter_mut().filter(|line| line.text.contains("ISR")) {
+        let text = Vec::from_iter(line.text.split_whitespace()).join(" ");
+        let phrases = ["Shrinking ISR", "Expanding ISR", "ISR updated"];
+        let Some((prefix, change)) = phrases.iter().find_map(|phrase| text.split_once(phrase))
+        else {
+            continue;
+        };
+        match partition(prefix, change) {
+            Some(partition) => reading.add_partition(Format::IsrLog, line.at, partition),
+            None => reading
+                .problems
+                .push((line.at, Problem::InvalidField("Partition, ISR".to_owned()))),
+        }
+        line.text = "";
+    }
+}
+
+fn partition(prefix: &str, change: &str) -> Option<Partition> {
+    // `[Partition orders-7 broker=2]`, or `Partition [orders,7] on broker 2:` before 1.0.
+    let (name, rest) = prefix.rsplit_once("Partition ")?.1.split_once(' ')?;
+    let (topic, number) = name.trim_end_matches(']').rsplit_once(['-', ','])?;
+    let leader = rest
+        .split_once("broker")?
+        .1
+        .split(|c: char| !c.is_ascii_digit())
+        .find_map(id)?;
+    let isr = list_after(change, " to ").filter(|isr| !isr.is_empty())?;
+    Some(Partition {
+        topic: topic_name(topic)?.to_owned(),
+        number: id(number)?,
+        leader: Some(leader),
+        replicas: union(&list_after(change, " from ").unwrap_or_default(), &isr),
+        isr,
+        from_log: true,
+        ..Partition::default()
+    })
+}
+
+fn list_after(text: &str, word: &str) -> Option<Vec<u32>> {
+    ids(text
+        .split_once(word)?
+        .1
+        .split(|c: char| !c.is_ascii_digit() && !", [".contains(c))
+        .next()?)
+}

@@ -1,0 +1,74 @@
+//! Splits text into lines, without the decoration that terminals, mail and log tools add.
+
+use highwater_core::scenario::normalize;
+
+use crate::reading::Location;
+
+#[derive(Clone, Copy)]
+pub struct Line<'a> {
+    pub at: Location,
+    /// Empty once a reader has used the line.
+    pub text: &'a str,
+}
+
+impl Line<'_> {
+    pub fn indent(&self) -> usize {
+        self.text.len() - self.text.trim_start().len()
+    }
+
+    pub fn is_comment(&self) -> bool {
+        let text = self.text.trim_start();
+        text.starts_with(['#', '!', ';']) || text.starts_with("//")
+    }
+}
+
+pub fn mark_used(lines: &mut [Line]) {
+    for line in lines {
+        line.text = "";
+    }
+}
+
+/// Normalizes the text and removes ANSI colour codes.
+pub fn clean(text: &str) -> String {
+    let text = normalize::text(text);
+    if !text.contains('\u{1b}') {
+        return text;
+    }
+    let mut parts = text.split("\u{1b}[");
+    let first = parts.next();
+    let rest = parts.map(|part| {
+        let command = part.trim_start_matches(|c: char| c.is_ascii_digit() || c == ';' || c == '?');
+        command
+            .strip_prefix(|c: char| c.is_ascii_alphabetic())
+            .unwrap_or(command)
+    });
+    first.into_iter().chain(rest).collect()
+}
+
+/// The lines that are not blank.
+pub fn split(text: &str, source: usize) -> Vec<Line<'_>> {
+    (1..)
+        .zip(text.lines())
+        .map(|(line, text)| Line {
+            at: Location { source, line },
+            text: without_prefix(text),
+        })
+        .filter(|line| !line.text.trim().is_empty())
+        .collect()
+}
+
+/// Removes a quotation mark (`> `) and the service name of `docker compose logs` (`kafka-1  | `).
+fn without_prefix(mut line: &str) -> &str {
+    while let Some(quoted) = line.strip_prefix('>') {
+        line = quoted.strip_prefix(' ').unwrap_or(quoted);
+    }
+    let is_service = |name: &str| {
+        name.trim_end()
+            .chars()
+            .all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
+    };
+    match line.split_once(" |") {
+        Some((service, rest)) if is_service(service) && !rest.contains(" | ") => rest,
+        _ => line,
+    }
+}

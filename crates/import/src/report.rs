@@ -1,0 +1,170 @@
+//! The result of an import.
+
+use highwater_checker::Query;
+use highwater_core::scenario::print;
+use serde::{Deserialize, Serialize};
+
+use crate::config::SettingRow;
+use crate::partition::Partition;
+use crate::reading::{Format, Location, Problem};
+use crate::scenario::{self, Outage};
+
+/// A partition's health now, worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Status {
+    /// It has no working leader.
+    Offline,
+    /// It rejects acks=all writes.
+    BelowMinIsr,
+    /// One crash would take it offline or below min ISR, or lose committed records.
+    OneFailureAway,
+    /// It is outside the model's limits, or its state is inconsistent.
+    NotSimulated,
+    /// A replica is out of sync, but it would survive a crash.
+    UnderReplicated,
+    /// None of the above.
+    Healthy,
+}
+
+impl Status {
+    /// Whether the partition is, or may be, in danger.
+    pub fn is_risk(self) -> bool {
+        self <= Status::NotSimulated
+    }
+}
+
+/// The effect of an outage on a partition, worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Effect {
+    /// An out-of-sync replica is elected.
+    LosesCommitted,
+    /// No replica can lead.
+    Offline,
+    /// The ISR ends up below `min.insync.replicas`.
+    BelowMinIsr,
+    /// A record that only the leader had is gone, and the producer does not know.
+    LosesLatest,
+    /// See [`Status::NotSimulated`].
+    NotSimulated,
+    /// Another replica takes over.
+    LeaderMoves,
+    /// Clients notice no lasting change.
+    Unchanged,
+}
+
+impl Effect {
+    /// Whether the outage does, or may do, harm.
+    pub fn is_risk(self) -> bool {
+        self <= Effect::NotSimulated
+    }
+}
+
+/// A partition and its health.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Finding {
+    /// The state that was read.
+    pub partition: Partition,
+    /// Its line. `None` for a healthy example that stands in for a topic of which only settings were given.
+    pub at: Option<Location>,
+    /// Its index in [`Report::profiles`].
+    pub profile: usize,
+    /// Its health.
+    pub status: Status,
+    /// For [`Status::OneFailureAway`], the broker whose crash does the most harm.
+    pub weakest: Option<(u32, Effect)>,
+}
+
+/// The settings that a group of partitions share.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Profile {
+    /// The settings, with the first partition's replicas. Invalid if there are more than the model supports.
+    pub query: Query,
+    /// The number of replicas.
+    pub replicas: usize,
+    /// The configured `min.insync.replicas`.
+    pub min_isr: u32,
+    /// The topics, sorted.
+    pub topics: Vec<String>,
+}
+
+/// The partitions on which an outage has one effect.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Impact {
+    /// The effect.
+    pub effect: Effect,
+    /// Indexes in [`Report::findings`]; never empty.
+    pub partitions: Vec<usize>,
+}
+
+/// What happens if one broker goes down now. Impacts are sorted worst first.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BrokerReport {
+    /// The broker.
+    pub id: u32,
+    /// After a controlled shutdown.
+    pub stop: Vec<Impact>,
+    /// After a crash.
+    pub crash: Vec<Impact>,
+}
+
+/// What was read and assumed, and what the simulator found.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Report {
+    /// The names of the sources.
+    pub sources: Vec<String>,
+    /// The formats that were recognized.
+    pub formats: Vec<Format>,
+    /// What was skipped or is doubtful, in the order of the input.
+    pub problems: Vec<(Location, Problem)>,
+    /// The settings in force.
+    pub settings: Vec<SettingRow>,
+    /// The first checkpoint file: leader epochs and their start offsets.
+    pub epochs: Option<(Location, Vec<(u32, u64)>)>,
+    /// Every partition, in the order of the input.
+    pub findings: Vec<Finding>,
+    /// The distinct combinations of settings.
+    pub profiles: Vec<Profile>,
+    /// Every broker, worst first.
+    pub brokers: Vec<BrokerReport>,
+    /// The number of simulator runs.
+    pub simulations: usize,
+}
+
+impl Report {
+    /// The indexes of the findings, grouped by status, worst first.
+    pub fn by_status(&self) -> Vec<(Status, Vec<usize>)> {
+        let mut groups = std::collections::BTreeMap::<_, Vec<_>>::new();
+        for (index, finding) in self.findings.iter().enumerate() {
+            groups.entry(finding.status).or_default().push(index);
+        }
+        groups.into_iter().collect()
+    }
+
+    /// The names of the partitions at these indexes.
+    pub fn names(&self, indexes: &[usize]) -> impl ExactSizeIterator<Item = String> {
+        indexes
+            .iter()
+            .map(|index| self.findings[*index].partition.name())
+    }
+
+    /// Whether the input has partition state, as opposed to only settings.
+    pub fn has_partitions(&self) -> bool {
+        self.findings.iter().any(|finding| finding.at.is_some())
+    }
+
+    /// The untitled script in which `brokers` go down. With no brokers it shows the partition as it is.
+    pub fn script(&self, finding: &Finding, outage: Outage, brokers: &[u32]) -> Option<String> {
+        let settings = self.profiles.get(finding.profile)?.query.settings().ok()?;
+        // A checkpoint file does not name its partition.
+        let epochs = self
+            .epochs
+            .as_ref()
+            .filter(|_| self.findings.len() == 1)
+            .map_or(&[][..], |(_, epochs)| epochs);
+        let build =
+            |epochs| scenario::build(&finding.partition, &settings, epochs, outage, brokers);
+        Some(print(&build(epochs).or_else(|| build(&[]))?))
+    }
+}

@@ -1,0 +1,37 @@
+//! Writes `check/` and `import/`.
+
+use anyhow::Result;
+use highwater::pages::checker::CheckerPage;
+use highwater::pages::import::ImportPage;
+use highwater::route::Route;
+use highwater_i18n::{Locale, say};
+use leptos::prelude::*;
+
+use crate::document::Page;
+use crate::site::{Site, text};
+
+pub fn write(site: &Site) -> Result<()> {
+    for locale in Locale::ALL {
+        let text = text(locale);
+        let page = |route, title, description| Page {
+            route,
+            locale,
+            title,
+            description,
+            preview: None,
+        };
+        let checker = page(
+            Route::Checker,
+            say!(text, CheckerTitle),
+            say!(text, CheckerIntro),
+        );
+        site.write_page(checker, || view! { <CheckerPage /> })?;
+        let import = page(
+            Route::Import,
+            say!(text, NavImport),
+            say!(text, ImportIntro),
+        );
+        site.write_page(import, ImportPage)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,100 @@
+//! The web worker that runs searches and imports, and its messages.
+//!
+//! A job is an iterator of [`Update`]s. The page pulls them one at a time, so it cancels a job by no longer pulling, and
+//! several jobs share one worker.
+
+use std::collections::HashMap;
+use std::iter;
+
+use gloo_worker::{HandlerId, Worker, WorkerScope};
+use highwater_checker::{Ladder, LadderReport, Query, Search, SearchReport};
+use highwater_import::{Edit, ImportError, Report, Source};
+use serde::{Deserialize, Serialize};
+
+/// Keeps a rung with four or five replicas to several seconds.
+const MAX_LADDER_STATES: u64 = 1_500_000;
+/// Keeps a custom search within the memory that browsers give to WebAssembly.
+const MAX_SEARCH_STATES: u64 = 30_000_000;
+
+/// A job to start.
+#[derive(Serialize, Deserialize)]
+pub enum Request {
+    /// The failure ladder for these settings.
+    Ladder(Query),
+    /// A custom search.
+    Search(Query),
+    /// Reads and analyzes pasted text.
+    Import(Vec<Source>, Vec<Edit>),
+}
+
+/// The progress or result of the [`Request`] of the same name.
+#[derive(Serialize, Deserialize)]
+pub enum Update {
+    /// The ladder so far.
+    Ladder(Box<LadderReport>),
+    /// The search so far.
+    Search(SearchReport),
+    /// The finished import.
+    Import(Result<Box<Report>, ImportError>),
+}
+
+/// A running job.
+pub type Job = Box<dyn Iterator<Item = Update>>;
+
+impl Request {
+    /// Starts the job. An invalid query yields nothing; the page reports those itself.
+    pub fn start(self) -> Job {
+        match self {
+            Request::Ladder(query) => {
+                let ladder = query
+                    .settings()
+                    .map(|settings| Ladder::new(settings, MAX_LADDER_STATES));
+                Box::new(
+                    ladder
+                        .into_iter()
+                        .flatten()
+                        .map(Box::new)
+                        .map(Update::Ladder),
+                )
+            }
+            Request::Search(query) => {
+                let search = query
+                    .question()
+                    .map(|question| Search::new(question, MAX_SEARCH_STATES));
+                Box::new(search.into_iter().flatten().map(Update::Search))
+            }
+            Request::Import(sources, edits) => Box::new(iter::once(Update::Import(
+                highwater_import::import(&sources, &edits).map(Box::new),
+            ))),
+        }
+    }
+}
+
+/// Runs one job per bridge. `Some` input starts it and `None` continues it; `None` output means that it has finished.
+#[derive(Default)]
+pub struct JobWorker {
+    jobs: HashMap<HandlerId, Job>,
+}
+
+impl Worker for JobWorker {
+    type Message = ();
+    type Input = Option<Request>;
+    type Output = Option<Update>;
+
+    fn create(_: &WorkerScope<Self>) -> Self {
+        JobWorker::default()
+    }
+
+    fn update(&mut self, _: &WorkerScope<Self>, (): ()) {}
+
+    fn received(&mut self, scope: &WorkerScope<Self>, request: Option<Request>, id: HandlerId) {
+        if let Some(request) = request {
+            self.jobs.insert(id, request.start());
+        }
+        scope.respond(id, self.jobs.get_mut(&id).and_then(Iterator::next));
+    }
+
+    fn disconnected(&mut self, _: &WorkerScope<Self>, id: HandlerId) {
+        self.jobs.remove(&id);
+    }
+}

@@ -1,0 +1,81 @@
+import type { Page } from "@playwright/test";
+import { expectAccessible } from "../helpers/axe";
+import { expect, fits, open, ready, test } from "../helpers/page";
+
+const DESCRIBE = "Topic: parcels Partition: 0 Leader: 1011 Replicas: 1011,1012 Isr: 1011,1012\n";
+const ANALYSIS = { timeout: 40_000 };
+const box = (page: Page) => page.getByRole("textbox", { name: "Tool output or config files" });
+const answer = (page: Page) => page.getByRole("region", { name: "Findings" }).getByRole("status").first();
+
+function paste(page: Page, text: string): Promise<void> {
+  return page.evaluate((content) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", content);
+    document.activeElement?.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+  }, text);
+}
+
+test("an example is analyzed, and a finding opens in the lab with its broker ids @phone", async ({ page }) => {
+  await open(page, "import/en/");
+  await page.getByRole("button", { name: "An outage" }).click();
+  await expect(answer(page)).toHaveText("1 of 3 partitions is offline.", ANALYSIS);
+  await expect(answer(page)).toBeInViewport();
+  await expect(page.getByRole("link", { name: "audit-0" })).toBeInViewport();
+  await expect(page.getByText("The smallest change")).toHaveCount(2, ANALYSIS);
+  const crash = page.getByRole("row", { name: /^102/ }).getByRole("cell").last();
+  await crash.getByText("1 partition goes offline").click();
+  await fits(page);
+  await expectAccessible(page);
+  const [lab] = await Promise.all([page.waitForEvent("popup"), crash.getByRole("link", { name: "orders-1" }).click()]);
+  await ready(lab);
+  await expect(lab).toHaveTitle(/orders-1: broker 102 crashes/);
+  expect(lab.url()).not.toContain(".example");
+});
+
+test("an assumption can be corrected", async ({ page }) => {
+  await open(page, "import/en/");
+  await box(page).fill(DESCRIBE);
+  await expect(answer(page)).toContainText("stays available", ANALYSIS);
+  const field = page.getByRole("textbox", { name: "min.insync.replicas" });
+  await expect(field).toHaveAccessibleName(/assumed/);
+  await field.fill("many");
+  await field.press("Enter");
+  await expect(page.getByRole("alert")).toContainText("found “many”");
+  await field.fill("2");
+  await field.press("Enter");
+  await expect(answer(page)).toContainText("one failure away", ANALYSIS);
+  await expect(field).toBeFocused();
+  await page.getByRole("button", { name: "Undo my changes" }).click();
+  await expect(field).toHaveValue("1", ANALYSIS);
+});
+
+test("unrecognized text gets one message and is never lost @phone", async ({ page }) => {
+  await open(page, "import/en/");
+  await box(page).fill("<b>hello</b>");
+  await expect(page.getByRole("alert")).toContainText("kcat -L", ANALYSIS);
+  await expect(page.getByRole("alert")).toBeInViewport();
+  await page.getByRole("button", { name: "Spring and Strimzi" }).click();
+  await expect(page.getByText("One crash can lose an acknowledged record.")).toBeInViewport(ANALYSIS);
+  await page.getByRole("button", { name: "Restore my input" }).click();
+  await page.reload();
+  await expect(box(page)).toHaveValue("<b>hello</b>", ANALYSIS);
+});
+
+test("pasting tool output in the lab leads here", async ({ page }) => {
+  await open(page, "?lang=en");
+  await paste(page, DESCRIBE);
+  await expect(page).toHaveURL(/import\/en\/$/);
+  await expect(box(page)).toHaveValue(DESCRIBE, ANALYSIS);
+});
+
+test("a large paste and a UTF-16 file are read together", async ({ page }) => {
+  await open(page, "import/en/");
+  await paste(page, Array.from({ length: 2000 }, (_, n) => DESCRIBE.replace("parcels", `topic${n}`)).join(""));
+  const buffer = Buffer.from("\ufeffmin.insync.replicas=2\r\n", "utf16le");
+  await page.getByLabel("Add files").setInputFiles({ name: "server.properties", mimeType: "text/plain", buffer });
+  await expect(answer(page)).toContainText("2000 of 2000 partitions are one failure away", ANALYSIS);
+  await page.getByRole("searchbox", { name: "Filter by topic" }).fill("topic1999");
+  await expect(page.getByRole("link", { name: "topic1999-0" })).toBeInViewport();
+  await page.getByRole("button", { name: "Remove Pasted text" }).click();
+  await expect(answer(page)).toContainText("Settings were read.", ANALYSIS);
+});

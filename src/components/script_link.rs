@@ -1,0 +1,36 @@
+//! A link that opens a generated script in the lab.
+
+use highwater_core::scenario::{Scenario, print};
+use highwater_lab::link::{self, Content, View};
+use leptos::prelude::*;
+
+use crate::i18n::use_text;
+use crate::route::{Route, use_route};
+
+/// Topic names can be longer than a scenario's title may be.
+const MAX_TITLE_CHARS: usize = 100;
+
+/// Opens `script` in the lab.
+#[component]
+pub fn ScriptLink(
+    /// A script without a title.
+    script: String,
+    /// The title to give it.
+    title: String,
+    /// The text of the link.
+    label: String,
+) -> impl IntoView {
+    let route = use_route();
+    let heading = print(&Scenario {
+        title: title.chars().take(MAX_TITLE_CHARS).collect(),
+        ..Scenario::default()
+    });
+    let query = link::write(&View {
+        content: Content::Script(heading + &script),
+        language: Some(use_text().locale().folder().to_owned()),
+        ..View::default()
+    });
+    // An import is not in the URL, so its page stays open.
+    let target = (route == Route::Import).then_some("_blank");
+    view! { <a href=format!("{}{query}", route.root()) target=target>{label}</a> }
+}

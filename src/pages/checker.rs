@@ -1,0 +1,94 @@
+//! "Can these settings lose a record?": the failure ladder, and a custom search under "Advanced".
+
+mod custom;
+mod form;
+
+use highwater_checker::{InvalidParameter, Query};
+use highwater_i18n::mistake::{expected, with_instead};
+use highwater_i18n::say;
+use highwater_lab::link::query::{encode, parameters};
+use highwater_lab::link::tracking::is_tracking;
+use leptos::prelude::*;
+use wasm_bindgen::JsValue;
+
+use crate::components::ladder::Ladder;
+use crate::i18n::use_text;
+use custom::CustomSearch;
+use form::SettingsForm;
+
+/// The checker page. Its URL always holds the current question.
+#[component]
+pub fn CheckerPage(
+    /// The query string that the page was opened with.
+    #[prop(optional)]
+    search: String,
+) -> impl IntoView {
+    let text = use_text();
+    let query = RwSignal::new(parse(&search));
+    Effect::watch(move || query.get(), |query, _, _| replace_url(query), false);
+    let settings = Memo::new(move |_| query.read().setting_pairs().collect::<Query>());
+    let apply = Callback::new(move |change: Query| {
+        query.update(|query| {
+            change
+                .pairs()
+                .for_each(|(name, value)| query.set(name, value))
+        });
+    });
+    view! {
+        <main id="main" class="tool-page checker-page">
+            <h1>{say!(text, CheckerTitle)}</h1>
+            <p class="tool-intro">{say!(text, CheckerIntro)}</p>
+            <noscript><p>{say!(text, CheckerNoScript)}</p></noscript>
+            {move || query.read().question().err().map(|invalid| view! { <ParameterError invalid query /> })}
+            <div class="checker-columns">
+                <SettingsForm query />
+                <Show when=move || settings.read().settings().is_ok()>
+                    <Ladder settings on_apply=apply />
+                </Show>
+            </div>
+            <CustomSearch query />
+        </main>
+    }
+}
+
+#[component]
+fn ParameterError(invalid: InvalidParameter, query: RwSignal<Query>) -> impl IntoView {
+    let text = use_text();
+    let InvalidParameter { name, error } = invalid;
+    let message = say!(
+        text,
+        CheckerInvalid,
+        name = name,
+        found = error.found,
+        expected = expected(text, &error.expected)
+    );
+    let label = say!(text, CheckerRemove, name = name);
+    view! {
+        <p class="tool-error" role="alert">
+            {with_instead(text, message, error.instead.as_deref())}
+            <button class="btn" on:click=move |_| query.write().remove(&name)>{label}</button>
+        </p>
+    }
+}
+
+fn parse(search: &str) -> Query {
+    parameters(search)
+        .into_iter()
+        .filter(|parameter| {
+            !["lang", "v"].contains(&parameter.name.as_str()) && !is_tracking(&parameter.name)
+        })
+        .map(|parameter| (parameter.name, parameter.value))
+        .collect()
+}
+
+fn replace_url(query: &Query) {
+    let mut url = "?".to_owned();
+    for (name, value) in query.pairs() {
+        encode(&mut url, &format!("{name}={value}"));
+        url.push('&');
+    }
+    // A sandboxed frame cannot change its URL.
+    if let Ok(history) = window().history() {
+        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(url.trim_end_matches('&')));
+    }
+}

@@ -1,0 +1,184 @@
+//! The checker's controls. Each one edits a parameter of the query.
+
+use highwater_checker::{Query, text as words};
+use highwater_core::check::{Bounds, Fault, Property};
+use highwater_core::kafka::rules::Version;
+use highwater_i18n::say;
+use leptos::prelude::*;
+
+use crate::components::segmented::Segmented;
+use crate::components::term::Term;
+use crate::i18n::use_text;
+
+const COUNTS: &[&str] = &["1", "2", "3", "4", "5"];
+const VERSION: &str = "kafka.version";
+const IDEMPOTENCE: &str = "enable.idempotence";
+
+/// Each setting with its glossary term and values.
+const SETTINGS: [(&str, &str, &[&str]); 5] = [
+    ("acks", "acks", &["0", "1", "all"]),
+    ("min.insync.replicas", "min-isr", COUNTS),
+    ("replication.factor", "replica", COUNTS),
+    (
+        "unclean.leader.election.enable",
+        "unclean-election",
+        &["false", "true"],
+    ),
+    ("eligible.leader.replicas", "elr", &["off", "on"]),
+];
+
+/// Values with their labels.
+type Options = Vec<(String, String)>;
+
+#[component]
+pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
+    let text = use_text();
+    let controls = SETTINGS.map(|(name, term, values)| {
+        let (value, on_change) = bind(query, name);
+        view! {
+            <div class="checker-setting">
+                <Term id=term><code>{name}</code></Term>
+                <Segmented label=name.to_owned() options=including(value, options(values)) value on_change />
+            </div>
+        }
+    });
+    let versions = options(Version::ALL.map(Version::name).iter().rev());
+    let lacks_elr = move || {
+        query
+            .read()
+            .settings()
+            .is_ok_and(|settings| settings.elr && !settings.elr_enabled())
+    };
+    let others = move || {
+        let has_control = |name: &str| {
+            [VERSION, IDEMPOTENCE].contains(&name)
+                || SETTINGS.iter().any(|setting| setting.0 == name)
+        };
+        let query = query.get();
+        let list = words::settings(
+            &query
+                .setting_pairs()
+                .filter(|(name, _)| !has_control(name))
+                .collect(),
+        );
+        (!list.is_empty())
+            .then(|| view! { <p class="quiet">{say!(text, CheckerAlsoSet, settings = list)}</p> })
+    };
+    view! {
+        <section class="checker-settings" aria-label=say!(text, CheckerSettings)>
+            {controls}
+            <Parameter query name=VERSION options=versions />
+            <Show when=lacks_elr><p class="quiet">{say!(text, CheckerNoElr)}</p></Show>
+            {others}
+        </section>
+    }
+}
+
+#[component]
+pub fn SearchForm(query: RwSignal<Query>) -> impl IntoView {
+    let text = use_text();
+    let (records, epochs) = (
+        options(1..=Bounds::MOST_RECORDS),
+        options(1..=Bounds::MOST_EPOCHS),
+    );
+    let meaning =
+        move || Property::from_name(&query.read().value("property")).map(Property::meaning);
+    view! {
+        <div class="checker-form">
+            <fieldset>
+                <legend>{say!(text, CustomFaults)}</legend>
+                {Fault::ALL.map(|fault| view! { <FaultBudget query fault /> })}
+            </fieldset>
+            <fieldset>
+                <legend>{say!(text, CustomBounds)}</legend>
+                <Parameter query name="records" label=say!(text, CustomRecords) options=records />
+                <Parameter query name="epochs" label=say!(text, CustomEpochs) options=epochs />
+                <Parameter query name=IDEMPOTENCE options=options([false, true]) />
+                <Parameter query name="property" label=say!(text, CustomProperty) options=options(Property::ALL) />
+                <p class="quiet" lang="en">{meaning}</p>
+            </fieldset>
+        </div>
+    }
+}
+
+#[component]
+fn FaultBudget(query: RwSignal<Query>, fault: Fault) -> impl IntoView {
+    let text = use_text();
+    let label = match fault {
+        Fault::Crash => say!(text, CustomCrash),
+        Fault::PowerLoss => say!(text, CustomPowerLoss),
+        Fault::CleanShutdown => say!(text, CustomCleanShutdown),
+        Fault::Fence => say!(text, CustomFence),
+        Fault::Bounce => say!(text, CustomBounce),
+        Fault::BouncePowerLoss => say!(text, CustomBouncePowerLoss),
+        Fault::Move => say!(text, CustomMove),
+        Fault::Retry => say!(text, CustomRetry),
+        Fault::LostFetchResponse => say!(text, CustomLostFetch),
+        Fault::LostAlterPartitionResponse => say!(text, CustomLostAlterPartition),
+    };
+    let mut options = options(1..=3);
+    options.insert(0, ("0".to_owned(), say!(text, CustomNever)));
+    options.push(("unbounded".to_owned(), say!(text, CustomUnbounded)));
+    let value = Signal::derive(move || query.read().fault(fault));
+    let on_change = Callback::new(move |times: String| query.write().set_fault(fault, &times));
+    view! { <Select label options value on_change /> }
+}
+
+#[component]
+fn Parameter(
+    query: RwSignal<Query>,
+    name: &'static str,
+    options: Options,
+    #[prop(optional)] label: Option<String>,
+) -> impl IntoView {
+    let (value, on_change) = bind(query, name);
+    view! { <Select label=label.unwrap_or_else(|| name.to_owned()) options value on_change /> }
+}
+
+#[component]
+fn Select(
+    label: String,
+    options: Options,
+    value: Signal<String>,
+    on_change: Callback<String>,
+) -> impl IntoView {
+    let options = including(value, options);
+    let option = move |(option, label): (String, String)| {
+        let attribute = option.clone();
+        view! { <option value=attribute prop:selected=move || value.get() == option>{label}</option> }
+    };
+    view! {
+        <label class="checker-setting">
+            <span>{label}</span>
+            <select class="field" on:change=move |event| on_change.run(event_target_value(&event))>
+                <For each=move || options.get() key=|(value, _)| value.clone() children=option />
+            </select>
+        </label>
+    }
+}
+
+fn bind(query: RwSignal<Query>, name: &'static str) -> (Signal<String>, Callback<String>) {
+    (
+        Memo::new(move |_| query.read().value(name)).into(),
+        Callback::new(move |value: String| query.write().set(name, &value)),
+    )
+}
+
+fn options(values: impl IntoIterator<Item = impl ToString>) -> Options {
+    values
+        .into_iter()
+        .map(|value| (value.to_string(), value.to_string()))
+        .collect()
+}
+
+/// A link may hold a value that the form does not offer.
+fn including(value: Signal<String>, options: Options) -> Signal<Options> {
+    Signal::derive(move || {
+        let value = value.get();
+        let extra = options
+            .iter()
+            .all(|(option, _)| *option != value)
+            .then(|| (value.clone(), value));
+        options.iter().cloned().chain(extra).collect()
+    })
+}

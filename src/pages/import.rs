@@ -1,0 +1,109 @@
+//! "My cluster": reads pasted tool output and config files, and shows what a failure would do.
+
+mod brokers;
+mod draft;
+mod findings;
+mod input;
+mod paged;
+mod partitions;
+mod settings;
+
+use std::sync::Arc;
+
+use highwater_i18n::say;
+use highwater_import::{Report, text as words};
+use highwater_worker::{Request, Update};
+use leptos::prelude::*;
+use leptos::{ev, html};
+
+use crate::browser::observe::on_window;
+use crate::browser::worker;
+use crate::components::job::{JobError, use_job};
+use crate::i18n::use_text;
+use crate::import_handover;
+use draft::Draft;
+use findings::Findings;
+use input::InputPanel;
+use settings::SettingsPanel;
+
+/// The import page.
+#[component]
+pub fn ImportPage() -> impl IntoView {
+    let text = use_text();
+    let draft = Draft::new(text);
+    let report = RwSignal::new(None::<Arc<Report>>);
+    let answer = NodeRef::<html::Div>::new();
+    Effect::new(move || {
+        // Load the worker while the user is still copying.
+        worker::start();
+        match import_handover::take() {
+            Some(content) => draft.add(say!(text, ImportPasted), &content),
+            None if import_handover::failed() => {
+                draft.error.set(Some(say!(text, ImportHandoverFailed)))
+            }
+            None => {}
+        }
+    });
+    // Switching the language loads another page.
+    on_window(ev::pagehide, move |_| {
+        import_handover::store(&draft.concatenated());
+    });
+    let job = use_job(
+        move || {
+            let sources = draft.sources();
+            if sources.is_empty() {
+                report.set(None);
+                return None;
+            }
+            Some(Request::Import(sources, draft.edits.get()))
+        },
+        move |update| {
+            let Update::Import(result) = update else {
+                return;
+            };
+            if let Err(error) = &result {
+                draft.error.set(Some(words::error(text, error)));
+            } else if draft.take_reveal() {
+                request_animation_frame(move || reveal(answer));
+            }
+            report.set(result.ok().map(Arc::from));
+        },
+    );
+    let headline = move || match report.get() {
+        Some(report) => Some(words::headline(text, &report)),
+        None => job.running.get().then(|| say!(text, LadderChecking)),
+    };
+    let is_idle = move || headline().is_none() && draft.error.read().is_none();
+    let busy = move || job.running.get().to_string();
+    view! {
+        <main id="main" class="tool-page import-page">
+            <h1>{say!(text, NavImport)}</h1>
+            <p class="tool-intro">{say!(text, ImportIntro)}</p>
+            <noscript><p>{say!(text, CheckerNoScript)}</p></noscript>
+            <div class="import-columns">
+                <InputPanel draft />
+                <section class="import-findings" aria-label=say!(text, ImportResults) aria-busy=busy>
+                    <JobError job />
+                    <div class="import-answer" role="status" node_ref=answer>{headline}</div>
+                    <Show when=is_idle><p class="import-empty">{say!(text, ImportFormats)}</p></Show>
+                    // Keyed by identity, so that a new report replaces the elements and their open state.
+                    <For each=move || report.get() key=|report| Arc::as_ptr(report).addr() let:report>
+                        <Findings report />
+                    </For>
+                </section>
+                <Show when=move || report.read().is_some()>
+                    <SettingsPanel report=Signal::derive(move || report.get().unwrap_or_default()) edits=draft.edits />
+                </Show>
+            </div>
+        </main>
+    }
+}
+
+/// On a phone the answer is below the input.
+fn reveal(answer: NodeRef<html::Div>) {
+    if let Some(answer) = answer.get_untracked() {
+        let options = web_sys::ScrollIntoViewOptions::new();
+        options.set_block(web_sys::ScrollLogicalPosition::Nearest);
+        answer.scroll_into_view_with_scroll_into_view_options(&options);
+    }
+}

@@ -1,0 +1,70 @@
+//! What happens if each broker is stopped or crashes.
+
+use std::sync::Arc;
+
+use highwater_i18n::say;
+use highwater_import::{BrokerReport, Effect, Impact, Outage, Report, text as words};
+use leptos::prelude::*;
+
+use super::paged::{Disclosure, Paged, ShowMore};
+use super::partitions::PartitionLink;
+use crate::i18n::use_text;
+
+#[component]
+pub fn Brokers(report: StoredValue<Arc<Report>>) -> impl IntoView {
+    let text = use_text();
+    let total = report.get_value().brokers.len();
+    let shown = RwSignal::new(9_usize);
+    let row = move |index: usize| {
+        let BrokerReport { id, stop, crash } = report.get_value().brokers[index].clone();
+        let cell = |outage, impacts: Vec<Impact>| {
+            let list = |impact| view! { <ImpactList report broker=id outage impact /> };
+            impacts.into_iter().map(list).collect_view()
+        };
+        view! {
+            <tr>
+                <th scope="row">{id}</th>
+                <td>{cell(Outage::Stop, stop)}</td>
+                <td>{cell(Outage::Crash, crash)}</td>
+            </tr>
+        }
+    };
+    view! {
+        <h2 id="import-brokers">{say!(text, ImportBrokers)}</h2>
+        <table class="import-brokers" aria-labelledby="import-brokers">
+            <thead>
+                <tr>
+                    <th scope="col">{say!(text, ImportBroker)}</th>
+                    <th scope="col">{say!(text, ImportIfStopped)}</th>
+                    <th scope="col">{say!(text, ImportIfCrashed)}</th>
+                </tr>
+            </thead>
+            <tbody><For each=move || 0..shown.get().min(total) key=|index| *index children=row /></tbody>
+        </table>
+        <ShowMore shown total />
+    }
+}
+
+#[component]
+fn ImpactList(
+    report: StoredValue<Arc<Report>>,
+    broker: u32,
+    outage: Outage,
+    impact: Impact,
+) -> impl IntoView {
+    let (total, indexes) = (impact.partitions.len(), StoredValue::new(impact.partitions));
+    let severity = match impact.effect {
+        Effect::NotSimulated => Some("warning"),
+        effect => effect.is_risk().then_some("bad"),
+    };
+    let summary = words::effect(use_text(), impact.effect, total).into_any();
+    let item = move |position: usize| {
+        let index = indexes.read_value()[position];
+        view! { <li><PartitionLink report=report.get_value() index outage broker=Some(broker) /></li> }
+    };
+    view! {
+        <div data-severity=severity>
+            <Disclosure summary><Paged total first=10 item /></Disclosure>
+        </div>
+    }
+}

@@ -1,0 +1,161 @@
+//! The user's input: the text box, attached texts, and corrected settings.
+
+use std::sync::Arc;
+
+use highwater_core::scenario::normalize;
+use highwater_i18n::{Text, say};
+use highwater_import::{Edit, ImportError, MAX_BYTES, Source, text as words};
+use leptos::prelude::*;
+
+/// Laying out more than this in a `<textarea>` freezes the page, so longer texts become attachments.
+pub const MAX_BOX_BYTES: usize = 100_000;
+
+#[derive(Clone, Copy)]
+pub struct Draft {
+    pub content: RwSignal<String>,
+    pub attachments: RwSignal<Vec<Source>>,
+    pub edits: RwSignal<Vec<Edit>>,
+    pub error: RwSignal<Option<String>>,
+    /// The user's own input, while an example or "Clear" has replaced it.
+    pub backup: RwSignal<Option<Backup>>,
+    is_own: StoredValue<bool>,
+    reveal: StoredValue<bool>,
+    text: &'static Text,
+}
+
+#[derive(Clone)]
+pub struct Backup(String, Vec<Source>, Vec<Edit>);
+
+impl Draft {
+    pub fn new(text: &'static Text) -> Draft {
+        Draft {
+            content: RwSignal::default(),
+            attachments: RwSignal::default(),
+            edits: RwSignal::default(),
+            error: RwSignal::default(),
+            backup: RwSignal::default(),
+            is_own: StoredValue::new(false),
+            reveal: StoredValue::new(false),
+            text,
+        }
+    }
+
+    /// Everything to import. Reactive.
+    pub fn sources(self) -> Vec<Source> {
+        let content = self.content.read();
+        let typed = (!content.trim().is_empty()).then(|| Source {
+            name: String::new(),
+            text: content.as_str().into(),
+        });
+        typed.into_iter().chain(self.attachments.get()).collect()
+    }
+
+    pub fn concatenated(self) -> String {
+        let texts: Vec<Arc<str>> = untrack(|| self.sources())
+            .into_iter()
+            .map(|source| source.text)
+            .collect();
+        texts.join("\n")
+    }
+
+    pub fn type_text(self, content: String) {
+        self.is_own.set_value(true);
+        self.error.set(None);
+        self.content.set(content);
+    }
+
+    /// Adds a text to the user's input. An example is removed first, so that it cannot affect the findings.
+    pub fn add(self, name: String, added: &str) {
+        if added.is_empty() || !self.has_room(added.len() as u64) {
+            return;
+        }
+        self.drop_example();
+        let mut content = self.content.get_untracked();
+        if content.len() + added.len() > MAX_BOX_BYTES {
+            self.attachments.write().push(Source {
+                name,
+                text: added.into(),
+            });
+        } else {
+            content += if content.is_empty() { "" } else { "\n---\n" };
+            content += &normalize::line_ends(added);
+        }
+        self.type_text(content);
+        self.request_reveal();
+    }
+
+    pub async fn add_files(self, files: gloo_file::FileList) {
+        for file in files.iter().take_while(|file| self.has_room(file.size())) {
+            match gloo_file::futures::read_as_bytes(file).await {
+                Ok(bytes) => self.add(file.name(), &normalize::decode(&bytes)),
+                Err(_) => {
+                    return self.error.set(Some(say!(
+                        self.text,
+                        ImportUnreadable,
+                        name = file.name()
+                    )));
+                }
+            }
+        }
+    }
+
+    pub fn remove_attachment(self, index: usize) {
+        self.error.set(None);
+        self.attachments.write().remove(index);
+    }
+
+    /// Replaces everything with an example, or with nothing.
+    pub fn replace(self, content: &str) {
+        if self.is_own.get_value() {
+            let own =
+                untrack(|| Backup(self.content.get(), self.attachments.get(), self.edits.get()));
+            self.backup.set(Some(own));
+        }
+        self.load(Backup(content.to_owned(), Vec::new(), Vec::new()));
+        self.is_own.set_value(false);
+    }
+
+    pub fn restore(self) {
+        if let Some(backup) = self.backup.write().take() {
+            self.load(backup);
+        }
+    }
+
+    /// Asks for the next result to be scrolled into view. Typing does not.
+    pub fn request_reveal(self) {
+        self.reveal.set_value(true);
+    }
+
+    pub fn take_reveal(self) -> bool {
+        std::mem::take(&mut self.reveal.write_value())
+    }
+
+    fn drop_example(self) {
+        if !self.is_own.get_value() {
+            self.replace("");
+        }
+    }
+
+    fn load(self, Backup(content, attachments, edits): Backup) {
+        self.reveal.set_value(!content.is_empty());
+        self.type_text(content);
+        self.attachments.set(attachments);
+        self.edits.set(edits);
+    }
+
+    /// Reports an error if `bytes` more would exceed the limit.
+    fn has_room(self, bytes: u64) -> bool {
+        let used: usize = self
+            .attachments
+            .read_untracked()
+            .iter()
+            .map(|source| source.text.len())
+            .sum();
+        let fits = used as u64 + bytes <= MAX_BYTES as u64;
+        if !fits {
+            self.error
+                .set(Some(words::error(self.text, &ImportError::TooLarge)));
+        }
+        fits
+    }
+}

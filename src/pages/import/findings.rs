@@ -1,0 +1,79 @@
+//! The sections of a report.
+
+use std::sync::Arc;
+
+use highwater_i18n::say;
+use highwater_import::{Profile, Report, Status, text as words};
+use leptos::prelude::*;
+
+use super::brokers::Brokers;
+use super::paged::{Disclosure, Paged};
+use super::partitions::Partitions;
+use crate::components::ladder::Ladder;
+use crate::i18n::use_text;
+
+#[component]
+pub fn Findings(report: Arc<Report>) -> impl IntoView {
+    let (has_problems, has_partitions) = (!report.problems.is_empty(), report.has_partitions());
+    let report = StoredValue::new(report);
+    let sections = if has_partitions {
+        view! { <Partitions report /> <Brokers report /> <Durability report /> }.into_any()
+    } else {
+        view! { <Durability report /> <Partitions report /> }.into_any()
+    };
+    view! { {has_problems.then(|| view! { <Problems report /> })} {sections} }
+}
+
+#[component]
+fn Problems(report: StoredValue<Arc<Report>>) -> impl IntoView {
+    let text = use_text();
+    let item = move |index: usize| {
+        let report = report.get_value();
+        let (at, problem) = &report.problems[index];
+        view! { <li><strong>{words::location(text, &report, *at)}</strong>": "{words::problem(text, problem)}</li> }
+    };
+    view! {
+        <div class="import-problems">
+            <h2>{say!(text, ImportWarnings)}</h2>
+            <Paged total=report.get_value().problems.len() first=3 item />
+        </div>
+    }
+}
+
+#[component]
+fn Durability(report: StoredValue<Arc<Report>>) -> impl IntoView {
+    let text = use_text();
+    // The fewer copies a write needs, the sooner it is lost. Only open ladders are searched.
+    let mut profiles = report.get_value().profiles.clone();
+    profiles.sort_by_cached_key(|profile| {
+        let is_clean = profile.query.value("unclean.leader.election.enable") == "false";
+        (is_clean, profile.replicas.min(profile.min_isr as usize))
+    });
+    let total = profiles.len();
+    let item = move |index: usize| {
+        let (profile, open) = (profiles[index].clone(), index < 2);
+        view! { <li><ProfileLadder profile open /></li> }
+    };
+    view! {
+        <h2>{say!(text, CheckerTitle)}</h2>
+        <Paged total first=10 item />
+    }
+}
+
+#[component]
+fn ProfileLadder(profile: Profile, open: bool) -> impl IntoView {
+    let text = use_text();
+    let topics = words::some_names(text, profile.topics.iter().cloned());
+    let summary =
+        view! { <strong>{topics}</strong> <code class="dim">{words::profile(&profile)}</code> }
+            .into_any();
+    let settings = Signal::stored(profile.query);
+    let limits = move || words::status(text, Status::NotSimulated).1;
+    view! {
+        <Disclosure open summary>
+            <Show when=move || settings.read().settings().is_ok() fallback=limits>
+                <Ladder settings />
+            </Show>
+        </Disclosure>
+    }
+}

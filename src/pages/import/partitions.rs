@@ -1,0 +1,117 @@
+//! Partitions grouped by health, worst first.
+
+use std::sync::Arc;
+
+use highwater_i18n::say;
+use highwater_import::{Outage, Report, Status, text as words};
+use leptos::prelude::*;
+
+use super::paged::{Disclosure, Paged};
+use crate::components::script_link::ScriptLink;
+use crate::i18n::use_text;
+
+/// Smaller clusters need no filter.
+const MIN_FILTERED: usize = 20;
+
+#[component]
+pub fn Partitions(report: StoredValue<Arc<Report>>) -> impl IntoView {
+    let text = use_text();
+    let filter = RwSignal::new(String::new());
+    let groups = Memo::new(move |_| {
+        let (report, filter) = (report.get_value(), filter.get());
+        let mut groups = report.by_status();
+        groups.retain_mut(|(_, indexes)| {
+            indexes.retain(|index| {
+                report.findings[*index]
+                    .partition
+                    .topic
+                    .contains(filter.trim())
+            });
+            !indexes.is_empty()
+        });
+        groups
+    });
+    let search = (report.get_value().findings.len() >= MIN_FILTERED).then(|| {
+        let label = move || say!(text, ImportFilter);
+        view! { <input class="field" type="search" aria-label=label placeholder=label bind:value=filter /> }
+    });
+    let group = move |(status, indexes): (Status, Vec<usize>)| {
+        let open = status.is_risk() || groups.read_untracked().len() == 1;
+        view! { <Group report status indexes open /> }
+    };
+    view! {
+        <h2>{say!(text, ImportPartitions)}</h2>
+        <p class="quiet">{say!(text, ImportOpenHint)}</p>
+        {search}
+        <For each=move || groups.get() key=|(status, indexes)| (*status as u8, indexes.clone()) children=group />
+        <Show when=move || groups.read().is_empty()><p>{say!(text, ImportNoMatch)}</p></Show>
+    }
+}
+
+#[component]
+fn Group(
+    report: StoredValue<Arc<Report>>,
+    status: Status,
+    indexes: Vec<usize>,
+    open: bool,
+) -> impl IntoView {
+    let (name, meaning) = words::status(use_text(), status);
+    let (total, indexes) = (indexes.len(), StoredValue::new(indexes));
+    let severity = match status {
+        Status::Offline | Status::BelowMinIsr => "bad",
+        Status::Healthy => "good",
+        _ => "warning",
+    };
+    let summary = view! { <strong>{format!("{name} ({total})")}</strong> <span class="quiet">{meaning}</span> };
+    let item = move |position: usize| {
+        let index = indexes.read_value()[position];
+        view! { <Row report=report.get_value() index /> }
+    };
+    view! {
+        <div class="import-group" data-severity=severity>
+            <Disclosure open summary=summary.into_any()><Paged total first=5 item /></Disclosure>
+        </div>
+    }
+}
+
+#[component]
+fn Row(report: Arc<Report>, index: usize) -> impl IntoView {
+    let text = use_text();
+    let finding = &report.findings[index];
+    let broker = finding.weakest.map(|(broker, _)| broker);
+    let place = finding.at.map(|at| words::location(text, &report, at));
+    let (state, remarks) = (
+        words::state(&report, finding),
+        words::remarks(text, finding),
+    );
+    view! {
+        <li>
+            <PartitionLink report index outage=Outage::Crash broker />
+            <code>{state}</code>
+            <span class="quiet">{place}</span>
+            {(!remarks.is_empty()).then(|| view! { <p class="quiet">{remarks}</p> })}
+        </li>
+    }
+}
+
+/// A partition's name. It opens the outage in the lab, unless the partition is beyond the model's limits.
+#[component]
+pub fn PartitionLink(
+    report: Arc<Report>,
+    index: usize,
+    outage: Outage,
+    broker: Option<u32>,
+) -> impl IntoView {
+    let text = use_text();
+    let finding = &report.findings[index];
+    let name = finding.partition.name();
+    let title = match (broker, outage) {
+        (None, _) => name.clone(),
+        (Some(broker), Outage::Stop) => say!(text, ImportStopTitle, name = name, broker = broker),
+        (Some(broker), Outage::Crash) => say!(text, ImportCrashTitle, name = name, broker = broker),
+    };
+    match report.script(finding, outage, broker.as_slice()) {
+        Some(script) => view! { <ScriptLink script title label=name /> }.into_any(),
+        None => view! { <strong>{name}</strong> }.into_any(),
+    }
+}

@@ -1,0 +1,103 @@
+//! The settings that were read or assumed, each with its origin and a field to correct it.
+
+use std::sync::Arc;
+
+use highwater_i18n::mistake::expected;
+use highwater_i18n::say;
+use highwater_import::{Edit, Report, SettingRow, text as words};
+use leptos::prelude::*;
+
+use crate::i18n::use_text;
+
+#[component]
+pub fn SettingsPanel(report: Signal<Arc<Report>>, edits: RwSignal<Vec<Edit>>) -> impl IntoView {
+    let text = use_text();
+    let rows = move || report.read().settings.clone();
+    view! {
+        <section class="import-settings" aria-labelledby="import-settings">
+            <h2 id="import-settings">{say!(text, ImportSettings)}</h2>
+            <p class="quiet">{move || words::formats(text, &report.get())}</p>
+            <p class="quiet">{say!(text, ImportSettingsHelp)}</p>
+            <ul>
+                <For each=rows key=|row| (row.name.clone(), row.target.clone()) let:initial>
+                    <Setting initial report edits />
+                </For>
+            </ul>
+            <Show when=move || !edits.read().is_empty()>
+                <button class="btn" on:click=move |_| edits.write().clear()>{say!(text, ImportReset)}</button>
+            </Show>
+            <p class="quiet">{move || words::epochs(text, &report.get())}</p>
+            <p class="quiet">{move || report.get().has_partitions().then(|| say!(text, ImportLagAssumption))}</p>
+        </section>
+    }
+}
+
+/// The row outlives each report, so that its field keeps the focus.
+#[component]
+fn Setting(
+    initial: SettingRow,
+    report: Signal<Arc<Report>>,
+    edits: RwSignal<Vec<Edit>>,
+) -> impl IntoView {
+    let text = use_text();
+    let name = initial.name.clone();
+    let row = Memo::new(move |_| {
+        let report = report.get();
+        let current = report
+            .settings
+            .iter()
+            .find(|row| row.name == initial.name && row.target == initial.target);
+        current.unwrap_or(&initial).clone()
+    });
+    let error = RwSignal::new(None::<String>);
+    Effect::watch(move || row.track(), move |(), _, _| error.set(None), false);
+    let change = move |event| {
+        let SettingRow { name, target, .. } = row.get();
+        let edit = Edit {
+            name,
+            target,
+            value: event_target_value(&event).trim().to_owned(),
+        };
+        match edit.validate() {
+            Ok(()) => {
+                error.set(None);
+                edits.write().push(edit);
+            }
+            Err(invalid) => {
+                let wanted = expected(text, &invalid.expected);
+                error.set(Some(say!(
+                    text,
+                    CheckerInvalid,
+                    name = edit.name,
+                    found = invalid.found,
+                    expected = wanted
+                )));
+            }
+        }
+    };
+    let source = move || {
+        let row = row.read();
+        let origin = words::origin(text, &report.get(), &row.name, row.origin);
+        match words::some_names(text, row.topics.iter().cloned()).as_str() {
+            "" => origin,
+            topics => format!("{topics} · {origin}"),
+        }
+    };
+    view! {
+        <li class:import-assumed=move || row.read().is_assumed()>
+            <label>
+                <code>{name}</code>
+                <span class="quiet">{source}</span>
+                <input
+                    class="field mono"
+                    autocapitalize="off"
+                    spellcheck="false"
+                    aria-invalid=move || error.read().is_some().to_string()
+                    prop:value=move || row.read().value.clone()
+                    on:change=change
+                />
+            </label>
+            {move || error.get().map(|error| view! { <p class="tool-error" role="alert">{error}</p> })}
+        </li>
+    }
+}
