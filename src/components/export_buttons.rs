@@ -4,6 +4,7 @@ use highwater_diagram::style::Theme;
 use highwater_i18n::say;
 use highwater_lab::export::png::PngError;
 use highwater_lab::export::{Export, ExportOptions};
+use highwater_lab::session::query;
 use leptos::prelude::*;
 
 use super::segmented::Segmented;
@@ -51,11 +52,15 @@ pub fn ExportButtons() -> impl IntoView {
         };
         lab.peek(|session| Export::of(session, text, &options))
     });
+    let button = move |format: &str| {
+        let file =
+            lab.with_content(|session| query::file_name(text, session, &format.to_lowercase()));
+        view! { <SaveButton export file label=say!(text, ExportSave, format = format) /> }
+    };
     view! {
         <div class="export-buttons">
             <Segmented label=say!(text, ExportContent) options=choices value=content.into() on_change />
-            <SaveButton export file="highwater.svg" label=say!(text, ExportSave, format = "SVG") />
-            <SaveButton export file="highwater.png" label=say!(text, ExportSave, format = "PNG") />
+            {move || ["SVG", "PNG"].map(button)}
         </div>
     }
 }

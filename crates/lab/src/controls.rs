@@ -37,7 +37,7 @@ const VERBS: &[&str] = &[
     "cancel-reassignment",
 ];
 const BATCH_SIZE: u64 = 3;
-const SLOW_FETCH: Millis = Millis(5_000);
+const SLOW_FETCH: Millis = Millis(10_000);
 
 /// A set of allowed actions, by script verb. The default is empty.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -102,7 +102,9 @@ impl Controls {
             (Node::Producer, _) => offer.producer(text, snapshot),
             (Node::Controller, _) => offer.controller(text, snapshot),
             (_, Some(replica)) => {
-                offer.fetching(text, replica);
+                if snapshot.partition.replicas.contains(&replica.id) {
+                    offer.fetching(text, replica);
+                }
                 offer.process(text, replica);
                 offer.network(text, replica);
                 offer.storage(text, snapshot, replica);

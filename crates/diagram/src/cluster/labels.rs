@@ -1,5 +1,7 @@
 //! The text and style classes of the cluster view, shared by the page and exported pictures.
 
+use std::mem::discriminant;
+
 use highwater_core::kafka::broker::Process;
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::ids::BrokerId;
@@ -93,18 +95,10 @@ pub fn roles(text: &Text, snapshot: &Snapshot, node: Node, parts: Parts) -> Vec<
     if parts.followers && partition.leader == Some(id) {
         labels.push(Tone::Strong.label(say!(text, ClusterLeader)).term("leader"));
     }
-    if !partition.replicas.contains(&id) {
-        labels.push(
-            Tone::Quiet
-                .label(say!(text, ClusterNotReplica))
-                .term("replica"),
-        );
-    } else if parts.controller && partition.elr.contains(id) {
+    if parts.controller && partition.elr.contains(id) {
         labels.push(Tone::Warning.label("ELR").term("elr"));
     } else if parts.isr && partition.isr.contains(id) {
         labels.push(Tone::Info.label("ISR").term("isr"));
-    } else if parts.isr {
-        labels.push(Tone::Quiet.label(say!(text, ClusterOutOfIsr)).term("isr"));
     }
     labels
 }
@@ -126,7 +120,21 @@ fn producer_status(text: &Text, snapshot: &Snapshot) -> Vec<Label> {
     if snapshot.earlier_sends > 0 {
         labels.push(Tone::Quiet.label("…"));
     }
-    labels.extend(snapshot.sends.iter().map(|sent| send(text, sent)));
+    let alike = |a: &Sent, b: &Sent| {
+        discriminant(&a.state) == discriminant(&b.state)
+            && a.records.first.map(|first| first + a.records.count) == b.records.first
+    };
+    labels.extend(snapshot.sends.chunk_by(alike).map(|group| {
+        let count = group.iter().map(|sent| sent.records.count).sum();
+        send(
+            text,
+            Records {
+                count,
+                ..group[0].records
+            },
+            group[0].state,
+        )
+    }));
     if snapshot.in_transaction {
         labels.push(
             Tone::Warning
@@ -140,9 +148,9 @@ fn producer_status(text: &Text, snapshot: &Snapshot) -> Vec<Label> {
     labels
 }
 
-fn send(text: &Text, sent: &Sent) -> Label {
-    let records = records(text, &[sent.records]);
-    match sent.state {
+fn send(text: &Text, range: Records, state: SendState) -> Label {
+    let records = records(text, &[range]);
+    match state {
         SendState::Waiting => Tone::Quiet.label(say!(text, ClusterWaiting, records = records)),
         SendState::Retrying => Tone::Warning.label(say!(text, ClusterRetrying, records = records)),
         SendState::Acknowledged(_) => Tone::Good.label(format!("✓ {records}")).term("acks"),
@@ -222,6 +230,15 @@ fn broker_status(text: &Text, snapshot: &Snapshot, replica: &Replica, parts: Par
         Process::ShuttingDown => Some(Tone::Warning.label(say!(text, ClusterStopping))),
         Process::Running => None,
     });
+    if !partition.replicas.contains(&replica.id) {
+        labels.push(
+            Tone::Quiet
+                .label(say!(text, ClusterNotReplica))
+                .term("replica"),
+        );
+    } else if parts.isr && !partition.isr.contains(replica.id) {
+        labels.push(Tone::Warning.label(say!(text, ClusterOutOfIsr)).term("isr"));
+    }
     if replica.frozen {
         labels.push(Tone::Bad.label(say!(text, ClusterFrozen)));
     }

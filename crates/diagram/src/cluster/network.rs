@@ -10,7 +10,7 @@ use highwater_core::sim::{MessageRecord, Run, Simulation};
 
 /// How far a message has travelled within its millisecond in a still picture. Off centre, so that a request and a response
 /// on one connection do not cover each other.
-const RESTING: f64 = 0.62;
+const RESTING: f64 = 0.7;
 
 /// The condition of a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -163,16 +163,7 @@ pub(super) fn flights(
                     departure: arrival.since(latency),
                     arrival,
                 }),
-                None => {
-                    // A request is abandoned when its connection closes.
-                    let awaited = !matches!(record.message.body, Body::FetchRequest(_))
-                        || simulation.network.is_outstanding(record.id);
-                    let paused = matches!(record.message.to, Node::Broker(_))
-                        && record.message.reply_to.is_none()
-                        && is_paused(simulation, record.message.from);
-                    (awaited && !paused && simulation.cluster.is_up(record.message.from))
-                        .then_some(FlightState::Held)
-                }
+                None => is_current(simulation, record).then_some(FlightState::Held),
             }
         } else {
             let arrival = arrival.unwrap_or(record.sent_at.plus(latency));
@@ -192,8 +183,7 @@ pub(super) fn flights(
         let Some(state) = state(record).filter(|_| Flight::is_shown(&message.body)) else {
             continue;
         };
-        // Brokers fetch metadata, so none travels to one that is down.
-        if matches!(message.body, Body::Metadata(_)) && !simulation.cluster.is_up(message.to) {
+        if is_routine_metadata(simulation, message) {
             continue;
         }
         match flights
@@ -210,4 +200,29 @@ pub(super) fn flights(
         }
     }
     flights
+}
+
+/// Whether a held message still counts. A follower abandons its request when the leader changes.
+fn is_current(simulation: &Simulation, record: &MessageRecord) -> bool {
+    let message = &record.message;
+    match (message.from, message.to, message.reply_to) {
+        (Node::Broker(id), Node::Broker(_), None) => {
+            let follower = simulation
+                .cluster
+                .broker(id)
+                .and_then(|broker| broker.follower());
+            follower.is_some_and(|follower| follower.in_flight == Some(record.id))
+        }
+        _ => simulation.cluster.is_up(message.from),
+    }
+}
+
+/// Metadata goes to every broker after every change. It is drawn only when it tells a running broker of a new leader.
+fn is_routine_metadata(simulation: &Simulation, message: &Message) -> bool {
+    let (Body::Metadata(image), Node::Broker(id)) = (&message.body, message.to) else {
+        return false;
+    };
+    simulation.cluster.broker(id).is_none_or(|broker| {
+        !broker.is_up() || broker.metadata.partition.leader == image.partition.leader
+    })
 }

@@ -15,7 +15,7 @@ use super::network::{self, Flight, Link};
 use super::parts::Parts;
 
 /// The usual number of cells in a row.
-pub const COLUMNS: u64 = 8;
+pub const COLUMNS: u64 = 7;
 
 /// A broker and its replica of the partition.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -33,6 +33,12 @@ pub fn draw(session: &Session, text: &Text, options: &ExportOptions<'_>) -> (Vec
             part.lines.extend(verdict(text, result));
         }
         if options.cluster {
+            // The timelines of A are wider than those of B, which have no script column.
+            let width = if options.has_diagram() {
+                part.size.0.unsigned_abs() / 10
+            } else {
+                width
+            };
             let options = SvgOptions {
                 width,
                 ..SvgOptions::default()

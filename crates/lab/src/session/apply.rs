@@ -367,7 +367,9 @@ impl Session {
     pub(super) fn run(&mut self, scenario: Arc<Scenario>) {
         self.result = self.cache.result(&scenario);
         self.scenario = scenario;
-        self.player.walk = None;
+        if !self.player.playing {
+            self.player.reset(self.player.positioned);
+        }
         if let Some(matrix) = &mut self.matrix {
             matrix.follow(&self.scenario);
         }

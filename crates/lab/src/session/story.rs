@@ -3,7 +3,7 @@
 //! Every turning point gets a scene. Any other millisecond in which something visible happens gets one, captioned by its
 //! most telling event. Idle time has none, so playback skips it.
 
-use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState};
+use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState, Loss};
 use highwater_core::kafka::ids::EventId;
 use highwater_core::scenario::value::{Action, StepOutcome};
 use highwater_core::sim::{Instant, Run};
@@ -142,6 +142,10 @@ fn weight(run: &Run, event: &Event) -> Option<Weight> {
         | EventKind::Truncated { .. } => Weight::Major,
         EventKind::HwChanged { leads: false, .. }
         | EventKind::HwHeld { .. }
+        | EventKind::MessageLost {
+            why: Loss::ReceiverDown,
+            ..
+        }
         | EventKind::LsoChanged { .. }
         | EventKind::ProduceAnswered { retry: true, .. }
         | EventKind::ProduceCalled { .. } => Weight::Minor,

@@ -251,7 +251,7 @@ fn every_replication_factor_has_a_row_per_replica() {
         ));
         let end = checked(&run, run.end());
         assert_eq!(end.brokers.len(), factor);
-        assert_eq!(names(&end, factor - 1), "×14 m15 m16 m17 m18 m19 m20");
+        assert_eq!(names(&end, factor - 1), "×15 m16 m17 m18 m19 m20");
         assert_eq!(end.rows(Parts::NONE), [Node::Broker(BrokerId(1))]);
     }
 }
@@ -284,5 +284,16 @@ fn parts_are_selected_by_name() {
             .unwrap_err()
             .to_string()
             .contains("`hv`, expected one of: producer")
+    );
+}
+
+#[test]
+fn a_fetch_abandoned_at_a_leader_change_is_not_drawn() {
+    let run = simulate(library::find("acknowledged-by-one").unwrap().text);
+    assert!(
+        checked(&run, run.end())
+            .flights
+            .iter()
+            .all(|flight| flight.state != FlightState::Held)
     );
 }

@@ -1,0 +1,129 @@
+import { readFile } from "node:fs/promises";
+import type { Locator, Page } from "@playwright/test";
+import { expectAccessible, expectContrast } from "../helpers/axe";
+import { expect, fits, open, test } from "../helpers/page";
+
+const LOSS = "?scenario=acknowledged-by-one&v=1";
+
+const group = (within: Page | Locator, name: string) => within.getByRole("group", { name, exact: true });
+const button = (within: Page | Locator, name: string) => within.getByRole("button", { name, exact: true });
+const card = (page: Page, name: string) => group(group(page, "Cluster"), name);
+const log = (page: Page, broker: number) => card(page, `Broker ${broker}`).getByRole("img");
+const player = (page: Page) => group(page, "Playback");
+
+/** Clicks a control that must be reachable without scrolling. */
+async function press(control: Locator): Promise<void> {
+  await expect(control).toBeInViewport({ ratio: 0.99 });
+  await control.click();
+}
+
+const finished = (page: Page) => expect(button(player(page), "Play")).toBeVisible({ timeout: 30_000 });
+
+test("New, send, crash, restart is four clicks and gives a script @phone", async ({ page }) => {
+  await open(page, LOSS);
+  await player(page).getByLabel("Speed").selectOption("8");
+  await press(button(page, "New"));
+  await expect(log(page, 1)).toHaveAccessibleName("HW 0, LEO 0");
+  await press(button(page, "Send a record"));
+  await finished(page);
+  await expect(card(page, "Producer")).toContainText("✓ m1");
+  await press(button(card(page, "Broker 1"), "Crash"));
+  await finished(page);
+  await expect(card(page, "Broker 2").getByText("leader", { exact: true })).toBeInViewport();
+  await expect(button(card(page, "Broker 1"), "Restart")).toBeFocused();
+  await press(button(card(page, "Broker 1"), "Restart"));
+  await finished(page);
+  for (const broker of [1, 2, 3]) {
+    await expect(log(page, broker)).toHaveAccessibleName(/^HW 1, LEO 1;.*m1/);
+    await expect(log(page, broker)).toBeInViewport({ ratio: 0.99 });
+  }
+  await expect(page).toHaveURL(/produce.*kill_1.*start_1/);
+  await fits(page);
+});
+
+test("other faults are one menu away @phone", async ({ page }) => {
+  await open(page, "?script=0_produce&v=1");
+  await press(button(card(page, "Broker 3"), "More actions"));
+  await expectAccessible(page, ["target-size"]); // The open menu covers parts of other buttons.
+  await press(button(page, "Freeze (GC pause)"));
+  await expect(card(page, "Broker 3").getByText("frozen")).toBeInViewport();
+  await press(button(card(page, "Broker 3"), "Thaw"));
+  await expect(page).toHaveURL(/freeze_3.*thaw_3/);
+});
+
+test("Play starts at the beginning and messages travel to their receiver", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.clock.install({ time: 0 });
+  await open(page, LOSS);
+  await page.clock.pauseAt(3_600_000);
+  await press(button(player(page), "Play"));
+  await expect(log(page, 1)).toHaveAccessibleName("HW 0, LEO 0");
+  await page.clock.runFor(500);
+  const request = page.getByText("From the producer to broker 1: m1");
+  const top = async () => (await request.boundingBox())?.y ?? Number.NaN;
+  const start = await top();
+  await page.clock.runFor(400);
+  expect(await top()).toBeGreaterThan(start);
+
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const still = await top();
+  await page.clock.runFor(200);
+  expect(await top()).toBe(still);
+  await press(button(player(page), "Next event"));
+  await expect(page.getByText("From broker 1 to broker 2: m1, HW 0")).toBeInViewport();
+});
+
+test("the walk-through leads to the lost record with whole captions @phone", async ({ page }) => {
+  await open(page, LOSS);
+  await press(button(page, "Walk me through it"));
+  await expect(button(player(page), "Next")).toBeFocused();
+  const total = Number((await player(page).getByText(/^Step 1 of/).innerText()).split(" ").pop());
+  for (let step = 2; step <= total; step++) {
+    await page.keyboard.press("ArrowRight");
+    await expect(player(page)).toContainText(`Step ${step} of`);
+    await expect(player(page).getByRole("paragraph")).toBeInViewport({ ratio: 0.99 });
+  }
+  await expect(log(page, 1)).toHaveAccessibleName(/removed: m3/);
+  await expect(card(page, "Producer")).toContainText("m3 not on leader");
+  await expectAccessible(page);
+  await page.emulateMedia({ colorScheme: "dark" });
+  await expectContrast(page);
+  await press(button(player(page), "Done"));
+  await expect(button(page, "Walk me through it")).toBeFocused();
+});
+
+test("terms explain themselves on hover, tap and focus @phone", async ({ page, hasTouch }) => {
+  await open(page, LOSS);
+  const isr = card(page, "Broker 2").getByText("ISR", { exact: true });
+  const tooltip = page.getByRole("tooltip");
+  await (hasTouch ? isr.tap() : isr.hover());
+  await expect(tooltip).toContainText("In-sync replicas");
+  await expect(tooltip).toBeInViewport({ ratio: 0.99 });
+  await button(page, "acks").focus();
+  await expect(button(page, "acks")).toHaveAccessibleDescription(/waits for the leader/);
+  await page.keyboard.press("Escape");
+  await expect(tooltip).toBeHidden();
+});
+
+test("a comparison shows A beside B @phone", async ({ page }) => {
+  await open(page, "embed.html?show=cluster&acks=1&b.acks=all&at=end&v=1");
+  const [a, b] = [card(page, "A"), card(page, "B")];
+  await expect(a).toContainText("m3 not on leader");
+  await expect(b).toContainText("m3 uncertain");
+  expect((await a.boundingBox())?.y).toBe((await b.boundingBox())?.y);
+  await expect(button(page, "Crash")).toHaveCount(0);
+  await fits(page);
+});
+
+test("the cluster is saved as SVG and PNG with its link", async ({ page }) => {
+  await open(page, LOSS);
+  await press(button(page, "Share"));
+  await page.getByRole("radio", { name: "Cluster" }).check();
+  for (const format of ["SVG", "PNG"]) {
+    const [download] = await Promise.all([page.waitForEvent("download"), press(button(page, `Save as ${format}`))]);
+    const content = await readFile(await download.path(), "latin1");
+    expect(content.slice(1, 4).toUpperCase()).toBe(format);
+    expect(content).toContain("scenario=acknowledged-by-one");
+    expect(content).toContain("HW 2, LEO 3");
+  }
+});
