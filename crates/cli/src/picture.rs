@@ -72,7 +72,6 @@ impl Args {
             theme: self.theme.or(Theme::of(widget.theme)).unwrap_or_default(),
             page: link.split_once('?').map_or("", |(page, _)| page),
             hidden: widget.show.map(|shown| !shown),
-            cluster: widget.cluster,
             caption: &widget.caption,
             cluster: widget.cluster,
         };

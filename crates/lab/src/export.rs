@@ -107,14 +107,19 @@ impl Export {
 
 /// The title and the text alternative. Neither gives away the answer to an open question.
 fn describe(session: &Session, text: &Text, name: &str, legend: String) -> (String, String) {
+    let colon = if name.ends_with(['?', '？']) {
+        ""
+    } else {
+        ":"
+    };
     if let Some(question) = session.question() {
         let question = question.wording(text);
-        return (format!("{name}: {question}"), question);
+        return (format!("{name}{colon} {question}"), question);
     }
     let verdict = headline(text, &session.result().verdict).title;
     let about = query::in_words(text, session, legend);
     let Some(compared) = session.compared() else {
-        return (format!("{name}: {verdict}"), about);
+        return (format!("{name}{colon} {verdict}"), about);
     };
     let verdicts = [
         ("A", verdict),
@@ -123,7 +128,10 @@ fn describe(session: &Session, text: &Text, name: &str, legend: String) -> (Stri
     let verdicts = verdicts
         .map(|(run, verdict)| say!(text, InRun, run = run, text = verdict))
         .join(" ");
-    (format!("{name}. {verdicts}"), format!("{about} {verdicts}"))
+    (
+        format!("{name}{colon} {verdicts}"),
+        format!("{about} {verdicts}"),
+    )
 }
 
 /// The key to the numbered badges, which only a single, fully shown run has.

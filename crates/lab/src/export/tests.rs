@@ -152,7 +152,7 @@ fn an_export_shows_the_stretch_the_pauses_and_no_more_than_the_view() {
     assert!(open.link.contains("&open="), "{}", open.link);
     // A question is asked and not answered, neither in the drawing nor in words.
     let asked = export("?scenario=acknowledged-by-one&question=lost:Which+is+gone%3F&v=1");
-    assert!(asked.title.ends_with(": Which is gone?"), "{}", asked.title);
+    assert!(asked.title.ends_with(" Which is gone?"), "{}", asked.title);
     assert_eq!(asked.about, "Which is gone?");
     // The style sheet has looks for what is lost; words are between tags.
     let says = |export: &Export, what: &str| {
@@ -252,7 +252,7 @@ fn an_alt_has_the_answer_and_the_turns_of_the_run_and_is_short() {
     let english = Text::english();
     assert_eq!(
         told(&english, "?acks=1&v=1"),
-        "Acknowledged by one: 1 acknowledged record was lost: m3. \
+        "Can acks=1 lose a record? 1 acknowledged record was lost: m3. \
          530 ms: Broker 1 crashes, but its log is intact (LEO 3, last saved HW 0). \
          10.125 s: Broker 2 is elected leader (epoch 1, ISR {2, 3}): \
          broker 1's session expired after 10.124 s without a heartbeat. \

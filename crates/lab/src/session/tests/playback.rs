@@ -235,8 +235,10 @@ fn every_offered_action_can_be_performed_and_keeps_the_past() {
             session.apply(Command::Act(action.clone()));
             let (run, script) = (&session.result().run, session.text());
             assert_eq!(run.steps.len(), turn + 1, "{action:?} after\n{script}");
+            // A step may still fail later, as when a restarted broker cannot reach the controller.
+            let step = &run.steps[turn];
             assert!(
-                !matches!(run.steps[turn].outcome, StepOutcome::Impossible(_)),
+                step.done != step.began || !matches!(step.outcome, StepOutcome::Impossible(_)),
                 "{script}"
             );
             assert!(run.events[..seen] == before.run.events[..seen], "{script}");
