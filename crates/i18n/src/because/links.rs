@@ -77,12 +77,14 @@ const FOLDERS: [(&str, &[&str]); 12] = [
         &[
             "Sender.java",
             "ProducerBatch.java",
+            "RecordAccumulator.java",
             "TransactionManager.java",
         ],
     ),
     (
         "clients/src/main/java/org/apache/kafka/clients/consumer/internals/",
         &[
+            "ConsumerUtils.java",
             "FetchCollector.java",
             "SubscriptionState.java",
             "Fetcher.java",
@@ -133,6 +135,10 @@ fn of_source(source: &str, kip: Option<u32>) -> Vec<Link> {
 }
 
 fn path(class: &str) -> Option<String> {
+    // The only class here that has no file of its own.
+    if class == "Processor" {
+        return Some("core/src/main/scala/kafka/network/SocketServer.scala".to_owned());
+    }
     FOLDERS.iter().find_map(|(folder, files)| {
         let file = files
             .iter()
