@@ -13,6 +13,8 @@ test("a message is explained by keyboard, by pointer and from the list @phone", 
   await expect(title).toBeInViewport();
   await expect(details).toContainText("m3");
   await expect(diagram.locator(".arrow-selected")).toBeInViewport();
+  const arrow = await diagram.locator(".arrow-selected").boundingBox();
+  expect(arrow?.y).toBeLessThan((await details.boundingBox())?.y ?? 0);
   await page.keyboard.press("ArrowRight");
   await expect(title).toHaveText("ProduceResponse");
   await expect(page.getByRole("slider", { name: "Playhead" })).toHaveAttribute("aria-valuetext", "524 ms");
@@ -40,10 +42,10 @@ test("a message is explained by keyboard, by pointer and from the list @phone", 
 });
 
 test("A and B have their own messages, and a new run clears the selection @full", async ({ page }) => {
-  await open(page, `${LOSS}&b.acks=all&view=messages&v=1`);
   const details = page.getByRole("region", { name: "Message details" });
   for (const [nth, acks] of ["1", "-1"].entries()) {
-    await page.getByRole("group", { name: "Message diagram" }).nth(nth).press("Home");
+    await open(page, `${LOSS}&b.acks=all&at=522&view=messages&v=1`);
+    await page.getByRole("group", { name: "Message diagram" }).nth(nth).press("ArrowDown");
     await expect(details.getByRole("definition").first()).toHaveText(acks);
   }
   await page.getByRole("radio", { name: "0", exact: true }).first().check();

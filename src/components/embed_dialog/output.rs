@@ -86,7 +86,7 @@ fn FallbackOptions(form: RwSignal<EmbedForm>) -> impl IntoView {
 fn CodeBlock(label: String, #[prop(into)] content: Signal<String>) -> impl IntoView {
     view! {
         <div class="embed-code" role="group" aria-label=label.clone()>
-            <h3>{label.clone()}</h3>
+            <p>{label.clone()}</p>
             <CopyButton content />
             <textarea class="field" readonly spellcheck="false" aria-label=label.clone() prop:value=content></textarea>
         </div>
