@@ -29,7 +29,7 @@ test("a link becomes a widget that fits its content and stores nothing @phone", 
   await expect(verdict(inside)).toBeInViewport();
   await expect(labLink(inside)).toHaveAttribute("href", /scenario=state-e&unclean.leader.election.enable=true/);
   const closed = await height(page);
-  await inside.getByText("What happened to each record").click();
+  await inside.getByText("Records and causes").click();
   await expect.poll(() => height(page)).toBeGreaterThan(closed + 40);
   await fits(page);
   const traces = await inside.locator("html").evaluate(() => [localStorage.length, document.cookie, /unclean/.test(location.href)]);
@@ -119,7 +119,10 @@ test("a question hides the outcome until it is answered", async ({ page, site })
   await expect(inside.getByRole("main")).not.toContainText(/\blost\b/);
   await expectAccessible(page);
   for (const [pick, feedback] of [["m1", "Not quite."], ["m3", "Correct."]] as const) {
-    if (pick === "m3") await inside.getByRole("button", { name: "Ask me again" }).click();
+    if (pick === "m3") {
+      await inside.getByRole("button", { name: "Ask me again" }).click();
+      await inside.getByRole("checkbox", { name: "m1" }).uncheck();
+    }
     await expect(verdict(inside)).toBeHidden();
     await inside.getByRole("group", { name: "Which one disappears?" }).getByRole("checkbox", { name: pick }).check();
     await inside.getByRole("button", { name: "Check" }).click();
