@@ -1,8 +1,6 @@
-//! Links: the whole view in the query of an address. This room has types of its own, which are not the model's, and
-//! defaults of its own: what a link leaves out means for ever what it meant when the link was made.
+//! The link format: a whole view in the query of a URL. See `docs/links.md`.
 //!
-//! [`read`] takes an address as a chat or a blog hands it on, says what it could not read, and uses the rest.
-//! [`v1`] is frozen: `corpus.txt` holds links that were published and what they stand for; it only ever grows.
+//! Its types and defaults are separate from the model's, so that published links keep their meaning.
 
 pub mod frozen;
 #[cfg(test)]
@@ -20,7 +18,7 @@ use highwater_core::scenario::Expected;
 use highwater_i18n::mistake::expected;
 use highwater_i18n::{Text, say};
 
-/// The longest address that is made; a longer view is handed over as a file.
+/// The length limit of a link.
 pub const LONGEST: usize = 8_000;
 
 /// The corrections of the model that changed the result of published links.
@@ -70,7 +68,7 @@ pub fn lesson_path(errors: &[LinkError]) -> Option<String> {
     )
 }
 
-/// What is run.
+/// The scenario of a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Content {
     /// A scenario of the library by its id.
@@ -96,7 +94,7 @@ impl Default for Content {
     }
 }
 
-/// Where the playhead stands.
+/// A position of the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Playhead {
     /// In that millisecond, after so many of its events.
@@ -105,7 +103,7 @@ pub enum Playhead {
     End,
 }
 
-/// What a link says.
+/// The content of a link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct View {
     /// What is run.
@@ -114,15 +112,15 @@ pub struct View {
     pub settings: Vec<Setting>,
     /// With a B: its settings that differ from those of A.
     pub against: Option<Vec<Setting>>,
-    /// The playhead; none = where the answer is.
+    /// The playhead, or `None` for the default.
     pub playhead: Option<Playhead>,
-    /// The selected record (`Some(None)` = none is); none = the one that the answer is about.
+    /// The selection, or `None` for the default.
     pub record: Option<Option<u64>>,
     /// The pauses that are open, each by an instant in it, in ms.
     pub open: Vec<u64>,
-    /// Whether the messages stand where the timelines do.
+    /// Whether the messages view replaces the timelines.
     pub messages: bool,
-    /// The language's tag; none = the reader's own.
+    /// A language tag, or `None` for the user's language.
     pub language: Option<String>,
 }
 
@@ -131,14 +129,14 @@ pub struct View {
 pub struct Link {
     /// What it says.
     pub view: View,
-    /// What could not be read.
+    /// The invalid parameters.
     pub mistakes: Vec<LinkError>,
-    /// Where each parameter stands, by the name that [`write`] gives it, in characters from 1.
+    /// The position of each parameter, in characters from 1, by canonical name.
     pub places: Vec<(String, usize)>,
 }
 
 impl Link {
-    /// Notes that the value of a parameter, which is in order by itself, does not fit the rest.
+    /// Reports a well-formed value that is invalid in context.
     pub fn refuse(&mut self, part: &str, found: &str, expected: Expected, instead: Option<String>) {
         let place = self
             .places
@@ -156,18 +154,18 @@ impl Link {
 pub struct LinkError {
     /// The name of the parameter.
     pub part: String,
-    /// Where it stands in the link, in characters from 1.
+    /// The position in the link, in characters from 1.
     pub place: usize,
     /// What was found, shortened.
     pub found: String,
-    /// What should have stood there.
+    /// The valid values.
     pub expected: Expected,
-    /// The nearest good thing.
+    /// A suggested correction.
     pub instead: Option<String>,
 }
 
 impl LinkError {
-    /// A mistake without a guess.
+    /// An error without a suggestion.
     pub fn new(part: &str, place: usize, found: &str, expected: Expected) -> LinkError {
         let short = |text: &str| -> String {
             let mut short: String = text.chars().take(40).collect();

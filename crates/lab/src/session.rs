@@ -1,5 +1,6 @@
-//! The state of the page without a page: which scenario is open, its text, its run and verdict, the playhead, what is
-//! selected, and what can be undone. [`Session::apply`] is the only writer; everything else reads.
+//! The state of a lab: the open script, its run, the playhead, the selection and the undo history.
+//!
+//! User actions go through [`Session::apply`].
 
 pub mod apply;
 pub mod checker_link;

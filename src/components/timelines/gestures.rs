@@ -38,7 +38,7 @@ struct Press {
     start: Point,
     /// The diagram at the start. A drag changes the run, but the pointer's position must keep its meaning.
     picture: Arc<Picture>,
-    edits: (usize, usize),
+    revision: u64,
 }
 
 /// The pointer state that the diagrams of A and B share.
@@ -120,7 +120,7 @@ impl Gestures {
             gesture,
             start,
             picture,
-            edits: self.lab.peek(Session::edits),
+            revision: self.lab.peek(Session::revision),
         }));
     }
 
@@ -180,8 +180,11 @@ impl Gestures {
 
     /// The current index of the step that this press has added or moved.
     fn edited_step(self, press: &Press) -> Option<usize> {
-        self.lab
-            .peek(|session| session.touched().filter(|_| session.edits() != press.edits))
+        self.lab.peek(|session| {
+            session
+                .touched()
+                .filter(|_| session.revision() != press.revision)
+        })
     }
 
     pub fn up(self, event: &PointerEvent, body: &Element, _: Layer) {

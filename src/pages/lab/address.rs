@@ -65,11 +65,11 @@ fn load_recordings(page: Page) {
 
 /// A change of this value adds a history entry. Other changes replace the current entry.
 /// `None` while a recording loads, so that its arrival does not count as an edit.
-fn entry(session: &Session) -> Option<((usize, usize), bool)> {
+fn entry(session: &Session) -> Option<(u64, bool)> {
     session
         .wanted_recording()
         .is_none()
-        .then(|| (session.edits(), session.messages))
+        .then(|| (session.revision(), session.messages))
 }
 
 fn track_history(page: Page) {
@@ -101,7 +101,7 @@ fn track_history(page: Page) {
     let view = lab.select(|session| {
         let paused_at = (!session.playing()).then(|| session.playhead());
         (
-            session.edits(),
+            session.revision(),
             session.messages,
             paused_at,
             session.selected(),

@@ -1,5 +1,4 @@
-//! What version 1 of the links means by what they leave out. FROZEN: a link that was made in 2026 is resolved against
-//! this table, whatever the model starts with by then. The rules follow `kafka.version`.
+//! The defaults of version 1 links. Never change them: published links depend on them.
 
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names;
@@ -50,7 +49,7 @@ pub const DEFAULTS: &[(&str, &str)] = &[
     ("settle", "800ms"),
 ];
 
-/// What a link means and the model would not start with by itself: (name, what the link means, what the model does).
+/// The frozen defaults that differ from `model`: name, frozen value, the model's value.
 pub fn moved(model: &Settings) -> impl Iterator<Item = (&'static str, &'static str, String)> {
     let model = model.clone();
     DEFAULTS.iter().filter_map(move |(name, meant)| {

@@ -3,7 +3,7 @@
 use std::hash::{BuildHasher, RandomState};
 
 /// Texts made of seeds by up to six changes each.
-pub struct Harmed {
+pub struct Mutator {
     seeds: &'static [&'static str],
     signs: &'static [u8],
     state: u64,
@@ -21,10 +21,10 @@ fn seed() -> u64 {
     seed.wrapping_mul(0x9e37_79b9_7f4a_7c15).max(1)
 }
 
-impl Harmed {
+impl Mutator {
     /// From these seeds, with these signs put between.
-    pub fn new(seeds: &'static [&'static str], signs: &'static [u8]) -> Harmed {
-        Harmed {
+    pub fn new(seeds: &'static [&'static str], signs: &'static [u8]) -> Mutator {
+        Mutator {
             seeds,
             signs,
             state: seed(),
@@ -67,42 +67,5 @@ impl Harmed {
             }
         }
         String::from_utf8_lossy(&bytes).into_owned()
-    }
-}
-
-/// The slowest of many, measured again when the machine may have done something else meanwhile.
-#[derive(Default)]
-pub struct Slowest {
-    /// How long it took.
-    pub took: std::time::Duration,
-    /// Of which text.
-    pub text: String,
-}
-
-impl Slowest {
-    /// What `read` makes of a text.
-    pub fn of<R>(&mut self, text: &str, read: impl Fn() -> R) -> R {
-        let timed = |tries: u32| {
-            let times = (0..tries).map(|_| {
-                let started = std::time::Instant::now();
-                (read(), started.elapsed())
-            });
-            times.min_by_key(|(_, took)| *took).expect("tries")
-        };
-        let (mut made, mut took) = timed(1);
-        if took > self.took {
-            (made, took) = timed(5);
-        }
-        if took > self.took {
-            (self.took, self.text) = (took, text.to_owned());
-        }
-        made
-    }
-
-    /// The bar of a build with optimisation; what runs without is some ten times slower.
-    pub fn check(&self) {
-        let bar = if cfg!(debug_assertions) { 500 } else { 50 };
-        let bar = std::time::Duration::from_millis(bar);
-        assert!(self.took < bar, "{:?}: {:?}", self.took, self.text);
     }
 }

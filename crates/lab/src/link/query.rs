@@ -1,5 +1,4 @@
-//! The parameters of an address, as they come back from chats and blogs: encoded once more, with `&amp;`, with the
-//! bracket or the full stop of the sentence around them.
+//! Splits a query into parameters, repairing extra encoding, `&amp;` and trailing punctuation.
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode, utf8_percent_encode};
 
@@ -73,8 +72,7 @@ fn is_of_the_sentence(c: char) -> bool {
     c.is_whitespace() || ")]}>.,;:'\"!?*…。，、；：！？）」』】》”’".contains(c)
 }
 
-/// The value of a parameter of a query as its writer meant it, decoded once: for words of a person, in which nothing is
-/// cut off and a plus sign is a plus sign.
+/// The value of a free-text parameter, decoded once and not repaired.
 pub fn plain(address: &str, name: &str) -> String {
     let query = address.split_once('?').map_or(address, |(_, query)| query);
     let pairs = query.split('&').filter_map(|part| part.split_once('='));

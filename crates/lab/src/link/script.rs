@@ -1,9 +1,4 @@
-//! The short form of a script in a link. It is a form of the text, not of its meaning: comments, spaces and mistakes come
-//! back as they were.
-//!
-//! A space is `_`, a line end is `~`. `at 530ms kill 1` is `530_kill_1`, `after 3ms kill 1` is `-3_kill_1`,
-//! `then kill 1` is `.kill_1`. `!` and a letter stand for what software between two people would change. None of the
-//! marks is changed by percent-encoding or decoding.
+//! A lossless short form of a script that needs little percent-encoding. See `docs/links.md`.
 
 /// The characters that have a mark of their own; the letter after `!`.
 const MARKS: &[(char, char)] = &[

@@ -2,7 +2,7 @@
 
 use proptest::prelude::*;
 
-use super::fuzz::Harmed;
+use super::fuzz::Mutator;
 use super::*;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names;
@@ -184,8 +184,8 @@ proptest! {
 /// `HIGHWATER_FUZZ=10000000 cargo test --release -p highwater share::tests::fuzz -- --nocapture` reads so many.
 #[test]
 fn fuzzed_links_name_every_mistake() {
-    let count = Harmed::count(5_000);
-    let mut links = Harmed::new(
+    let count = Mutator::count(5_000);
+    let mut links = Mutator::new(
         &[
             "?scenario=state-e&unclean.leader.election.enable=true&at=530.2&record=3&lang=ko&v=1",
             "?script=title_a~set_acks=1~0_produce~530_kill_1~.await-fenced_1~-3_resume-fetch_2!e&b.acks=all&open=533,5200&v=1",

@@ -1,4 +1,4 @@
-//! Names that chats, mail and advertisements add to links: they say nothing of the view.
+//! Tracking parameters that other sites append to links.
 
 /// Whole names.
 pub const WHOLE: &[&str] = &[
@@ -38,7 +38,7 @@ pub const STARTS: &[&str] = &[
 /// How names end.
 pub const ENDS: &[&str] = &["clid", "clkid", "braid"];
 
-/// Whether a name that is none of ours is one of them, in small or capital letters.
+/// Whether an unknown parameter is a tracker, ignoring case.
 pub fn is_tracking(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     WHOLE.contains(&name.as_str())

@@ -1,6 +1,6 @@
 //! Version 1: `?scenario=state-e&unclean.leader.election.enable=true&at=530.2&record=3&lang=ko&v=1`.
 //!
-//! `v` comes last: what a chat glues to the end of a link meets a number, and a link that was cut off has none.
+//! `v` comes last, so that both truncation and appended text can be detected.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Expected, names, nearest, time};
@@ -9,7 +9,7 @@ use super::query;
 use super::tracking::is_tracking;
 use super::{Content, Link, LinkError, Playhead, Setting, View, script};
 
-/// The names that are no settings.
+/// The parameters other than settings.
 const NAMES: &[&str] = &[
     "v",
     "scenario",
@@ -24,9 +24,9 @@ const NAMES: &[&str] = &[
     "lesson",
     "step",
 ];
-/// Those that say what is run.
+/// The parameters that choose the scenario.
 const CONTENT: &[&str] = &["scenario", "recording", "script"];
-/// What can stand where the picture does; the first is what a link leaves out.
+/// The values of `view`, default first.
 const VIEWS: &[&str] = &["timelines", "messages"];
 /// The languages that a link can ask for.
 const LANGUAGES: &[&str] = &["en", "ko", "zh"];
@@ -153,7 +153,7 @@ fn take(view: &mut View, name: &str, given: &str) -> Taken {
     Ok(())
 }
 
-/// The name as it is written by [`write`]; none for a name of nothing.
+/// The canonical name of a parameter, if it is known.
 fn known(name: &str) -> Option<String> {
     let lower = name.to_ascii_lowercase();
     if NAMES.contains(&lower.as_str()) {
@@ -165,7 +165,7 @@ fn known(name: &str) -> Option<String> {
     names::find(name).map(|setting| setting.name.to_owned())
 }
 
-/// What the name of nothing may have been meant to be; not asked again and again for a text that is no link.
+/// Suggests a name for an unknown parameter. Only the first few errors get one, to bound the cost.
 fn guess(name: &str, read: &Link) -> Option<String> {
     let all = names::ALL.iter().flat_map(|s| [Some(s.name), s.alias]);
     let all = all.flatten().chain(NAMES.iter().copied());

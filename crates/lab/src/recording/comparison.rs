@@ -1,4 +1,4 @@
-//! What a cluster showed beside what the model shows, value by value, after each step of a recording.
+//! Compares the recorded values of a real cluster with the model's, step by step.
 
 use highwater_core::kafka::context::Context;
 use highwater_core::kafka::event::Outcome;
@@ -11,7 +11,7 @@ use highwater_core::sim::{Instant, Simulation, latest_at_leader};
 use super::format::Recording;
 use crate::session::run_result::RunResult;
 
-/// One value of both.
+/// A recorded value and the model's.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
     /// The step of the script after which it was read.
@@ -62,8 +62,7 @@ pub fn settled(result: &RunResult, step: usize) -> Instant {
     }
 }
 
-/// A value of the model in the words of a recording; empty when there is no such value. `like` is the recorded one:
-/// where it says less (logs without epochs), so does this.
+/// A value of the model in a recording's notation, or empty. It has epochs only if the recorded value `like` does.
 pub fn value(simulation: &Simulation, what: &str, like: &str) -> String {
     let partition = &simulation.cluster.controller.partition;
     let cluster = &simulation.cluster;

@@ -1,4 +1,4 @@
-//! The only writer: what each command does to the state.
+//! Applies commands to a session.
 
 use std::sync::Arc;
 
@@ -20,7 +20,7 @@ use crate::recording::Recording;
 use crate::toggle::Toggle;
 
 impl Session {
-    /// Does what a reader wants done.
+    /// Applies a command. If it is rejected, [`Session::error`] says why.
     pub fn apply(&mut self, command: Command) {
         match command {
             Command::OpenLink(link) => self.open_link(&link),
@@ -58,12 +58,12 @@ impl Session {
             | Command::CloseB
             | Command::FirstDifference
             | Command::NextDifference => self.compare(command),
-            other => self.look(other),
+            other => self.apply_to_view(other),
         }
     }
 
-    /// The commands that change nothing that is run.
-    fn look(&mut self, command: Command) {
+    /// Applies a command that leaves the runs unchanged.
+    fn apply_to_view(&mut self, command: Command) {
         match command {
             Command::Seek(instant) => self.seek(instant),
             Command::SeekEvent(event) => {
@@ -159,7 +159,7 @@ impl Session {
         }
     }
 
-    /// Another scenario is on the page: nothing that was pointed at exists any more.
+    /// Replaces the scenario and resets the view.
     pub(super) fn open(&mut self, text: Arc<str>) {
         self.compared = None;
         self.unfolded = Set::default();
@@ -297,7 +297,7 @@ impl Session {
         }
     }
 
-    /// Notes an edit for undoing; call it before the change.
+    /// Records an undo point. Call it before the change.
     pub(super) fn edit(&mut self, group: Option<Group>) {
         let before = self.snapshot();
         self.history.note(before, group);
@@ -306,7 +306,7 @@ impl Session {
         self.touched = None;
     }
 
-    /// The text that says `scenario`, as much like the present one as can be.
+    /// The script for `scenario`, keeping the user's comments and spacing where possible.
     pub(super) fn text_for(&self, scenario: &Scenario, setting: Option<(&str, &str)>) -> Arc<str> {
         let (canonical, before) = (print(scenario), print(&self.scenario));
         if *self.text == *before {

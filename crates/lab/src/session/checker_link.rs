@@ -1,10 +1,10 @@
-//! The settings of a run as a question for the checker, in the form that its page reads.
+//! Links from the lab to the checker.
 
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names;
 
-/// What matters to a search besides the rules; times do not, as any time may pass between two events.
-const ASKED: [&str; 6] = [
+/// The settings that the checker uses besides the rules. It ignores timeouts, because it explores every timing.
+const CHECKED: [&str; 6] = [
     "kafka.version",
     "acks",
     "min.insync.replicas",
@@ -13,11 +13,11 @@ const ASKED: [&str; 6] = [
     "enable.idempotence",
 ];
 
-/// The query of the checker's page (`check/`): what differs from the lab's start, by Kafka's names.
+/// The checker page's query for these settings.
 pub fn query(settings: &Settings) -> String {
     let mut query = format!("?replication.factor={}", settings.replicas.len());
     for (name, value) in names::entries(settings) {
-        if ASKED.contains(&name) || name.starts_with("rule.") {
+        if CHECKED.contains(&name) || name.starts_with("rule.") {
             // Words, numbers and switches: nothing that an address would change.
             query.push('&');
             query.push_str(name);

@@ -1,4 +1,4 @@
-//! Everything a reader can do.
+//! User actions.
 
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::scenario::value::Action;
@@ -6,19 +6,19 @@ use highwater_core::sim::Instant;
 
 use highwater_diagram::view::Panel;
 
-/// One thing that a reader does.
+/// A user action.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
     // --- what is run ---
-    /// Opens a link or its query: what can be read of it; see [`super::link`].
+    /// Opens the valid parts of a link or query.
     OpenLink(String),
-    /// Opens a script: the playhead goes to its answer.
+    /// Opens a script and resets the view.
     OpenText(String),
-    /// What is wrong with the link was read.
+    /// Dismisses the errors of the opened link.
     CloseLink,
     /// Opens a scenario of the library by its id; an unknown id is ignored.
     LoadScenario(String),
-    /// Opens a recorded trace: its id, and the text that was fetched (see [`super::recorded`]).
+    /// Opens a file in the format of [`crate::recording`].
     LoadTrace {
         /// Its id.
         id: String,
@@ -32,7 +32,7 @@ pub enum Command {
         /// The value as a script writes it.
         value: String,
     },
-    /// The text is this now; the last good run stays while it is wrong.
+    /// Replaces the script. The last valid run is kept while the text is invalid.
     EditText(String),
     /// Adds a step at the playhead.
     AddStep(Action),
@@ -42,8 +42,7 @@ pub enum Command {
     Act(Action),
     /// Kills a broker at the playhead when its process runs, and starts it when it does not.
     KillOrStart(BrokerId),
-    /// Pauses a follower's fetching from an instant to another: two steps, undone together. The second one is the one
-    /// that was touched. A leader fetches nothing: nothing is done.
+    /// Adds a pause and a resume step as one edit. Ignored for the leader.
     PauseFetch {
         /// The follower.
         broker: BrokerId,
@@ -59,7 +58,7 @@ pub enum Command {
         /// To there.
         at: Millis,
     },
-    /// Lets go of a dragged step.
+    /// Ends a drag or a spell of typing, so that the next edit is undone separately.
     DropStep,
     /// Replaces what a step does by an action as a script writes it.
     EditStep {
@@ -70,13 +69,13 @@ pub enum Command {
     },
     /// Removes a step.
     RemoveStep(usize),
-    /// Takes back the last edit.
+    /// Undoes the last edit.
     Undo,
-    /// Does it again.
+    /// Redoes the last undone edit.
     Redo,
 
     // --- beside it ---
-    /// Runs B under A's settings with these changed; when B is there already, they change in B.
+    /// Changes settings of run B, which starts as a copy of A.
     Compare(Vec<(String, String)>),
     /// B becomes a copy of A.
     CopyToB,
@@ -84,26 +83,26 @@ pub enum Command {
     CopyToA,
     /// A and B change places.
     Swap,
-    /// B goes.
+    /// Ends the comparison.
     CloseB,
     /// Puts the playhead on the first difference in outcome.
     FirstDifference,
-    /// On the next one, and after the last on the first.
+    /// Moves the playhead to the next difference, wrapping around.
     NextDifference,
 
-    /// Begins the outcome matrix, or lets go of it.
+    /// Starts or discards the outcome matrix.
     ShowMatrix(bool),
     /// Computes its next cell.
     MatrixStep,
 
     // --- time ---
-    /// Puts the playhead there.
+    /// Moves the playhead.
     Seek(Instant),
     /// Puts the playhead just after an event.
     SeekEvent(EventId),
-    /// To the next event that matters.
+    /// Moves to the next significant event.
     NextEvent,
-    /// To the one before.
+    /// Moves to the previous significant event.
     PreviousEvent,
     /// To the beginning.
     First,
@@ -134,6 +133,6 @@ pub enum Command {
     ToggleFold(Millis),
     /// Opens a panel (phone).
     OpenPanel(Panel),
-    /// The picture has this much room, in px.
+    /// Sets the width for an exported diagram, in px.
     Resize(u32),
 }

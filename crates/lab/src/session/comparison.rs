@@ -1,4 +1,4 @@
-//! B: the same script under other settings, run beside A.
+//! Run B: the same script under other settings.
 
 use std::sync::Arc;
 
@@ -80,7 +80,7 @@ impl ComparedRun {
         }
     }
 
-    /// Answers that are the same and come at another time: the call, its attempt, and how much later in B, in ms.
+    /// Responses that differ only in timing: the send, its attempt, and the delay in B in ms.
     pub fn late(&self) -> Vec<(SendId, u32, i64)> {
         let differences = self.comparison.differences.iter();
         differences
@@ -108,8 +108,7 @@ impl ComparedRun {
     }
 }
 
-/// What explains a difference in a run: of an answer, what the broker made of the request, or that one of the two was
-/// lost; else the event itself.
+/// The event that best explains a difference in one run.
 pub fn reason<'a>(
     result: &'a RunResult,
     of: Subject,
@@ -208,7 +207,7 @@ impl Session {
         other.into_iter().fold(self.result.end(), Instant::max)
     }
 
-    /// Where the clock ends: with the longer run, where an author ends it, or where a question begins.
+    /// The latest position of the playhead: the end of the longer run, of the crop, or of what a question reveals.
     pub(super) fn last(&self) -> Instant {
         let to = self.window.to.map(end_of);
         let limits = [to, self.until()].into_iter().flatten();
@@ -221,7 +220,7 @@ impl Session {
         self.clock = clock_of(&self.result, other, &self.unfolded);
     }
 
-    /// Runs B anew beside the present A, or lets go of it.
+    /// Reruns B with these overrides, or removes it.
     pub(super) fn set_compared(&mut self, overrides: Option<Arc<Overrides>>) {
         let compared =
             |overrides| ComparedRun::of(&self.scenario, &self.result, overrides, &mut self.cache);
@@ -256,7 +255,7 @@ impl Session {
         }
     }
 
-    /// Runs B with these settings of its own; without `own` it begins as a copy of A.
+    /// Applies `changes` to B's overrides, which default to A's toggles.
     pub(super) fn compare_with(&mut self, changes: Overrides, overrides: Option<Arc<Overrides>>) {
         let settings = &self.scenario.settings;
         let mut next = match overrides {

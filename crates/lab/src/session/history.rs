@@ -1,4 +1,4 @@
-//! What can be undone and done again: texts with the last scenario that ran, newest last.
+//! Undo and redo.
 
 use std::sync::Arc;
 
@@ -7,7 +7,7 @@ use highwater_core::scenario::value::Scenario;
 use super::comparison::Overrides;
 use super::state::Origin;
 
-/// What an edit changes, as it was at one time.
+/// The state that undo restores.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Snapshot {
     /// The text in the editor, right or wrong.
@@ -20,7 +20,7 @@ pub struct Snapshot {
     pub overrides: Option<Arc<Overrides>>,
 }
 
-/// Edits of one kind that follow one another are undone together: a drag, a line being typed.
+/// Consecutive edits of one group are undone together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
     /// Typing in the text.
@@ -30,34 +30,36 @@ pub enum Group {
 }
 
 /// Bytes of text that are kept for undoing; the oldest go first, the newest always stays.
-const MOST_BYTES: usize = 16 << 20;
+const MAX_BYTES: usize = 16 << 20;
 /// Edits that are kept.
-const MOST_EDITS: usize = 500;
+const MAX_EDITS: usize = 500;
 
-/// Two stacks.
+/// The undo and redo stacks.
 #[derive(Clone, Debug, Default)]
 pub struct History {
     past: Vec<Snapshot>,
     future: Vec<Snapshot>,
     open: Option<Group>,
+    revision: u64,
 }
 
 impl History {
-    /// Notes how things were before an edit. Edits of the same open group are one.
+    /// Records the state before an edit, unless the edit continues the open group.
     pub fn note(&mut self, before: Snapshot, group: Option<Group>) {
         self.future.clear();
         if group.is_some() && group == self.open {
             return;
         }
         self.open = group;
+        self.revision += 1;
         self.past.push(before);
         let mut bytes: usize = self.past.iter().map(|one| one.text.len()).sum();
-        while self.past.len() > MOST_EDITS || (bytes > MOST_BYTES && self.past.len() > 1) {
+        while self.past.len() > MAX_EDITS || (bytes > MAX_BYTES && self.past.len() > 1) {
             bytes = bytes.saturating_sub(self.past.remove(0).text.len());
         }
     }
 
-    /// The next edit begins anew.
+    /// Makes the next edit a separate undo step.
     pub fn close_group(&mut self) {
         self.open = None;
     }
@@ -67,6 +69,7 @@ impl History {
         self.open = None;
         let before = self.past.pop()?;
         self.future.push(now);
+        self.revision += 1;
         Some(before)
     }
 
@@ -75,12 +78,13 @@ impl History {
         self.open = None;
         let after = self.future.pop()?;
         self.past.push(now);
+        self.revision += 1;
         Some(after)
     }
 
-    /// How many edits can be undone, and how many done again.
-    pub fn edits(&self) -> (usize, usize) {
-        (self.past.len(), self.future.len())
+    /// A counter that advances with each undo step recorded, undone or redone.
+    pub fn revision(&self) -> u64 {
+        self.revision
     }
 
     /// Whether there is anything to undo.
@@ -88,7 +92,7 @@ impl History {
         !self.past.is_empty()
     }
 
-    /// Whether there is anything to do again.
+    /// Whether there is anything to redo.
     pub fn can_redo(&self) -> bool {
         !self.future.is_empty()
     }

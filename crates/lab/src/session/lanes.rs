@@ -1,4 +1,4 @@
-//! What a reader does to a broker by its lane in the partition strip.
+//! Edits made on a broker's lane in the timelines.
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::scenario::value::Action;

@@ -1,4 +1,4 @@
-//! The scenarios that come with the page. Their texts are files of the script language in `scenarios/`.
+//! The built-in scenarios from `scenarios/`.
 
 use highwater_i18n::{Key, Text};
 
@@ -11,7 +11,7 @@ pub struct Entry {
     pub text: &'static str,
     /// Its title.
     pub name: Key,
-    /// What there is to see, in one line.
+    /// A one-line description.
     pub about: Key,
 }
 
@@ -37,16 +37,7 @@ impl Entry {
     }
 }
 
-/// Scenarios under one heading.
-#[derive(Clone, Copy, Debug)]
-pub struct Category {
-    /// The heading.
-    pub name: Key,
-    /// What stands under it.
-    pub entries: &'static [Entry],
-}
-
-/// The one that the page opens with.
+/// The scenario of a link that names none.
 pub const FIRST: &str = "acknowledged-by-one";
 
 /// The scenarios that the picker shows before any search.
@@ -78,75 +69,54 @@ macro_rules! entry {
 
 const ACKNOWLEDGED: Entry = entry!("acknowledged-by-one", ScenarioOne, ScenarioOneAbout);
 
-/// All of them, in the order of the menu.
-pub static CATEGORIES: &[Category] = &[
-    Category {
-        name: Key::ShelfStart,
-        entries: &[
-            ACKNOWLEDGED,
-            entry!("four-toggles", ScenarioToggles, ScenarioTogglesAbout),
-            entry!("hw-6-4-5", Scenario645, Scenario645About),
-        ],
-    },
-    Category {
-        name: Key::ShelfStates,
-        entries: &[
-            entry!("state-a", ScenarioA, ScenarioAAbout),
-            entry!("state-b", ScenarioB, ScenarioBAbout),
-            entry!("state-c", ScenarioC, ScenarioCAbout),
-            entry!("state-d", ScenarioD, ScenarioDAbout),
-            entry!("state-e", ScenarioE, ScenarioEAbout),
-        ],
-    },
-    Category {
-        name: Key::ShelfInputs,
-        entries: &[
-            entry!("input-late-follower", ScenarioLate, ScenarioLateAbout),
-            entry!("input-isr-two", ScenarioTwo, ScenarioTwoAbout),
-            entry!("input-isr-one", ScenarioAlone, ScenarioAloneAbout),
-            entry!("input-leader-crash", ScenarioCrash, ScenarioCrashAbout),
-            entry!("input-unclean", ScenarioUnclean, ScenarioUncleanAbout),
-            entry!("input-elr", ScenarioElr, ScenarioElrAbout),
-            entry!(
-                "input-lost-response",
-                ScenarioLostAnswer,
-                ScenarioLostAnswerAbout
-            ),
-        ],
-    },
-    Category {
-        name: Key::CategoryIncidents,
-        entries: &[
-            entry!("gc-pause", ScenarioGcPause, ScenarioGcPauseAbout),
-            entry!(
-                "silent-outage",
-                ScenarioSilentOutage,
-                ScenarioSilentOutageAbout
-            ),
-            entry!("empty-disk", ScenarioEmptyDisk, ScenarioEmptyDiskAbout),
-            entry!(
-                "reassignment",
-                ScenarioReassignment,
-                ScenarioReassignmentAbout
-            ),
-            entry!(
-                "reassignment-cancelled",
-                ScenarioReassignmentCancelled,
-                ScenarioReassignmentCancelledAbout
-            ),
-            entry!("retention", ScenarioRetention, ScenarioRetentionAbout),
-            entry!(
-                "rolling-restart",
-                ScenarioRollingRestart,
-                ScenarioRollingRestartAbout
-            ),
-        ],
-    },
+static ENTRIES: &[Entry] = &[
+    ACKNOWLEDGED,
+    entry!("four-toggles", ScenarioToggles, ScenarioTogglesAbout),
+    entry!("hw-6-4-5", Scenario645, Scenario645About),
+    entry!("state-a", ScenarioA, ScenarioAAbout),
+    entry!("state-b", ScenarioB, ScenarioBAbout),
+    entry!("state-c", ScenarioC, ScenarioCAbout),
+    entry!("state-d", ScenarioD, ScenarioDAbout),
+    entry!("state-e", ScenarioE, ScenarioEAbout),
+    entry!("input-late-follower", ScenarioLate, ScenarioLateAbout),
+    entry!("input-isr-two", ScenarioTwo, ScenarioTwoAbout),
+    entry!("input-isr-one", ScenarioAlone, ScenarioAloneAbout),
+    entry!("input-leader-crash", ScenarioCrash, ScenarioCrashAbout),
+    entry!("input-unclean", ScenarioUnclean, ScenarioUncleanAbout),
+    entry!("input-elr", ScenarioElr, ScenarioElrAbout),
+    entry!(
+        "input-lost-response",
+        ScenarioLostAnswer,
+        ScenarioLostAnswerAbout
+    ),
+    entry!("gc-pause", ScenarioGcPause, ScenarioGcPauseAbout),
+    entry!(
+        "silent-outage",
+        ScenarioSilentOutage,
+        ScenarioSilentOutageAbout
+    ),
+    entry!("empty-disk", ScenarioEmptyDisk, ScenarioEmptyDiskAbout),
+    entry!(
+        "reassignment",
+        ScenarioReassignment,
+        ScenarioReassignmentAbout
+    ),
+    entry!(
+        "reassignment-cancelled",
+        ScenarioReassignmentCancelled,
+        ScenarioReassignmentCancelledAbout
+    ),
+    entry!("retention", ScenarioRetention, ScenarioRetentionAbout),
+    entry!(
+        "rolling-restart",
+        ScenarioRollingRestart,
+        ScenarioRollingRestartAbout
+    ),
 ];
 
 /// All entries, in the order of the menu.
 pub fn entries() -> impl Iterator<Item = &'static Entry> {
-    CATEGORIES.iter().flat_map(|category| category.entries)
+    ENTRIES.iter()
 }
 
 /// The entry of that id.
@@ -154,7 +124,7 @@ pub fn find(id: &str) -> Option<&'static Entry> {
     entries().find(|entry| entry.id == id)
 }
 
-/// The entry that the page opens with.
+/// The entry of [`FIRST`].
 pub fn first() -> &'static Entry {
     &ACKNOWLEDGED
 }

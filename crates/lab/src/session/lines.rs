@@ -1,4 +1,4 @@
-//! Single lines of a script's text: a setting, the action of a step.
+//! Edits single lines of a script.
 
 use highwater_core::scenario::value::When;
 use highwater_core::scenario::{names, time};

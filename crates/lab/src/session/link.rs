@@ -1,5 +1,4 @@
-//! The session as a link, and a link as a session. What a link says is resolved here against the library, the model's
-//! settings and the run; what cannot be is told as a [`LinkError`].
+//! Converts between sessions and links, validating a link against the library, the settings and the run.
 
 use std::sync::Arc;
 
@@ -17,7 +16,7 @@ use highwater_diagram::clock::Segment;
 
 pub use crate::link::{LONGEST, LinkError};
 
-/// What came of the last link.
+/// The result of opening a link.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Opened {
     /// The link as it was given.
@@ -28,13 +27,8 @@ pub struct Opened {
     wanted: Option<String>,
 }
 
-/// The language that a link asks for.
-pub fn language(link: &str) -> Option<String> {
-    link::read(link).view.language
-}
-
 impl Session {
-    /// The page as a link opens it: with nothing to undo.
+    /// Opens a link with an empty undo history.
     pub fn from_link(link: &str) -> Session {
         let mut session = Session::default();
         session.open_link(link);
@@ -57,7 +51,7 @@ impl Session {
         session
     }
 
-    /// What came of the link that was opened, until the reader has seen it.
+    /// The last opened link, until it is dismissed.
     pub fn opened(&self) -> Option<&Opened> {
         self.opened.as_deref()
     }
@@ -67,10 +61,10 @@ impl Session {
         self.opened()?.wanted.as_deref()
     }
 
-    /// The query of a link to what is on the page. `language` is the tag that the link asks for.
+    /// The query of a link to the current view.
     pub fn link(&self, language: Option<&str>) -> String {
         let mut view = self.content();
-        let (selected, playhead) = self.answer();
+        let (selected, playhead) = self.default_focus();
         if self.playhead != playhead {
             view.playhead = Some(match self.playhead.position {
                 u32::MAX => Playhead::End,
@@ -98,7 +92,7 @@ impl Session {
         link::write(&view)
     }
 
-    /// The shortest content that stands for the very text that is open.
+    /// The shortest link content that reproduces the script exactly.
     fn content(&self) -> View {
         let library = match &self.origin {
             // One that a reader gave has no name that others know.
@@ -124,7 +118,7 @@ impl Session {
         (read.view.content, read.view.settings) = without_settings(&self.text);
         if resolve(&mut read) != *self.text {
             read.view.content = Content::Script(self.text.to_string());
-            read.view.settings = now(&self.text);
+            read.view.settings = changed_defaults(&self.text);
         }
         read.view
     }
@@ -140,21 +134,21 @@ impl Session {
             opened.wanted = Some(id.clone());
         } else {
             self.open_content(&mut read);
-            self.look_as(&mut read);
+            self.apply_link_view(&mut read);
             opened.mistakes = read.mistakes;
         }
         self.opened = Some(Arc::new(opened));
     }
 
-    /// The recording that a link asked for is here.
+    /// Applies the rest of the link once its recording has loaded.
     pub(super) fn finish_link(&mut self, id: &str) {
         let Some(opened) = self.opened.take() else {
             return;
         };
         if opened.wanted.as_deref() == Some(id) {
             let mut read = link::read(&opened.original);
-            self.set_as(&mut read);
-            self.look_as(&mut read);
+            self.apply_link_settings(&mut read);
+            self.apply_link_view(&mut read);
             self.opened = Some(Arc::new(Opened {
                 original: opened.original.clone(),
                 mistakes: read.mistakes,
@@ -163,7 +157,7 @@ impl Session {
         }
     }
 
-    /// There is no recording of the name that a link asked for, but there are these.
+    /// Reports the link's recording as unknown, and suggests the nearest of `known`.
     pub fn refuse_recording(&mut self, known: &[&str]) {
         let Some(opened) = self.opened.take() else {
             return;
@@ -179,8 +173,8 @@ impl Session {
         }));
     }
 
-    /// The settings that a link asks for beside a recording, which is then no recording any more.
-    fn set_as(&mut self, read: &mut Link) {
+    /// Applies a link's settings on top of its recording.
+    fn apply_link_settings(&mut self, read: &mut Link) {
         let mut scenario = Scenario::clone(&self.scenario);
         set_all(read, &mut scenario.settings, |_| {});
         if scenario != *self.scenario {
@@ -201,13 +195,13 @@ impl Session {
         self.focus_on_outcome();
     }
 
-    /// Opens a script; of one with mistakes, what can be run of it runs.
+    /// Opens a script. Invalid lines are left out of the run.
     pub(super) fn open_text(&mut self, text: String) {
         self.edit(None);
         self.opened = None;
         self.open(text.as_str().into());
         if !self.errors.is_empty() {
-            self.run(Arc::new(good_part(self.text.to_string())));
+            self.run(Arc::new(without_invalid_lines(self.text.to_string())));
             self.focus_on_outcome();
         }
     }
@@ -234,13 +228,13 @@ impl Session {
     }
 
     /// The playhead, the selection and the view of a link.
-    fn look_as(&mut self, read: &mut Link) {
+    fn apply_link_view(&mut self, read: &mut Link) {
         self.messages = read.view.messages;
         self.open_compared(read);
         self.player.reset(read.view.playhead.is_some());
         let end = self.end();
         match read.view.playhead {
-            None => self.playhead = self.answer().1,
+            None => self.playhead = self.default_focus().1,
             Some(Playhead::End) => self.playhead = end,
             Some(Playhead::At(at, _)) if Millis(at) > end.at => {
                 let (min, max) = (Millis(0), end.at);
@@ -263,8 +257,7 @@ impl Session {
         self.open_pauses(read);
     }
 
-    /// The pauses of a link: an instant stands for the pause that it is in, so that a pause which begins a little elsewhere
-    /// after a correction of the model is opened all the same.
+    /// Unfolds the idle periods that contain the link's times, so a link survives small shifts in the model's timing.
     fn open_pauses(&mut self, read: &mut Link) {
         let mut open = Set::new();
         for at in core::mem::take(&mut read.view.open) {
@@ -292,7 +285,7 @@ fn entry_of(content: &Content) -> Option<&'static library::Entry> {
     }
 }
 
-/// Sets what a link asks for, in canonical order: what others depend on comes first. `done` hears of each that could be set.
+/// Applies a link's settings in dependency order, and calls `done` for each valid one.
 fn set_all(read: &mut Link, settings: &mut Settings, mut done: impl FnMut(&Setting)) {
     let wanted = core::mem::take(&mut read.view.settings);
     for known in names::ALL {
@@ -307,7 +300,7 @@ fn set_all(read: &mut Link, settings: &mut Settings, mut done: impl FnMut(&Setti
     read.view.settings = wanted;
 }
 
-/// The text that a link stands for. What the library does not have is replaced by the first scenario, which is said.
+/// The script of a link. An unknown scenario is reported and replaced by the default.
 fn resolve(read: &mut Link) -> String {
     let is_script = matches!(read.view.content, Content::Script(_));
     let mut text = match read.view.content.clone() {
@@ -352,8 +345,8 @@ fn sets(text: &str, name: &str) -> bool {
         })
 }
 
-/// What the model starts with now and links of version 1 do not, for a text that does not say it.
-fn now(text: &str) -> Vec<Setting> {
+/// The current defaults that differ from the frozen ones and that `text` does not set.
+fn changed_defaults(text: &str) -> Vec<Setting> {
     frozen::moved(&Settings::default())
         .filter(|(name, ..)| !sets(text, name))
         .map(|(name, _, now)| setting(name, &now))
@@ -369,7 +362,7 @@ fn setting(name: &str, value: &str) -> Setting {
 
 /// What has to be set so that the settings of a text become `wanted`.
 fn differing(text: &str, wanted: &Settings) -> Vec<Setting> {
-    let mut settings = now(text);
+    let mut settings = changed_defaults(text);
     let mut from = parse(text).unwrap_or_default().settings;
     for known in names::ALL {
         let value = known.get(wanted);
@@ -393,7 +386,7 @@ fn differing(text: &str, wanted: &Settings) -> Vec<Setting> {
 /// A text without its `set` lines, and what they say.
 fn without_settings(text: &str) -> (Content, Vec<Setting>) {
     let mut rest = String::with_capacity(text.len());
-    let mut settings = now(text);
+    let mut settings = changed_defaults(text);
     for line in text.split_inclusive('\n') {
         let pair = line.strip_prefix("set ").map(str::trim_end);
         match pair.and_then(|pair| pair.split_once('=')) {
@@ -405,7 +398,7 @@ fn without_settings(text: &str) -> (Content, Vec<Setting>) {
 }
 
 /// The scenario of a text without the lines that have mistakes.
-fn good_part(mut text: String) -> Scenario {
+fn without_invalid_lines(mut text: String) -> Scenario {
     // Mistakes lead to others in later lines: each round takes away what the round before left wrong.
     for _ in 0..ROUNDS {
         let errors = match parse(&text) {
@@ -427,7 +420,7 @@ fn good_part(mut text: String) -> Scenario {
     Scenario::default()
 }
 
-/// So often lines are taken away until the rest can be read.
+/// The most rounds of removing invalid lines.
 const ROUNDS: u32 = 8;
 
 #[cfg(test)]

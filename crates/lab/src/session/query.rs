@@ -1,13 +1,12 @@
-//! What the page asks about the playhead: who leads, which step is next to it, how steps are written.
+//! Values derived from a session for display.
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, Millis};
-use highwater_core::scenario::{Scenario, parse, print, print_action};
+use highwater_core::scenario::{Scenario, parse};
 use highwater_core::sim::Instant;
 
 use highwater_core::sim::compare::Difference;
 
-use super::comparison::ComparedRun;
 use super::library;
 use super::state::{Origin, Session};
 use highwater_diagram::view::{Mode, View};
@@ -26,7 +25,7 @@ pub fn lens(session: &Session) -> Option<u64> {
         .filter(|_| session.result().verdict.records.len() > LENS_FROM)
 }
 
-/// How the layers that stay are looked at, in the room that the session knows.
+/// The layout options of the diagram.
 pub fn view(session: &Session) -> View {
     View {
         width: session.width(),
@@ -41,7 +40,7 @@ pub fn view(session: &Session) -> View {
     }
 }
 
-/// The same with all that moves.
+/// [`view`] with the playhead and the selection.
 pub fn view_now(session: &Session) -> View {
     View {
         playhead: Some(session.playhead()),
@@ -105,7 +104,7 @@ pub fn file_name(text: &Text, session: &Session, extension: &str) -> String {
     format!("{stem}.{extension}")
 }
 
-/// What stands on the mark of the first difference.
+/// The label of the first difference.
 pub fn mark_words(text: &Text, session: &Session, difference: &Difference) -> String {
     match view(session).mode {
         Mode::Wide => say!(text, FirstDifference),
@@ -113,17 +112,9 @@ pub fn mark_words(text: &Text, session: &Session, difference: &Difference) -> St
     }
 }
 
-/// The leader at the playhead as the controller has it; none = nobody leads.
-pub fn leader(session: &Session) -> Option<BrokerId> {
-    leader_before(session, session.playhead())
-}
-
-/// The same at the beginning of a millisecond.
+/// The controller's leader at the start of a millisecond.
 pub fn leader_at(session: &Session, at: Millis) -> Option<BrokerId> {
-    leader_before(session, Instant { at, position: 0 })
-}
-
-fn leader_before(session: &Session, instant: Instant) -> Option<BrokerId> {
+    let instant = Instant { at, position: 0 };
     let run = &session.result().run;
     let happened = run
         .events
@@ -147,29 +138,10 @@ pub fn step_at(session: &Session) -> Option<usize> {
     count.checked_sub(1)
 }
 
-/// What each step does, as a script writes it.
-pub fn actions(session: &Session) -> Vec<String> {
-    let steps = &session.scenario().steps;
-    steps
-        .iter()
-        .map(|step| print_action(&step.action))
-        .collect()
-}
-
-/// The scenario of the present run as text: without mistakes, whatever is being typed.
-pub fn printed(session: &Session) -> String {
-    print(&session.result().run.scenario)
-}
-
-/// The same of the run that stands beside.
-pub fn printed_b(compared: &ComparedRun) -> String {
-    print(&compared.result.run.scenario)
-}
-
 /// Records that a description names one by one; of more it says how many.
 const NAMED: usize = 12;
 
-/// The picture in words: how to read it, who leads at the end, and one line a record.
+/// A text alternative for the diagram, starting with the sentence `how`.
 pub fn in_words(text: &Text, session: &Session, how: String) -> String {
     let result = session.result();
     let mut out = vec![how];

@@ -1,7 +1,6 @@
-//! Carries a change of the scenario over to the text that somebody wrote: their comments, blank lines and spacing stay.
+//! Applies a change of a scenario to the user's script, keeping its comments and spacing.
 
-/// `text` says what `before` (the canonical print) says. Returns a text that says what `after` says, in which every
-/// line that did not change is written as it was. When the lines of `text` and `before` cannot be paired, it is `after`.
+/// Applies the change from `before` to `after`, both canonical, to `text`. Falls back to `after`.
 pub fn carry(text: &str, before: &str, after: &str) -> String {
     let old: Vec<&str> = content(before).collect();
     let new: Vec<&str> = content(after).collect();
@@ -35,8 +34,7 @@ pub fn carry(text: &str, before: &str, after: &str) -> String {
     out
 }
 
-/// As [`carry`], but of the steps alone, of which `before` ends with `steps.0` and `after` with `steps.1`: title, settings
-/// and start stay as they were written, several to a line or with the values that they have anyway.
+/// Like [`carry`], but leaves the header alone. `steps` has the step counts of `before` and `after`.
 pub fn carry_steps(text: &str, before: &str, after: &str, steps: (usize, usize)) -> String {
     let [(head, old), (_, before), (_, after)] = [
         at_steps(text, steps.0),

@@ -1,5 +1,4 @@
-//! The runs that were made last. Whoever flips a toggle to and fro, takes an edit back or changes A while B stays as it was
-//! gets a run that is there already.
+//! Recent runs, so that an undo, or a change to A that B overrides, needs no new simulation.
 
 use std::sync::Arc;
 
@@ -7,17 +6,17 @@ use highwater_core::scenario::value::Scenario;
 
 use super::run_result::RunResult;
 
-/// So many runs are kept,
+/// The most runs to keep.
 const RUNS: usize = 8;
-/// and fewer when they have more events than that together.
+/// The most events to keep across all runs.
 const EVENTS: usize = 60_000;
 
-/// The runs, the one asked for last at the end.
+/// A least-recently-used cache, newest last.
 #[derive(Clone, Debug, Default)]
 pub(super) struct RunCache(Vec<Arc<RunResult>>);
 
 impl RunCache {
-    /// The run of a scenario, which is made unless it is there.
+    /// Returns the cached run, or simulates it.
     pub(super) fn result(&mut self, scenario: &Scenario) -> Arc<RunResult> {
         let known = self
             .0
@@ -28,7 +27,7 @@ impl RunCache {
         result
     }
 
-    /// That run is the one asked for last.
+    /// Marks a run as the newest and evicts old ones.
     fn keep(&mut self, result: &Arc<RunResult>) {
         self.0.retain(|kept| !Arc::ptr_eq(kept, result));
         self.0.push(result.clone());

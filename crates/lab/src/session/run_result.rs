@@ -1,10 +1,10 @@
-//! A scenario with what it came to.
+//! The result of running a scenario.
 
 use std::sync::Arc;
 
 use highwater_core::kafka::event::Event;
 use highwater_core::kafka::ids::{EventId, Millis};
-use highwater_core::scenario::value::{Scenario, StepOutcome};
+use highwater_core::scenario::value::Scenario;
 use highwater_core::sim::verdict::Verdict;
 use highwater_core::sim::{Instant, Run};
 
@@ -12,7 +12,7 @@ use super::moments::{Moments, after};
 use super::script;
 use super::story::Story;
 
-/// A run, its verdict, and what the page looks up in it again and again.
+/// A run with its verdict and indexes.
 #[derive(Clone, Debug)]
 pub struct RunResult {
     /// The run.
@@ -43,14 +43,6 @@ impl RunResult {
         })
     }
 
-    /// How many steps never happened, because the run is longer than what is kept of one.
-    pub fn missed(&self) -> usize {
-        let steps = self.run.steps.iter().filter(|_| self.run.cut_off);
-        steps
-            .filter(|step| step.outcome == StepOutcome::NeverHappened)
-            .count()
-    }
-
     /// An event by its id.
     pub fn event(&self, id: EventId) -> Option<&Event> {
         self.run.events.get(usize::try_from(id.0).ok()?)
@@ -61,7 +53,7 @@ impl RunResult {
         self.event(id).map(after)
     }
 
-    /// The event that the playhead stands on or has passed last.
+    /// The last significant event at or before `instant`.
     pub fn event_at(&self, instant: Instant) -> Option<&Event> {
         self.event(self.moments.at(instant)?.1)
     }

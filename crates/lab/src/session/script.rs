@@ -1,7 +1,7 @@
-//! Edits of a script as a value: every step has its time, and an edit keeps the times of the others.
+//! Adds, moves and removes steps without shifting the others.
 //!
-//! A step that says "so long after the one before" or "when all is quiet" is tied to its neighbour, and goes along with it. When
-//! that neighbour passes others, goes, or a new step comes between, the tie is cut: it stays where the last run carried it out.
+//! An `after` or `then` step moves with its predecessor. If it gets a different predecessor, it is pinned to the
+//! time at which it last ran.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::value::{Action, Scenario, Step, When};

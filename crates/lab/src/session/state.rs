@@ -1,4 +1,4 @@
-//! What the page holds, and the questions that its parts ask.
+//! The session's data and accessors.
 
 use highwater_core::kafka::map::Set;
 use std::sync::Arc;
@@ -36,7 +36,7 @@ pub enum Origin {
     Recording(Arc<Recording>),
 }
 
-/// Why the last command had no effect; gone with the next edit.
+/// Why the last command was rejected. The next edit clears it.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum CommandError {
     /// A setting cannot have that value.
@@ -59,7 +59,7 @@ pub enum CommandError {
         /// Why.
         error: ScriptError,
     },
-    /// The list of steps cannot be edited while the text has a mistake.
+    /// Steps cannot be edited while the script is invalid.
     #[error("the script is invalid")]
     InvalidScript,
     /// A recorded trace could not be read.
@@ -89,7 +89,7 @@ impl CommandError {
     }
 }
 
-/// The state of the page.
+/// An open scenario and the state of its view.
 #[derive(Clone, Debug)]
 pub struct Session {
     pub(super) origin: Origin,
@@ -115,11 +115,11 @@ pub struct Session {
     pub(super) window: Window,
     pub(super) question: Option<Prompt>,
     pub(super) until: Option<Instant>,
-    /// Whether the messages stand where the timelines do.
+    /// Whether the messages view replaces the timelines.
     pub messages: bool,
 }
 
-/// The clock that the player and the scrubber go by: the picture's, with its usual folds.
+/// The time scale of the scrubber, which folds idle time as the diagram does.
 pub(super) fn clock_of(
     result: &RunResult,
     other: Option<&RunResult>,
@@ -143,7 +143,7 @@ impl Default for Session {
 }
 
 impl Session {
-    /// The page with a scenario of the library open; with an unknown id it is the first.
+    /// Opens a library scenario, or the default one for an unknown id.
     pub fn new(id: &str) -> Session {
         let entry = library::find(id).unwrap_or_else(library::first);
         let (scenario, errors) = match highwater_core::scenario::parse(entry.text) {
@@ -196,22 +196,22 @@ impl Session {
         }
     }
 
-    /// The text in the editor, right or wrong.
+    /// The text in the editor, which may be invalid.
     pub fn text(&self) -> &Arc<str> {
         &self.text
     }
 
-    /// What is wrong with the text; empty when it is what runs.
+    /// The errors in the text.
     pub fn errors(&self) -> &Arc<Vec<ScriptError>> {
         &self.errors
     }
 
-    /// The last good scenario: the one that runs.
+    /// The last valid scenario.
     pub fn scenario(&self) -> &Arc<Scenario> {
         &self.scenario
     }
 
-    /// Its run.
+    /// The run of the last valid scenario.
     pub fn result(&self) -> &Arc<RunResult> {
         &self.result
     }
@@ -231,22 +231,22 @@ impl Session {
         self.error.as_ref()
     }
 
-    /// Where the playhead stands.
+    /// The position of the playhead.
     pub fn playhead(&self) -> Instant {
         self.playhead
     }
 
-    /// The event that the playhead stands on or has passed last.
+    /// The last significant event at or before the playhead.
     pub fn event(&self) -> Option<&Event> {
         self.result.event_at(self.playhead)
     }
 
-    /// Its id.
+    /// The id of [`Session::event`].
     pub fn event_id(&self) -> Option<EventId> {
         self.result.moments.at(self.playhead).map(|(_, id)| id)
     }
 
-    /// Whether it plays.
+    /// Whether playback is running.
     pub fn playing(&self) -> bool {
         self.player.playing
     }
@@ -256,7 +256,7 @@ impl Session {
         self.selected
     }
 
-    /// The pauses that are open.
+    /// The start times of the unfolded idle periods.
     pub fn unfolded(&self) -> &Set<Millis> {
         &self.unfolded
     }
@@ -271,19 +271,19 @@ impl Session {
         self.panel
     }
 
-    /// The room of the picture in px; 0 before it was measured.
+    /// The width for an exported diagram, in px.
     pub fn width(&self) -> u32 {
         self.width
     }
 
-    /// The step that was added or moved last: the drag goes on with it.
+    /// The index of the step that the last edit added or changed.
     pub fn touched(&self) -> Option<usize> {
         self.touched
     }
 
-    /// Two numbers that change with every edit that is undone by itself.
-    pub fn edits(&self) -> (usize, usize) {
-        self.history.edits()
+    /// A counter that advances with each undoable edit, undo and redo.
+    pub fn revision(&self) -> u64 {
+        self.history.revision()
     }
 
     /// Whether there is anything to undo.
@@ -291,12 +291,12 @@ impl Session {
         self.history.can_undo()
     }
 
-    /// Whether there is anything to do again.
+    /// Whether there is anything to redo.
     pub fn can_redo(&self) -> bool {
         self.history.can_redo()
     }
 
-    /// What an edit changes, as it is now.
+    /// The part of the state that undo restores.
     pub fn snapshot(&self) -> Snapshot {
         Snapshot {
             text: self.text.clone(),
@@ -306,14 +306,13 @@ impl Session {
         }
     }
 
-    /// Selects the first record that is lost and puts the playhead where its proof begins; without a loss nothing is
-    /// selected and the playhead stands at the last event.
+    /// Resets the selection and the playhead to their defaults.
     pub(super) fn focus_on_outcome(&mut self) {
-        (self.selected, self.playhead) = self.answer();
+        (self.selected, self.playhead) = self.default_focus();
     }
 
-    /// The record that the answer is about, and where its proof begins.
-    pub(super) fn answer(&self) -> (Option<u64>, Instant) {
+    /// The first lost record, and the first A/B difference, else the verdict's first cause, else the last event.
+    pub(super) fn default_focus(&self) -> (Option<u64>, Instant) {
         let verdict = &self.result.verdict;
         let lost = verdict.acknowledged_lost().chain(verdict.lost()).next();
         // What led up to it, such as a paused follower, comes before there is anything to see.

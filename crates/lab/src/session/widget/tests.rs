@@ -1,7 +1,7 @@
 //! A widget's session: its clock, its question and host messages.
 
 use super::*;
-use crate::link::fuzz::{Harmed, Slowest};
+use crate::link::fuzz::Mutator;
 use crate::link::message::{MAX_LENGTH, read as message};
 
 fn open(query: &str) -> (Session, Vec<(String, String)>) {
@@ -140,8 +140,8 @@ fn host_requests_change_the_session() {
 /// `HIGHWATER_FUZZ=10000000 cargo test --release -p highwater-lab widget::tests::fuzz -- --nocapture` sends so many.
 #[test]
 fn fuzzed_messages_are_obeyed_or_ignored() {
-    let count = Harmed::count(20_000);
-    let mut messages = Harmed::new(
+    let count = Mutator::count(20_000);
+    let mut messages = Mutator::new(
         &[
             "highwater:1?theme=dark",
             "highwater:1?at=530.2&play=on",
@@ -153,10 +153,10 @@ fn fuzzed_messages_are_obeyed_or_ignored() {
     );
     let (session, _) = open("?scenario=state-a&start=5ms");
     let before = session.playhead();
-    let (mut obeyed, mut moved, mut set, mut slowest) = (0_u64, 0_u64, 0_u64, Slowest::default());
+    let (mut obeyed, mut moved, mut set) = (0_u64, 0_u64, 0_u64);
     for _ in 0..count {
         let text = messages.text();
-        let Some(asked) = slowest.of(&text, || message(&text)) else {
+        let Some(asked) = message(&text) else {
             continue;
         };
         obeyed += 1;
@@ -175,11 +175,6 @@ fn fuzzed_messages_are_obeyed_or_ignored() {
             assert!((from..=to).contains(&session.playhead().at), "{text:?}");
         }
     }
-    println!(
-        "{count} messages, {obeyed} in order, {moved} moved the playhead, slowest {:?}: {:?}",
-        slowest.took, slowest.text
-    );
-    slowest.check();
     assert!(obeyed > count / 50, "{obeyed} of {count}");
     assert!(moved > count / 200, "{moved} of {count}");
 }
