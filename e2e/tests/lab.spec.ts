@@ -16,7 +16,7 @@ test("the first screen has the verdict, toggles, cluster and playback @phone", a
     await page.getByRole("radio", { name: "Visible" }).check();
   }
   await expect(timelines(page)).toBeInViewport();
-  await expect(page.getByText("Consumer visibility")).toBeInViewport();
+  await expect(page.getByRole("tabpanel").getByText(/visibility$/)).toBeInViewport();
 });
 
 test("each toggle changes the opening verdict", async ({ page }) => {
@@ -157,7 +157,7 @@ test("a long diagram follows the playhead and draws only its surroundings @phone
   await expect(timelines(page)).not.toContainText("kill");
   await playhead(page).press("End");
   await expect(timelines(page)).toContainText("kill");
-  await expect(page.locator(".playtag")).toBeInViewport();
+  await expect(page.locator(".playtime")).toBeInViewport();
   await expect(verdict(page)).toBeInViewport();
 });
 

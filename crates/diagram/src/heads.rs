@@ -95,12 +95,19 @@ fn titles(scene: &Scene<'_>, sheet: &mut Sheet) {
             let room = (end - x - px(8)) * 8 / 9;
             let fits = |look, said: &String| measure::width(look, said) <= room;
             let [title, short] = titles.map(|title| scene.say(title));
-            let title = match fits(Look::Title, &title) {
-                true => title,
-                false => measure::fit(Look::Title, &short, room),
-            };
-            // Half of it would say nothing.
             let about = Some(scene.say(about)).filter(|about| fits(Look::Subtitle, about));
+            let about = about.map(|about| (Look::Subtitle, about));
+            let lines = title
+                .rsplit_once(' ')
+                .map(|(first, last)| [first, last].map(str::to_owned));
+            let (title, about) = match lines {
+                _ if fits(Look::Title, &title) => (title, about),
+                // The panel's full name matters more than its subtitle.
+                Some([first, last]) if fits(Look::Title, &first) && fits(Look::Title, &last) => {
+                    (first, Some((Look::Title, last)))
+                }
+                _ => (measure::fit(Look::Title, &short, room), about),
+            };
             words(
                 sheet,
                 ("title", nth as u64),
@@ -108,11 +115,11 @@ fn titles(scene: &Scene<'_>, sheet: &mut Sheet) {
                 (x, px(14), Anchor::Start),
                 title,
             );
-            if let Some(about) = about {
+            if let Some((look, about)) = about {
                 words(
                     sheet,
                     ("about", nth as u64),
-                    Look::Subtitle,
+                    look,
                     (x, px(32), Anchor::Start),
                     about,
                 );

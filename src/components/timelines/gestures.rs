@@ -49,20 +49,17 @@ pub struct Gestures {
     press: RwSignal<Option<Press>>,
     on_edit_step: Option<Callback<usize>>,
     pub editable: bool,
-    /// The step whose handle has the keyboard focus.
-    pub focused_step: StoredValue<Option<usize>>,
 }
 
 impl Gestures {
     pub fn new(layout: Layout, editable: bool, on_edit_step: Option<Callback<usize>>) -> Gestures {
-        let (press, focused_step) = (RwSignal::new(None), StoredValue::new(None));
+        let press = RwSignal::new(None);
         let gestures = Gestures {
             lab: use_lab(),
             layout,
             press,
             on_edit_step,
             editable,
-            focused_step,
         };
         on_window(ev::keydown, move |event| {
             if event.key() == "Escape" {
@@ -74,7 +71,10 @@ impl Gestures {
 
     /// Whether the user is working on the diagram, which must then stay where it is.
     pub fn is_editing(self) -> bool {
-        self.press.read_untracked().is_some() || self.focused_step.get_value().is_some()
+        self.press.read_untracked().is_some()
+            || document()
+                .active_element()
+                .is_some_and(|focused| focused.class_name() == "timeline-step")
     }
 
     /// The step being dragged. Reactive.

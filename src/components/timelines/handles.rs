@@ -150,10 +150,6 @@ fn StepHandle(
             gestures.activate(Target::Step(step as u32));
         }
     };
-    let blur = move |_| {
-        gestures.focused_step.set_value(None);
-        lab.dispatch(Command::DropStep);
-    };
     view! {
         <button
             type="button"
@@ -163,8 +159,7 @@ fn StepHandle(
             aria-label=move || say!(text, StepHandle, step = name(), at = at())
             on:keydown=keydown
             on:click=click
-            on:focus=move |_| gestures.focused_step.set_value(Some(step))
-            on:blur=blur
+            on:blur=move |_| lab.dispatch(Command::DropStep)
         />
     }
 }
