@@ -7,7 +7,7 @@ use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::Run;
 use highwater_core::sim::verdict::{RecordVerdict, Unavailable, Verdict};
-use highwater_i18n::headline::record_names;
+use highwater_i18n::headline::{promised_nothing, record_names};
 use highwater_i18n::{Key, Text, say};
 
 use crate::session::run_result::RunResult;
@@ -98,12 +98,19 @@ pub fn setting_effects(text: &Text, result: &RunResult) -> Vec<String> {
         return Vec::new();
     }
     [
+        unconfirmed(text, &result.verdict),
         early_ack(text, result),
         election_effect(text, result).or_else(|| withheld_ack(text, result)),
     ]
     .into_iter()
     .flatten()
     .collect()
+}
+
+/// The headline mentions acks=0 only if nothing worse happened.
+fn unconfirmed(text: &Text, verdict: &Verdict) -> Option<String> {
+    (verdict.unavailable.is_some() && verdict.records.iter().any(promised_nothing))
+        .then(|| say!(text, NoPromise))
 }
 
 fn early_ack(text: &Text, result: &RunResult) -> Option<String> {

@@ -182,6 +182,11 @@ impl Session {
         self.edit(None);
         if self.errors.is_empty() {
             let text = self.text_for(&scenario, Some((&name, &value)));
+            // With fewer brokers, for example, some steps are no longer valid.
+            if parse(&text).is_err() {
+                self.take_text(text);
+                return self.run_valid_lines();
+            }
             let before = self.result.clone();
             self.take_scenario(scenario, text);
             self.no_effect = Toggle::from_name(&name)

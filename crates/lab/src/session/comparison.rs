@@ -268,6 +268,7 @@ impl Session {
                 self.error = Some(CommandError::Setting { name, value, error });
                 return;
             }
+            let name = names::find(&name).map_or(name, |setting| setting.name.to_owned());
             match next.iter_mut().find(|(of, _)| *of == name) {
                 Some(entry) => entry.1 = value,
                 None => next.push((name, value)),

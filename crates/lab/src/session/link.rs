@@ -201,9 +201,13 @@ impl Session {
         self.opened = None;
         self.open(text.as_str().into());
         if !self.errors.is_empty() {
-            self.run(Arc::new(without_invalid_lines(self.text.to_string())));
+            self.run_valid_lines();
             self.focus_on_outcome();
         }
+    }
+
+    pub(super) fn run_valid_lines(&mut self) {
+        self.run(Arc::new(without_invalid_lines(self.text.to_string())));
     }
 
     /// The B of a link; without one there is none.

@@ -62,7 +62,10 @@ fn every_flip_in_the_library_changes_the_verdict_or_says_why_not() {
             for flipped in flips(&session, toggle) {
                 let after = headline(&text, &flipped.result().verdict);
                 assert!(
-                    before != after || flipped.no_effect().is_some(),
+                    before != after
+                        || setting_effects(&text, session.result())
+                            != setting_effects(&text, flipped.result())
+                        || flipped.no_effect().is_some(),
                     "{} {toggle:?}",
                     entry.id
                 );
@@ -178,6 +181,18 @@ fn a_comparison_opens_at_its_first_difference() {
             session.first_difference().unwrap().0.at()
         );
     }
+}
+
+#[test]
+fn a_setting_that_invalidates_a_step_is_reported() {
+    let mut session = open("at 0ms produce\nat 5ms kill 3\n");
+    session.apply(set("replication.factor", "2"));
+    assert_eq!(session.errors().len(), 1);
+    session.apply(set("replication.factor", "3"));
+    assert_eq!(
+        (session.errors().len(), session.scenario().steps.len()),
+        (0, 2)
+    );
 }
 
 #[test]
