@@ -7,7 +7,7 @@ use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::Run;
 use highwater_core::sim::verdict::{RecordVerdict, Unavailable, Verdict};
-use highwater_i18n::headline::{promised_nothing, record_names};
+use highwater_i18n::headline::{Worst, headline, promised_nothing, record_names};
 use highwater_i18n::{Key, Text, say};
 
 use crate::session::run_result::RunResult;
@@ -109,7 +109,8 @@ pub fn setting_effects(text: &Text, result: &RunResult) -> Vec<String> {
 
 /// The headline mentions acks=0 only if nothing worse happened.
 fn unconfirmed(text: &Text, verdict: &Verdict) -> Option<String> {
-    (verdict.unavailable.is_some() && verdict.records.iter().any(promised_nothing))
+    (verdict.records.iter().any(promised_nothing)
+        && headline(text, verdict).worst != Worst::NoPromise)
         .then(|| say!(text, NoPromise))
 }
 

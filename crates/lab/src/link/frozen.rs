@@ -47,6 +47,14 @@ pub const DEFAULTS: &[(&str, &str)] = &[
     ("fetch", "auto"),
     ("isr", "auto"),
     ("settle", "800ms"),
+    ("transaction.timeout.ms", "60000"),
+    (
+        "transaction.abort.timed.out.transaction.cleanup.interval.ms",
+        "10000",
+    ),
+    ("auto.offset.reset", "latest"),
+    ("consumer.validate.position", "on"),
+    ("consumer.request.timeout.ms", "30000"),
 ];
 
 /// The frozen defaults that differ from `model`: name, frozen value, the model's value.

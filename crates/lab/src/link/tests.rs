@@ -331,7 +331,7 @@ fn the_table_is_frozen() {
     });
     assert_eq!(
         (frozen::SCENARIO, sum),
-        ("acknowledged-by-one", 14519804628759814148)
+        ("acknowledged-by-one", 614991478049479914)
     );
 }
 

@@ -3,6 +3,9 @@
 use highwater_core::scenario::value::When;
 use highwater_core::scenario::{names, time};
 
+/// Two ways to set the replicas. A script may use only one of them.
+const REPLICAS: [&str; 2] = ["replicas", "replication.factor"];
+
 /// `text` with the setting written into its `set` line, or into a new one before the first step. Works on a text with
 /// mistakes too.
 pub fn with_setting(text: &str, name: &str, value: &str) -> String {
@@ -10,7 +13,12 @@ pub fn with_setting(text: &str, name: &str, value: &str) -> String {
     let names_it = |word: &str| {
         word.split_once('=')
             .is_some_and(|(written, _)| match (setting, names::find(written)) {
-                (Some(wanted), Some(found)) => wanted.name == found.name,
+                (Some(wanted), Some(found)) => {
+                    wanted.name == found.name
+                        || [wanted, found]
+                            .iter()
+                            .all(|each| REPLICAS.contains(&each.name))
+                }
                 _ => written == name,
             })
     };
