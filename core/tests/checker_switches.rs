@@ -73,6 +73,7 @@ fn min_insync_replicas() {
 }
 
 #[test]
+#[ignore = "searches a large state space"]
 fn eligible_leader_replicas() {
     assert_switch(
         row("R7"),
@@ -103,6 +104,7 @@ fn idempotence() {
 }
 
 #[test]
+#[ignore = "searches a large state space"]
 fn hw_gated_by_min_isr() {
     assert_switch(
         row("R7"),
@@ -113,6 +115,7 @@ fn hw_gated_by_min_isr() {
 }
 
 #[test]
+#[ignore = "searches a large state space"]
 fn epoch_start_rule() {
     assert_switch(
         row("R18b"),
@@ -123,6 +126,7 @@ fn epoch_start_rule() {
 }
 
 #[test]
+#[ignore = "searches a large state space"]
 fn broker_epoch_check() {
     assert_switch(
         row("R19"),
@@ -154,6 +158,7 @@ fn epoch_recorded_at_election() {
 
 /// The fallback is what loses here: without it the property holds.
 #[test]
+#[ignore = "searches a large state space"]
 fn last_known_leader() {
     assert_switch(
         row("R8"),
@@ -174,6 +179,7 @@ fn truncation_to_the_high_watermark() {
 }
 
 #[test]
+#[ignore = "searches a large state space"]
 fn truncation_by_leader_epoch_alone() {
     assert_switch(
         row("R16"),
@@ -185,6 +191,7 @@ fn truncation_by_leader_epoch_alone() {
 
 /// The row is the largest one; two moves and three epochs are enough to see what fencing does.
 #[test]
+#[ignore = "searches a large state space"]
 fn epoch_fencing() {
     let question = Question {
         faults: Budget::NONE.with(Fault::Move, 2),

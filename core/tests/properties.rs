@@ -204,7 +204,7 @@ fn a_leader_that_is_also_the_last_known_one_keeps_leading_without_an_isr_in_4_0(
              start leader=1 epoch=2 partition-epoch=5 isr=1 last-known-elr=1
                broker 1 log=0:2,2:2 hw=4
              at 4.826s power-loss 1 keep=0
-             after 1.029s start 1"
+             after 8.7s start 1"
         )
     };
     broken_and_kept(Property::LeaderInIsr, &script("4.0"), &script("4.2"));

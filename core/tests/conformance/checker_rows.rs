@@ -22,10 +22,9 @@ pub fn check(text: &str, report: &mut Report) {
     let mut rows = Vec::new();
     for row in read {
         match row {
-            Ok(row) if cfg!(debug_assertions) && row.size > UNOPTIMISED => report.skips(
-                &row.id,
-                "large: `cargo xtask test` and `cargo xtask test --cases` search it, optimised",
-            ),
+            Ok(row) if cfg!(debug_assertions) && row.size > UNOPTIMISED => {
+                report.skips(&row.id, "large: `cargo xtask test --full` searches it")
+            }
             Ok(row) => rows.push(row),
             Err((id, why)) => report.fails(&id, why),
         }

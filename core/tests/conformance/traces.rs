@@ -2,6 +2,7 @@
 //!
 //! Set `ONLY` to a part of a name to replay only such recordings.
 
+use highwater_core::kafka::ids::Millis;
 use std::path::{Path, PathBuf};
 
 use highwater_core::check::Guard;
@@ -56,6 +57,19 @@ pub fn files(folder: &Path) -> Result<Vec<PathBuf>, String> {
     Ok(files)
 }
 
+/// The timer phase of a committed recording. It is fixed, so that refitting cannot hide a change in the model.
+fn pinned_phase(file: &Path) -> Option<Millis> {
+    let name = file.file_stem()?.to_str()?;
+    let mut rows = include_str!("tick-phases.txt")
+        .lines()
+        .filter_map(|row| row.split_once(' '));
+    let phase = rows
+        .find(|(id, _)| *id == name)
+        .map_or(0, |(_, phase)| phase.parse().unwrap());
+    file.starts_with(concat!(env!("CARGO_MANIFEST_DIR"), "/cases"))
+        .then_some(Millis(phase))
+}
+
 /// How many values were compared, or what is different first.
 fn of_file(file: &Path, report: &mut Report) -> Result<usize, String> {
     let text = std::fs::read_to_string(file).map_err(|error| error.to_string())?;
@@ -64,10 +78,10 @@ fn of_file(file: &Path, report: &mut Report) -> Result<usize, String> {
         format!("cannot be read: {}", told.join("; "))
     })?;
     report.kafka(&recording.kafka);
-    let (phase, comparisons) = replay_best(&recording);
+    let phase = pinned_phase(file).unwrap_or_else(|| replay_best(&recording).0);
     let mut guard = Guard::default();
     let mut look = |state: &Simulation, events: &[Event]| guard.look(state, events);
-    replay_observed(&recording, phase, &mut look, |_, _, _| ());
+    let comparisons = replay_observed(&recording, phase, &mut look, |_, _, _| ());
     guard.findings()?;
     let mut wrong = comparisons.iter().filter(|c| !c.differences.is_empty());
     let Some(first) = wrong.next() else {
@@ -79,9 +93,10 @@ fn of_file(file: &Path, report: &mut Report) -> Result<usize, String> {
         .map(|d| format!("{}: recorded {}, model {}", d.name, d.recorded, d.model))
         .collect();
     Err(format!(
-        "step {:?} at {} ms and {more} more: {}",
+        "step {:?} at {} ms and {more} more (best timer phase {}): {}",
         first.step,
         first.at,
+        replay_best(&recording).0,
         told.join("; ")
     ))
 }

@@ -40,7 +40,8 @@ pub fn check(text: &str, report: &mut Report) {
     for case in &cases {
         let id = case["id"].as_str().unwrap_or("a case without id");
         match &case["sim"]["run"] {
-            Value::Null if case["sim"].is_null() => report.skips(id, "no script: it is explained"),
+            // A case that is only prose is not a test.
+            Value::Null if case["sim"].is_null() => {}
             Value::String(kind) if kind == "special" => {
                 report.skips(id, "no run: a script that reads files or judges states")
             }

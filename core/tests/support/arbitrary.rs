@@ -346,7 +346,16 @@ impl Choices<'_> {
                     keep: self.maybe(|c| Offset(c.below(longest + 1))),
                 }
             }
-            14 => Action::Isolate(broker),
+            14 => match self.below(8) {
+                0 => Action::Freeze(broker),
+                1 => Action::Thaw(broker),
+                2 => Action::Wipe(broker),
+                3 => Action::Blackhole(broker),
+                4 => Action::Reassign(vec![broker]),
+                5 => Action::CancelReassignment,
+                6 => Action::Retention(Offset(self.below(1_000))),
+                _ => Action::Isolate(broker),
+            },
             15 => self
                 .one_of(&[Action::Heal(broker), Action::HealAll].each_ref())
                 .clone(),

@@ -1,0 +1,11 @@
+//! Brokers, controller and verdicts: release boundaries, defaults, incidents and reported situations.
+//!
+//! The header of each file in `scripts/` gives Kafka's outcome and its source.
+#![allow(clippy::unwrap_used)] // A test that fails may panic.
+
+mod configs;
+mod incidents;
+mod releases;
+mod reports;
+mod support;
+mod verdicts;

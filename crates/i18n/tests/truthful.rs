@@ -1,0 +1,106 @@
+//! Verdicts, captions and warnings in situations where a generic sentence would be false.
+
+use highwater_core::scenario::parse;
+use highwater_core::sim::{run, verdict};
+use highwater_i18n::headline::{Worst, headline};
+use highwater_i18n::transcript::{Detail, transcript, verdict_text};
+use highwater_i18n::warnings::{Severity, warnings};
+use highwater_i18n::{Text, every_language};
+
+/// Checks everything that is said about one of the core's test scripts.
+fn assert_says(name: &str, present: &[&str], absent: &[&str]) {
+    let path = format!(
+        "{}/../../core/tests/engine/scripts/{name}.hw",
+        env!("CARGO_MANIFEST_DIR")
+    );
+    let run = run(&parse(&std::fs::read_to_string(path).expect("a file")).expect("a script"));
+    let text = Text::english();
+    let mut said = transcript(&text, &run, Detail::Plain) + &verdict_text(&text, &verdict(&run));
+    said.extend(
+        warnings(&text, &run)
+            .into_iter()
+            .map(|warning| warning.text),
+    );
+    for words in present {
+        assert!(said.contains(words), "no {words:?} in:\n{said}");
+    }
+    for words in absent {
+        assert!(!said.contains(words), "{words:?} in:\n{said}");
+    }
+}
+
+#[test]
+fn elections_give_their_real_reason() {
+    assert_says(
+        "two-sites",
+        &["That broker is down", "recomputes the HW"],
+        &[],
+    );
+    assert_says(
+        "reorder-on-failover",
+        &["chosen broker", "out of order: m2"],
+        &["first available", "survived"],
+    );
+    assert_says(
+        "all-disks-replaced",
+        &["unclean election"],
+        &["election is on"],
+    );
+}
+
+#[test]
+fn zookeeper_clusters_have_no_fencing() {
+    assert_says(
+        "roll-too-fast",
+        &["ZooKeeper session", "no records to remove", "Kafka 2.4"],
+        &["fence", "heartbeat", "has diverged", "discards"],
+    );
+    assert_says(
+        "zookeeper-restart",
+        &["NodeExistsException", "exits"],
+        &["DUPLICATE"],
+    );
+}
+
+#[test]
+fn a_timeout_is_not_a_rejection() {
+    assert_says(
+        "slow-leader-disk",
+        &["failed with"],
+        &["rejected", "FENCED_LEADER_EPOCH"],
+    );
+}
+
+#[test]
+fn lost_initial_records_are_reported() {
+    assert_says(
+        "exit-on-truncation-1-0",
+        &["lost: offsets 5–7"],
+        &["Nothing was sent"],
+    );
+}
+
+#[test]
+fn warnings_name_the_exception_the_release_and_the_default() {
+    assert_says(
+        "idempotence-with-acks-1",
+        &["ConfigException", "requires acks=all"],
+        &[],
+    );
+    assert_says("follower-read-before-2-4", &["needs 2.4 or later"], &[]);
+    assert_says("lag-time-default", &["replica.lag.time.max.ms=10000"], &[]);
+}
+
+#[test]
+fn a_cut_off_run_is_incomplete_in_every_language() {
+    let run = run(&parse("at 0 produce\nat 3h produce").expect("a script"));
+    for text in every_language() {
+        let headline = headline(&text, &verdict(&run));
+        assert_eq!(headline.worst, Worst::Incomplete);
+        let warning = &warnings(&text, &run)[0];
+        assert_eq!(
+            (warning.severity, &warning.text),
+            (Severity::Warning, &headline.line)
+        );
+    }
+}
