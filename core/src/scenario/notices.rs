@@ -4,7 +4,7 @@
 
 use super::convert::form_of;
 use super::names;
-use super::value::{Action, ConfigChange, ElectionKind, Scenario};
+use super::value::{Action, ConfigChange, ElectionKind, Scenario, Step};
 use crate::kafka::ids::Millis;
 use crate::kafka::release::Feature;
 use crate::kafka::settings::{Acks, Defaults, Isolation, ProducerMetadata, Settings};
@@ -175,12 +175,19 @@ pub fn missing_features(scenario: &Scenario) -> Vec<MissingFeature> {
     let of_settings = of_settings
         .into_iter()
         .filter_map(|(missing, name, feature)| missing.then_some(MissingFeature { name, feature }));
+    let validates =
+        |step: &Step| matches!(step.action, Action::RestartConsumer { epoch: Some(_), .. });
+    let of_consumer = (!rules.consumer_validates_position && scenario.steps.iter().any(validates))
+        .then_some(MissingFeature {
+            name: "restart-consumer epoch=",
+            feature: Feature::PositionValidation,
+        });
     let of_steps = scenario
         .steps
         .iter()
         .filter_map(|step| missing_for(&step.action, settings, unclean));
     let mut found = Vec::new();
-    for missing in of_settings.chain(of_steps) {
+    for missing in of_settings.chain(of_consumer).chain(of_steps) {
         if !found.contains(&missing) && !settings.release().has(missing.feature) {
             found.push(missing);
         }

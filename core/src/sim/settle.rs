@@ -37,6 +37,11 @@ pub fn rest(simulation: &Simulation, recorder: &Recorder) -> Rest {
         return Rest::Until(producer.deadline.plus(Millis(1)));
     }
     let limit = progress.done_at.max(producer.completed_at).plus(TAIL_LIMIT);
+    // A starting broker either registers or gives up.
+    let starting = |broker: &Broker| broker.process == Process::Registering;
+    if simulation.now < limit && simulation.cluster.brokers.iter().any(starting) {
+        return Rest::Until(limit);
+    }
     let last = recorder.last_significant.max(progress.done_at);
     let settings = &simulation.cluster.settings;
     let polls = settings
@@ -148,7 +153,8 @@ fn leader_is_due(simulation: &Simulation, leader: &Broker) -> bool {
             .is_cut(Node::Broker(leader.id), Node::Controller);
     let held = simulation.network.holds_alter_partition(leader.id);
     let pending = state.pending.as_ref().is_some_and(|p| !p.stuck) && reaches && !held;
-    let behind = reaches && !held && lags(state, leader);
+    let behind =
+        reaches && !held && (lags(state, leader) || drops_idle_follower(simulation, state, leader));
     let consumer = &simulation.cluster.consumer;
     let unread = match consumer.state {
         PositionState::Valid => {
@@ -159,6 +165,17 @@ fn leader_is_due(simulation: &Simulation, leader: &Broker) -> bool {
         PositionState::Failed => false,
     };
     pending || behind || unread || !state.parked.is_empty()
+}
+
+/// Whether an ISR member that cannot fetch will be removed although it has every record, as before Kafka 2.1.
+fn drops_idle_follower(simulation: &Simulation, state: &Leader, leader: &Broker) -> bool {
+    let network = &simulation.network;
+    let silent = |member| {
+        network.gates.get(&member).is_some_and(|gate| gate.held)
+            || network.is_cut(Node::Broker(member), Node::Broker(leader.id))
+    };
+    !simulation.cluster.settings.rules.idle_follower_stays
+        && state.committed_isr.without(leader.id).iter().any(silent)
 }
 
 /// Whether an ISR member is behind: it will catch up or be removed.

@@ -259,7 +259,10 @@ impl<'a> Look<'a> {
     fn visible(&self) -> Wait {
         let cluster = self.state.cluster();
         let settings = &cluster.settings;
-        let reads_from = settings.consumer_reads_from.and_then(|b| cluster.broker(b));
+        let reads_from = settings
+            .consumer_reads_from
+            .filter(|_| settings.rules.follower_reads)
+            .and_then(|b| cluster.broker(b));
         let broker = reads_from.or(self.leader().map(|(broker, _)| broker));
         let Some(broker) = broker else {
             return self.committed();

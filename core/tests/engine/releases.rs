@@ -1,7 +1,7 @@
 //! Every row of the release table, on both sides of its boundary.
 
 use crate::support::*;
-use highwater_core::check::random;
+
 use highwater_core::kafka::release::{Feature, Release, Version};
 use highwater_core::scenario::{Scenario, names};
 use highwater_core::sim::{self, json};
@@ -50,15 +50,20 @@ fn each_feature_arrives_in_its_release() {
 
 #[test]
 fn every_rule_switch_changes_some_run() {
-    let events = |scenario: &Scenario| sim::run_watched(scenario, 20_000, &mut |_, _| {}).events;
+    let events = |scenario: &Scenario| {
+        let run = sim::run_watched(scenario, 20_000, &mut |_, _| {});
+        (run.events, run.messages)
+    };
     let mut unread: Vec<_> = names::ALL
         .iter()
         .filter(|s| s.name.starts_with("rule."))
         .collect();
     let written = boundaries()
         .into_iter()
-        .map(|[_, _, after, _, script]| on_release(script, after));
-    for scenario in written.chain((0..300).map(random::scenario)) {
+        .flat_map(|[_, before, after, _, script]| {
+            [before, after].map(|release| on_release(script, release))
+        });
+    for scenario in written {
         let usual = events(&scenario);
         unread.retain(|rule| {
             ["0", "on", "off", "kip-101", "kraft"].iter().all(|value| {

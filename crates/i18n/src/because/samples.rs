@@ -9,7 +9,7 @@ use cluster::{clients, controller, roles};
 use highwater_core::kafka::cause::{Cause, Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::{
-    Event, EventKind, HwHold, IsrChange, LinkState, Loss, Outcome, Stale, Stop,
+    Event, EventKind, HwHold, Incident, IsrChange, LinkState, Loss, Outcome, Stale, Stop,
 };
 use highwater_core::kafka::ids::{
     BrokerId, BrokerSet, EventId, LeaderEpoch, MessageId, Millis, Offset, PartitionEpoch, SendId,
@@ -155,6 +155,10 @@ fn outside() -> Vec<EventKind> {
         started(true, 0),
         started(false, 1),
         started(false, 2),
+        EventKind::Incident {
+            broker: BrokerId(1),
+            what: Incident::LogStartMoved(Offset(2)),
+        },
         EventKind::BrokerExited {
             broker: B1,
             leo: Offset(3),
