@@ -78,6 +78,8 @@ impl Ord for Entry {
 #[derive(Clone, Debug, Default)]
 pub struct Agenda {
     entries: BinaryHeap<Entry>,
+    /// Kept apart, so that each message does not sift through hundreds of distant timeouts.
+    timers: BinaryHeap<Entry>,
     sequence: u64,
 }
 
@@ -91,18 +93,24 @@ impl Agenda {
             Due::Coordinator(_) => (3, Node::Producer),
         };
         let key = Reverse((at, rank(kind, receiver), self.sequence));
-        self.entries.push(Entry { key, due });
+        match due {
+            Due::Timer { .. } => self.timers.push(Entry { key, due }),
+            _ => self.entries.push(Entry { key, due }),
+        }
         self.sequence += 1;
     }
 
     /// How much is on it.
     pub fn len(&self) -> u32 {
-        u32::try_from(self.entries.len()).unwrap_or(u32::MAX)
+        u32::try_from(self.entries.len() + self.timers.len()).unwrap_or(u32::MAX)
     }
 
     /// When the next thing is due.
     pub fn next_at(&self) -> Option<Millis> {
-        self.entries.peek().map(|entry| entry.key.0.0)
+        self.entries
+            .peek()
+            .max(self.timers.peek())
+            .map(|entry| entry.key.0.0)
     }
 
     /// Takes a message that has not arrived yet off the agenda.
@@ -118,7 +126,12 @@ impl Agenda {
 
     /// Takes the next thing.
     pub fn take(&mut self) -> Option<(Millis, Due)> {
-        self.entries.pop().map(|entry| (entry.key.0.0, entry.due))
+        let next = if self.timers.peek() > self.entries.peek() {
+            self.timers.pop()
+        } else {
+            self.entries.pop()
+        };
+        next.map(|entry| (entry.key.0.0, entry.due))
     }
 }
 
