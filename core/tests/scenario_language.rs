@@ -8,7 +8,6 @@ mod support;
 use std::collections::BTreeSet;
 
 use highwater_core::scenario::normalize;
-use highwater_core::scenario::normalize;
 use highwater_core::scenario::{
     Scenario, check, from_json, names, parse, parse_bytes, parse_with_lines, print, print_step,
     to_json,
