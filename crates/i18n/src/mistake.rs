@@ -208,7 +208,7 @@ mod tests {
         assert_eq!(
             said,
             [
-                "Line 1, column 8: found `kil`, expected an action such as produce, kill or pause-fetch. Write `kill`?"
+                "Line 1, column 8: found `kil`, expected an action such as produce, kill or pause-fetch. Did you mean `kill`?"
             ]
         );
     }
