@@ -168,6 +168,7 @@
   root.toggleAttribute("data-embed", embedded);
   setTheme(embedded ? query.get("theme") : stored("theme"));
   if (embedded && parent !== window) connectHost();
+  if (page.startsWith("lessons/") && document.adoptedStyleSheets) showStaticStep();
   if (page === "embed") {
     root.lang = language();
     const widgetOnly = /^(show|controls|start|end|question|caption|theme|autoplay|height|load)(=|$)/;

@@ -52,7 +52,7 @@ test("a newcomer starts the course, leaves and continues", async ({ page }) => {
   await page.getByRole("link", { name: /^Start:/ }).click();
   await page.waitForURL(/first-ten-minutes/);
   await ready(page);
-  await expect(cluster(page)).not.toContainText(/HW|LEO|ISR|epoch/);
+  await expect(cluster(page)).not.toContainText(/HW|LEO|ISR|epoch/, { useInnerText: true });
   await button(page, "offset").click();
   await expect(page.getByRole("tooltip")).toBeInViewport();
   await page.getByRole("link", { name: /^Step 6 / }).click();

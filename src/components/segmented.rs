@@ -1,11 +1,13 @@
 //! A group of radio buttons drawn as one bar.
 
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::cell::Cell;
 
 use leptos::prelude::*;
 
-/// Radio groups need distinct names, and a page can hold several copies of a component.
-static NEXT_GROUP: AtomicUsize = AtomicUsize::new(0);
+thread_local! {
+    /// Radio groups need distinct names. Counting per thread keeps static pages reproducible.
+    static NEXT_GROUP: Cell<usize> = const { Cell::new(0) };
+}
 
 /// Lets the user choose one of a few values.
 #[component]
@@ -19,7 +21,7 @@ pub fn Segmented<T: Clone + std::hash::Hash + Eq + Send + Sync + 'static>(
     /// Receives the user's choice.
     on_change: Callback<T>,
 ) -> impl IntoView {
-    let group = NEXT_GROUP.fetch_add(1, Ordering::Relaxed);
+    let group = NEXT_GROUP.replace(NEXT_GROUP.get() + 1);
     let option = move |(option, label): (T, String)| {
         let chosen = option.clone();
         view! {

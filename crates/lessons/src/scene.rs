@@ -1,5 +1,7 @@
 //! The part of a run that a lesson step plays.
 
+use std::sync::LazyLock;
+
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::parse;
 use highwater_core::sim::Instant;
@@ -92,7 +94,9 @@ impl Scene {
 
     /// The whole first run, for the reader to change.
     pub fn sandbox(&self) -> Session {
-        let mut session = Session::default();
+        // A new session runs the default scenario, and the build makes hundreds of them.
+        static NEW: LazyLock<Session> = LazyLock::new(Session::default);
+        let mut session = NEW.clone();
         session.apply(Command::OpenText(
             self.scripts.first().cloned().unwrap_or_default(),
         ));

@@ -1,6 +1,8 @@
 //! Writes `lessons/`: the index, every lesson and challenge, and the lessons' pictures.
 
+use std::panic::resume_unwind;
 use std::path::Path;
+use std::thread;
 
 use anyhow::{Context, Result};
 use highwater::pages::course::{CONTENT_ID, CoursePage};
@@ -22,26 +24,40 @@ pub fn write(site: &Site) -> Result<()> {
             .inspect_err(|error| eprintln!("warning: {error}"))
             .ok()
     });
-    for text in Locale::ALL.map(site::text) {
-        for content in course.pages(text) {
-            let mut page = metadata(&content, text);
-            if let Route::Lesson(slug) = &page.route
-                && let Some(lesson) = course.lesson(slug)
-            {
-                page.preview =
-                    Some(write_pictures(site, lesson, text, rasterizer.as_ref())?.to_owned());
-            }
-            // Neither sequence may appear inside a <script> element.
-            let json = serde_json::to_string(&content)?
-                .replace("</", r"<\/")
-                .replace("<!", r"<\u0021");
-            site.write_page(page, || {
-                view! {
-                    <CoursePage page=content />
-                    <script type="application/json" id=CONTENT_ID inner_html=json></script>
-                }
-            })?;
+    let (course, rasterizer) = (&course, rasterizer.as_ref());
+    thread::scope(|scope| {
+        let threads = Locale::ALL.map(|locale| {
+            scope.spawn(move || write_language(site, course, site::text(locale), rasterizer))
+        });
+        threads
+            .into_iter()
+            .try_for_each(|thread| thread.join().unwrap_or_else(|panic| resume_unwind(panic)))
+    })
+}
+
+fn write_language(
+    site: &Site,
+    course: &Course,
+    text: &Text,
+    rasterizer: Option<&Rasterizer>,
+) -> Result<()> {
+    for content in course.pages(text) {
+        let mut page = metadata(&content, text);
+        if let Route::Lesson(slug) = &page.route
+            && let Some(lesson) = course.lesson(slug)
+        {
+            page.preview = Some(write_pictures(site, lesson, text, rasterizer)?.to_owned());
         }
+        // Neither sequence may appear inside a <script> element.
+        let json = serde_json::to_string(&content)?
+            .replace("</", r"<\/")
+            .replace("<!", r"<\u0021");
+        site.write_page(page, || {
+            view! {
+                <CoursePage page=content />
+                <script type="application/json" id=CONTENT_ID inner_html=json></script>
+            }
+        })?;
     }
     Ok(())
 }
