@@ -53,5 +53,7 @@ pub fn all() -> Vec<Value> {
         let text = std::fs::read_to_string(path).expect("a recording");
         serde_json::from_str(&text).expect("a recording in JSON")
     };
-    files.iter().map(read).collect()
+    // Only raw recordings have a partition history.
+    let is_raw = |recording: &Value| recording["script"].is_null();
+    files.iter().map(read).filter(is_raw).collect()
 }
