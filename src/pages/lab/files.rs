@@ -1,5 +1,6 @@
 //! Opens chosen, dropped and pasted content, and saves the script.
 
+use highwater_core::scenario::normalize;
 use highwater_i18n::say;
 use highwater_lab::open_file::{self, MAX_FILE_BYTES, OpenError};
 use highwater_lab::session::{Command, query};
@@ -14,6 +15,7 @@ use super::state::{Page, Tab, use_page};
 use crate::browser::download;
 use crate::browser::observe::on_window;
 use crate::i18n::use_text;
+use crate::import_handover;
 
 pub fn accept_drop_and_paste(page: Page) {
     on_window(ev::dragover, |event| {
@@ -25,12 +27,18 @@ pub fn accept_drop_and_paste(page: Page) {
         }
     });
     on_window(ev::drop, move |event| {
+        if offer_import(page, &event, event.data_transfer()) {
+            return;
+        }
         if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
             event.prevent_default();
             open(page, file);
         }
     });
     on_window(ev::paste, move |event| {
+        if offer_import(page, &event, event.clipboard_data()) {
+            return;
+        }
         let Some(data) = event.clipboard_data().filter(|_| !is_typing(&event)) else {
             return;
         };
@@ -47,6 +55,19 @@ pub fn accept_drop_and_paste(page: Page) {
             );
         }
     });
+}
+
+/// Sends Kafka tool output to "My cluster", even if it was aimed at the script editor.
+fn offer_import(page: Page, event: &web_sys::Event, data: Option<web_sys::DataTransfer>) -> bool {
+    let text = data
+        .and_then(|data| data.get_data("text/plain").ok())
+        .unwrap_or_default();
+    let is_input = event_target::<web_sys::Node>(event).node_name() == "INPUT";
+    let accepted = !is_input && import_handover::offer(&text, page.text().locale());
+    if accepted {
+        event.prevent_default();
+    }
+    accepted
 }
 
 fn open(page: Page, file: web_sys::File) {
@@ -66,6 +87,9 @@ fn open(page: Page, file: web_sys::File) {
 }
 
 fn apply(page: Page, name: &str, content: &[u8], opened: Result<Command, OpenError>) {
+    if import_handover::offer(&normalize::decode(content), page.text().locale()) {
+        return;
+    }
     page.modal.set(None);
     match opened {
         Ok(command) => page.lab.dispatch(command),
