@@ -138,6 +138,12 @@ impl Expansion<'_> {
             Act::ChangeIsr(other)
         };
         let record = self.world.controller_view(effect.second).record;
+        if record.epoch() >= self.world.bounds.epochs {
+            self.hit.epochs = true;
+            return;
+        }
+        // Before 3.6 a shrink starts a new leader epoch, which the leader has yet to learn from metadata.
+        let keeps_epoch = record.epoch() == self.world.view(broker).epoch;
         let after = self.add(place, act);
         after.controller = effect.second;
         if !after.push(record) {
@@ -145,7 +151,7 @@ impl Expansion<'_> {
             self.found.take_back();
             return;
         }
-        if !lost {
+        if !lost && keeps_epoch {
             after.positions[usize::from(place)] = after.newest();
         }
         self.replica(place, effect);

@@ -7,18 +7,17 @@ use crate::query::Query;
 /// Every combination of the applicable changes, smallest first. An upgrade of Kafka is the last resort.
 pub fn candidates(settings: &Settings) -> Vec<Query> {
     let elr = ("eligible.leader.replicas", "on");
+    let min_isr = ("min.insync.replicas", "2");
+    let third_replica = ("replication.factor", "3");
     let changes = [
         (settings.acks != Acks::All, ("acks", "all")),
-        (
-            settings.min_insync_replicas < 2,
-            ("min.insync.replicas", "2"),
-        ),
+        (settings.min_insync_replicas < 2, min_isr),
         (
             settings.unclean_leader_election,
             ("unclean.leader.election.enable", "false"),
         ),
         (settings.rules.elr_available && !settings.elr, elr),
-        (settings.replicas.len() < 3, ("replication.factor", "3")),
+        (settings.replicas.len() < 3, third_replica),
     ];
     let mut subsets = vec![Vec::new()];
     for (_, change) in changes.into_iter().filter(|(applies, _)| *applies) {
@@ -28,6 +27,12 @@ pub fn candidates(settings: &Settings) -> Vec<Query> {
             .collect();
         subsets.extend(extended);
     }
+    // Without a third replica, min.insync.replicas=2 would stop writes at every restart.
+    subsets.retain(|subset| {
+        settings.replicas.len() >= 3
+            || !subset.contains(&min_isr)
+            || subset.contains(&third_replica)
+    });
     subsets.sort_by_key(Vec::len);
     let mut candidates: Vec<Query> = subsets[1..].iter().cloned().map(Query::from_iter).collect();
     if !settings.rules.elr_available {

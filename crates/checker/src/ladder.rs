@@ -99,9 +99,13 @@ impl Ladder {
         if settings.acks == Acks::None {
             return Search::decided(unacknowledged::send_during(failure, &settings));
         }
-        settings.rules.unclean_election_config |=
-            settings.rules.controller == ControllerKind::ZooKeeper;
-        settings.rules.controller = ControllerKind::KRaft;
+        if settings.rules.controller == ControllerKind::ZooKeeper {
+            // Keep ZooKeeper's behaviour where the KRaft controller of the same release differs.
+            settings.rules.controller = ControllerKind::KRaft;
+            settings.rules.unclean_election_config = true;
+        }
+        // Before 3.6 each ISR shrink would use up an epoch of the bounds and multiply the states.
+        settings.rules.leader_epoch_bump_on_isr_shrink = false;
         let is_large = settings.replicas.len() > 3;
         let question = Question {
             faults: failure.budget(),

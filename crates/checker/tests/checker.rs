@@ -55,7 +55,16 @@ fn each_weak_setting_fails_on_its_rung_and_gets_its_fix() {
             "...xx",
             "eligible.leader.replicas=on",
         ),
-        ("rf=2&min.isr=1", "...xx", "min.insync.replicas=2"),
+        (
+            "rf=2&min.isr=1&unclean=true",
+            "xxxxx",
+            "unclean.leader.election.enable=false",
+        ),
+        (
+            "version=3.5",
+            "...xx",
+            "kafka.version=4.1, eligible.leader.replicas=on",
+        ),
         (
             "rf=1&min.isr=1",
             "...xx",
@@ -102,6 +111,21 @@ fn search(parameters: &str, max_states: u64) -> Outcome {
         .last()
         .and_then(|report| report.outcome)
         .expect("an outcome")
+}
+
+#[test]
+fn a_leader_keeps_working_after_its_shrink_starts_a_new_epoch() {
+    let outcome = search("version=3.5&faults=power=1&epochs=6", u64::MAX);
+    assert!(
+        matches!(
+            outcome,
+            Outcome::Violated {
+                script: Some(_),
+                ..
+            }
+        ),
+        "{outcome:?}"
+    );
 }
 
 #[test]
