@@ -167,11 +167,14 @@ fn assess(finding: &mut Finding, simulator: &mut Simulator) {
                 .isr
                 .iter()
                 .map(|&broker| (broker, simulator.run(finding, Outage::Crash, &[broker])));
-            finding.weakest = crashes
-                .filter(|(_, effect)| *effect <= Effect::BelowMinIsr)
-                .min_by_key(|(_, effect)| *effect);
-            match finding.weakest {
-                Some(_) => Status::OneFailureAway,
+            let harmful =
+                crashes.filter(|(_, effect)| effect.is_risk() && *effect != Effect::LosesLatest);
+            match harmful.min_by_key(|(_, effect)| *effect) {
+                Some((_, Effect::NotSimulated)) => Status::NotSimulated,
+                Some(weakest) => {
+                    finding.weakest = Some(weakest);
+                    Status::OneFailureAway
+                }
                 None if partition.isr.len() < partition.replicas.len() => Status::UnderReplicated,
                 None => Status::Healthy,
             }

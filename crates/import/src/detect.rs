@@ -38,8 +38,10 @@ pub fn looks_like_kafka_text(text: &str) -> bool {
         .map(str::trim)
         .filter(|line| !line.is_empty() && !line.starts_with('#'))
         .collect();
-    if sample.contains("\"steps\"")
-        || sample.contains("<svg")
+    // JSON scenarios, recordings and exported pictures.
+    if ["\"steps\"", "<svg", "\0"]
+        .iter()
+        .any(|mark| sample.contains(mark))
         || lines.iter().any(|line| is_script_or_link(line))
     {
         return false;

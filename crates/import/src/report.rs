@@ -139,6 +139,9 @@ impl Report {
         for (index, finding) in self.findings.iter().enumerate() {
             groups.entry(finding.status).or_default().push(index);
         }
+        for indexes in groups.values_mut() {
+            indexes.sort_by_key(|index| self.findings[*index].weakest.map(|(_, effect)| effect));
+        }
         groups.into_iter().collect()
     }
 

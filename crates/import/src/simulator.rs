@@ -36,7 +36,7 @@ impl Simulator {
         Simulator {
             settings: profiles
                 .iter()
-                .map(|profile| profile.query.settings().ok())
+                .map(|profile| profile.query.settings().ok().map(without_retries))
                 .collect(),
             effects: BTreeMap::new(),
         }
@@ -79,6 +79,15 @@ impl Simulator {
                     judge(&scenario, leader_fails)
                 })
             })
+    }
+}
+
+/// Retries change no effect, and retrying against an offline partition is most of a run's cost.
+fn without_retries(settings: Settings) -> Settings {
+    Settings {
+        retries: 0,
+        idempotence: false,
+        ..settings
     }
 }
 

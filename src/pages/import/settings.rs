@@ -75,6 +75,15 @@ fn Setting(
             }
         }
     };
+    // A partition that was read has its own replica list.
+    let is_fixed = move || {
+        row.read().name.ends_with("replication.factor")
+            && report
+                .get()
+                .findings
+                .iter()
+                .all(|finding| finding.at.is_some())
+    };
     let source = move || {
         let row = row.read();
         let origin = words::origin(text, &report.get(), &row.name, row.origin);
@@ -92,6 +101,7 @@ fn Setting(
                     class="field mono"
                     autocapitalize="off"
                     spellcheck="false"
+                    readonly=is_fixed
                     aria-invalid=move || error.read().is_some().to_string()
                     prop:value=move || row.read().value.clone()
                     on:change=change

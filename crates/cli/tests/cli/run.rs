@@ -185,7 +185,7 @@ fn wrong_json_is_refused_with_its_path() {
     assert!(
         said.contains("steps[0].broker: found `9`, expected a broker of the cluster: 1, 2 or 3")
     );
-    let name = file("broken.json", "{\"steps\": [,]}");
+    let name = file("broken.json", "{\"steps\": [:]}");
     let said = refused(&[&name]);
     assert!(
         said.contains("line 1, column 12: found nothing, expected JSON"),

@@ -122,11 +122,14 @@ pub fn id(text: &str) -> Option<u32> {
 /// A list of broker ids. A remark after it, such as `<-- stuck`, is ignored.
 pub fn ids(text: &str) -> Option<Vec<u32>> {
     let list = text.split(['#', '<', '←', '(']).next()?;
-    let words = list
-        .split(is_separator)
-        .take_while(|word| !word.starts_with("//"));
+    let is_remark = |word: &str| word.len() > 1 && !word.contains(|c: char| c.is_ascii_digit());
+    let mut words = list.split(is_separator).filter(|word| !word.is_empty());
+    let words = words
+        .next()
+        .into_iter()
+        .chain(words.take_while(|word| !is_remark(word)));
     let is_nothing = |word: &str| {
-        ["", "none", "null", "n/a", "-1", "-"]
+        ["none", "null", "n/a", "-1", "-"]
             .iter()
             .any(|none| word.eq_ignore_ascii_case(none))
     };

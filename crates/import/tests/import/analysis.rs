@@ -16,6 +16,13 @@ fn status_and_the_effect_of_losing_broker_7() {
     );
     let cases = [
         (
+            "7 Replicas: 7,0,9 Isr: 7,0",
+            min_2,
+            Status::OneFailureAway,
+            BelowMinIsr,
+            BelowMinIsr,
+        ),
+        (
             "7 Replicas: 7,0,9 Isr: 7,0,9",
             min_2,
             Status::Healthy,

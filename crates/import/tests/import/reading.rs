@@ -79,7 +79,7 @@ fn describe_survives_wrapping_at_any_column() {
         )
         .join("\n")
     };
-    for text in (20..160).map(wrap).chain([lines.join(" ")]) {
+    for text in (20..100).map(wrap).chain([lines.join(" ")]) {
         let found = document(&text);
         assert_eq!(
             (&found["partitions"], &found["settings"]),

@@ -16,7 +16,7 @@ pub enum Node {
         line: usize,
     },
     /// A `|` or `>` scalar, which often holds a whole config file.
-    Block(std::ops::Range<usize>),
+    Block(std::ops::RangeInclusive<usize>),
     List(Vec<Node>),
     Map(Vec<(String, Node)>),
 }
@@ -78,8 +78,8 @@ impl<'a> Builder<'a> {
         }
         Some(match event {
             Event::StreamStart | Event::DocumentStart(_) => self.node(depth)?,
-            Event::Scalar(_, ScalarStyle::Literal | ScalarStyle::Folded, ..) => {
-                Node::Block(line..span.end.line().saturating_sub(1))
+            Event::Scalar(value, ScalarStyle::Literal | ScalarStyle::Folded, ..) => {
+                Node::Block(line + 1..=line + value.lines().count())
             }
             Event::Scalar(value, _, anchor, _) => {
                 if anchor > 0 && value.len() <= MAX_ALIASED_BYTES {
