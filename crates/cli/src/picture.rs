@@ -73,6 +73,7 @@ impl Args {
             page: link.split_once('?').map_or("", |(page, _)| page),
             hidden: widget.show.map(|shown| !shown),
             caption: &widget.caption,
+            cluster: widget.cluster,
         };
         Ok(Export::of(
             &session,
