@@ -1,0 +1,68 @@
+// Browser set-up and output for the benchmarks.
+import { chromium } from "@playwright/test";
+
+/** @typedef {import("@playwright/test").Page} Page */
+/** @typedef {{ mbit?: number, rtt?: number, cpu?: number, phone?: boolean }} Conditions */
+
+/**
+ * Runs a measurement in a new browser, so that every cache is cold.
+ * @template T
+ * @param {Conditions} conditions
+ * @param {(page: Page) => Promise<T>} measure
+ * @returns {Promise<T>}
+ */
+export async function withPage({ mbit, rtt = 0, cpu = 1, phone = false }, measure) {
+  const browser = await chromium.launch({ executablePath: process.env.HIGHWATER_CHROMIUM, args: ["--disable-gpu"] });
+  try {
+    const viewport = phone ? { width: 390, height: 844 } : { width: 1440, height: 900 };
+    const page = await browser.newPage({ baseURL: process.env.HIGHWATER_URL, viewport, locale: "en-GB" });
+    const devtools = await page.context().newCDPSession(page);
+    const throughput = mbit ? (mbit * 1e6) / 8 : -1;
+    await devtools.send("Network.enable");
+    await devtools.send("Network.emulateNetworkConditions", {
+      offline: false,
+      latency: rtt,
+      downloadThroughput: throughput,
+      uploadThroughput: throughput,
+    });
+    await devtools.send("Emulation.setCPUThrottlingRate", { rate: cpu });
+    return await measure(page);
+  } finally {
+    await browser.close();
+  }
+}
+
+/**
+ * The page's clock in the first frame that has this text.
+ * @param {Page} page
+ * @param {string} text
+ * @returns {Promise<number>}
+ */
+export async function timeOf(page, text) {
+  const time = await page.waitForFunction((text) => document.body?.textContent?.includes(text) && performance.now(), text);
+  return Number(await time.jsonValue());
+}
+
+/**
+ * The performance entries of one type so far.
+ * @param {Page} page
+ * @param {string} type
+ * @returns {Promise<{ startTime: number, duration: number, value: number }[]>}
+ */
+export function entries(page, type) {
+  return page.evaluate((type) => {
+    const observer = new PerformanceObserver(() => {});
+    observer.observe({ type, buffered: true });
+    return observer.takeRecords().map((entry) => entry.toJSON());
+  }, type);
+}
+
+/**
+ * Prints one sample for `cargo xtask bench`.
+ * @param {string} name
+ * @param {number} value
+ * @returns {void}
+ */
+export function report(name, value) {
+  console.log(`${name}: ${value}`);
+}

@@ -1,0 +1,82 @@
+// Loading, toggling and playing in the lab.
+import { readFile } from "node:fs/promises";
+import { report, timeOf, withPage } from "./harness.js";
+
+const LINK = "./?scenario=state-e&unclean.leader.election.enable=true&lang=en&v=1";
+const VERDICT = "acknowledged record";
+
+/** @returns {Promise<void>} */
+export function load() {
+  return withPage({ mbit: 9, rtt: 60 }, async (page) => {
+    await page.goto(LINK, { waitUntil: "commit" });
+    report("link to verdict (ms)", await timeOf(page, VERDICT));
+  });
+}
+
+/**
+ * The first toggle after loading, without a hover before it.
+ * @param {number} cpu
+ * @returns {Promise<void>}
+ */
+export function toggle(cpu) {
+  return withPage({ cpu }, async (page) => {
+    await page.goto(LINK);
+    await timeOf(page, VERDICT);
+    await page.waitForTimeout(1000);
+    const acks = page.getByRole("radio", { name: "1", exact: true, checked: false }).first();
+    const time = await acks.evaluate(async (/** @type {HTMLElement} */ radio) => {
+      const before = document.body.textContent;
+      const start = performance.now();
+      radio.focus();
+      radio.click();
+      await new Promise((painted) => requestAnimationFrame(() => setTimeout(painted)));
+      const end = performance.now();
+      if (document.body.textContent === before) throw new Error("the toggle changed nothing");
+      return end - start;
+    });
+    report(`toggle to paint, ${cpu}× CPU (ms)`, time);
+  });
+}
+
+/**
+ * Runs in the page: the 95th percentile of main-thread time per frame, from its first callback until after its paint.
+ * @param {HTMLInputElement} control The Play button or the slider.
+ * @returns {Promise<number>}
+ */
+function frameTime(control) {
+  const FRAMES = 240;
+  return new Promise((resolve) => {
+    /** @type {number[]} */
+    const times = [];
+    const frame = () => {
+      if (times.length >= FRAMES) return resolve(times.sort((a, b) => a - b)[Math.floor(FRAMES * 0.95)]);
+      requestAnimationFrame(frame);
+      const start = performance.now();
+      setTimeout(() => times.push(performance.now() - start));
+      if (control.type === "range") {
+        control.valueAsNumber = (Number(control.max) * times.length) / FRAMES;
+        control.dispatchEvent(new Event("input", { bubbles: true }));
+      }
+    };
+    requestAnimationFrame(frame);
+    if (control.type !== "range") control.click();
+  });
+}
+
+/** @returns {Promise<void>} */
+export function longRun() {
+  return withPage({}, async (page) => {
+    await page.goto(LINK);
+    await page.getByRole("tab", { name: "Script" }).click();
+    await page.getByRole("textbox", { name: "Script text" }).fill(await readFile("core/examples/long-run.hw", "utf8"));
+    await page.getByRole("heading", { name: "Ten thousand events" }).waitFor();
+    await page.getByRole("tab", { name: "Timelines" }).click();
+    report("playing, p95 frame (ms)", await page.getByRole("button", { name: "Play", exact: true }).evaluate(frameTime));
+    report("scrubbing, p95 frame (ms)", await page.getByRole("slider").evaluate(frameTime));
+    const bytes = await page.locator("script[data-js]").evaluate(async (script) => {
+      const glue = await import(new URL(script.dataset.js ?? "", location.href).href);
+      return (await glue.default()).memory.buffer.byteLength;
+    });
+    report("wasm memory (MB)", bytes / 1e6);
+  });
+}
