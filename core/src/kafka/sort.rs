@@ -1,74 +1,19 @@
-//! Three small sorts. The standard library's are faster on long lists, but cost 5 to 9 KB of wasm for every type that is
-//! sorted; these cost a few hundred bytes, and the lists here are short or nearly sorted.
+//! Wrappers around the standard stable sort, kept for API compatibility. Prefer [`slice::sort_by`].
 
-/// Sorts a short or nearly sorted list; equal ones keep their order.
+/// Sorts stably. `before` must be a strict weak order.
 pub fn insertion<T>(list: &mut [T], mut before: impl FnMut(&T, &T) -> bool) {
-    for end in 1..list.len() {
-        let mut place = end;
-        while place > 0 && before(&list[place], &list[place - 1]) {
-            list.swap(place, place - 1);
-            place -= 1;
-        }
-    }
+    list.sort_by(|a, b| before(b, a).cmp(&before(a, b)));
 }
 
-/// Sorts a list of any length (a heap sort); equal ones end in any order.
-pub fn heap<T>(list: &mut [T], mut before: impl FnMut(&T, &T) -> bool) {
-    if list.windows(2).all(|pair| !before(&pair[1], &pair[0])) {
-        return;
-    }
-    let mut sift = |list: &mut [T], mut root: usize| {
-        loop {
-            let mut child = 2 * root + 1;
-            if child >= list.len() {
-                return;
-            }
-            if child + 1 < list.len() && before(&list[child], &list[child + 1]) {
-                child += 1;
-            }
-            if !before(&list[root], &list[child]) {
-                return;
-            }
-            list.swap(root, child);
-            root = child;
-        }
-    };
-    for root in (0..list.len() / 2).rev() {
-        sift(list, root);
-    }
-    for end in (1..list.len()).rev() {
-        list.swap(0, end);
-        sift(&mut list[..end], 0);
-    }
+/// Equivalent to [`insertion`].
+pub fn heap<T>(list: &mut [T], before: impl FnMut(&T, &T) -> bool) {
+    insertion(list, before);
 }
 
-/// Sorts a list of any length; equal ones keep their order (a merge sort).
+/// Equivalent to [`insertion`].
+#[allow(clippy::ptr_arg)] // The signature is public API.
 pub fn merge<T: Clone>(list: &mut Vec<T>, before: impl Fn(&T, &T) -> bool) {
-    if list.windows(2).all(|pair| !before(&pair[1], &pair[0])) {
-        return;
-    }
-    let mut width = 1;
-    while width < list.len() {
-        let mut merged: Vec<T> = Vec::with_capacity(list.len());
-        for pair in list.chunks(2 * width) {
-            let (mut left, mut right) = pair.split_at(width.min(pair.len()));
-            while let Some(first) = left.first() {
-                match right.first() {
-                    Some(other) if before(other, first) => {
-                        merged.push(other.clone());
-                        right = &right[1..];
-                    }
-                    _ => {
-                        merged.push(first.clone());
-                        left = &left[1..];
-                    }
-                }
-            }
-            merged.extend_from_slice(right);
-        }
-        *list = merged;
-        width *= 2;
-    }
+    insertion(list, before);
 }
 
 #[cfg(test)]

@@ -7,7 +7,6 @@ use crate::kafka::rules::{ControllerKind, LastKnownLeader, Truncation, Version};
 use crate::kafka::settings::{
     Acks, Defaults, FetchMode, Isolation, IsrMode, OffsetReset, ProducerMetadata, Settings,
 };
-use crate::kafka::sort;
 
 use super::error::{Expected, SettingError};
 use super::words::nearest;
@@ -297,13 +296,13 @@ pub fn set_all(
             None => errors.extend(set(settings, name, value).err().map(|e| (place, e))),
         }
     }
-    sort::heap(&mut known, |a, b| a < b);
+    known.sort();
     for (_, place) in known {
         if let Some((name, value)) = pairs.get(place) {
             errors.extend(set(settings, name, value).err().map(|e| (place, e)));
         }
     }
-    sort::insertion(&mut errors, |a, b| a.0 < b.0);
+    errors.sort_by_key(|error| error.0);
     if errors.is_empty() {
         Ok(())
     } else {
@@ -325,7 +324,7 @@ pub fn entries(settings: &Settings) -> Vec<(&'static str, String)> {
         ..settings.baseline()
     };
     let mut brokers = settings.replicas.clone();
-    sort::insertion(&mut brokers, |a, b| a < b);
+    brokers.sort();
     let of_replicas = Settings {
         brokers,
         ..usual.clone()

@@ -12,7 +12,6 @@ use super::value::{Action, Scenario, Start, Step, When};
 use super::verbs::{self, BROKER_LINE, START, VERBS};
 use super::words::nearest;
 use super::{informal, leader_alias, lists, normalize};
-use crate::kafka::sort;
 
 /// The longest text that is read, in bytes.
 pub const MAX_BYTES: usize = 1_000_000;
@@ -356,9 +355,7 @@ impl Parser {
         if self.errors.is_empty() {
             return Ok(self.parsed);
         }
-        sort::insertion(&mut self.errors, |a, b| {
-            (a.line, a.column) < (b.line, b.column)
-        });
+        self.errors.sort_by_key(|error| (error.line, error.column));
         self.errors.dedup_by_key(|error| error.line);
         self.errors.truncate(MAX_ERRORS);
         Err(self.errors)

@@ -10,7 +10,6 @@ use super::verdict::{RecordVerdict, Since, Unavailable, Verdict};
 use crate::kafka::event::{Event, EventKind, Outcome};
 use crate::kafka::ids::{BrokerId, BrokerSet, EventId, Millis, SendId};
 use crate::kafka::map::Map;
-use crate::kafka::sort;
 
 /// What is compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -144,7 +143,7 @@ pub fn compare(a: (&Run, &Verdict), b: (&Run, &Verdict)) -> Comparison {
         );
     }
     let key = |d: &Difference| (d.at(), d.kind != Kind::Outcome, d.subject);
-    sort::heap(&mut differences, |x, y| key(x) < key(y));
+    differences.sort_by_key(key);
     Comparison {
         differences,
         cut_off: a.0.cut_off || b.0.cut_off,
@@ -156,7 +155,7 @@ type Moments = Map<Subject, Moment>;
 /// Subjects that each run has at most once.
 fn single(a: &Moments, b: &Moments, differences: &mut Vec<Difference>) {
     let mut subjects: Vec<Subject> = a.keys().chain(b.keys()).copied().collect();
-    sort::heap(&mut subjects, |x, y| x < y);
+    subjects.sort();
     subjects.dedup();
     for subject in subjects {
         differences.extend(difference(subject, a.get(&subject), b.get(&subject)));
@@ -383,6 +382,6 @@ pub fn pairs(a: &Run, b: &Run) -> Vec<(EventId, EventId)> {
         .into_iter()
         .filter_map(|(key, id)| Some((id, *in_b.get(&key)?)))
         .collect();
-    sort::heap(&mut pairs, |x, y| x < y);
+    pairs.sort();
     pairs
 }

@@ -5,7 +5,6 @@
 //! linear scale.
 
 use highwater_core::kafka::map::Set;
-use highwater_core::kafka::sort;
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{EventId, Millis};
@@ -112,7 +111,7 @@ impl Clock {
         let mut times: Vec<u64> = stops.iter().map(|s| s.instant.at.0).collect();
         times.push(0);
         times.extend(runs.iter().map(|r| r.end.0));
-        sort::heap(&mut times, |a, b| a < b);
+        times.sort();
         times.dedup();
         let mut clock = Clock {
             stops,
@@ -271,7 +270,7 @@ fn stops(runs: &[&Run]) -> Vec<Stop> {
         })
         .collect();
     // A stable sort: of two runs at one instant the first run's event stays first, and the other is dropped.
-    sort::merge(&mut stops, |a, b| a.instant < b.instant);
+    stops.sort_by_key(|stop| stop.instant);
     stops.dedup_by_key(|s| s.instant);
     stops
 }

@@ -5,7 +5,6 @@
 //! columns, neighbours are merged.
 
 use highwater_core::kafka::map::Set;
-use highwater_core::kafka::sort;
 
 use highwater_core::kafka::event::{EventKind, Incident};
 use highwater_core::kafka::ids::Offset;
@@ -159,7 +158,7 @@ impl Points {
                 _ => {}
             }
         }
-        sort::heap(&mut self.records, |a, b| a < b);
+        self.records.sort();
         self.records.dedup();
     }
 

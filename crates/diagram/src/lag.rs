@@ -2,7 +2,6 @@
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{Millis, Offset};
-use highwater_core::kafka::sort;
 
 use super::class::Look;
 use super::frame::WORDS;
@@ -106,7 +105,7 @@ fn folded(scene: &Scene<'_>, sheet: &mut Sheet) {
     }
     times.extend(scene.history.states.iter().map(|change| change.at));
     times.push(scene.history.end);
-    sort::heap(&mut times, |a, b| a < b);
+    times.sort();
     times.dedup();
     let mut open: Option<(Offset, Offset, Interval)> = None;
     let mut done: Vec<(Offset, Offset, Interval)> = Vec::new();

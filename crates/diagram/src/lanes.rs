@@ -2,7 +2,6 @@
 //! passes it, and a thin line once the broker's own HW does.
 
 use highwater_core::kafka::ids::{Millis, Offset};
-use highwater_core::kafka::sort;
 
 use super::class::{Class, Hue, Look};
 use super::frame::LANES;
@@ -105,7 +104,7 @@ pub fn pieces(scene: &Scene<'_>, replica: &Replica, copy: &Copy, offset: Offset)
                 .filter(|t| held.contains(*t)),
         );
     }
-    sort::heap(&mut cuts, |a, b| a < b);
+    cuts.sort();
     cuts.dedup();
     let mut list: Vec<Piece> = Vec::new();
     for pair in cuts.windows(2) {
@@ -142,9 +141,7 @@ pub fn draw(scene: &Scene<'_>, sheet: &mut Sheet) {
             draw_copy(scene, sheet, replica, copy, nth);
         }
         // The lanes of one replica never cover each other. Those of one look side by side become one element (`svg::markup`).
-        sort::heap(&mut sheet.shapes[first..], |a, b| {
-            (a.class, a.id) < (b.class, b.id)
-        });
+        sheet.shapes[first..].sort_by_key(|shape| (shape.class, shape.id));
         draw_treads(scene, sheet, replica);
         draw_stops(scene, sheet, replica);
     }

@@ -4,7 +4,6 @@
 use highwater_core::kafka::event::{EventKind, Incident};
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_core::kafka::partition::PartitionState;
-use highwater_core::kafka::sort;
 
 use super::TargetArea;
 use super::class::{Class, Look};
@@ -76,7 +75,7 @@ fn lane(scene: &Scene<'_>, sheet: &mut Sheet, replica: &Replica) {
     cuts.extend(replica.alive.iter().flat_map(|i| [i.from, i.to]));
     cuts.push(Millis(0));
     cuts.push(history.end);
-    sort::heap(&mut cuts, |a, b| a < b);
+    cuts.sort();
     cuts.dedup();
     let mut pieces: Vec<(Role, Interval)> = Vec::new();
     for pair in cuts.windows(2) {

@@ -1,7 +1,6 @@
 //! The diagram as table rows, for screen readers.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_core::kafka::sort;
 
 use super::shape::Subject;
 use super::words::{Word, Words};
@@ -23,7 +22,7 @@ pub struct Row {
 /// The rows by time. The same words at the same instant are said once.
 pub fn rows(picture: &Picture, words: &dyn Words) -> Vec<Row> {
     let mut notes: Vec<&Note> = picture.notes.iter().collect();
-    sort::merge(&mut notes, |a, b| (a.at, a.event) < (b.at, b.event));
+    notes.sort_by_key(|note| (note.at, note.event));
     let mut rows: Vec<Row> = Vec::with_capacity(notes.len());
     for note in notes {
         let mut same = rows.iter().rev().take_while(|r| r.at == note.at);

@@ -1,7 +1,6 @@
 //! The verdict as a plain answer: a headline and a line under it.
 
 use highwater_core::kafka::event::Outcome;
-use highwater_core::kafka::sort;
 use highwater_core::sim::verdict::{CutOff, Unavailable};
 use highwater_core::sim::{RecordVerdict, Verdict};
 
@@ -376,7 +375,7 @@ fn also(text: &Text, kinds: &Kinds<'_>, verdict: &Verdict, worst: Worst) -> Vec<
 
 fn names(text: &Text, records: &[&RecordVerdict]) -> String {
     let mut numbers: Vec<u64> = records.iter().map(|r| r.record).collect();
-    sort::heap(&mut numbers, |a, b| a < b);
+    numbers.sort();
     record_names(text, &numbers)
 }
 

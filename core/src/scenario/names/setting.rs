@@ -3,7 +3,6 @@
 use crate::kafka::ids::{BrokerId, Millis};
 use crate::kafka::release::Release;
 use crate::kafka::settings::Settings;
-use crate::kafka::sort;
 
 use super::super::error::Expected;
 use super::super::lists::{print_brokers, read_broker, read_brokers, read_number};
@@ -31,7 +30,7 @@ fn read_racks(text: &str) -> Option<Vec<(BrokerId, String)>> {
         }
         racks.push((broker, read_rack(rack)?));
     }
-    sort::insertion(&mut racks, |a, b| a.0 < b.0);
+    racks.sort_by_key(|rack| rack.0);
     Some(racks)
 }
 
@@ -222,7 +221,7 @@ impl Setting {
                 if settings.replicas.iter().any(|r| !brokers.contains(r)) {
                     return Err(Expected::AllReplicas(settings.replicas.clone()));
                 }
-                sort::insertion(&mut brokers, |a, b| a < b);
+                brokers.sort();
                 settings.brokers = brokers;
             }
             _ => {
@@ -240,7 +239,7 @@ impl Setting {
                         .ok_or_else(wrong)?,
                 };
                 settings.brokers = settings.replicas.clone();
-                sort::insertion(&mut settings.brokers, |a, b| a < b);
+                settings.brokers.sort();
             }
         }
         let brokers = &settings.brokers;

@@ -3,7 +3,6 @@
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::message::{Body, FetchResponse};
 use highwater_core::kafka::record::{Batch, Payload};
-use highwater_core::kafka::sort;
 use highwater_core::sim::Run;
 
 use super::super::class::Look;
@@ -162,7 +161,7 @@ pub fn labels(run: &Run, arrows: &[Arrow], lanes: &Lanes, names: &[Shape]) -> Ve
         taken.add(name.form.bounds());
     }
     let mut shapes = label::place(&labels, &mut taken, Tenths::MAX);
-    sort::merge(&mut shapes, |a, b| a.extent.0 < b.extent.0);
+    shapes.sort_by_key(|shape| shape.extent.0);
     shapes
 }
 
