@@ -8,8 +8,10 @@ use super::settings::Acks;
 
 /// Why an event happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Cause {
     /// The rule that was applied.
+    #[cfg_attr(feature = "json", serde(flatten))]
     pub rule: Rule,
     /// The event that triggered it; none at the start of a run.
     pub trigger: Option<EventId>,
@@ -19,8 +21,10 @@ pub struct Cause {
 
 /// One number that a rule looked at.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Number {
     /// What it is.
+    #[cfg_attr(feature = "json", serde(flatten))]
     pub quantity: Quantity,
     /// Its value at that moment.
     pub value: Value,
@@ -71,6 +75,8 @@ impl Cause {
 
 /// A value of a quantity.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
+#[cfg_attr(feature = "json", serde(untagged))]
 pub enum Value {
     /// An offset; none = unknown (-1).
     Offset(Option<Offset>),
@@ -122,16 +128,22 @@ value_from! {
 
 /// What a number is. The quantities that have an owner are tracked: the recorder knows which event set them last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
+#[cfg_attr(feature = "json", serde(tag = "quantity"))]
 pub enum Quantity {
     /// A replica's LEO.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     Leo(BrokerId),
     /// A replica's HW.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     Hw(BrokerId),
     /// A leader's LSO.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     Lso(BrokerId),
     /// A follower's LEO as its leader knows it.
     FollowerLeo {
         /// Who knows it.
+        #[cfg_attr(feature = "json", serde(rename = "broker"))]
         leader: BrokerId,
         /// Whose LEO.
         follower: BrokerId,
@@ -139,19 +151,25 @@ pub enum Quantity {
     /// When a follower was last caught up, as its leader knows it.
     LastCaughtUp {
         /// Who knows it.
+        #[cfg_attr(feature = "json", serde(rename = "broker"))]
         leader: BrokerId,
         /// Who was caught up.
         follower: BrokerId,
     },
     /// The committed ISR as a leader knows it.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     CommittedIsr(BrokerId),
     /// The maximal ISR at a leader (committed plus a pending addition; a pending removal still counts).
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     MaximalIsr(BrokerId),
     /// `leaderEpochStartOffset` of a leader.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     EpochStart(BrokerId),
     /// The leader epoch that a broker is in.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     BrokerLeaderEpoch(BrokerId),
     /// Whether a broker's process runs.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     Running(BrokerId),
     /// The controller's ISR.
     ControllerIsr,
@@ -166,12 +184,16 @@ pub enum Quantity {
     /// The controller's partition epoch.
     PartitionEpoch,
     /// A broker's registered epoch.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     BrokerEpoch(BrokerId),
     /// Whether a broker is fenced.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     Fenced(BrokerId),
     /// Whether a broker is in controlled shutdown.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     InControlledShutdown(BrokerId),
     /// The controller's last contact with a broker.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     LastContact(BrokerId),
     /// The effective min ISR.
     MinIsr,

@@ -40,17 +40,20 @@ impl Event {
 
 /// How a broker's process ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Stop {
     /// Controlled shutdown (SIGTERM), clean-shutdown file written.
     Clean,
     /// SIGKILL: the log stays as it was written (page cache).
     Kill,
     /// The unflushed tail is gone: the log ends at this offset.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::keep"))]
     PowerLoss(Offset),
 }
 
 /// A change to a broker's process, network or disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Incident {
     /// The process is paused, as in a long garbage collection.
     Frozen,
@@ -65,11 +68,13 @@ pub enum Incident {
     /// The replica was deleted because it is no longer assigned to the broker.
     ReplicaDeleted,
     /// The records before this offset were deleted.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::to"))]
     LogStartMoved(Offset),
 }
 
 /// What an ISR proposal wants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum IsrChange {
     /// Members that are not caught up leave.
     Shrink,
@@ -79,12 +84,15 @@ pub enum IsrChange {
 
 /// Why the controller wrote a partition record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum ChangeReason {
     /// The partition was made.
     Created,
     /// The broker's session expired.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     SessionExpired(BrokerId),
     /// The broker asked to shut down.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     ControlledShutdown(BrokerId),
     /// The broker registered again; `clean` = with proof of a clean shutdown.
     Registered {
@@ -94,10 +102,13 @@ pub enum ChangeReason {
         clean: bool,
     },
     /// The broker was unfenced.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     Unfenced(BrokerId),
     /// The broker was unregistered.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     Unregistered(BrokerId),
     /// The leader proposed an ISR.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     AlterPartition(BrokerId),
     /// ElectLeaders, preferred.
     PreferredElection,
@@ -110,6 +121,7 @@ pub enum ChangeReason {
     /// A change of min.insync.replicas cleared the ELR (ClearElrRecord).
     ElrCleared,
     /// The script named the winner.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     NamedElection(BrokerId),
     /// A reassignment was requested.
     Reassignment,
@@ -119,6 +131,7 @@ pub enum ChangeReason {
 
 /// How the leader of a change was chosen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Election {
     /// The leader field was not touched.
     None,
@@ -136,6 +149,7 @@ pub enum Election {
 
 /// Why a message did not arrive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Loss {
     /// The script lost it.
     Dropped,
@@ -149,6 +163,7 @@ pub enum Loss {
 
 /// Why a response or request was put aside without effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Stale {
     /// The leader epoch moved on since the request.
     LeaderEpoch,
@@ -166,6 +181,8 @@ pub enum Stale {
 
 /// What happened. Offsets named `end`, `leo`, `hw` are exclusive.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
+#[cfg_attr(feature = "json", serde(tag = "kind", content = "fields"))]
 pub enum EventKind {
     // --- from outside ---
     /// A step of the script was carried out.
@@ -214,8 +231,10 @@ pub enum EventKind {
         what: Incident,
     },
     /// The controller's process ended.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::empty"))]
     ControllerStopped,
     /// The controller's process is back.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::empty"))]
     ControllerStarted,
     /// A follower's fetching was paused or let go, or a link was cut, healed, slowed, held or released.
     LinkChanged {
@@ -233,11 +252,13 @@ pub enum EventKind {
         /// The new value.
         value: Value,
         /// The answer.
+        #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::result"))]
         result: Result<(), KafkaError>,
     },
     /// An ElectLeaders call was answered.
     ElectionAnswered {
         /// The answer.
+        #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::result"))]
         result: Result<(), KafkaError>,
     },
 
@@ -428,6 +449,7 @@ pub enum EventKind {
         /// The call.
         send: SendId,
         /// The base offset or the error.
+        #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::result"))]
         result: Result<Offset, KafkaError>,
         /// Whether it waited for its timeout.
         timed_out: bool,
@@ -487,6 +509,7 @@ pub enum EventKind {
         /// The leader.
         leader: BrokerId,
         /// The committed ISR from now on, or the error.
+        #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::result"))]
         result: Result<BrokerSet, KafkaError>,
     },
 
@@ -687,6 +710,7 @@ pub enum EventKind {
 
 /// What a link does from now on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum LinkState {
     /// Messages flow.
     Open,
@@ -695,6 +719,7 @@ pub enum LinkState {
     /// Messages wait until they are released.
     Held,
     /// Messages take this long.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::latency"))]
     Slow(Millis),
     /// A follower's fetch requests are held before they reach the leader.
     FetchPaused,
@@ -704,6 +729,7 @@ pub enum LinkState {
 
 /// What holds the leader's HW.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum HwHold {
     /// The committed ISR is smaller than the effective min ISR (since 3.7).
     BelowMinIsr {
@@ -713,15 +739,19 @@ pub enum HwHold {
         min: u32,
     },
     /// These replicas count and have not fetched further.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::brokers"))]
     Replicas(BrokerSet),
 }
 
 /// What the producer was told of an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Outcome {
     /// Success; the base offset.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::offset"))]
     Ok(Offset),
     /// An error of the broker.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::error"))]
     Refused(KafkaError),
     /// `request.timeout.ms` passed at the producer without an answer.
     NoAnswer,
@@ -739,6 +769,7 @@ pub enum Outcome {
 
 /// The answer to a single query of the script.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum QueryAnswer {
     /// One fetch without waiting.
     Fetch {
@@ -754,6 +785,7 @@ pub enum QueryAnswer {
         batches: Vec<Batch>,
     },
     /// ListOffsets(latest).
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::latest"))]
     Latest(Result<Offset, KafkaError>),
     /// OffsetsForLeaderEpoch.
     EpochEnd {
@@ -770,6 +802,7 @@ pub enum QueryAnswer {
 
 /// Where a transaction is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum TransactionState {
     /// It began.
     Began,

@@ -24,6 +24,7 @@ pub enum Node {
 
 /// A message on its way.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Message {
     /// Who sent it.
     pub from: Node,
@@ -32,11 +33,14 @@ pub struct Message {
     /// The request that this answers.
     pub reply_to: Option<MessageId>,
     /// What it says.
+    #[cfg_attr(feature = "json", serde(flatten))]
     pub body: Body,
 }
 
 /// What a message says.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
+#[cfg_attr(feature = "json", serde(tag = "kind", content = "fields"))]
 pub enum Body {
     /// Producer to broker.
     ProduceRequest(ProduceRequest),
@@ -67,8 +71,10 @@ pub enum Body {
     /// Controller to broker.
     HeartbeatResponse(HeartbeatResponse),
     /// Controller to broker: the metadata log up to an offset (brokers fetch it; told as a push).
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::image"))]
     Metadata(Box<MetadataImage>),
     /// The connection broke: the receiver's request got no answer.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::empty"))]
     Disconnected,
 }
 
@@ -85,6 +91,7 @@ impl Body {
 
 /// Produce (API key 0).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct ProduceRequest {
     /// The produce call.
     pub send: SendId,
@@ -100,17 +107,20 @@ pub struct ProduceRequest {
 
 /// The answer to a produce request; none is sent for acks=0.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct ProduceResponse {
     /// The produce call.
     pub send: SendId,
     /// The attempt, from 1.
     pub attempt: u32,
     /// The base offset of the batch (of the first append, when it was a duplicate), or the error.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::result"))]
     pub result: Result<Offset, KafkaError>,
 }
 
 /// Fetch (API key 1).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct FetchRequest {
     /// The follower, or none for a consumer (`replicaId` -1).
     pub replica: Option<BrokerId>,
@@ -138,6 +148,7 @@ pub struct FetchRequest {
 
 /// The answer to a fetch.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct FetchResponse {
     /// The error, if any.
     pub error: Option<KafkaError>,
@@ -165,6 +176,7 @@ pub struct FetchResponse {
 
 /// An epoch and where it ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct DivergingEpoch {
     /// The epoch; none = undefined (-1).
     pub epoch: Option<LeaderEpoch>,
@@ -174,6 +186,7 @@ pub struct DivergingEpoch {
 
 /// OffsetsForLeaderEpoch (API key 23).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct OffsetsForLeaderEpochRequest {
     /// The follower, or none for a client.
     pub replica: Option<BrokerId>,
@@ -185,6 +198,7 @@ pub struct OffsetsForLeaderEpochRequest {
 
 /// The answer to it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct OffsetsForLeaderEpochResponse {
     /// The error, if any.
     pub error: Option<KafkaError>,
@@ -198,6 +212,7 @@ pub struct OffsetsForLeaderEpochResponse {
 
 /// ListOffsets (API key 2), for the latest or the earliest offset.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct ListOffsetsRequest {
     /// The follower (answered with LEO), or none for a client (answered with HW or LSO).
     pub replica: Option<BrokerId>,
@@ -209,6 +224,7 @@ pub struct ListOffsetsRequest {
 
 /// The answer to it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct ListOffsetsResponse {
     /// The error, if any.
     pub error: Option<KafkaError>,
@@ -222,6 +238,7 @@ pub struct ListOffsetsResponse {
 
 /// AlterPartition (API key 56).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct AlterPartitionRequest {
     /// The sender.
     pub broker: BrokerId,
@@ -239,6 +256,7 @@ pub struct AlterPartitionRequest {
 
 /// The answer to it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct AlterPartitionResponse {
     /// An error of the whole request or of the partition.
     pub error: Option<KafkaError>,
@@ -256,6 +274,7 @@ pub struct AlterPartitionResponse {
 
 /// BrokerRegistration (API key 62).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct RegistrationRequest {
     /// The broker.
     pub broker: BrokerId,
@@ -267,13 +286,16 @@ pub struct RegistrationRequest {
 
 /// The answer to it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct RegistrationResponse {
     /// The new broker epoch, or DUPLICATE_BROKER_REGISTRATION.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::result"))]
     pub result: Result<BrokerEpoch, KafkaError>,
 }
 
 /// BrokerHeartbeat (API key 63).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct HeartbeatRequest {
     /// The broker.
     pub broker: BrokerId,
@@ -289,6 +311,7 @@ pub struct HeartbeatRequest {
 
 /// The answer to it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct HeartbeatResponse {
     /// The error, if any.
     pub error: Option<KafkaError>,
@@ -300,6 +323,7 @@ pub struct HeartbeatResponse {
 
 /// What a broker knows of the cluster at a metadata offset.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct MetadataImage {
     /// The position in the controller's metadata log.
     pub offset: MetadataOffset,
@@ -322,6 +346,7 @@ impl MetadataImage {
 
 /// A broker's registration as other brokers see it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct BrokerImage {
     /// The broker.
     pub id: BrokerId,

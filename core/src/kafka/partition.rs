@@ -4,6 +4,8 @@ use super::ids::{BrokerId, BrokerSet, LeaderEpoch, PartitionEpoch};
 
 /// `leaderRecoveryState` (KIP-704).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
+#[cfg_attr(feature = "json", serde(rename_all = "UPPERCASE"))]
 pub enum Recovery {
     /// The usual state.
     #[default]
@@ -24,6 +26,7 @@ impl Recovery {
 
 /// `PartitionRegistration`: what the controller knows of the partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct PartitionState {
     /// Assignment order; the first is the preferred leader.
     pub replicas: Vec<BrokerId>,

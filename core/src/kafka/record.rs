@@ -4,6 +4,7 @@ use super::ids::{LeaderEpoch, Offset, ProducerId};
 
 /// What an idempotent producer stamps on a batch (KIP-98).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct ProducerStamp {
     /// The producer's id.
     pub id: ProducerId,
@@ -32,6 +33,7 @@ impl ProducerStamp {
 
 /// What the records of a batch are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Payload {
     /// The records m*first*, m*first+1*, … of the script.
     Records {
@@ -49,6 +51,7 @@ pub enum Payload {
 
 /// One batch of a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Batch {
     /// The offset of its first record.
     pub base: Offset,

@@ -10,12 +10,16 @@ const UNLIMITED_RETRIES: u32 = i32::MAX.unsigned_abs();
 
 /// How many answers a producer waits for (`acks`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Acks {
     /// `0`: no answer is awaited.
+    #[cfg_attr(feature = "json", serde(rename = "0"))]
     None,
     /// `1`: the leader's own append.
+    #[cfg_attr(feature = "json", serde(rename = "1"))]
     Leader,
     /// `all` (-1): the HW passed the batch.
+    #[cfg_attr(feature = "json", serde(rename = "all"))]
     All,
 }
 
@@ -36,6 +40,8 @@ impl Acks {
 
 /// A consumer's `isolation.level`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
+#[cfg_attr(feature = "json", serde(rename_all = "snake_case"))]
 pub enum Isolation {
     /// Bounded by the HW.
     ReadUncommitted,

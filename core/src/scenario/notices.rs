@@ -14,6 +14,7 @@ const REPLICA_SOCKET_TIMEOUT: Millis = Millis(30_000);
 
 /// A combination of settings with which Kafka does not start.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct InvalidConfig {
     /// The exception that Kafka throws.
     pub exception: &'static str,

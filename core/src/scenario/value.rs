@@ -341,6 +341,7 @@ pub const AWAIT_LIMIT: Millis = Millis(120_000);
 
 /// What came of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum StepOutcome {
     /// It was carried out.
     Done,

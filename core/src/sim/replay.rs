@@ -24,6 +24,7 @@ use std::sync::Arc;
 
 /// One value that the recording and the model tell differently.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Difference {
     /// What it is: `leader`, `hw/2`, `acks/p1`, `result`.
     pub name: String,
@@ -35,6 +36,7 @@ pub struct Difference {
 
 /// A step of the recording, held against the model.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct StepComparison {
     /// The step's index in the recording; none = the state before the first step.
     pub step: Option<u64>,
@@ -45,6 +47,7 @@ pub struct StepComparison {
     /// Those that differ.
     pub differences: Vec<Difference>,
     /// The model's whole state.
+    #[cfg_attr(feature = "json", serde(skip))]
     pub model: Observation,
 }
 

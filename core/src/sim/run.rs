@@ -49,6 +49,7 @@ pub struct MessageRecord {
 
 /// When a step was carried out and what came of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct StepRecord {
     /// When it began; none = the run ended before.
     pub began: Option<Millis>,

@@ -7,6 +7,7 @@ use core::ops::Range;
 
 /// A fact with its instant and the event that made it true.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Since {
     /// Since when.
     pub at: Millis,
@@ -16,6 +17,7 @@ pub struct Since {
 
 /// An append of a record at a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct AppendFact {
     /// The leader that appended it.
     pub broker: BrokerId,
@@ -29,6 +31,7 @@ pub struct AppendFact {
 
 /// One record's facts.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct RecordVerdict {
     /// The record's number: m1 is 1.
     pub record: u64,
@@ -41,8 +44,10 @@ pub struct RecordVerdict {
     /// Answered with success (never true for acks=0, which promises nothing).
     pub acknowledged: Option<Since>,
     /// The last error the producer was told, if it never got a success.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::refusal"))]
     pub refused: Option<(KafkaError, Since)>,
     /// The last outcome of an attempt, as the producer saw it.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::outcome"))]
     pub last_outcome: Option<(Outcome, Since)>,
     /// The leader's HW passed it.
     pub committed: Option<Since>,
@@ -74,6 +79,7 @@ impl RecordVerdict {
 
 /// Why the partition takes no writes (or no reads) at the end.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Unavailable {
     /// No leader: nobody in ISR, ELR or last known leader may lead.
     NoLeader {
@@ -83,8 +89,10 @@ pub enum Unavailable {
         elr: BrokerSet,
     },
     /// The leader's process is down and the controller has not noticed.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     LeaderDown(BrokerId),
     /// The leader's process runs, but it is frozen, blackholed or unaware that it leads.
+    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     LeaderUnresponsive(BrokerId),
     /// acks=all writes are refused: the ISR is smaller than the effective min ISR.
     BelowMinIsr {
@@ -97,6 +105,7 @@ pub enum Unavailable {
 
 /// Where a run stopped at one of the simulator's limits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct CutOff {
     /// When it stopped.
     pub at: Millis,
@@ -106,6 +115,7 @@ pub struct CutOff {
 
 /// The outcome of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Verdict {
     /// One for each record that the script sent.
     pub records: Vec<RecordVerdict>,

@@ -1,22 +1,32 @@
-//! Events as JSON: the word of the event and its fields.
+//! The names and fields of all events and messages. Exhaustive patterns make an omission a compile error.
 
-use super::value::{Fields, ToJson};
 use crate::kafka::event::EventKind;
+use crate::kafka::message::{self, Body};
 
-/// One line an event; a field or an event that is forgotten does not compile.
 macro_rules! kinds {
-    ($($word:ident { $($field:ident),* $(,)? })*) => {
-        /// Every event by its word, with the names of its fields.
-        pub const ALL: &[(&str, &[&str])] = &[$((stringify!($word), &[$(stringify!($field)),*])),*];
+    ($($kind:ident { $($field:ident),* })*) => {
+        /// Every kind of event, with the names of its fields.
+        pub const EVENTS: &[(&str, &[&str])] = &[$((stringify!($kind), &[$(stringify!($field)),*])),*];
 
-        /// The word of an event and its fields, named as in [`EventKind`].
-        pub fn fields_of(kind: &EventKind) -> (&'static str, Fields) {
-            match kind {
-                $(EventKind::$word { $($field),* } => {
-                    (stringify!($word), Fields(vec![$((stringify!($field), $field.json())),*]))
-                })*
-            }
-        }
+        const _: fn(&EventKind) = |kind| match kind {
+            $(EventKind::$kind { $($field: _),* } => {})*
+        };
+    };
+}
+
+macro_rules! bodies {
+    ($($kind:ident { $($field:ident),* })*) => {
+        /// Every kind of message, with the names of its fields.
+        pub const MESSAGES: &[(&str, &[&str])] = &[
+            $((stringify!($kind), &[$(stringify!($field)),*]),)*
+            ("Metadata", &["image"]),
+            ("Disconnected", &[]),
+        ];
+
+        const _: fn(&Body) = |body| match body {
+            $(Body::$kind(message::$kind { $($field: _),* }) => {})*
+            Body::Metadata(_) | Body::Disconnected => {}
+        };
     };
 }
 
@@ -79,4 +89,21 @@ kinds! {
     QueryAnswered { step, answer }
     TransactionEndFailed { transaction, commit, error }
     TransactionChanged { transaction, state }
+}
+
+bodies! {
+    ProduceRequest { send, attempt, acks, timeout, batch }
+    ProduceResponse { send, attempt, result }
+    FetchRequest { replica, broker_epoch, max_wait, min_bytes, max_bytes, isolation, current_leader_epoch, fetch_offset, last_fetched_epoch, log_start, client_metadata }
+    FetchResponse { error, fetch_offset, request_leader_epoch, high_watermark, last_stable_offset, log_start, diverging, batches, aborted, preferred_read_replica, parked }
+    OffsetsForLeaderEpochRequest { replica, current_leader_epoch, epoch }
+    OffsetsForLeaderEpochResponse { error, asked, request_leader_epoch, answer }
+    ListOffsetsRequest { replica, isolation, current_leader_epoch }
+    ListOffsetsResponse { error, request_leader_epoch, earliest, latest }
+    AlterPartitionRequest { broker, broker_epoch, leader_epoch, partition_epoch, isr, recovery }
+    AlterPartitionResponse { error, leader, leader_epoch, partition_epoch, isr, recovery }
+    RegistrationRequest { broker, incarnation, previous_broker_epoch }
+    RegistrationResponse { result }
+    HeartbeatRequest { broker, broker_epoch, metadata_offset, want_fence, want_shut_down }
+    HeartbeatResponse { error, is_fenced, should_shut_down }
 }
