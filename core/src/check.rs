@@ -1,37 +1,38 @@
-//! Named properties of the protocol, and what finds their violations: an observer of runs with random runs for it, and a
-//! breadth-first search over every interleaving of a budget of faults, on the transitions that the lab runs. The rest of this
-//! is about the search.
+//! Named protocol properties and two ways to find violations: an observer for (random) runs, and a breadth-first search
+//! over every interleaving within a fault budget. The rest of this page describes the search.
 //!
 //! # How events map to transitions
 //!
-//! Nothing here decides what Kafka does: every event calls the functions of [`crate::kafka`] that the simulator calls, with
-//! a sink that records no event. What is chosen here is how much of the protocol is *one* event. These are the choices,
-//! and with them the lengths are those of the reference tables (`checker-golden.json`):
+//! Every event calls the same [`crate::kafka`] functions as the simulator, with a sink that records no events. This
+//! module only decides how much of the protocol counts as *one* event. With the conventions below, counterexample
+//! lengths match the reference tables (`checker-golden.json`).
 //!
-//! - **Requests are atomic.** A fetch is request and answer, an ISR change is AlterPartition and answer, a death is the end
-//!   of the process and of its session, a restart is loading the log, registering, reading the newest metadata and the
-//!   heartbeat that unfences. Losing an answer is an event of its own.
-//! - **A fetch lines up first.** Exchanges before it (OffsetsForLeaderEpoch, diverging answers, ListOffsets) belong to it;
-//!   when they cut the log, that is all of the event. The answer has the HW of before the fetch (max.wait is 0).
-//! - **Any time may pass between two events**, more than lag time, session timeout and checkpoint interval: a replica is
-//!   caught up only while its LEO equals the leader's, and a crashed broker finds its last HW in the checkpoint.
-//! - **A leader proposes when it is told to** (`isr=manual`), and only while it knows the newest partition record: to drop a
-//!   member whose LEO is not its own, to take in a replica that its own rules let in. AlterPartition, the controller's
-//!   validation and the answer are the real ones.
-//! - **Partition records are learned one by one or several at once; what the controller writes about brokers alone** (fenced,
-//!   broker epoch) is known to a leader that proposes.
-//! - **A leader that missed its dismissal** and is told of a later leadership of its own hears of both: it gives up its
-//!   waiting produce requests and the positions of its followers.
-//! - **The winner of an election** is any that an order of the replicas would choose.
-//! - A record is a batch of its own. Batches carry a producer's stamp only where retries meet idempotence.
+//! - **Requests are atomic.** A fetch or an AlterPartition includes its response. A crash ends both the process and its
+//!   session. A restart loads the log, registers, reads the latest metadata and sends the heartbeat that unfences.
+//!   Losing a response is a separate event.
+//! - **A fetch reconciles the log first.** It includes the preceding exchanges (OffsetsForLeaderEpoch, diverging
+//!   responses, ListOffsets); if they truncate the log, the event ends there. The response carries the HW from before
+//!   the fetch (max.wait is 0).
+//! - **Any time may pass between two events**, including more than the lag time, session timeout and checkpoint
+//!   interval. A replica is therefore caught up only while its LEO equals the leader's, and a crashed broker finds its
+//!   last HW in the checkpoint.
+//! - **ISR proposals are explicit events** (`isr=manual`), allowed only while the leader knows the latest partition
+//!   record. It may remove a member whose LEO differs from its own, or add a replica that its rules admit.
+//!   AlterPartition, the controller's validation and the response use the normal transitions.
+//! - **Brokers learn partition records one or several at a time.** A proposing leader always knows the broker records
+//!   (fenced, broker epoch).
+//! - **A leader that missed its demotion** and learns that it leads again applies both changes: it drops its pending
+//!   produce requests and its followers' positions.
+//! - **An election may have any winner** that some order of the replicas would choose.
+//! - Each record is its own batch. Batches carry a producer stamp only when retries and idempotence are both on.
 //!
-//! Leader epochs are Kafka's and begin at 0; the reference counts them from 1.
+//! Leader epochs start at 0, as in Kafka; the reference counts from 1.
 //!
-//! # What is kept of a state
+//! # State storage
 //!
-//! Machines (brokers, the controller) are interned: a state is a handful of numbers, and an event runs the real transition
-//! once for each combination of machines that takes part, not once for each state. All states but those of two levels are
-//! kept as 64-bit fingerprints with parent and event. See `pack` for what is forgotten of a machine between events.
+//! Broker and controller states are interned, so a search state is a few numbers, and a transition runs once per
+//! combination of participants instead of once per state. Only two levels are stored in full; other states are 64-bit
+//! fingerprints with a parent and an event. `pack` describes what is discarded between events.
 
 mod agree;
 mod control;

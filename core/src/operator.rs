@@ -1,12 +1,11 @@
-//! What an operator would see of a run at an instant (`kafka-rules.md` section 10 has the forms): the lines of
-//! `kafka-topics.sh --describe`, the checkpoint files in the log directories, the lines of the server and state-change
-//! logs, and the metrics that moved; and the way back, from pasted output to facts.
+//! The operator's view of a run at an instant: `kafka-topics.sh --describe` output, checkpoint files, server and
+//! state-change logs, and changed metrics (formats: `docs/kafka-rules.md` section 10). Also parses pasted output.
 //!
-//! It is a room of the model and not of the page, because the command line, the tests and the page show the same text, and
-//! beside `sim` rather than in it, because nothing of a run depends on it: whoever does not ask for it does not load it.
+//! This is in the core so that the command line, the tests and the page show the same text. It is separate from `sim`
+//! because a run does not depend on it.
 //!
-//! The forms of Kafka 4.4 are held against recorded output of a real cluster (`core/cases/operator-output`). The forms of
-//! older versions are those of their sources. Where a version's words are not known, the line is left out.
+//! The Kafka 4.4 formats are tested against output from a real cluster (`core/cases/operator-output`). Older formats
+//! follow their version's source. A line is omitted when its wording in that version is unknown.
 
 pub mod clock;
 pub mod describe;

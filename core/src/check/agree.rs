@@ -1,4 +1,4 @@
-//! Whether a run of an exported scenario is what the search found: the states after every event.
+//! Checks that an exported scenario reproduces the search's state after every event.
 
 use super::export::period;
 use super::trace::{Counterexample, Snapshot};

@@ -1,5 +1,5 @@
-//! Events of processes and of the controller, by the real transitions. Where an election may have several winners each of
-//! them is one outcome: the replicas stand in the order that lets it win.
+//! Process and controller events, applied through the model's transitions. Each possible winner of an election is a
+//! separate outcome, with the replicas ordered so that it wins.
 
 use super::outbox::Outbox;
 use super::replica::{Kind, key};

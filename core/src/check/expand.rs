@@ -1,4 +1,4 @@
-//! The successors of a state: which events may happen, and what each makes of the whole.
+//! Computes the successors of a state: the enabled events and their results.
 
 use super::event::{Act, Choice};
 use super::question::Fault;

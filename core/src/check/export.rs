@@ -1,8 +1,8 @@
-//! A counterexample as a scenario that anybody can open in the lab: each event at its own instant, with the waits that the
-//! conventions name between them.
+//! Exports a counterexample as a scenario for the lab, with each event at its own instant.
 //!
-//! Followers fetch and leaders propose only when a step says so, metadata is held before every broker and delivered step by
-//! step, and between two events more than the lag time, the session timeout and the checkpoint interval pass.
+//! The script follows the search's conventions. Fetches and ISR proposals happen only in explicit steps, and every
+//! broker's metadata is held and delivered step by step. The gap between events exceeds the lag time, the session
+//! timeout and the checkpoint interval.
 
 use super::agree::Difference;
 use super::event::{Asked, CheckEvent, StopKind};

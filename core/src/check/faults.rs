@@ -1,9 +1,9 @@
-//! What went wrong from outside so far, and which properties must hold all the same.
+//! Tracks the faults injected so far, and decides which properties must still hold.
 //!
-//! A violation of a property that must hold is a fault of the model (or of the rules it was made from). Any other
-//! violation is a finding: these settings, this version or these faults allow it. The table below is the conservative
-//! reading of the exhaustive searches over small instances (`core/cases/checker-golden.json`, rows named R…) and of
-//! Kafka's rules; each line of [`must_hold`] names its source.
+//! Violating such a property is a bug in the model or in the rules it is based on. Any other violation is a finding
+//! that the settings, version or faults allow. The table below is a conservative reading of Kafka's rules and of
+//! exhaustive searches over small instances (`core/cases/checker-golden.json`, rows named R…). Each line of
+//! [`must_hold`] names its source.
 
 use super::ghosts::Ghosts;
 use super::property::{Property, PropertySet};

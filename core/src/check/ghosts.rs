@@ -1,5 +1,5 @@
-//! What is remembered along a run besides its state: what was acknowledged, what was ever visible, and what went wrong
-//! once and so stays wrong.
+//! Ghost (history) variables: the records that were acknowledged or ever visible, and past violations, which are never
+//! cleared.
 
 use super::intervals::Intervals;
 use crate::kafka::broker::{Broker, Role};

@@ -1,5 +1,5 @@
-//! Holds every state of a run against all that can be said of any: the model's invariants, and the named properties that
-//! settings and faults do not allow to break. Random runs, recordings, scenarios and the tests of the model all go by it.
+//! Checks every state of a run against the model's invariants and the properties that its settings and faults
+//! guarantee. Used for random runs, recordings, scenarios and the model's tests.
 
 use super::invariant::broken_invariant;
 use super::observer::{Observer, Violation, may_matter};

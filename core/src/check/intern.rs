@@ -1,5 +1,5 @@
-//! Numbers for values: equal values get equal numbers, in the order of their first appearance, so that nothing depends on
-//! the order of a hash table. And a table from 64-bit keys to small values.
+//! An interner, and a table from 64-bit keys to small values. Ids are assigned in order of first appearance, so nothing
+//! depends on hash order.
 
 use core::borrow::Borrow;
 use core::hash::{Hash, Hasher};

@@ -1,4 +1,4 @@
-//! Sets of record numbers as disjoint ranges: a batch of a hundred thousand records costs as much as one of one.
+//! Sets of record numbers as disjoint ranges, so the cost of a batch is independent of its size.
 
 use crate::kafka::log::Log;
 use crate::kafka::record::{Batch, Payload};

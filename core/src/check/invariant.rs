@@ -1,5 +1,5 @@
-//! What is true of every state of the model whatever happens, under any version: if one of these is false, the model is
-//! wrong. Unlike the named properties they say nothing about Kafka's promises.
+//! Invariants of every model state, in every version. A violation is a bug in the model. Unlike the named properties,
+//! they say nothing about Kafka's guarantees.
 
 use crate::kafka::broker::{Broker, Role};
 use crate::kafka::cluster::Cluster;

@@ -1,4 +1,4 @@
-//! The properties of a state of the search.
+//! Evaluates the properties on a search state.
 
 use super::property::{Property, PropertySet};
 use super::state::{CONFLICT, DUPLICATE, EPOCH_BACK, State, TWO_LEADERS};

@@ -1,4 +1,4 @@
-//! Watches a run and holds its every step against the named properties.
+//! Checks each step of a run against the named properties.
 
 use super::faults::{Faults, must_hold};
 use super::ghosts::Ghosts;

@@ -1,8 +1,8 @@
-//! A broker at rest in a few dozen bytes: what of it is still of effect between two events. What is not packed is forgotten.
+//! Packs a broker into a few dozen bytes, keeping only the state that matters between events.
 //!
-//! Versions that only ever grow (metadata offset, partition epoch, broker epoch, incarnation, message ids) are "the one in
-//! force" or "an older one"; instants are forgotten, because any time may pass between two events; and so is whatever the
-//! next event sets anew.
+//! Monotonic counters (metadata offset, partition epoch, broker epoch, incarnation, message ids) reduce to "current" or
+//! "older". Timestamps are dropped because any time may pass between events, as are values that the next event
+//! overwrites.
 
 use super::rest::{self, AT_REST, current_epoch};
 use super::world::World;

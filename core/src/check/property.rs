@@ -1,4 +1,4 @@
-//! The named properties: what each says, in one place for the simulator's observer and for the exhaustive checker.
+//! Definitions of the named properties, shared by the run observer and the exhaustive checker.
 
 use core::fmt;
 

@@ -1,4 +1,4 @@
-//! What is asked: settings, a budget of faults, bounds, properties.
+//! The input of a search: settings, fault budget, bounds and properties.
 
 use super::property::PropertySet;
 use crate::kafka::settings::Settings;

@@ -1,6 +1,6 @@
-//! Random scenarios from a seed: over all settings, all versions and everything that can happen from outside.
+//! Generates seeded random scenarios covering all settings, versions and actions.
 //!
-//! The same seed gives the same scenario on every machine and for ever, as long as this module stays as it is.
+//! A seed gives the same scenario on every machine, as long as this module is unchanged.
 
 mod incident;
 mod network_step;

@@ -1,5 +1,5 @@
-//! Events of replicas, by the real transitions: append, fetch, metadata, ISR changes. Each result is remembered by the
-//! machines that take part, so a transition runs once for each pair of machine states and not once for each state.
+//! Replica events (append, fetch, metadata, ISR changes), applied through the model's transitions. Results are memoized
+//! by participants, so a transition runs once per pair of machine states instead of once per search state.
 
 use super::event::Asked;
 use super::outbox::Outbox;

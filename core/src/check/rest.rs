@@ -1,4 +1,4 @@
-//! The present of every event, metadata at rest, the controller at rest, and the settings of a search.
+//! The search's settings, the time at which its events run, and the metadata and controller state between events.
 
 use crate::kafka::controller::Controller;
 use crate::kafka::ids::{BrokerEpoch, BrokerId, MetadataOffset, Millis, PartitionEpoch};

@@ -1,4 +1,4 @@
-//! The search: level by level, so that the first violation found is a shortest one; in slices, so that a page stays alive.
+//! Breadth-first search, so the first counterexample is a shortest one. It runs in slices to keep the page responsive.
 
 use super::event::Choice;
 use super::expand::{BoundsHit, Expansion, Successors};

@@ -1,4 +1,4 @@
-//! Makes a scenario that fails smaller, as long as it still fails.
+//! Shrinks a failing scenario while preserving the failure.
 
 use crate::kafka::ids::{Millis, Offset};
 use crate::kafka::settings::Settings;

@@ -1,5 +1,5 @@
-//! A state of the search: machines by number, where each broker stands in the controller's history, and the ghosts that
-//! properties need.
+//! A search state: interned machine ids, each broker's position in the controller's history, and the ghost variables
+//! that properties need.
 
 use super::intern::mix;
 use super::question::Budget;

@@ -1,5 +1,4 @@
-//! What a search keeps of millions of states. Everything grows in small pieces, so that the peak is hardly above what is
-//! in use.
+//! Storage for millions of search states. It grows in small chunks to keep peak memory close to actual use.
 
 /// How many parts the set of fingerprints has. Each grows for itself.
 const PARTS: usize = 64;

@@ -1,9 +1,8 @@
-//! Symmetry of brokers: states that differ only in who is who count as one.
+//! Symmetry reduction: states that differ only by a permutation of brokers count as one.
 //!
-//! It is sound because nothing in a search depends on a broker's id: elections may have any winner among those allowed, and
-//! no property names a broker. Replicas are put in the order of what can be said of each without naming another one;
-//! among those of which the same is said, every order is tried. Records need no such thing: they are numbered in the order
-//! in which they are produced.
+//! This is sound because the search never depends on a broker's id: any eligible broker may win an election, and no
+//! property names a broker. Replicas are sorted by attributes that refer to no other replica, and every order of ties
+//! is tried. Records need no reduction, since they are numbered in production order.
 
 use super::intern::{Table, mix};
 use super::rest::current_epoch;

@@ -1,4 +1,4 @@
-//! The way to a violation: what happened, and every machine after each event.
+//! A counterexample: the events leading to a violation, and every machine's state after each.
 
 use super::event::{Act, CheckEvent, Choice, StopKind};
 use super::expand::{BoundsHit, Expansion, Successors};

@@ -1,4 +1,4 @@
-//! One scenario held against everything that can be said of any run.
+//! Runs one scenario with all the checks that apply to every run.
 
 use super::guard::Guard;
 use super::observer::Violation;

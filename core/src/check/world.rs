@@ -1,5 +1,5 @@
-//! The machines of a search by number: each broker and controller state that occurs is kept once, with a view of what
-//! guards and properties look at.
+//! The interned broker and controller states of a search, each with a view of the fields that guards and properties
+//! read.
 
 use super::intern::{Interner, Table};
 use super::pack::{self, Packed};

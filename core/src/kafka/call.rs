@@ -1,4 +1,4 @@
-//! A produce call of the script, and who makes it.
+//! A produce call in the script, and the producer that makes it.
 
 use super::event::Outcome;
 use super::ids::{BrokerId, LeaderEpoch, MessageId, Millis, ProducerId, SendId};

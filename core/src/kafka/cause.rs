@@ -1,5 +1,4 @@
-//! Why an event happened, as data: the rule, what triggered it, and each number the rule looked at with the event
-//! that set it.
+//! The cause of an event: the rule, its trigger, and each value the rule read with the event that set it.
 
 use super::ids::{
     BrokerEpoch, BrokerId, BrokerSet, EventId, LeaderEpoch, Millis, Offset, PartitionEpoch,

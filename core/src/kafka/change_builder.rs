@@ -1,5 +1,5 @@
-//! `PartitionChangeBuilder`: from the partition's state and a target ISR to the record that the controller writes:
-//! ELR, election, last known leader (rules 5.1, 5.2, 5.4).
+//! Builds the controller's change record from the partition state and a target ISR: ELR, election and last known leader
+//! (`PartitionChangeBuilder`; rules 5.1, 5.2, 5.4).
 
 use super::event::Election;
 use super::ids::{BrokerId, BrokerSet};

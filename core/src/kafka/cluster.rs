@@ -1,5 +1,5 @@
-//! The whole cluster behind one door: [`Cluster::step`] takes an input, changes state, and pushes messages, timers and
-//! events into a sink. It performs nothing itself: links, clocks and scripts belong to the simulator and the checker.
+//! The cluster state machine. [`Cluster::step`] takes an input, updates the state, and pushes messages, timers and
+//! events into a sink. The simulator and the checker provide links, clocks and scripts.
 
 mod clients;
 

@@ -1,4 +1,4 @@
-//! What every transition is handed besides the machine's own state: the settings and the present.
+//! The context passed to every transition: the settings and the current time.
 
 use super::ids::Millis;
 use super::rules::Rules;

@@ -1,13 +1,12 @@
-//! The active controller as a pure machine: registrations, the partition's record, elections (rules 3.4, 3.5, 5).
+//! The active controller as a pure state machine: registrations, partition state and elections (rules 3.4, 3.5, 5).
 //!
-//! Every record that it writes moves `offset` by one. What one action writes is published as **one** image with the
-//! final state, at once, to every registered broker (running or not; the links decide what arrives), because Kafka
-//! writes such records as one batch: the partition change and the registration change of a fence, an unfence, a
-//! controlled shutdown or a registration; a config and its ClearElr record. Two sessions that expire in the same check
-//! are two actions, so two images, as in Kafka.
+//! Each record advances `offset` by one. The records of one action are published immediately as **one** image of the
+//! final state to every registered broker, running or not; the links decide what arrives. This matches Kafka's batches:
+//! the partition and registration changes of a fence, unfence, controlled shutdown or registration, or a config and its
+//! ClearElr record. Two sessions that expire in the same check are two actions and two images, as in Kafka.
 //!
-//! Of the events of one action the broker's own (registered, fenced, unfenced, shutting down) comes first, and names
-//! itself as the trigger of the partition change that follows from it.
+//! An action emits the broker's event first (registered, fenced, unfenced, shutting down). That event is the trigger of
+//! the resulting partition change.
 
 mod alter_partition;
 mod config;

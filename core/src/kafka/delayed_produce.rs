@@ -1,4 +1,4 @@
-//! What a parked produce request waits for, partition by partition (`DelayedProduce`, rules 4.1 items 5 to 7).
+//! Per-partition completion conditions of a delayed produce request (`DelayedProduce`, rules 4.1 items 5 to 7).
 
 use super::error::KafkaError;
 use super::ids::Offset;

@@ -1,4 +1,4 @@
-//! Kafka's error names and codes, as answers carry them.
+//! Kafka's error names and codes, as they appear in responses.
 
 use core::fmt;
 

@@ -1,4 +1,4 @@
-//! What happened: the events of a run. Each carries its [`Cause`] as data.
+//! The events of a run. Each carries its [`Cause`].
 
 use super::cause::{Cause, Quantity, Value};
 use super::error::KafkaError;

@@ -1,4 +1,5 @@
-//! What a follower makes of the leader's answers (`AbstractFetcherThread.processFetchRequest`; rules 2.5, 6.3 to 6.5).
+//! The follower's handling of the leader's responses (`AbstractFetcherThread.processFetchRequest`; rules 2.5, 6.3 to
+//! 6.5).
 
 use super::broker::{Broker, Role};
 use super::cause::{Cause, Quantity, Rule};

@@ -1,4 +1,5 @@
-//! The leader's HW and what waits for it (`Partition.maybeIncrementLeaderHW`, `Partition.tryCompleteDelayedRequests`).
+//! Advances the leader's HW and completes delayed requests (`Partition.maybeIncrementLeaderHW`,
+//! `Partition.tryCompleteDelayedRequests`).
 
 use super::broker::{Broker, Role};
 use super::cause::{Cause, Quantity, Rule};

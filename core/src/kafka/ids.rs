@@ -1,4 +1,4 @@
-//! Identifiers, offsets, epochs and milliseconds: each its own type, so that one is never taken for another.
+//! Newtypes that keep identifiers, offsets, epochs and milliseconds from being mixed up.
 
 use core::fmt;
 

@@ -1,5 +1,5 @@
-//! What only a leader knows: its followers' positions, the ISR with a proposal in flight, parked produce requests; and
-//! the arithmetic over them.
+//! Leader-only state and the calculations on it: follower positions, the ISR with any pending proposal, and delayed
+//! produce requests.
 
 use super::context::Context;
 use super::delayed_produce::PartitionStatus;

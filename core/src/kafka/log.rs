@@ -1,8 +1,7 @@
 //! One replica's log: batches, LEO, HW, log start, leader epochs and producers (rules 1).
 //!
-//! The batches follow each other up to the LEO. What the lab's leaders write has no gaps; a log that was compacted has, and a
-//! follower takes them over. The first batch may begin before the log start, since deleting records does not split a
-//! batch.
+//! Batches are in offset order up to the LEO. Simulated leaders write no gaps, but a compacted log has them and
+//! followers copy them. The first batch may begin before the log start, since deleting records does not split a batch.
 
 mod lookup;
 

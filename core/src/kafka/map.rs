@@ -1,5 +1,5 @@
-//! A map and a set kept as sorted lists. The model's maps are small (brokers, links, requests in flight), and the page must
-//! be small too: a `BTreeMap` costs about 6 KB of wasm for each pair of types, this a few hundred bytes.
+//! A map and a set stored as sorted vectors. The model's maps are small (brokers, links, requests in flight) and its
+//! states are cloned often. A vector clones with one allocation, where a `BTreeMap` needs one per node.
 
 use std::borrow::Borrow;
 

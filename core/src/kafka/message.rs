@@ -1,4 +1,4 @@
-//! Requests and answers between nodes, with the fields that matter for replication.
+//! Requests and responses between nodes, with the fields that matter for replication.
 
 use super::error::KafkaError;
 use super::ids::{

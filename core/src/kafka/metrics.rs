@@ -1,4 +1,4 @@
-//! What a broker's JMX metrics say of the partition (rules 10.4).
+//! A broker's JMX metrics for the partition (rules 10.4).
 
 use super::broker::Broker;
 use super::context::Context;

@@ -1,4 +1,4 @@
-//! Questions about offsets at a broker: OffsetsForLeaderEpoch and ListOffsets (rules 1.5, 6.2).
+//! Handles OffsetsForLeaderEpoch and ListOffsets requests at a broker (rules 1.5, 6.2).
 
 use super::broker::Broker;
 use super::context::Context;

@@ -1,4 +1,4 @@
-//! `PartitionChangeRecord`: what the controller writes about the partition, and what applying it makes of it.
+//! The controller's `PartitionChangeRecord`, and how it is applied to the partition state.
 
 use super::ids::{BrokerId, BrokerSet};
 use super::partition::{PartitionState, Recovery};

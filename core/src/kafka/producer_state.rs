@@ -1,7 +1,7 @@
-//! What a log knows of its producers: their last batches (idempotence, rules 4.3) and their transactions (rules 7).
+//! A log's producer state: recent batches (idempotence, rules 4.3) and transactions (rules 7).
 //!
-//! Leader and follower keep the same state, from the batches; only the leader checks before it appends. That is why a
-//! new leader recognises a retry of a batch that it holds. Not modelled: `producer.id.expiration.ms` (a day of silence).
+//! Leaders and followers derive the same state from their batches, so a new leader recognises a retry of a batch it
+//! holds. Only the leader validates before appending. Not modelled: `producer.id.expiration.ms` (one idle day).
 
 use super::error::KafkaError;
 use super::ids::{Offset, ProducerId};

@@ -1,4 +1,4 @@
-//! Which replica a consumer is told to read from (KIP-392, rules 7).
+//! Selects a consumer's preferred read replica (KIP-392, rules 7).
 
 use super::broker::Broker;
 use super::context::Context;

@@ -1,4 +1,4 @@
-//! When a reassignment (replicas being added and removed) is complete.
+//! Decides when a reassignment (adding and removing replicas) is complete.
 
 use super::ids::{BrokerId, BrokerSet};
 

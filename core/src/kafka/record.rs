@@ -1,4 +1,4 @@
-//! What a log holds: batches of records. Nothing iterates over single offsets, so a range of a billion costs nothing.
+//! Record batches. No code iterates over single offsets, so the cost of a batch is independent of its size.
 
 use super::ids::{LeaderEpoch, Offset, ProducerId};
 

@@ -1,4 +1,4 @@
-//! What a run is set to: topic, broker, producer, consumer and link settings, by Kafka's names and defaults.
+//! Topic, broker, producer, consumer and link settings, with Kafka's names and defaults.
 
 use super::error::KafkaError;
 use super::ids::{BrokerId, Millis};

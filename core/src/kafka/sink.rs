@@ -1,5 +1,5 @@
-//! What transitions push their outputs into: messages, timers and events. The simulator records them all; the checker
-//! passes a sink that keeps only messages and timers, and then events cost nothing.
+//! Collects the outputs of transitions: messages, timers and events. The simulator records all three. The checker's
+//! sink keeps only messages and timers, which avoids the cost of events.
 
 use super::cause::Cause;
 use super::event::EventKind;

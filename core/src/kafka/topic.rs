@@ -1,4 +1,4 @@
-//! What a client can ask of the controller about the topic: its two configs, and elections.
+//! Admin requests for the topic: changes to its two configs, and elections.
 
 use super::ids::BrokerId;
 

@@ -1,4 +1,4 @@
-//! Where a follower cuts its log when the leader says that it diverges (rules 6.4).
+//! Computes the offset to which a diverging follower truncates its log (rules 6.4).
 
 use super::epoch_cache::EpochCache;
 use super::ids::Offset;

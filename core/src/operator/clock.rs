@@ -1,4 +1,4 @@
-//! The date that a run is told to have: a log line needs one, a run has none.
+//! Assigns calendar dates to simulated times, for log timestamps.
 
 use crate::kafka::ids::Millis;
 

@@ -1,4 +1,4 @@
-//! The way back: pasted `--describe` lines and checkpoint files as facts, and what is wrong with them.
+//! Parses pasted `--describe` lines and checkpoint files, and reports errors in them.
 
 mod checkpoint;
 mod described;

@@ -1,7 +1,7 @@
-//! The log lines of a run: a clerk who follows the events and writes down what each broker and the controller would.
+//! Generates broker and controller log lines from a run's events.
 //!
-//! It keeps for itself what the lines need and an event does not carry: each replica's log, its role before the event, the
-//! registrations. All of it follows from the events, by the model's own log and epoch cache.
+//! Some lines need state that events do not carry: each replica's log, its previous role, and the registrations. This
+//! module rebuilds that state from the events, using the model's log and epoch cache.
 
 mod broker;
 mod controller;

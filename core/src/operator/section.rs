@@ -1,4 +1,4 @@
-//! What an operator would see as pieces of text, each to be copied by itself.
+//! Splits the operator view into sections of text that can be copied separately.
 
 use super::View;
 use super::describe::Described;

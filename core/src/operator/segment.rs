@@ -1,4 +1,4 @@
-//! How many bytes a log's records take in a segment file, for the positions that log lines name.
+//! Computes record sizes in a segment file, for the byte positions in log lines.
 
 use crate::kafka::ids::Offset;
 use crate::kafka::log::Log;

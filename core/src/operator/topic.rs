@@ -1,4 +1,4 @@
-//! The topic that a run is about, as an operator names it.
+//! Identifies the run's topic in operator output.
 
 /// A topic: its name and its id. The partition is always 0.
 #[derive(Clone, Debug, PartialEq, Eq)]

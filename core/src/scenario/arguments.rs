@@ -1,4 +1,4 @@
-//! The words after a verb as arguments.
+//! Parses the arguments that follow a verb.
 
 use super::error::{Expected, ScriptError};
 use super::form::{Form, Kind, Param, Place, Value};

@@ -1,4 +1,4 @@
-//! What must be true of a scenario as a whole, whatever form it was written in.
+//! Validates a whole scenario, independently of its input format.
 
 use crate::kafka::map::Map;
 

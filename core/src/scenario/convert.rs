@@ -1,4 +1,4 @@
-//! Between actions and forms: the one place that says which argument is which field.
+//! Converts between actions and forms. This is the only mapping from arguments to fields.
 
 use crate::kafka::ids::{BrokerId, LeaderEpoch, Offset, PartitionEpoch};
 use crate::kafka::partition::Recovery;

@@ -1,6 +1,6 @@
-//! What is wrong with a script: where, what was found, what was expected, and what to write instead.
+//! Script errors: the position, what was found, what was expected, and a suggested fix.
 //!
-//! `Expected` is a value, so that a page can say it in the reader's language; its `Display` is English.
+//! `Expected` is structured so that the UI can translate it. Its `Display` output is English.
 
 use core::fmt;
 

@@ -1,4 +1,4 @@
-//! A file that may be a scenario as text, a scenario as JSON, or a recording: told apart by what stands in it.
+//! Reads a file, detecting from its content whether it is a text scenario, a JSON scenario or a recording.
 
 use super::error::ScriptError;
 use super::json::from_json;

@@ -1,4 +1,4 @@
-//! The arguments of a line: their kinds, how each is read and written. Text and JSON share them.
+//! Argument kinds, with their parsing and printing. Shared by the text and JSON formats.
 
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset};
 use crate::kafka::message::Node;

@@ -1,4 +1,4 @@
-//! Walks a JSON document: every mistake with its path, and from that with its line and column.
+//! Traverses a JSON document, and reports each error with its path, line and column.
 
 use serde_json::Value as Json;
 

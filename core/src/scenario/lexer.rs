@@ -1,5 +1,5 @@
-//! Splits a line into words. A word is `value` or `key=value`; a value may stand in quotation marks; a `#` at the
-//! beginning of a word makes the rest of the line a comment.
+//! Splits a line into words. A word is `value` or `key=value`, and a value may be quoted. A `#` at the start of a word
+//! begins a comment that runs to the end of the line.
 
 use std::borrow::Cow;
 

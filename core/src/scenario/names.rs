@@ -1,4 +1,4 @@
-//! Every setting by Kafka's own name: read, print, list. The order of [`ALL`] is the canonical order.
+//! Parses, prints and lists settings by their Kafka names. [`ALL`] defines the canonical order.
 
 mod setting;
 

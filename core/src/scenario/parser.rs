@@ -1,4 +1,4 @@
-//! Text to scenario, with the line of every step; mistakes with their places.
+//! Parses text into a scenario, recording the line of each step and the position of each error.
 
 use super::arguments::{arguments, option_words};
 use super::check::{MAX_STEPS, Place as Where, check, valid_title};

@@ -1,4 +1,4 @@
-//! Times as a script writes them: exact to the millisecond, no float.
+//! Parses and prints script times, exact to the millisecond and without floats.
 
 use crate::kafka::ids::Millis;
 

@@ -1,4 +1,4 @@
-//! What a real cluster did, step by step, as a recorder wrote it down; and the scenario that does the same.
+//! A step-by-step recording of a real cluster, and the equivalent scenario.
 //!
 //! The file format is described in `core/cases/cluster-traces/README.md`.
 

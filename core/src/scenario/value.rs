@@ -1,4 +1,4 @@
-//! A scenario as a value: settings, an optional start section, and the steps that come from outside.
+//! The scenario data model: settings, an optional start section, and steps.
 
 use crate::kafka::error::KafkaError;
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset, PartitionEpoch};

@@ -1,4 +1,4 @@
-//! The words of the actions with their arguments, in the order in which the reference lists them.
+//! Action verbs and their arguments, in the order of the language reference.
 
 use super::form::{Kind, OFFSET_MAX, Param, Place};
 use super::names::INT_MAX;

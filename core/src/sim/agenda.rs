@@ -1,5 +1,5 @@
-//! What is to come: an ordered agenda of arrivals and timers. Equal times are ordered by kind, then receiver, then
-//! sequence, so that adding something elsewhere does not reorder them.
+//! The queue of pending arrivals and timers. Ties in time are broken by kind, receiver and sequence, so an unrelated
+//! addition does not reorder them.
 
 use crate::kafka::ids::{EventId, MessageId, Millis};
 use crate::kafka::message::{Message, Node};

@@ -1,4 +1,4 @@
-//! The chain of a verdict: the shortest list of moments that proves it, in order.
+//! Finds a verdict's causal chain: the shortest ordered list of events that proves it.
 
 use super::judge::is_refusal;
 use super::run::Run;

@@ -1,8 +1,8 @@
-//! Two runs of one script, side by side: what came out differently, and what merely came later.
+//! Compares two runs of one script, separating different outcomes from delays.
 //!
-//! Moments are aligned by cause, not by time: an answer by call and attempt, a fact by record, an election or an ISR by
-//! its place in the order of such changes (longest common subsequence, so that one change more does not shift all that
-//! follows). Idle polling and heartbeats have no identity.
+//! Events are aligned by cause instead of time: responses by call and attempt, facts by record, and elections and ISR
+//! changes by order (longest common subsequence, so one extra change does not shift the rest). Idle polling and
+//! heartbeats are not matched.
 
 use super::align::common;
 use super::run::Run;

@@ -1,4 +1,4 @@
-//! The judge: reads a run's events once and says what became of each record.
+//! Computes each record's outcome in one pass over a run's events.
 
 use super::run::Run;
 use super::simulation::Simulation;

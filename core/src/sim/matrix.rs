@@ -1,5 +1,5 @@
-//! The outcome matrix: the current script under every combination of the four toggles, each cell named by the worst that
-//! happened. One cell is one run, so that a page can compute it in slices.
+//! The outcome matrix: runs the script under every combination of the four toggles, and labels each cell with its worst
+//! outcome. Each cell is one run, so the UI can compute the matrix incrementally.
 
 use super::run::{Run, run_for_verdict};
 use crate::kafka::event::EventKind;

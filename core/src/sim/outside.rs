@@ -1,4 +1,4 @@
-//! Steps that act on links, on the controller, or ask a single question.
+//! Steps that act on links or the controller, and one-off queries.
 
 use super::recorder::Recorder;
 use super::simulation::Simulation;

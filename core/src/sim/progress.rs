@@ -1,4 +1,4 @@
-//! How far the script is, and what its steps have named.
+//! Tracks the position in the script and the names that its steps have defined.
 
 use crate::kafka::ids::{Millis, SendId};
 use crate::kafka::map::Map;

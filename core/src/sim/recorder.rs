@@ -1,4 +1,4 @@
-//! What a run leaves behind: events with causes, and messages with their fates.
+//! Records a run's events with their causes, and its messages with their delivery results.
 
 use super::network::Waiting;
 use super::run::{MessageRecord, StepRecord};

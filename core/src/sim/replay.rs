@@ -1,4 +1,4 @@
-//! Replays a recording of a real cluster step by step, and holds the model's state against what the cluster showed.
+//! Replays a recording of a real cluster step by step, and compares the model's state with the recorded one.
 
 mod compare;
 mod scheduled;

@@ -1,4 +1,4 @@
-//! The end of a run: when only idle polling and heartbeats would follow.
+//! Detects the end of a run, when only idle polling and heartbeats would follow.
 
 use super::recorder::Recorder;
 use super::simulation::Simulation;

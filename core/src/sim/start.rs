@@ -1,4 +1,4 @@
-//! The start section of a scenario, put on controller and disks.
+//! Applies a scenario's start section to the controller and the brokers' disks.
 
 use crate::kafka::broker::{Broker, HwCheckpoint, Process, Role};
 use crate::kafka::cluster::Cluster;

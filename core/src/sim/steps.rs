@@ -1,4 +1,4 @@
-//! The script's steps: when each is due, what it does, and when one that lasts is done.
+//! Schedules and executes script steps, and detects when a long-running step completes.
 
 use super::progress::ActiveStep;
 use super::recorder::Recorder;

@@ -1,4 +1,4 @@
-//! What the producer and the coordinator know about each transaction.
+//! The producer's and the coordinator's state for each transaction.
 
 use crate::kafka::error::KafkaError;
 use crate::kafka::ids::{BrokerId, EventId, Millis, Offset};

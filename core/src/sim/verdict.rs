@@ -1,4 +1,4 @@
-//! The verdict: what became of each record, as separate facts that are never merged into one "success".
+//! The outcome of each record, as separate facts that are never merged into one "success".
 
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::Outcome;

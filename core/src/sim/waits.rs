@@ -1,4 +1,4 @@
-//! What a record still waits for at an instant: why it is not acknowledged, not committed, not visible.
+//! Explains why a record is not yet acknowledged, committed or visible at an instant.
 
 use super::run::{Instant, Run, State};
 use super::verdict::{RecordVerdict, Since};

@@ -1,4 +1,4 @@
-//! The values that messages take: each knows how it is written, and what it counts for in a plural.
+//! Message arguments, with their formatting and plural counts.
 
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::ids::{

@@ -1,6 +1,6 @@
-//! The sentence behind an event: what happened and why, with the numbers of its cause and the rule's source.
+//! Event captions: what happened and why, with the values of the cause and the rule's source.
 //!
-//! Nothing is computed again here: every number comes from the event, its cause, or the message it names.
+//! Nothing is recomputed: every value is read from the event, its cause or the message it refers to.
 
 mod clients;
 mod cluster;

@@ -1,5 +1,5 @@
-//! Chinese sets a space between a Han character and a Latin letter or digit. Messages have it where both are written
-//! there; where a value meets the text it is set here. Between two Han characters there is none.
+//! Chinese spacing: a space separates a Han character from a Latin letter or digit, but not from another Han character.
+//! Literal message text already includes these spaces; this module handles the boundaries of inserted values.
 
 /// The text with a space at each place where Han meets Latin without one, and without those between Han and Han. The signs
 /// that mark a verb take no room.

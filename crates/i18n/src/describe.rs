@@ -1,4 +1,4 @@
-//! Text alternatives: one record's facts in a line, and the words of the script list (from [`super::step`]).
+//! Text alternatives: a one-line summary of a record, and the labels of the script list (from [`super::step`]).
 
 use highwater_core::kafka::cause::Value;
 use highwater_core::sim::RecordVerdict;

@@ -1,4 +1,4 @@
-//! Where two runs part, in one sentence.
+//! Describes where two runs diverge, in one sentence.
 
 use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::SendId;

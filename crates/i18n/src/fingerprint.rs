@@ -1,4 +1,4 @@
-//! One number for a list of keys: the build script and the page make it the same way.
+//! A hash of the key list, shared by the build script and the runtime.
 
 /// Where it begins (FNV-1a, 32 bits).
 pub const FINGERPRINT_START: u32 = 0x811c_9dc5;

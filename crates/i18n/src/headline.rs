@@ -1,4 +1,4 @@
-//! The verdict as a plain answer: a headline and a line under it.
+//! Summarizes a verdict as a headline and a line of explanation.
 
 use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::verdict::{CutOff, Unavailable};

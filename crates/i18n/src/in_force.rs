@@ -1,4 +1,4 @@
-//! Settings that are set and have no effect, or another one than their value says.
+//! Notes on settings that have no effect, or whose effect differs from their configured value.
 
 use highwater_core::scenario::value::{Action, Produce, Scenario};
 

@@ -1,4 +1,4 @@
-//! The languages of the page.
+//! The supported languages.
 
 /// A language.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,4 +1,4 @@
-//! What is wrong with a script or a setting, in the language of the page.
+//! Translates script and setting errors.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Counted, Expected, ScriptError};

@@ -1,5 +1,5 @@
-//! Reads and checks the language files at build time (the build script includes this file) and writes the table of
-//! keys. What it refuses does not compile, and the message says which key of which file.
+//! Parses and validates the language files and generates the key table. The build script includes this file, so an
+//! invalid entry fails the build with its key and file.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;

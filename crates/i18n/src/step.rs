@@ -1,4 +1,4 @@
-//! The script's steps in words: whole, as verb and rest, and short.
+//! Describes script steps in three forms: full, split into verb and remainder, and short.
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::value::{AWAIT_LIMIT, Produce, StepOutcome};

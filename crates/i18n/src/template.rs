@@ -1,8 +1,9 @@
-//! The form of a message: literal text with named slots. The build script checks every message with this reader and
-//! the page renders with it, so the two cannot disagree.
+//! Message templates: literal text with named slots. Build-time validation and rendering share this parser.
 //!
-//! `{hw}` puts the value in · `{^node}` the same with a capital first letter · `{n|record|records}` only the word that
-//! fits the count · `{broker:이/가}` the value and the particle that fits its last sound.
+//! - `{hw}` inserts the value.
+//! - `{^node}` inserts it with a capital first letter.
+//! - `{n|record|records}` inserts only the word that matches the count.
+//! - `{broker:이/가}` inserts the value and the particle that matches its last sound.
 
 /// A piece of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,4 +1,4 @@
-//! A whole run as text, one line an event: what is copied, what `cargo xtask run` prints, and the picture's text
+//! Formats a run as text, one line per event. Used for copying, for `cargo xtask run`, and as the diagram's text
 //! alternative.
 
 use highwater_core::kafka::cause::{Quantity, Value};

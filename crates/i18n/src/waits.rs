@@ -1,4 +1,4 @@
-//! Why not: what a record still waits for at an instant, in one sentence for each fact that it lacks.
+//! Explains what a record is waiting for at an instant, in one sentence per unmet condition.
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 use highwater_core::sim::waits::{Fact, Wait, waits};

@@ -1,4 +1,4 @@
-//! The reader of scenarios as JSON.
+//! Fuzzes the JSON scenario parser.
 #![no_main]
 
 use highwater_core::scenario::from_json;

@@ -1,4 +1,4 @@
-//! What must be true of anything that was read, whatever it was read from.
+//! Assertions on parsed scenarios and parse errors, shared by the fuzz targets.
 
 use highwater_core::scenario::{Scenario, ScriptError, check, from_json, parse, print, to_json};
 use highwater_core::sim::{EVENT_LIMIT, run_watched};

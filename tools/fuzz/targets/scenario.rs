@@ -1,4 +1,4 @@
-//! The parser of scenarios.
+//! Fuzzes the text scenario parser.
 #![no_main]
 
 use highwater_core::scenario::{parse_bytes, print, print_step};

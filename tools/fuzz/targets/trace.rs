@@ -1,4 +1,4 @@
-//! The reader of recorded traces, and the replay that compares each step.
+//! Fuzzes the recording parser and the step-by-step replay.
 #![no_main]
 
 use highwater_core::kafka::ids::Millis;

@@ -1,7 +1,9 @@
-//! `random-runs runs RUNS SEED [THREADS]`: runs the seeds SEED, SEED + 1, … and prints what came of them.
-//! `random-runs only SEED`: prints the scenario of one seed and runs it.
-//! `random-runs find PROPERTY SEED`: looks for a run, from that seed on, that violates the property, allowed or not, and
-//! prints a small scenario of it.
+//! Runs random scenarios from the command line.
+//!
+//! - `random-runs runs RUNS SEED [THREADS]` runs the seeds SEED, SEED + 1, … and prints the results.
+//! - `random-runs only SEED` prints and runs the scenario of one seed.
+//! - `random-runs find PROPERTY SEED` searches from that seed for a violation of the property, allowed or not, and
+//!   prints a shrunk scenario.
 
 use std::process::ExitCode;
 use std::time::Instant;

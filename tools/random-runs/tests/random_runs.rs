@@ -1,4 +1,4 @@
-//! Random scenarios of every version, with every fault: nothing that is said of any run is false in one of them.
+//! Checks invariants and guaranteed properties on random scenarios covering every version and fault.
 
 use highwater_core::check::{Property, PropertySet};
 use random_runs::{Tally, run_seeds};

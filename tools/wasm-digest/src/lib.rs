@@ -1,11 +1,11 @@
-//! Golden runs of the model, reduced to one number each.
+//! Digests of golden runs, for checking that the model is deterministic across platforms.
 //!
-//! `cargo xtask test` evaluates every case natively and, under node, in the wasm build with the optimisation that the
-//! page uses. The numbers must be equal: a run is its inputs, on every machine.
+//! `cargo xtask test` evaluates every case natively and under Node, in a wasm build with the site's optimisation
+//! settings. The digests must be equal.
 //!
-//! Every scenario of `scenarios/` and every recording of `core/cases/cluster-traces/` is a case by itself (the build script
-//! lists them); what else shall be compared is added to [`OWN`]. The digest covers every event with its cause, every
-//! message, the verdict, and the whole state at the end.
+//! The build script makes a case of each scenario in `scenarios/` and each recording in `core/cases/cluster-traces/`.
+//! Add other cases to [`OWN`]. A digest covers every event with its cause, every message, the verdict and the final
+//! state.
 
 use highwater_core::scenario::trace;
 use highwater_core::scenario::{Scenario, ScriptError, parse};

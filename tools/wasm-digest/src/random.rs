@@ -1,4 +1,4 @@
-//! Random runs of the model, a digest for each chunk of them: natively and in wasm the same.
+//! One digest per chunk of random runs, for comparing the native and wasm builds.
 
 use core::fmt::{self, Write};
 

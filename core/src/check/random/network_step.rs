@@ -1,4 +1,4 @@
-//! Random steps on links, and on what passes between controller and brokers.
+//! Random steps that affect links and the traffic between the controller and brokers.
 
 use super::Draft;
 use crate::kafka::ids::Millis;

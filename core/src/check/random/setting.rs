@@ -1,4 +1,4 @@
-//! Random settings: mostly those that make the interesting happen soon, now and then anything at all.
+//! Random settings, biased towards values that trigger interesting behaviour early.
 
 use super::Random;
 use crate::kafka::ids::{BrokerId, Millis};

@@ -1,4 +1,4 @@
-//! Random start sections: any logs, agreeing or not.
+//! Random start sections, with matching or divergent logs.
 
 use super::Draft;
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Offset, PartitionEpoch};

@@ -1,4 +1,4 @@
-//! Random steps: everything that can happen from outside, weighted towards what leads somewhere.
+//! Random steps of every kind, weighted towards those likely to have an effect.
 
 use super::Draft;
 use super::network_step::{control, link};

@@ -1,4 +1,4 @@
-//! Elections that a client, a script or a timer asks for (rules 5.5, 5.6).
+//! Elections triggered by a client, a script or a timer (rules 5.5, 5.6).
 
 use super::{Because, Concerns, Controller, Step, because};
 use crate::kafka::cause::{Cause, Rule};

@@ -1,4 +1,4 @@
-//! Which brokers the controller has on its list of ELR members, and what it writes for each entry of that list.
+//! The controller's index of ELR members, and the records it writes for each entry.
 
 use super::{Because, Concerns, Controller, Step};
 use crate::kafka::ids::{BrokerId, BrokerSet};

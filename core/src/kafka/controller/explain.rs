@@ -1,4 +1,4 @@
-//! The causes of partition records, as data: which rule, and what it looked at.
+//! Builds the causes of partition records: the rule and its inputs.
 
 use super::Controller;
 use crate::kafka::cause::{Cause, Quantity, Rule};

@@ -1,4 +1,4 @@
-//! Heartbeats: the broker state machine (`BrokerHeartbeatManager.calculateNextBrokerState`) and what follows.
+//! Heartbeat handling: the broker state machine (`BrokerHeartbeatManager.calculateNextBrokerState`) and its effects.
 
 use super::{Controller, Registration, Step};
 use crate::kafka::cause::{Cause, Quantity, Rule};

@@ -1,5 +1,5 @@
-//! `min.insync.replicas` at cluster and broker level while ELR is switched on (rules 5.7). The lab sets the topic's own
-//! value, which comes first; these levels are here because switching ELR on rewrites them.
+//! Cluster-level and broker-level `min.insync.replicas` with ELR enabled (rules 5.7). The lab sets the topic-level
+//! value, which takes precedence; these levels are modelled because enabling ELR rewrites them.
 
 use std::collections::BTreeMap;
 

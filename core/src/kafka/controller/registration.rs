@@ -1,4 +1,4 @@
-//! Registering, and what a registration tells about the shutdown before it (rules 5.3).
+//! Broker registration and unclean shutdown detection (rules 5.3).
 
 use super::{Controller, Registration, Step, because};
 use crate::kafka::cause::{Cause, Quantity, Rule};

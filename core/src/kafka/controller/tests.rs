@@ -1,4 +1,5 @@
-//! What Kafka's cases and the recordings do not ask: sessions, registrations, causes, ZooKeeper, and any input at all.
+//! Tests for behaviour that Kafka's cases and the recordings do not cover: sessions, registrations, causes, ZooKeeper
+//! and arbitrary input.
 
 mod any_input;
 mod broker_events;

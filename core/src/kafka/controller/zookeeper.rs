@@ -1,6 +1,6 @@
-//! The ZooKeeper controller of versions before 3.0, as far as recordings need it (rules 5.8): no ELR, no recovery state;
-//! a broker is registered (not "fenced") or it is not. It numbers leader epochs by its own rule: its every ISR or leader
-//! change moves the leader epoch; a leader that writes its own ISR moves the partition epoch (znode version) only.
+//! The ZooKeeper controller of versions before 3.0, as far as recordings need it (rules 5.8). It has no ELR or recovery
+//! state, and a broker is either registered (not "fenced") or absent. Every ISR or leader change by the controller
+//! bumps the leader epoch. An ISR change by the leader bumps only the partition epoch (znode version).
 
 use super::{BrokerState, Controller, Step, because};
 use crate::kafka::cause::{Cause, Rule};

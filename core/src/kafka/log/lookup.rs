@@ -1,4 +1,4 @@
-//! Reading a log and looking things up in it, by batches, never by single offsets.
+//! Log reads and lookups. They iterate over batches, never over single offsets.
 
 use super::Log;
 use crate::kafka::ids::{LeaderEpoch, Offset};

@@ -1,5 +1,5 @@
-//! Lines of `kafka-topics.sh --describe`, of any version: fields `Name: value`, separated by tabs or, when a page has eaten
-//! them, by blanks.
+//! Parses `kafka-topics.sh --describe` lines of any version. The `Name: value` fields are separated by tabs, or by
+//! spaces when copied from a web page.
 
 use super::{Mistake, mistake};
 use crate::kafka::ids::{BrokerId, BrokerSet};

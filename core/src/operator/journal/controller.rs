@@ -1,5 +1,5 @@
-//! The controller's lines (`ReplicationControlManager`, `ClusterControlManager`, `BrokerHeartbeatManager`), KRaft only: the
-//! words of the ZooKeeper controller are not told.
+//! The KRaft controller's log lines (`ReplicationControlManager`, `ClusterControlManager`, `BrokerHeartbeatManager`).
+//! ZooKeeper controller lines are not generated.
 
 use super::{Journal, Registration};
 use crate::kafka::event::{ChangeReason, Event, EventKind};

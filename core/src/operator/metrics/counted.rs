@@ -1,4 +1,4 @@
-//! What is counted event by event.
+//! Counters accumulated from events.
 
 use crate::kafka::cause::Rule;
 use crate::kafka::event::{Election, Event, EventKind, IsrChange};

@@ -1,4 +1,4 @@
-//! What was seen of the cluster after a step.
+//! The cluster state observed after a step.
 
 use std::collections::{BTreeMap, BTreeSet};
 

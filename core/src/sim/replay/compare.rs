@@ -1,4 +1,4 @@
-//! Holds one state of the model against what the cluster showed.
+//! Compares one model state with an observation of the real cluster.
 
 use super::words::Words;
 use super::{Difference, StepComparison, batch_entries, observe};

@@ -1,4 +1,4 @@
-//! Values in the words of the recordings' files: `m1@0`, `NONE@2`, `no leader`.
+//! Formats values in the notation of recordings: `m1@0`, `NONE@2`, `no leader`.
 
 use crate::kafka::error::KafkaError;
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Offset, PartitionEpoch};

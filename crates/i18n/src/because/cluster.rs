@@ -1,4 +1,4 @@
-//! What happened to roles, at the controller and at the consumer, in one sentence.
+//! Captions for role changes, controller events and consumer events.
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::event::{

@@ -1,4 +1,4 @@
-//! What happened at a leader (answers, fetches, ISR proposals), in one sentence.
+//! Captions for leader events: responses, fetches and ISR proposals.
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind, IsrChange};

@@ -1,4 +1,4 @@
-//! Where a rule stands: Kafka's source at the commit that the rules were read from, its documentation, or the KIP.
+//! Links to a rule's source: Kafka's code at the commit the rules are based on, its documentation, or the KIP.
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind, Stop};

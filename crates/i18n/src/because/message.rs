@@ -1,4 +1,4 @@
-//! Messages in words: what one says, and what becomes of it.
+//! Describes a message's content and delivery.
 
 use highwater_core::kafka::event::{EventKind, Loss, Stale};
 use highwater_core::kafka::ids::{BrokerSet, MessageId, Offset};

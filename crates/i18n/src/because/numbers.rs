@@ -1,4 +1,4 @@
-//! The numbers of a cause: looked up for a sentence, and listed one by one.
+//! Looks up and lists the values in a cause.
 
 use highwater_core::kafka::cause::{Cause, Quantity, Value};
 use highwater_core::kafka::ids::EventId;

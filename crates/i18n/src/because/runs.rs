@@ -1,4 +1,4 @@
-//! Real runs: every event of each is said in every language.
+//! Tests that every event of complete runs has a caption in every language.
 
 use std::collections::BTreeSet;
 

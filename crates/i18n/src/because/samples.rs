@@ -1,4 +1,4 @@
-//! One event of every kind, in every form that reads differently, and a run with a message of every kind.
+//! Test fixtures: an event for every kind and caption variant, and a run with every kind of message.
 
 mod bodies;
 mod cluster;

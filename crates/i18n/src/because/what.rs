@@ -1,4 +1,4 @@
-//! What happened, in one sentence.
+//! Describes an event in one sentence.
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::event::{Event, EventKind, HwHold, LinkState, Outcome, Stop};

@@ -1,4 +1,4 @@
-//! Why it happened: the rule in one sentence, with the numbers that it looked at.
+//! Explains an event's rule in one sentence, with the values that the rule read.
 
 use highwater_core::kafka::cause::{Cause, Quantity, Rule, Value};
 use highwater_core::kafka::event::{

@@ -1,4 +1,4 @@
-//! No input brings the controller down, and what must hold holds after each.
+//! Arbitrary input never panics the controller or breaks its invariants.
 
 use proptest::prelude::*;
 

@@ -1,4 +1,4 @@
-//! Registrations, sessions, heartbeats, controlled shutdown; one image an action; causes that chain.
+//! Tests registrations, sessions, heartbeats, controlled shutdown, one image per action, and cause chains.
 
 use super::*;
 use crate::kafka::cause::{Quantity, Value};

@@ -1,4 +1,4 @@
-//! Elections and configs: what is asked for, what the timers do, and what the versions do differently.
+//! Tests configs, requested and periodic elections, and differences between versions.
 
 use super::*;
 use crate::kafka::cause::Quantity;

@@ -1,4 +1,4 @@
-//! One event of every kind at roles, the controller and the clients.
+//! Sample role, controller and client events, one of each kind.
 
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::{
