@@ -161,3 +161,48 @@ fn message_of(record: &MessageRecord) -> MessageJson<'_> {
         end_event: record.end_event,
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use crate::kafka::error::KafkaError;
+    use crate::kafka::event::{EventKind, Incident, QueryAnswer, Stop};
+    use crate::kafka::ids::{BrokerId, Offset};
+    use crate::kafka::message::Body;
+    use crate::sim::verdict::Unavailable;
+
+    fn json(value: impl serde::Serialize) -> String {
+        serde_json::to_string(&value).expect("the value serializes")
+    }
+
+    #[test]
+    fn variants_keep_their_published_shape() {
+        assert_eq!(
+            json(EventKind::ControllerStopped),
+            r#"{"kind":"ControllerStopped","fields":{}}"#
+        );
+        assert_eq!(
+            json(Body::Disconnected),
+            r#"{"kind":"Disconnected","fields":{}}"#
+        );
+        assert_eq!(
+            json(EventKind::ElectionAnswered { result: Ok(()) }),
+            r#"{"kind":"ElectionAnswered","fields":{"result":{"ok":null}}}"#
+        );
+        assert_eq!(
+            json(QueryAnswer::Latest(Err(KafkaError::OffsetNotAvailable))),
+            r#"{"Latest":{"result":{"error":"OFFSET_NOT_AVAILABLE"}}}"#
+        );
+        assert_eq!(
+            json(Stop::PowerLoss(Offset(2))),
+            r#"{"PowerLoss":{"keep":2}}"#
+        );
+        assert_eq!(
+            json(Incident::LogStartMoved(Offset(3))),
+            r#"{"LogStartMoved":{"to":3}}"#
+        );
+        assert_eq!(
+            json(Unavailable::LeaderUnresponsive(BrokerId(1))),
+            r#"{"LeaderUnresponsive":{"broker":1}}"#
+        );
+    }
+}
