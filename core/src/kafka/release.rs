@@ -59,20 +59,33 @@ pub struct Release {
     pub version: Version,
     /// The third number, if this release has other features than the bare line.
     pub patch: Option<u32>,
+    /// The requested major and minor number, if the model does not know that line. It runs as `version`, with a warning.
+    pub unknown_line: Option<(u32, u32)>,
 }
 
 impl Release {
-    /// Parses a release such as `3.9`, `3.3.2` or `0.10.2.2`. Returns `None` for an unknown line.
+    /// Parses a release such as `3.9`, `3.3.2` or `0.10.2.2`. Returns `None` for an unknown major version.
     pub fn parse(text: &str) -> Option<Release> {
         let numbers: Vec<u32> = text
             .split('.')
             .map(|part| part.parse().ok())
             .collect::<Option<_>>()?;
-        let line = format!("{}.{}", numbers.first()?, numbers.get(1).unwrap_or(&0));
-        let version = Version::ALL.into_iter().find(|v| v.name() == line)?;
+        let (major, minor) = (*numbers.first()?, numbers.get(1).copied().unwrap_or(0));
+        let line = format!("{major}.{minor}");
+        let Some(version) = Version::ALL.into_iter().find(|v| v.name() == line) else {
+            let prefix = format!("{major}.");
+            let newest = Version::ALL
+                .into_iter()
+                .rfind(|v| major > 0 && v.name().starts_with(&prefix))?;
+            return Some(Release {
+                unknown_line: Some((major, minor)),
+                ..newest.into()
+            });
+        };
         let exact = Release {
             version,
             patch: numbers.get(2).copied(),
+            unknown_line: None,
         };
         let bare = Release::from(version);
         let differs = Feature::ALL.iter().any(|f| exact.has(*f) != bare.has(*f));
@@ -92,12 +105,16 @@ impl From<Version> for Release {
         Release {
             version,
             patch: None,
+            unknown_line: None,
         }
     }
 }
 
 impl fmt::Display for Release {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some((major, minor)) = self.unknown_line {
+            return write!(f, "{major}.{minor}");
+        }
         match self.patch {
             Some(patch) => write!(f, "{}.{patch}", self.version),
             None => self.version.fmt(f),

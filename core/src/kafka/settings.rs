@@ -105,6 +105,8 @@ pub struct Settings {
     pub version: Version,
     /// The patch number, where it changes the rules; see [`Release`].
     pub patch: Option<u32>,
+    /// See [`Release::unknown_line`].
+    pub unknown_line: Option<(u32, u32)>,
     /// Which defaults apply.
     pub defaults: Defaults,
     /// The rules in force: those of the version, unless single ones were switched.
@@ -208,6 +210,7 @@ impl Default for Settings {
         Settings {
             version: Version::LATEST,
             patch: None,
+            unknown_line: None,
             defaults: Defaults::Lab,
             rules: Rules::of(Version::LATEST),
             brokers: replicas.clone(),
@@ -269,6 +272,7 @@ impl Settings {
         Settings {
             version: release.version,
             patch: release.patch,
+            unknown_line: release.unknown_line,
             rules: Rules::of_release(release),
             ..self
         }
@@ -279,6 +283,7 @@ impl Settings {
         Release {
             version: self.version,
             patch: self.patch,
+            unknown_line: self.unknown_line,
         }
     }
 

@@ -320,6 +320,7 @@ pub fn entries(settings: &Settings) -> Vec<(&'static str, String)> {
     let usual = Settings {
         version: Version::LATEST,
         patch: None,
+        unknown_line: None,
         defaults: Defaults::Lab,
         ..settings.baseline()
     };

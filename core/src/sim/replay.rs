@@ -181,6 +181,14 @@ fn perform(
     }
 }
 
+/// The pause before `next`, where the recorder may have gone on before the cluster had settled.
+pub fn short_pause(trace: &Trace, step: &TraceStep, next: &TraceStep) -> Option<Millis> {
+    if may_precede_metadata(trace, step, Some(next)) {
+        return Some(Millis(0));
+    }
+    Some(quiet_time(trace, step, Some(next))).filter(|quiet| *quiet < trace.settings.settle)
+}
+
 /// How long the cluster was quiet before it was observed: never longer than until the next step.
 fn quiet_time(trace: &Trace, step: &TraceStep, next: Option<&TraceStep>) -> Millis {
     let gap = next

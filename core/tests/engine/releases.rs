@@ -96,7 +96,19 @@ fn a_release_keeps_its_name() {
     ] {
         assert_eq!(on_release("", given).settings.release_name(), name);
     }
-    for unknown in ["0.9", "1.2", "2.9", "3.10", "4.5", "4.x", ""] {
+    for (name, runs_as) in [
+        ("1.2", "1.1"),
+        ("2.9", "2.8"),
+        ("3.10", "3.9"),
+        ("4.5", "4.4"),
+    ] {
+        let release = Release::parse(name).unwrap();
+        assert_eq!(
+            (release.to_string().as_str(), release.version.name()),
+            (name, runs_as)
+        );
+    }
+    for unknown in ["0.9", "5.0", "4.x", ""] {
         assert_eq!(Release::parse(unknown), None);
     }
 }

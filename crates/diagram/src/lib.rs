@@ -182,11 +182,6 @@ impl Picture {
         Picture::both(runs, words, Picture::halves(view))
     }
 
-    /// The same one above the other: each at the view's width, with times of its own.
-    pub fn stacked(runs: [(&Run, &Verdict); 2], words: &dyn Words, view: &View) -> [Picture; 2] {
-        Picture::both(runs, words, [view.clone(), view.clone()])
-    }
-
     fn both(
         runs: [(&Run, &Verdict); 2],
         words: &dyn Words,

@@ -51,10 +51,20 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
             since = missing.feature.since().name()
         )
     });
+    let settings = &scenario.settings;
+    let unknown = settings.unknown_line.map(|_| {
+        say!(
+            text,
+            WarningUnknownRelease,
+            version = version,
+            name = settings.version.name()
+        )
+    });
     let severe = run
         .stopped_early()
         .map(|end| cut_off(text, end))
         .into_iter()
+        .chain(unknown)
         .chain(invalid)
         .chain(missing);
     let notes = not_in_force(text, scenario)

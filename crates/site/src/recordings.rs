@@ -14,8 +14,5 @@ pub fn write(site: &Site) -> Result<()> {
         site.write(&recording::path(&trace.id), recording::file(trace))?;
     }
     site.write(recording::INDEX_PATH, recording::index(&recordings))?;
-    site.write(
-        "text/changes.txt",
-        include_str!("../../lab/src/link/changes.txt"),
-    )
+    site.write("text/changes.txt", highwater_lab::link::CORRECTIONS)
 }

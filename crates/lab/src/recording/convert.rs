@@ -13,16 +13,23 @@ use crate::session::run_result::RunResult;
 /// Converts a trace.
 ///
 /// Traces do not record when the leader's ISR check ticked. Like the conformance replay, this takes the first phase
-/// with the fewest differences from the cluster.
+/// with the fewest differences from the cluster. The recorder's short pauses are kept only where they matter.
 pub fn from_trace(trace: &Trace) -> Recording {
     let period = (trace.settings.replica_lag_time_max.0 / 2).max(1);
-    let mut best = with_phase(trace, Millis(0));
+    let mut best = with_timing(trace, Millis(0), false);
     let mut fewest = differences(&best);
-    for phase in 1..replay::TICK_PHASES {
+    let timings = [false, true]
+        .into_iter()
+        .flat_map(|short_pauses| (0..replay::TICK_PHASES).map(move |phase| (phase, short_pauses)));
+    for (phase, short_pauses) in timings.skip(1) {
         if fewest == 0 {
             break;
         }
-        let candidate = with_phase(trace, Millis(period * phase / replay::TICK_PHASES));
+        let candidate = with_timing(
+            trace,
+            Millis(period * phase / replay::TICK_PHASES),
+            short_pauses,
+        );
         let count = differences(&candidate);
         if count < fewest {
             (best, fewest) = (candidate, count);
@@ -65,8 +72,8 @@ fn differences(recording: &Recording) -> usize {
     rows.iter().filter(|row| !row.same()).count()
 }
 
-fn with_phase(recording: &Trace, phase: Millis) -> Recording {
-    let (scenario, ends) = script(recording, phase);
+fn with_timing(recording: &Trace, phase: Millis, short_pauses: bool) -> Recording {
+    let (scenario, ends) = script(recording, phase, short_pauses);
     let mut observed = Vec::new();
     let mut known = Known::at_start(recording);
     for (step, end) in recording.steps.iter().zip(ends) {
@@ -101,7 +108,7 @@ fn not_asked(seen: &Observation, name: &str) -> bool {
 /// The script of a recording, and for each of its steps the step of the script after which it was observed.
 ///
 /// An answer REQUEST_TIMED_OUT stands in the first observation made after it, so the script waits for it there.
-fn script(recording: &Trace, isr_tick_phase: Millis) -> (Scenario, Vec<usize>) {
+fn script(recording: &Trace, isr_tick_phase: Millis, short_pauses: bool) -> (Scenario, Vec<usize>) {
     let mut scenario = recording.scenario();
     scenario.settings.isr_tick_phase = isr_tick_phase;
     if !recording.schedule.is_empty() {
@@ -109,14 +116,12 @@ fn script(recording: &Trace, isr_tick_phase: Millis) -> (Scenario, Vec<usize>) {
     }
     scenario.steps.clear();
     let mut ends = Vec::new();
-    let mut push = |action: Action| {
-        scenario.steps.push(Step {
-            when: When::Settled,
-            action,
-        });
-    };
-    let mut count = 0_usize;
+    let mut previous = None;
     for step in &recording.steps {
+        let mut pause = previous
+            .replace(step)
+            .filter(|_| short_pauses)
+            .and_then(|previous| replay::short_pause(recording, previous, step));
         let timed_out = step
             .observed
             .acks
@@ -124,13 +129,16 @@ fn script(recording: &Trace, isr_tick_phase: Millis) -> (Scenario, Vec<usize>) {
             .filter(|(_, ack)| **ack == Ack::Error(KafkaError::RequestTimedOut));
         let waits = timed_out.map(|(id, _)| Action::AwaitAck(id.clone()));
         for action in step.actions.iter().cloned().chain(waits) {
-            push(action);
-            count += 1;
+            let when = pause.take().map_or(When::Settled, When::After);
+            scenario.steps.push(Step { when, action });
         }
-        ends.push(count.saturating_sub(1));
+        ends.push(scenario.steps.len().saturating_sub(1));
     }
     // The last state is looked at when it has settled, like every other.
-    push(Action::Check);
+    scenario.steps.push(Step {
+        when: When::Settled,
+        action: Action::Check,
+    });
     (scenario, ends)
 }
 
