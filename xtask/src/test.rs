@@ -105,9 +105,11 @@ fn lint(sh: &Shell, report: &mut Report) {
 fn native(sh: &Shell, report: &mut Report, full: bool) {
     report.tests("native tests", || {
         let ignored = full.then_some("--include-ignored");
+        // These have only browser tests, and leaving them out saves compiling Leptos.
+        let ui = ["--exclude", "highwater", "--exclude", "highwater-site"];
         let command = cmd!(
             sh,
-            "cargo test --quiet --locked --workspace --no-fail-fast -- {ignored...}"
+            "cargo test --quiet --locked --workspace {ui...} --no-fail-fast -- {ignored...}"
         );
         Counts::of(command, |line| line.starts_with("test result:"))
     });

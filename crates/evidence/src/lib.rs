@@ -5,5 +5,4 @@ pub mod files;
 pub mod finding;
 pub mod history;
 pub mod measured;
-pub mod recorded;
 pub mod sources;
