@@ -27,7 +27,7 @@ pub struct Args {
     ///
     /// With --stop: the stop harms a partition, or one is already offline or below min ISR. Without it: a partition is
     /// one failure away or worse, or one crash or network partition can lose a record. A partition or a setting that
-    /// could not be read also counts.
+    /// could not be read also counts, as does a topic that lists fewer partitions than its PartitionCount.
     #[arg(long)]
     fail_on_risk: bool,
     #[command(flatten)]

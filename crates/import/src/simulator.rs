@@ -102,10 +102,22 @@ fn judge(scenario: &Scenario, leader_fails: bool) -> Effect {
         }
         Some(Unavailable::BelowMinIsr { .. }) => Effect::BelowMinIsr,
         Some(_) => Effect::Offline,
+        None if scenario.settings.acks != Acks::All && rejects_acks_all(scenario) => {
+            Effect::BelowMinIsr
+        }
         None if missing.any(|record| unacknowledged || record.acknowledged.is_some()) => {
             Effect::LosesLatest
         }
         None if leader_fails => Effect::LeaderMoves,
         None => Effect::Unchanged,
     }
+}
+
+/// A verdict reports min ISR only under acks=all. It matters with any acks: the topic may have other producers, and
+/// since Kafka 3.7 the HW stops.
+fn rejects_acks_all(scenario: &Scenario) -> bool {
+    let mut scenario = scenario.clone();
+    scenario.settings.acks = Acks::All;
+    let verdict = sim::verdict(&sim::run(&scenario));
+    matches!(verdict.unavailable, Some(Unavailable::BelowMinIsr { .. }))
 }

@@ -62,7 +62,10 @@ impl Assessment {
         let is_incomplete = self.report.problems.iter().any(|(_, problem)| {
             matches!(
                 problem,
-                Problem::InvalidField(_) | Problem::Inconsistent(_) | Problem::InvalidSetting(..)
+                Problem::InvalidField(_)
+                    | Problem::Inconsistent(_)
+                    | Problem::InvalidSetting(..)
+                    | Problem::MissingPartitions(..)
             )
         });
         let mut losses = self
@@ -79,7 +82,10 @@ impl Assessment {
             ),
             (has(Status::Offline), "a partition is offline"),
             (has(Status::BelowMinIsr), "a partition is below min ISR"),
-            (is_incomplete, "part of the input could not be read"),
+            (
+                is_incomplete,
+                "part of the input is missing or could not be read",
+            ),
             (
                 !is_stop && has(Status::OneFailureAway),
                 "a partition is one failure away",

@@ -14,8 +14,12 @@ pub fn render(assessment: &Assessment, site: Option<String>) -> String {
         report,
         text,
         site,
-        lines: vec![words::headline(text, report)],
+        lines: Vec::new(),
     };
+    if !assessment.stopped.is_empty() {
+        writer.outage(Outage::Stop, &assessment.stopped, &assessment.stop_impacts);
+    }
+    writer.heading(words::headline(text, report));
     for (at, problem) in &report.problems {
         writer.line(
             0,
@@ -32,15 +36,13 @@ pub fn render(assessment: &Assessment, site: Option<String>) -> String {
             writer.outage(Outage::Stop, &[broker.id], &broker.stop);
             writer.outage(Outage::Crash, &[broker.id], &broker.crash);
         }
-    } else {
-        writer.outage(Outage::Stop, &assessment.stopped, &assessment.stop_impacts);
     }
     writer.heading(say!(text, CheckerTitle));
     for (profile, ladder) in assessment.durability() {
         writer.durability(profile, ladder);
     }
     writer.settings();
-    writer.lines.join("\n") + "\n"
+    writer.lines.join("\n").trim_start().to_owned() + "\n"
 }
 
 struct Writer<'a> {

@@ -11,6 +11,7 @@ const HEALTHY: &str = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2 El
 #[test]
 fn fail_on_risk_guards_a_restart() {
     let truncated = format!("{HEALTHY}Topic: t Partition: 1 Leader: 2 Repl");
+    let partial = format!("Topic: t PartitionCount: 2 ReplicationFactor: 2 Configs:\n{HEALTHY}");
     for (input, options, code) in [
         (HEALTHY, "", 0),
         (HEALTHY, "--stop 1", 0),
@@ -21,6 +22,18 @@ fn fail_on_risk_guards_a_restart() {
         (DEGRADED, "--stop 1", 1),
         (DEGRADED, "--stop 2", 0),
         (&truncated, "--stop 1", 1),
+        (&partial, "--stop 1", 1),
+        (HEALTHY, "--stop 2 --set acks=1", 0),
+        (
+            HEALTHY,
+            "--stop 2 --set acks=1 --set min.insync.replicas=2",
+            1,
+        ),
+        (
+            DEGRADED,
+            "--stop 2 --set acks=0 --set min.insync.replicas=2",
+            1,
+        ),
         (HEALTHY, "--stop 12", 2),
         (HEALTHY, "--set acks=2", 2),
         ("acks=all", "--stop 1", 2),
@@ -37,6 +50,15 @@ fn fail_on_risk_guards_a_restart() {
             "{input} {options}: {output:?}"
         );
     }
+}
+
+#[test]
+fn the_effect_of_a_stop_comes_first() {
+    let output = success(highwater("import", &["-", "--stop", "1,2"], HEALTHY));
+    assert!(
+        output.starts_with("If brokers 1, 2 are stopped"),
+        "{output}"
+    );
 }
 
 #[test]
