@@ -181,7 +181,8 @@ test("A/B opens at the first difference @phone", async ({ page, isMobile }) => {
   const time = await playhead(page).getAttribute("aria-valuetext");
   await expect(page.getByText(`First difference at ${time}`)).toBeInViewport();
   await expect(timelines(page).nth(1)).toBeInViewport();
-  if (!isMobile) await expect(timelines(page).nth(1)).toContainText("ELR 3");
+  if (isMobile) await expect(page.getByText("ISR {1} ELR {3}", { exact: true })).toBeInViewport();
+  else await expect(timelines(page).nth(1)).toContainText("ELR 3");
   await fits(page);
   await expectAccessible(page);
   await button(page, "Swap").click();

@@ -1,6 +1,7 @@
 //! The diagram of one run, in layers, so that the playhead and the pointer redraw only their own.
 
 use highwater_diagram::class::Look;
+use highwater_diagram::cluster::{COLUMNS, Snapshot};
 use highwater_diagram::frame::Room;
 use highwater_diagram::shape::{Shape, px};
 use highwater_diagram::view::View;
@@ -41,6 +42,7 @@ pub fn Diagram(
     let width = move || to_px(picture.read().width);
     let height = move || layout.body.with(|body| to_px(body.bottom - body.top));
     let revealed = move || layout.view.read().until.is_none();
+    let narrow_pair = move || lab.run_b.read().is_some() && picture.read().room == Room::Phone;
     let label = move || {
         if !revealed() {
             return say!(text, TabTimelines);
@@ -69,6 +71,7 @@ pub fn Diagram(
         >
             <div class="timeline-head">
                 <RunLabel is_b />
+                <Show when=move || narrow_pair() && revealed()><ReplicaSets is_b /></Show>
                 <div>
                     <svg class="pic" aria-hidden="true" width=width height=move || to_px(picture.read().head)>
                         <defs inner_html=svg::patterns() />
@@ -212,4 +215,24 @@ fn RunLabel(is_b: bool) -> impl IntoView {
             </p>
         })
     }
+}
+
+/// The ISR and ELR at the playhead, for a comparison too narrow to label them beside the lanes.
+#[component]
+fn ReplicaSets(is_b: bool) -> impl IntoView {
+    let lab = use_lab();
+    let sets = move || {
+        let result = lab
+            .run_b
+            .get()
+            .filter(|_| is_b)
+            .map_or_else(|| lab.run.get(), |b| b.result.clone());
+        let partition = Snapshot::new(&result.run, lab.playhead.get(), COLUMNS).partition;
+        if partition.elr.is_empty() {
+            format!("ISR {{{}}}", partition.isr)
+        } else {
+            format!("ISR {{{}}} ELR {{{}}}", partition.isr, partition.elr)
+        }
+    };
+    view! { <p class="timeline-sets">{sets}</p> }
 }
