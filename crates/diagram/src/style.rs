@@ -273,7 +273,7 @@ mod tests {
             "wire",
             "tip",
             "bare",
-            "open",
+            "msg .open",
         ] {
             assert!(with.contains(&format!(".pic .{class}")), "{class}");
         }

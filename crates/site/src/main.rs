@@ -7,6 +7,7 @@ mod lessons;
 mod recordings;
 mod shell;
 mod site;
+mod styles;
 mod tools;
 
 use std::path::PathBuf;

@@ -11,6 +11,7 @@ use leptos::prelude::*;
 
 use crate::document::{Document, LanguageRedirect, Page};
 use crate::shell::Shell;
+use crate::styles;
 
 /// The messages of a language.
 pub fn text(locale: Locale) -> &'static Text {
@@ -35,14 +36,16 @@ impl Site {
             .ok()
             .filter(|address| !address.is_empty())
             .map(|address| format!("{}/", address.trim_end_matches('/')));
+        let mut html = styles::join(&output, &Shell::parse(&html)?.stylesheets, &html)?;
         let mut shell = Shell::parse(&html)?;
         if shell.live_reload.is_some() {
             let relaxed = shell
                 .policy
                 .replace("script-src", "script-src 'unsafe-inline'");
-            fs::write(&index, html.replace(&shell.policy, &relaxed))?;
+            html = html.replace(&shell.policy, &relaxed);
             shell.policy = relaxed;
         }
+        fs::write(&index, html)?;
         Ok(Site {
             output,
             shell,
