@@ -81,12 +81,11 @@
     if (typeof WebAssembly !== "object") return report("unsupported");
     addEventListener("error", ({ error }) => error instanceof WebAssembly.RuntimeError && report("crashed", error));
     try {
-      // Text that is readable without the app gets the bandwidth first.
-      if (/^(lessons|evidence)/.test(page)) await parsed;
+      // The lab preloads the wasm from its <head>; on the other pages the text gets the bandwidth first.
+      await parsed;
       const [glue, module] = await Promise.all([
         import(new URL(script.dataset.js ?? "", script.src).href),
         fetch(new URL(script.dataset.wasm ?? "", script.src)),
-        parsed,
       ]);
       await glue.default({ module_or_path: module });
     } catch (error) {

@@ -3,6 +3,7 @@
 use highwater_core::sim::Instant;
 use highwater_i18n::arg::millis;
 use highwater_i18n::because::Narrator;
+use highwater_i18n::headline::headline;
 use highwater_i18n::say;
 use highwater_lab::session::player::SPEEDS;
 use highwater_lab::session::{Command, RunResult, Session};
@@ -75,6 +76,13 @@ pub fn Playback(
     let (lab, text) = (use_lab(), use_text());
     use_frame_loop();
     let walking = lab.select(|session| session.walk_step().is_some());
+    let walk_ended = lab.select(|session| {
+        session
+            .walk_step()
+            .is_some_and(|step| step + 1 == session.walk_steps().len())
+    });
+    let conclusion =
+        move || view! { " " <strong>{headline(text, &lab.run.read().verdict).title}</strong> };
     // Announcing every scene of a running playback would queue up faster than it can be spoken.
     let live = move || if lab.playing.get() { "off" } else { "polite" };
     view! {
@@ -82,6 +90,7 @@ pub fn Playback(
             <Show when=move || walking.get() fallback=Transport><WalkControls /></Show>
             <p class="player-caption" aria-live=live aria-atomic="true">
                 <Show when=move || note.read().is_some() fallback=Caption>{move || note.get()}</Show>
+                {move || walk_ended.get().then(conclusion)}
             </p>
         </div>
     }
