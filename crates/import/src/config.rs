@@ -132,7 +132,29 @@ impl Config {
         for name in DECISIVE {
             config.assume(name, &defaults.value(name));
         }
+        if let Some(at) = config.idempotence_conflict() {
+            problems.push((at, Problem::IdempotenceNeedsAcksAll));
+        }
         config
+    }
+
+    /// The line to warn about if idempotence and `acks` are both stated and contradict each other.
+    fn idempotence_conflict(&self) -> Option<Location> {
+        let stated = |name: &str| {
+            self.rows
+                .iter()
+                .find(|row| row.name == name && !row.is_assumed())
+        };
+        let (idempotence, acks) = (stated("enable.idempotence")?, stated("acks")?);
+        if !idempotence.value.eq_ignore_ascii_case("true")
+            || !matches!(acks.value.as_str(), "0" | "1")
+        {
+            return None;
+        }
+        match (idempotence.origin, acks.origin) {
+            (Origin::Read(at), _) | (_, Origin::Read(at)) => Some(at),
+            _ => None,
+        }
     }
 
     /// The indexes of a topic's own rows.

@@ -45,6 +45,8 @@ pub enum Problem {
     InvalidSetting(String, String),
     /// This setting has another value on an earlier line.
     Conflict(String),
+    /// Idempotence is enabled explicitly, but `acks` is 0 or 1.
+    IdempotenceNeedsAcksAll,
     /// A partition lacks this field, or its value is invalid.
     InvalidField(String),
     /// The state of this partition contradicts itself.

@@ -223,6 +223,7 @@ pub fn problem(text: &Text, problem: &Problem) -> String {
             )
         }
         Problem::Conflict(name) => say!(text, ImportConflict, name = *name),
+        Problem::IdempotenceNeedsAcksAll => say!(text, ImportIdempotenceNeedsAcksAll),
         Problem::InvalidField(name) => say!(text, ImportInvalidField, name = *name),
         Problem::Inconsistent(name) => say!(text, ImportInconsistent, name = *name),
         Problem::MissingPartitions(name, n, total) => {

@@ -32,6 +32,10 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
     let (heading, task) = sections.remove(0);
     let explanation = sections.pop().unwrap_or_default();
     let solved = Signal::derive(move || game.solved());
+    let prompt = Signal::derive(move || {
+        game.awaits_first_move()
+            .then(|| say!(text, ChallengeYourTurn))
+    });
     let error = move || {
         let error = game.errors.get().into_iter().next()?;
         let found: String = error.found.chars().take(40).collect();
@@ -64,7 +68,7 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
                 </div>
                 <div class="lesson-figure">
                     <ClusterView parts=cluster_parts(&parts, &[]) />
-                    <div class="lesson-live" inert=!cfg!(target_arch = "wasm32")><Playback /></div>
+                    <div class="lesson-live" inert=!cfg!(target_arch = "wasm32")><Playback note=prompt /></div>
                 </div>
             </div>
         </main>

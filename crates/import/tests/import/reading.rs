@@ -301,3 +301,20 @@ fn scenarios_stay_in_the_lab() {
         assert!(!looks_like_kafka_text(text), "{text}");
     }
 }
+
+#[test]
+fn explicit_idempotence_needs_acks_all() {
+    for (input, expected) in [
+        ("acks=1\nenable.idempotence=true", true),
+        ("acks=0\nenable.idempotence=true", true),
+        ("acks=-1\nenable.idempotence=true", false),
+        ("acks=1\nenable.idempotence=false", false),
+        ("acks=1", false),
+    ] {
+        let warned = import(input)
+            .problems
+            .iter()
+            .any(|(_, problem)| *problem == Problem::IdempotenceNeedsAcksAll);
+        assert_eq!(warned, expected, "{input}");
+    }
+}

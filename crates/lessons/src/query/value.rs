@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::scenario::time;
-use highwater_i18n::arg::{self, list, millis};
+use highwater_i18n::arg::{self, list};
 use highwater_i18n::headline::record_names;
 use highwater_i18n::{Text, say};
 
@@ -79,7 +79,7 @@ impl Value {
             Value::Records(records) => {
                 list(text, records.iter().map(|r| format!("m{r}")).collect())
             }
-            Value::Millis(at) => millis(*at),
+            Value::Millis(at) => duration(*at),
             Value::Word(word) => word.clone(),
         }
     }
@@ -91,6 +91,35 @@ impl Value {
             Value::Brokers(brokers) => brokers.len() as u64,
             Value::Records(records) => records.len() as u64,
             _ => 1,
+        }
+    }
+}
+
+/// A time without trailing zeros, joined to its unit by a no-break space.
+fn duration(time: Millis) -> String {
+    let (seconds, rest) = (time.0 / 1000, time.0 % 1000);
+    if seconds == 0 {
+        return format!("{rest}\u{a0}ms");
+    }
+    let exact = format!("{seconds}.{rest:03}");
+    let number = exact.trim_end_matches('0').trim_end_matches('.');
+    format!("{number}\u{a0}s")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn durations_are_short_and_do_not_wrap() {
+        for (time, expected) in [
+            (500, "500 ms"),
+            (8000, "8 s"),
+            (1500, "1.5 s"),
+            (30_000, "30 s"),
+            (1004, "1.004 s"),
+        ] {
+            assert_eq!(duration(Millis(time)), expected.replace(' ', "\u{a0}"));
         }
     }
 }

@@ -46,6 +46,13 @@ impl Game {
         !self.goals.read().contains(&false)
     }
 
+    /// Whether the view shows the end of the setup, with the goals still open.
+    pub fn awaits_first_move(self) -> bool {
+        self.attempt.with(|attempt| attempt.moves.is_empty())
+            && !self.solved()
+            && self.lab.playhead.get().at >= present(&self.lab.run.get()).at
+    }
+
     /// Changes the attempt and shows where it ends.
     pub fn change(self, change: impl FnOnce(&mut Attempt)) {
         let mut attempt = self.attempt.get_untracked();
