@@ -146,6 +146,7 @@ fn record(
     let mut cut_off = false;
     let mut inputs = 0;
     let end = loop {
+        let events_before = recorder.event_count();
         match settle::rest(&simulation, &recorder) {
             Rest::Over(end) => break end,
             Rest::CutOff(end) => {
@@ -165,7 +166,8 @@ fn record(
         // Of what is on its way each checkpoint has all: a hundred thousand messages are not kept a thousand times.
         let deferred = u32::try_from(simulation.stalls.deferred.len()).unwrap_or(u32::MAX);
         let apart = CHECKPOINT_EVENTS.max(simulation.agenda.len()).max(deferred);
-        if recorder.event_count() - marked >= apart {
+        // `Run::at` finds a checkpoint by its event count, so it must be the state right after its last event.
+        if recorder.event_count() > events_before && recorder.event_count() - marked >= apart {
             marked = recorder.event_count();
             checkpoints.extend(Checkpoint::of(&simulation, &recorder));
         }

@@ -237,3 +237,15 @@ fn a_restart_within_the_zookeeper_session_fails() {
     assert!(!broker(&run, 1).is_up());
     assert!(matches!(run.steps[2].outcome, StepOutcome::Impossible(_)));
 }
+
+#[test]
+fn the_state_at_an_event_is_never_from_a_later_checkpoint() {
+    let run = report("draining-agenda");
+    for event in run
+        .events
+        .iter()
+        .filter(|event| (53_000..55_000).contains(&event.at.0))
+    {
+        assert_eq!(run.at(run.after(event.id)).simulation.now, event.at);
+    }
+}
