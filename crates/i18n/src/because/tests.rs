@@ -329,3 +329,18 @@ fn a_paused_follower_that_leads_by_now_does_not_fetch_from_itself() {
         assert_eq!(said.matches("broker 2").count(), 1, "{said}");
     }
 }
+
+#[test]
+fn a_hold_under_the_previous_min_isr_says_so() {
+    let script = include_str!("../../../../core/tests/engine/scripts/two-sites.hw");
+    let run = highwater_core::sim::run(&highwater_core::scenario::parse(script).unwrap());
+    let text = Text::english();
+    let narrator = Narrator::new(&text, &run);
+    let captions = run.events.iter().map(|event| narrator.caption(event));
+    assert_eq!(
+        captions
+            .filter(|caption| caption.contains("previous min.insync.replicas, 3"))
+            .count(),
+        1
+    );
+}

@@ -303,6 +303,11 @@ impl Narrator<'_> {
                 ),
             },
             EventKind::HwHeld { at, why, .. } => match why {
+                HwHold::BelowMinIsr { min, .. }
+                    if min_isr_was_lowered(&self.run.events, event, *min) =>
+                {
+                    say!(text, HwHeldByOldMin, at = *at, min = *min)
+                }
                 HwHold::BelowMinIsr { isr, min } => {
                     let isr_quantity = |q: &Quantity| {
                         matches!(q, Quantity::CommittedIsr(_) | Quantity::MaximalIsr(_))
@@ -338,4 +343,21 @@ impl Narrator<'_> {
             _ => String::new(),
         }
     }
+}
+
+/// Whether the topic's `min.insync.replicas` was already below the value that the leader used.
+fn min_isr_was_lowered(events: &[Event], event: &Event, used: u32) -> bool {
+    let latest = events
+        .iter()
+        .take(event.id.0 as usize)
+        .rev()
+        .find_map(|earlier| match earlier.kind {
+            EventKind::ConfigSet {
+                name: "min.insync.replicas",
+                value: Value::Count(min),
+                result: Ok(()),
+            } => Some(min),
+            _ => None,
+        });
+    latest.is_some_and(|min| min < u64::from(used))
 }
