@@ -1,18 +1,20 @@
-import { expect, firefox, test } from "@playwright/test";
+// Playwright needs its own patched Firefox, so Puppeteer drives the system's.
+import { expect, test } from "@playwright/test";
+import puppeteer from "puppeteer-core";
 
-test("the lab and a lesson run in Firefox @full", async ({ baseURL }) => {
-  // This channel drives a stock Firefox over WebDriver BiDi.
-  const executablePath = process.env.HIGHWATER_FIREFOX;
-  const browser = await firefox.launch({ channel: "moz-firefox", executablePath, args: [] });
+test("the lab, the checker and a lesson run in Firefox @full", async ({ baseURL }) => {
+  const browser = await puppeteer.launch({ browser: "firefox", executablePath: process.env.HIGHWATER_FIREFOX });
   try {
     const page = await browser.newPage();
+    const text = () => page.evaluate(() => document.body.innerText);
     await page.goto(`${baseURL}?scenario=acknowledged-by-one&lang=en&v=1`);
-    const lost = page.getByText("1 acknowledged record was lost").first();
-    await expect(lost).toBeVisible();
-    await page.getByRole("radio", { name: "all", exact: true }).check();
-    await expect(lost).toBeHidden();
+    await expect.poll(text).toContain("1 acknowledged record was lost");
+    await page.click("::-p-xpath(//label[normalize-space()='all'])");
+    await expect.poll(text).not.toContain("1 acknowledged record was lost");
+    await page.goto(`${baseURL}check/en/`);
+    await expect.poll(text).toContain("Safe within these bounds");
     await page.goto(`${baseURL}lessons/en/first-ten-minutes/`);
-    await expect(page.locator("html")).toHaveAttribute("data-app", "ready");
+    await expect.poll(() => page.evaluate(() => document.documentElement.dataset.app)).toBe("ready");
   } finally {
     await browser.close();
   }
