@@ -45,12 +45,11 @@ fn cargo_tool(sh: &Shell, package: &str, program: &str, version: &str) -> Result
         // An optimized build of Trunk alone takes a quarter of an hour on two cores.
         cmd!(
             sh,
-            "cargo install {package}@{version} --locked --debug --bin {program} --root {home}"
+            "cargo install {package}@{version} --locked --bin {program} --root {home}"
         )
-        .envs([
-            ("CARGO_PROFILE_DEV_DEBUG", "false"),
-            ("CARGO_PROFILE_DEV_DEBUG_ASSERTIONS", "false"),
-        ])
+        .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0")
+        .env("CARGO_PROFILE_RELEASE_LTO", "off")
+        .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16")
         .run()?;
     }
     Ok(cached)
