@@ -6,7 +6,7 @@ test("the lab, the checker and a lesson run in Firefox @full", async ({ baseURL 
   const browser = await puppeteer.launch({ browser: "firefox", executablePath: process.env.HIGHWATER_FIREFOX });
   try {
     const page = await browser.newPage();
-    const text = () => page.evaluate(() => document.body.innerText);
+    const text = () => page.evaluate(() => document.body.textContent);
     await page.goto(`${baseURL}?scenario=acknowledged-by-one&lang=en&v=1`);
     await expect.poll(text).toContain("1 acknowledged record was lost");
     await page.click("::-p-xpath(//label[normalize-space()='all'])");
