@@ -6,7 +6,6 @@ use std::sync::Arc;
 
 use highwater_core::kafka::settings::Settings;
 use highwater_core::sim::Instant;
-use highwater_diagram::view::Target;
 use highwater_lab::session::comparison::ComparedRun;
 use highwater_lab::session::{Command, RunResult, Session};
 use leptos::prelude::*;
@@ -29,8 +28,8 @@ pub struct Lab {
     pub playhead: Memo<Instant>,
     /// Whether playback is running.
     pub playing: Memo<bool>,
-    /// The part of the diagram under the pointer.
-    pub hovered: RwSignal<Option<Target>>,
+    /// The record under the pointer or the keyboard focus.
+    pub hovered: RwSignal<Option<u64>>,
 }
 
 impl Lab {

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use highwater_core::sim::RecordVerdict;
-use highwater_diagram::view::Target;
 use highwater_i18n::arg::{millis, record_range};
 use highwater_i18n::say;
 use highwater_lab::record_table::{COLUMNS, cells, remarks};
@@ -118,7 +117,7 @@ fn Row(record: RecordVerdict, other: Option<RecordVerdict>, is_b: bool) -> impl 
     view! {
         <tr
             class:selected=selected
-            on:pointerenter=move |_| lab.hovered.set(Some(Target::Record(number)))
+            on:pointerenter=move |_| lab.hovered.set(Some(number))
             on:pointerleave=move |_| lab.hovered.set(None)
         >
             <th scope="row">

@@ -3,7 +3,8 @@
 use highwater_core::kafka::map::Set;
 
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis, SendId};
-use highwater_core::sim::Instant;
+use highwater_core::scenario::Action;
+use highwater_core::sim::{Instant, Run};
 
 use super::shape::Tenths;
 
@@ -29,6 +30,42 @@ impl Panel {
             Panel::Acks => 0,
             Panel::Lag => 1,
             Panel::Visibility => 2,
+        }
+    }
+}
+
+/// A run with more sends than this opens in Charts.
+const MAX_SENDS_IN_STEPS: usize = 20;
+
+/// A view of the timelines.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Style {
+    /// A row for each change.
+    Steps,
+    /// Three charts to scale.
+    Charts,
+}
+
+impl Style {
+    /// Both views.
+    pub const ALL: [Style; 2] = [Style::Steps, Style::Charts];
+
+    /// The view in which a run opens.
+    pub fn for_run(run: &Run) -> Style {
+        let steps = run.scenario.steps.iter();
+        let sends = steps.filter(|step| matches!(step.action, Action::Produce(_)));
+        if sends.count() > MAX_SENDS_IN_STEPS {
+            Style::Charts
+        } else {
+            Style::Steps
+        }
+    }
+
+    /// Its name in links.
+    pub fn name(self) -> &'static str {
+        match self {
+            Style::Steps => "steps",
+            Style::Charts => "charts",
         }
     }
 }

@@ -4,7 +4,7 @@ use highwater_diagram::class::Look;
 use highwater_diagram::cluster::{COLUMNS, Snapshot};
 use highwater_diagram::frame::Room;
 use highwater_diagram::shape::{Shape, px};
-use highwater_diagram::view::View;
+use highwater_diagram::view::{Target, View};
 use highwater_diagram::{Picture, overlay, svg};
 use highwater_i18n::arg::millis;
 use highwater_i18n::headline::headline;
@@ -131,7 +131,7 @@ fn Shapes(layer: Layer, editable: bool, children: Children) -> impl IntoView {
     let paused_at = Memo::new(move |_| (!lab.playing.get()).then(|| lab.playhead.get()));
     let highlights = move || View {
         playhead: paused_at.get(),
-        hovered: lab.hovered.get(),
+        hovered: lab.hovered.get().map(Target::Record),
         ..selection()
     };
     view! {

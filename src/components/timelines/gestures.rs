@@ -131,7 +131,7 @@ impl Gestures {
                 .picture
                 .read_untracked()
                 .hit(point)
-                .map(|hit| hit.target);
+                .and_then(|hit| hit.subject.record);
             if lab.hovered.get_untracked() != target {
                 lab.hovered.set(target);
             }

@@ -23,7 +23,7 @@ use crate::explain::NoEffect;
 use crate::recording::Recording;
 use highwater_diagram::clock::{Clock, Scale};
 use highwater_diagram::shape::px;
-use highwater_diagram::view::Panel;
+use highwater_diagram::view::{Panel, Style};
 use highwater_i18n::mistake::{expected, mistake, with_instead};
 use highwater_i18n::{Text, say};
 
@@ -117,6 +117,8 @@ pub struct Session {
     pub(super) until: Option<Instant>,
     /// Whether the messages view replaces the timelines.
     pub messages: bool,
+    /// The chosen view of the timelines, or `None` for the one that suits the run.
+    pub style: Option<Style>,
 }
 
 /// The time scale of the scrubber, which folds idle time as the diagram does.
@@ -178,6 +180,7 @@ impl Session {
             question: None,
             until: None,
             messages: false,
+            style: None,
         };
         session.focus_on_outcome();
         session
