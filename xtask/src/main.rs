@@ -6,6 +6,7 @@ mod build;
 mod evidence;
 mod figures;
 mod fuzz;
+mod library;
 mod package;
 mod paths;
 mod report;

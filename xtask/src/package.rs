@@ -30,7 +30,7 @@ pub fn test_archive(sh: &Shell) -> Result<Counts> {
 
 /// Installs the CLI from the working tree and from the last commit, and runs both in a temporary folder.
 pub fn test_installs(sh: &Shell) -> Result<()> {
-    let url = format!("file://{}", paths::root().display());
+    let url = paths::git_url();
     let build = paths::target();
     for source in [
         &["--path", "crates/cli"][..],

@@ -21,3 +21,9 @@ pub fn target() -> PathBuf {
 pub fn dist() -> PathBuf {
     root().join("dist")
 }
+
+/// The repository as a URL for Cargo's git sources.
+pub fn git_url() -> String {
+    let path = root().display().to_string().replace('\\', "/");
+    format!("file:///{}", path.trim_start_matches('/'))
+}

@@ -8,11 +8,11 @@ use xshell::{Shell, cmd};
 
 use crate::report::{Counts, Report};
 use crate::tools::{self, WASM_TARGET};
-use crate::{browser, build, evidence, package, paths};
+use crate::{browser, build, evidence, library, package, paths};
 
 #[derive(Args)]
 pub struct Options {
-    /// Add the slow tests: large searches, fresh seeds, Firefox, nginx, installs and a real Kafka cluster
+    /// Add the slow tests: large searches, fresh seeds, the API check, other browsers, nginx, installs and a real Kafka cluster
     #[arg(long)]
     full: bool,
     /// Only the lints, the native tests and the wasm comparison
@@ -95,6 +95,7 @@ fn lint(sh: &Shell, report: &mut Report) {
         )
         .run()?)
     });
+    report.check("rustdoc", || library::check_docs(sh));
     report.check("script and workflow lints", || {
         tools::node_packages(sh)?;
         let npm = tools::npm()?;
@@ -115,6 +116,10 @@ fn native(sh: &Shell, report: &mut Report, full: bool) {
     });
     if full {
         evidence::measure(sh, report);
+        report.check("API compatibility", || library::check_api(sh));
+        report.tests("core as a git dependency", || {
+            library::test_as_dependency(sh)
+        });
         report.check("cargo install", || package::test_installs(sh));
     } else {
         report.tests("wasm against native", || evidence::wasm(sh, false));

@@ -8,6 +8,7 @@ use xshell::{Cmd, Shell, cmd};
 
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 const TRUNK_VERSION: &str = "0.21.14";
+const SEMVER_CHECKS_VERSION: &str = "0.51.0";
 
 /// Trunk, with the matching wasm-bindgen on its PATH so that it downloads nothing.
 pub fn trunk(sh: &Shell) -> Result<Cmd<'_>> {
@@ -28,6 +29,11 @@ pub fn trunk(sh: &Shell) -> Result<Cmd<'_>> {
     Ok(cmd!(sh, "{trunk} --skip-version-check")
         .env("PATH", path)
         .env_remove("NO_COLOR"))
+}
+
+pub fn semver_checks(sh: &Shell) -> Result<PathBuf> {
+    let name = "cargo-semver-checks";
+    cargo_tool(sh, name, name, SEMVER_CHECKS_VERSION)
 }
 
 /// Uses the program on PATH if it has the right version, and otherwise builds it once into the user's cache.
