@@ -5,6 +5,7 @@
 //! - [`sim`]: runs a scenario and reports the outcome of each record.
 //! - [`operator`]: the tool output, logs and metrics that an operator would see.
 //! - [`check`]: named properties, and an exhaustive search for violations.
+//! - [`clients`]: the producer defaults of common client libraries.
 //!
 //! A run depends only on its scenario: there is no clock, randomness, float or hash order.
 //!
@@ -29,6 +30,7 @@
 //! ```
 
 pub mod check;
+pub mod clients;
 pub mod kafka;
 pub mod operator;
 pub mod scenario;
