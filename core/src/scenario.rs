@@ -22,9 +22,12 @@ pub mod normalize;
 pub mod notices;
 pub mod parser;
 pub mod printer;
+mod shorthand;
+mod step_line;
 pub mod time;
 #[cfg(feature = "json")]
 pub mod trace;
+pub mod unmodelled;
 pub mod value;
 mod verbs;
 mod words;

@@ -3,6 +3,7 @@
 use super::error::{Expected, ScriptError};
 use super::form::{Form, Kind, Param, Place, Value};
 use super::lexer::{Mark, Token};
+use super::unmodelled;
 use super::verbs::Verb;
 use super::words::nearest;
 
@@ -84,8 +85,11 @@ fn missing_argument(param: &Param) -> Expected {
 }
 
 fn unknown_option(verb: &Verb, token: &Token<'_>) -> ScriptError {
-    let mut error = token.mark.error(token.text, option_words(verb));
     let word = token.key.unwrap_or(token.text);
+    if verb.word == "config" && unmodelled::find(word).is_some() {
+        return token.mark.error(word, Expected::SettingName);
+    }
+    let mut error = token.mark.error(token.text, option_words(verb));
     error.instead = nearest(word, verb.params.iter().map(|p| p.name)).map(|name| match token.key {
         Some(_) => format!("{name}={}", token.value),
         None => name.to_owned(),

@@ -7,11 +7,12 @@ use core::fmt;
 use crate::kafka::ids::{BrokerId, Millis};
 
 use super::time;
+use super::unmodelled::{self, Unmodelled};
 
 /// What should have stood there.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Expected {
-    /// A line that begins with `title`, `set`, `start`, `broker`, `at`, `after` or `then`.
+    /// A line that begins with `title`, `set`, `start`, `broker`, `at`, `after`, `then` or `repeat`.
     Statement,
     /// The word of an action.
     Action,
@@ -119,6 +120,13 @@ pub enum Expected {
     JsonSyntax(String),
 }
 
+impl Expected {
+    /// If a setting's name was expected, looks up `found` among the Kafka settings that are not modelled.
+    pub fn unmodelled(&self, found: &str) -> Option<Unmodelled> {
+        unmodelled::find(found).filter(|_| *self == Expected::SettingName)
+    }
+}
+
 /// What a limit counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Counted {
@@ -204,7 +212,7 @@ impl fmt::Display for Expected {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Expected::Statement => f.write_str(
-                "a line that begins with title, set, start, broker, at, after or then",
+                "a line that begins with title, set, start, broker, at, after, then or repeat",
             ),
             Expected::Action => f.write_str("an action such as produce, kill or pause-fetch"),
             Expected::SettingName => f.write_str("the name of a setting"),
@@ -307,7 +315,15 @@ fn found_expected(
     expected: &Expected,
     instead: Option<&String>,
 ) -> fmt::Result {
-    if found.is_empty() {
+    if let Some(setting) = expected.unmodelled(found) {
+        write!(
+            f,
+            "`{found}` is a Kafka setting that Highwater does not model"
+        )?;
+        if let Some(slug) = setting.lesson {
+            write!(f, "; see the lesson at lessons/en/{slug}/")?;
+        }
+    } else if found.is_empty() {
         write!(f, "found nothing, expected {expected}")?;
     } else {
         write!(f, "found `{found}`, expected {expected}")?;

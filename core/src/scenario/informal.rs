@@ -81,15 +81,31 @@ pub(super) fn rewrite(line: &str, in_steps: bool) -> Vec<Word> {
         return title;
     }
     let mut words = merge(split(line));
+    if !words.first().is_some_and(|first| first.is("repeat")) {
+        return spell_statement(words, in_steps);
+    }
+    words[0] = words[0].replaced("repeat");
+    let mut step = words.split_off(words.len().min(2));
+    if step.first().is_some_and(|word| word.is("times")) {
+        step.remove(0);
+    }
+    if let Some(every) = step.first_mut().filter(|word| word.is("every")) {
+        *every = every.replaced("after");
+    }
+    words.extend(spell_statement(step, true));
+    words
+}
+
+fn spell_statement(mut words: Vec<Word>, in_steps: bool) -> Vec<Word> {
     let Some(first) = words.first_mut() else {
         return words;
     };
     *first = first.replaced(&spell_pair(&first.text, None));
     let key = first.text.split_once('=').map(|(key, _)| key);
-    if key.is_some_and(|key| names::find(key).is_some()) {
+    if key.is_some_and(names::is_known) {
         let set = first.replaced("set");
         words.insert(0, set);
-    } else if verbs::find(&first.text).is_some() && (in_steps || !first.is("start")) {
+    } else if verbs::find_in_script(&first.text).is_some() && (in_steps || !first.is("start")) {
         let then = first.replaced("then");
         words.insert(0, then);
     }
@@ -106,9 +122,14 @@ pub(super) fn rewrite(line: &str, in_steps: bool) -> Vec<Word> {
 
 /// The position of the action in a step, or `None` for any other line.
 pub(super) fn verb_index(words: &[Word]) -> Option<usize> {
-    match words.first()?.text.as_str() {
-        "then" => Some(1),
-        "at" | "after" => Some(2),
+    let time = if words.first()?.text == "repeat" {
+        2
+    } else {
+        0
+    };
+    match words.get(time)?.text.as_str() {
+        "then" => Some(time + 1),
+        "at" | "after" => Some(time + 2),
         _ => None,
     }
 }
@@ -170,9 +191,7 @@ fn split(line: &str) -> Vec<Word> {
                 }
             }
             // `acks: all`, but not `log=0:3` or `at 5s:`.
-            Some(':') if names::find(&word.text.to_ascii_lowercase()).is_some() => {
-                word.push('=', column)
-            }
+            Some(':') if names::is_known(&word.text) => word.push('=', column),
             Some(c) if c.is_whitespace() || c == ';' => words.push(std::mem::take(&mut word)),
             Some(c) => word.push(c, column),
         }
@@ -190,14 +209,12 @@ fn merge(parts: Vec<Word>) -> Vec<Word> {
         let continues = |before: &str| {
             part.text.starts_with(['=', ','])
                 || (before.ends_with('=') && !part.text.contains('='))
-                || (before.ends_with(',') && part.text.starts_with(is_digit))
+                || (before.ends_with(',') && spell_value(&part.text).starts_with(is_digit))
                 || (before.ends_with(is_digit)
                     && unit(part.text.trim_end_matches([',', ':'])).is_some())
         };
         match words.last_mut() {
-            Some(before)
-                if part.is(":") && names::find(&before.text.to_ascii_lowercase()).is_some() =>
-            {
+            Some(before) if part.is(":") && names::is_known(&before.text) => {
                 before.append(&part.replaced("="))
             }
             Some(before) if continues(&before.text) => before.append(&part),
@@ -229,7 +246,9 @@ fn spell_step(words: &mut Vec<Word>, index: usize) -> Option<&'static Verb> {
     if let (2, Some(time)) = (index, words.get_mut(1)) {
         *time = time.replaced(&spell_value(&time.text));
     }
-    let find = |word: &Word| verbs::find(&word.text.to_ascii_lowercase().replace(['_', ' '], "-"));
+    let find = |word: &Word| {
+        verbs::find_in_script(&word.text.to_ascii_lowercase().replace(['_', ' '], "-"))
+    };
     let (count, word, verb) = [2, 1].into_iter().find_map(|count| {
         let word = join(words.get(index..index + count)?);
         let verb = find(&word)?;
@@ -286,8 +305,14 @@ fn spell_value(value: &str) -> String {
     if let Some(unit) = unit(suffix).filter(|_| suffix.len() < value.len()) {
         return value.replace(suffix, unit);
     }
-    let broker = ["broker-", "broker", "b"]
+    Vec::from_iter(value.split(',').map(without_broker_prefix)).join(",")
+}
+
+/// Turns `b1` or `broker-1` into `1`.
+fn without_broker_prefix(value: &str) -> &str {
+    ["broker-", "broker", "b"]
         .iter()
-        .find_map(|prefix| lists::read_broker(value.strip_prefix(prefix)?));
-    broker.map_or(value, |broker| broker.to_string())
+        .filter_map(|prefix| value.strip_prefix(prefix))
+        .find(|id| lists::read_broker(id).is_some())
+        .unwrap_or(value)
 }

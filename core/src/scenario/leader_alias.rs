@@ -3,7 +3,7 @@
 use super::form::Kind;
 use super::informal::{self, Word};
 use super::value::Scenario;
-use super::verbs;
+use super::{shorthand, verbs};
 use crate::sim::{self, Instant};
 
 /// Each use costs one run, so later ones are reported as invalid broker ids.
@@ -11,9 +11,11 @@ pub(super) const MAX_USES: usize = 32;
 
 /// The position of `leader` where a step expects a broker.
 pub(super) fn position(words: &[Word]) -> Option<usize> {
-    let index = informal::verb_index(words)?;
+    // One id could not follow the leader from one repetition to the next.
+    let index = informal::verb_index(words).filter(|_| words[0].text != "repeat")?;
     // After `kill leader`, `start leader` would mean the former leader.
-    let verb = verbs::find(&words.get(index)?.text).filter(|verb| verb.word != "start")?;
+    let verb =
+        verbs::find_in_script(&words.get(index)?.text).filter(|verb| verb.word != "start")?;
     let takes_broker = matches!(verb.params.first()?.kind, Kind::Broker | Kind::Node);
     words
         .iter()
@@ -29,7 +31,14 @@ pub(super) fn placeholder(words: &[Word]) -> String {
 }
 
 /// The id of the leader, as the controller sees it, when the last step runs.
-pub(super) fn at_last_step(scenario: &Scenario) -> Option<String> {
+pub(super) fn resolve(words: &[Word], scenario: &Scenario) -> Option<String> {
+    // While a broker is down, `restart leader` could mean the former leader or the new one.
+    let mut brokers = scenario.settings.brokers.iter();
+    if words.get(informal::verb_index(words)?)?.text == verbs::RESTART.word
+        && brokers.any(|&broker| shorthand::leaves_down(scenario, broker))
+    {
+        return None;
+    }
     let run = sim::run(scenario);
     let state = run.at(Instant {
         at: run.steps.last()?.began?,

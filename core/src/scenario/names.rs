@@ -2,14 +2,17 @@
 
 mod setting;
 
-use crate::kafka::ids::Millis;
+use crate::clients::Client;
+use crate::kafka::ids::{BrokerId, Millis};
 use crate::kafka::rules::{ControllerKind, LastKnownLeader, Truncation, Version};
 use crate::kafka::settings::{
     Acks, Defaults, FetchMode, Isolation, IsrMode, OffsetReset, ProducerMetadata, Settings,
 };
 
 use super::error::{Expected, SettingError};
+use super::normalize::setting_name;
 use super::words::nearest;
+use super::{lists, time, unmodelled};
 
 /// Kafka's largest int.
 pub const INT_MAX: u64 = 2_147_483_647;
@@ -17,6 +20,9 @@ pub const INT_MAX: u64 = 2_147_483_647;
 pub const MAX_REPLICAS: usize = 6;
 /// The most brokers of the cluster.
 pub const MAX_BROKERS: usize = 9;
+
+/// The shorthand that gives the producer a client library's defaults. It can be set, but is not one of [`ALL`].
+pub const CLIENT: &str = "client";
 
 /// How a time is written.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -201,13 +207,13 @@ settings! {
     "replicas" => Kind::Replicas;
     "brokers" => Kind::Brokers;
     "enable.idempotence" => Kind::Switch(true, |s| s.idempotence, |s, on| (s.idempotence, s.idempotence_by_default) = (on, false));
-    "acks" => field!(words ACKS ACKS_WORDS acks);
+    "acks" / "request.required.acks" => field!(words ACKS ACKS_WORDS acks);
     "min.insync.replicas" / "min.isr" => field!(u32 min_insync_replicas 1);
     "unclean.leader.election.enable" / "unclean" => field!(kafka unclean_leader_election);
     "eligible.leader.replicas" / "elr" => field!(ours elr);
-    "retries" => field!(u32 retries 0);
+    "retries" / "message.send.max.retries" => field!(u32 retries 0);
     "request.timeout.ms" => field!(time request_timeout 0 Ms);
-    "delivery.timeout.ms" => field!(time delivery_timeout 0 Ms);
+    "delivery.timeout.ms" / "message.timeout.ms" => field!(time delivery_timeout 0 Ms);
     "retry.backoff.ms" => field!(time retry_backoff 0 Ms);
     "retry.backoff.max.ms" => field!(time retry_backoff_max 0 Ms);
     "max.in.flight.requests.per.connection" / "max.in.flight" => field!(u32 max_in_flight 1);
@@ -245,30 +251,98 @@ settings! {
 
 /// The setting of that name; `_` and `-` count as `.`, capitals as small letters.
 pub fn find(name: &str) -> Option<&'static Setting> {
-    let name = name.to_ascii_lowercase().replace(['_', '-'], ".");
+    let name = setting_name(name);
     ALL.iter()
         .find(|s| s.name == name || s.alias == Some(name.as_str()))
+}
+
+/// Whether a name is that of a setting, modelled or not.
+pub(super) fn is_known(name: &str) -> bool {
+    find(name).is_some() || is_client(name) || unmodelled::find(name).is_some()
+}
+
+fn is_client(name: &str) -> bool {
+    matches!(setting_name(name).as_str(), CLIENT | "client.defaults")
 }
 
 /// Sets one setting. `replicas` and `replication.factor` set `brokers` as well; `kafka.version` sets every rule.
 /// If that changes the default of another setting that is still at its default, the other setting follows.
 pub fn set(settings: &mut Settings, name: &str, value: &str) -> Result<(), SettingError> {
-    let Some(setting) = find(name) else {
-        let names = ALL.iter().flat_map(|s| [Some(s.name), s.alias]).flatten();
-        return Err(SettingError {
-            instead: nearest(name, names).map(str::to_owned),
-            ..SettingError::new(name, Expected::SettingName)
-        });
-    };
+    if is_client(name) {
+        return set_client(settings, value);
+    }
+    let setting = find(name).ok_or_else(|| unknown_setting(name))?;
     let baseline = matches!(setting.name, "kafka.version" | "defaults" | IDEMPOTENCE)
         .then(|| settings.baseline());
     setting
         .set(settings, value)
-        .map_err(|expected| SettingError::new(value, expected))?;
+        .map_err(|expected| SettingError {
+            instead: suggest_brokers(&expected, value),
+            ..SettingError::new(value, expected)
+        })?;
+    // librdkafka takes 0 as no limit.
+    if settings.delivery_timeout == Millis(0) && setting_name(name) == "message.timeout.ms" {
+        settings.delivery_timeout = time::LONGEST;
+    }
     if let Some(old) = baseline {
         settings.follow_baseline(&old);
     }
     Ok(())
+}
+
+fn set_client(settings: &mut Settings, id: &str) -> Result<(), SettingError> {
+    let ids = || Client::ALL.iter().map(|client| client.id());
+    let client = Client::from_id(id).ok_or_else(|| SettingError {
+        instead: nearest(id, ids()).map(str::to_owned),
+        ..SettingError::new(id, Expected::Words(ids().collect()))
+    })?;
+    client.apply(settings);
+    Ok(())
+}
+
+fn unknown_setting(name: &str) -> SettingError {
+    let names = ALL.iter().flat_map(|s| [Some(s.name), s.alias]).flatten();
+    let instead = match setting_name(name).as_str() {
+        "default.replication.factor" => Some("replication.factor"),
+        "eligible.leader.replicas.version" => Some("eligible.leader.replicas"),
+        _ if unmodelled::find(name).is_some() => None,
+        _ => nearest(name, names.chain([CLIENT])),
+    };
+    SettingError {
+        instead: instead.map(str::to_owned),
+        ..SettingError::new(name, Expected::SettingName)
+    }
+}
+
+/// Suggests a setting to someone who gave `brokers` a count instead of ids.
+fn suggest_brokers(expected: &Expected, value: &str) -> Option<String> {
+    let count: u32 = value.parse().ok()?;
+    if !matches!(expected, Expected::AllReplicas(_))
+        || !(1..=MAX_BROKERS).contains(&(count as usize))
+    {
+        return None;
+    }
+    Some(if count as usize <= MAX_REPLICAS {
+        format!("replication.factor={count}")
+    } else {
+        format!(
+            "brokers={}",
+            lists::print_brokers((1..=count).map(BrokerId))
+        )
+    })
+}
+
+/// The order in which [`set_all`] applies a setting. Two names for the same thing have the same rank.
+fn rank(name: &str) -> Option<usize> {
+    let position = |name| ALL.iter().position(|setting| setting.name == name);
+    if is_client(name) {
+        // This otherwise unused rank is after the release and its rules, and before the producer's settings.
+        return position("replication.factor");
+    }
+    match find(name)?.name {
+        "replication.factor" => position("replicas"),
+        name => position(name),
+    }
 }
 
 /// Sets several settings in canonical order, whatever their order here. The errors come with the place in `pairs`;
@@ -280,15 +354,7 @@ pub fn set_all(
     let mut errors = Vec::new();
     let mut known: Vec<(usize, usize)> = Vec::new();
     for (place, (name, value)) in pairs.iter().enumerate() {
-        // The replication factor is another way to say the replicas.
-        let index = find(name).and_then(|s| {
-            let name = match s.kind {
-                Kind::ReplicationFactor => "replicas",
-                _ => s.name,
-            };
-            ALL.iter().position(|other| other.name == name)
-        });
-        match index {
+        match rank(name) {
             Some(index) if known.iter().any(|(i, _)| *i == index) => {
                 errors.push((place, SettingError::new(name, Expected::Once)));
             }
@@ -317,12 +383,17 @@ pub fn get(settings: &Settings, name: &str) -> Option<String> {
 
 /// The settings that differ from the defaults of their version, in canonical order.
 pub fn entries(settings: &Settings) -> Vec<(&'static str, String)> {
+    let mut baseline = settings.baseline();
+    let client = implicit_idempotence_client(settings, &baseline);
+    if let Some(client) = client {
+        client.apply(&mut baseline);
+    }
     let usual = Settings {
         version: Version::LATEST,
         patch: None,
         unknown_line: None,
         defaults: Defaults::Lab,
-        ..settings.baseline()
+        ..baseline
     };
     let mut brokers = settings.replicas.clone();
     brokers.sort();
@@ -341,5 +412,17 @@ pub fn entries(settings: &Settings) -> Vec<(&'static str, String)> {
             let explicit = setting.name == IDEMPOTENCE && !settings.same_idempotence(compared);
             (explicit || value != setting.get(compared)).then_some((setting.name, value))
         })
+        .chain(client.map(|client| (CLIENT, client.id().to_owned())))
         .collect()
+}
+
+/// The client to print when idempotence is on by a client's default, which no other setting can express.
+fn implicit_idempotence_client(settings: &Settings, baseline: &Settings) -> Option<Client> {
+    if !settings.idempotence_by_default || baseline.idempotence_by_default {
+        return None;
+    }
+    Client::matching(settings)
+        .into_iter()
+        .chain(Client::ALL.iter().copied())
+        .find(|client| client.defaults(settings.release()).idempotence)
 }

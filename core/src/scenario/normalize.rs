@@ -98,3 +98,8 @@ pub fn keyword(text: &str) -> String {
         word + gap + &part.to_ascii_lowercase()
     })
 }
+
+/// Spells a setting's name in lower case with dots.
+pub(super) fn setting_name(name: &str) -> String {
+    name.to_ascii_lowercase().replace(['_', '-'], ".")
+}

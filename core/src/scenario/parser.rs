@@ -2,16 +2,16 @@
 
 use super::arguments::{arguments, option_words};
 use super::check::{MAX_STEPS, Place as Where, check, valid_title};
-use super::convert::{action_of, replica_of, start_of};
+use super::convert::{replica_of, start_of};
 use super::error::{Counted, Expected, ScriptError};
-use super::form::Kind;
 use super::lexer::{Mark, Token, words};
 use super::names;
-use super::time;
+use super::step_line::{StepLine, TIMES};
 use super::value::{Action, Scenario, Start, Step, When};
-use super::verbs::{self, BROKER_LINE, START, VERBS};
+use super::verbs::{BROKER_LINE, START};
 use super::words::nearest;
-use super::{informal, leader_alias, lists, normalize};
+use super::{informal, leader_alias, lists, normalize, shorthand};
+use crate::kafka::ids::Millis;
 
 /// The longest text that is read, in bytes.
 pub const MAX_BYTES: usize = 1_000_000;
@@ -23,7 +23,7 @@ pub const MAX_ERRORS: usize = 20;
 pub struct Parsed {
     /// The scenario.
     pub scenario: Scenario,
-    /// For each step the line it stands on, from 1.
+    /// The line of each step, from 1. The steps that one `repeat`, `restart` or broker list expands to share a line.
     pub step_lines: Vec<u32>,
 }
 
@@ -117,7 +117,7 @@ fn parse_informal(text: &str) -> Result<Parsed, Vec<ScriptError>> {
             let placeholder = leader_alias::placeholder(&words);
             match parse_exact(lines.iter().map(|line| &line.text).chain([&placeholder])) {
                 Ok(before) => {
-                    if let Some(leader) = leader_alias::at_last_step(&before.scenario) {
+                    if let Some(leader) = leader_alias::resolve(&words, &before.scenario) {
                         words[index] = words[index].replaced(&leader);
                     }
                 }
@@ -192,7 +192,8 @@ impl Parser {
             "set" => self.settings(first, rest, end),
             "start" => self.start(first, rest, end),
             "broker" => self.replica(first, rest, end),
-            "at" | "after" | "then" => self.step(first, rest, end),
+            "repeat" => self.repeat(rest, end),
+            word if TIMES.contains(&word) => self.step(first, rest, end),
             _ => Err(unknown_statement(first)),
         }
     }
@@ -291,35 +292,64 @@ impl Parser {
         Ok(())
     }
 
+    fn repeat(&mut self, tokens: &[Token<'_>], end: Mark) -> Line<()> {
+        self.has_steps = true;
+        let word = |index: usize| tokens.get(index).map_or(("", end), |t| (t.text, t.mark));
+        let (text, mark) = word(0);
+        let count = shorthand::repeat_count(text, mark)?;
+        match tokens {
+            [number, first, rest @ ..] if TIMES.contains(&first.text) => {
+                self.require_room(count, number)?;
+                let line = StepLine::read(first, rest, end)?;
+                (0..count).try_for_each(|_| self.add_steps(&line, number))
+            }
+            _ => {
+                let (text, mark) = word(1);
+                Err(mark.error(text, Expected::OneOf(TIMES)))
+            }
+        }
+    }
+
     fn step(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> Line<()> {
         self.has_steps = true;
-        let index = self.parsed.scenario.steps.len();
-        if index >= MAX_STEPS {
-            self.full = true;
-            let expected = Expected::AtMost {
-                what: Counted::Steps,
-                max: MAX_STEPS as u64,
+        self.add_steps(&StepLine::read(first, rest, end)?, first)
+    }
+
+    /// Stops parsing, with an error at `token`, if `steps` more would exceed the limit.
+    fn require_room(&mut self, steps: usize, token: &Token<'_>) -> Line<()> {
+        self.full = steps > MAX_STEPS - self.parsed.scenario.steps.len();
+        if self.full {
+            return Err(token.mark.error(token.text, shorthand::STEP_LIMIT));
+        }
+        Ok(())
+    }
+
+    /// Adds the steps of a line. The first has the line's time, and each other follows the previous one at once.
+    fn add_steps(&mut self, line: &StepLine, token: &Token<'_>) -> Line<()> {
+        let mut when = line.when;
+        for action in &line.actions {
+            let scenario = &self.parsed.scenario;
+            let stop = match *action {
+                Action::Start { broker, .. }
+                    if line.restarts && !shorthand::leaves_down(scenario, broker) =>
+                {
+                    Some(Action::Stop(broker))
+                }
+                _ => None,
             };
-            return Err(first.mark.error(first.text, expected));
+            let has_records = line.marks.iter().any(|(name, _)| *name == "records");
+            let action = with_records(&scenario.steps, action.clone(), has_records);
+            for action in stop.into_iter().chain([action]) {
+                self.require_room(1, token)?;
+                let index = self.parsed.scenario.steps.len();
+                for &(name, mark) in &line.marks {
+                    self.marks.push((Where::Step(index, name), mark));
+                }
+                self.parsed.step_lines.push(token.mark.line);
+                self.parsed.scenario.steps.push(Step { when, action });
+                when = When::After(Millis(0));
+            }
         }
-        let (when, when_mark, rest) = when(first, rest, end)?;
-        let Some((word, rest)) = rest.split_first() else {
-            return Err(end.error("", Expected::Action));
-        };
-        let Some(verb) = verbs::find(word.text) else {
-            return Err(unknown_action(word));
-        };
-        let (form, marks) = arguments(verb, rest, end)?;
-        let action = action_of(verb.word, &form).map_err(|expected| end.error("", expected))?;
-        let given = form.get("records").is_some();
-        let action = with_records(&self.parsed.scenario.steps, action, given);
-        self.marks.push((Where::Step(index, "when"), when_mark));
-        self.marks.push((Where::Step(index, "do"), word.mark));
-        for (name, mark) in marks {
-            self.marks.push((Where::Step(index, name), mark));
-        }
-        self.parsed.step_lines.push(first.mark.line);
-        self.parsed.scenario.steps.push(Step { when, action });
         Ok(())
     }
 
@@ -347,7 +377,13 @@ impl Parser {
         }
         // What depends on other lines is looked at only when every line could be read.
         if self.errors.is_empty() {
-            for fault in check(&self.parsed.scenario).into_iter().take(MAX_ERRORS) {
+            let mut faults = check(&self.parsed.scenario);
+            let lines = &self.parsed.step_lines;
+            faults.dedup_by(|a, b| match (a.place, b.place) {
+                (Where::Step(a, _), Where::Step(b, _)) => a != b && lines.get(a) == lines.get(b),
+                _ => false,
+            });
+            for fault in faults.into_iter().take(MAX_ERRORS) {
                 let mark = self.mark(fault.place);
                 self.errors.push(mark.error(&fault.found, fault.expected));
             }
@@ -394,34 +430,11 @@ pub(crate) fn with_records(before: &[Step], action: Action, given: bool) -> Acti
     Action::Produce(call)
 }
 
-type Timed<'t, 'a> = (When, Mark, &'t [Token<'a>]);
-
-fn when<'t, 'a>(first: &Token<'a>, rest: &'t [Token<'a>], end: Mark) -> Line<Timed<'t, 'a>> {
-    if first.text == "then" {
-        return Ok((When::Settled, first.mark, rest));
-    }
-    let expected = Kind::Time(0).expected();
-    let Some((token, rest)) = rest.split_first() else {
-        return Err(end.error("", expected));
-    };
-    let time = time::read(token.text).filter(|t| *t <= time::LONGEST);
-    let time = time.ok_or_else(|| token.mark.error(token.text, expected))?;
-    let when = match first.text {
-        "at" => When::At(time),
-        _ => When::After(time),
-    };
-    Ok((when, token.mark, rest))
-}
-
 fn unknown_statement(token: &Token<'_>) -> ScriptError {
     let mut error = token.mark.error(token.text, Expected::Statement);
-    let statements = ["title", "set", "start", "broker", "at", "after", "then"];
+    let statements = [
+        "title", "set", "start", "broker", "at", "after", "then", "repeat",
+    ];
     error.instead = nearest(token.text, statements.into_iter()).map(str::to_owned);
-    error
-}
-
-fn unknown_action(token: &Token<'_>) -> ScriptError {
-    let mut error = token.mark.error(token.text, Expected::Action);
-    error.instead = nearest(token.text, VERBS.iter().map(|v| v.word)).map(str::to_owned);
     error
 }

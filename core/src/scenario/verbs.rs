@@ -163,3 +163,14 @@ pub(crate) static BROKER_LINE: Verb = Verb {
 pub(crate) fn find(word: &str) -> Option<&'static Verb> {
     VERBS.iter().find(|verb| verb.word == word)
 }
+
+/// Shorthand for `stop` and `start`. It exists only in scripts, not in JSON.
+pub(crate) static RESTART: Verb = Verb {
+    word: "restart",
+    params: &[BROKER, option("no-wait", Kind::Flag)],
+};
+
+/// Finds an action or `restart`.
+pub(crate) fn find_in_script(word: &str) -> Option<&'static Verb> {
+    find(word).or((word == RESTART.word).then_some(&RESTART))
+}

@@ -7,5 +7,6 @@ mod configs;
 mod incidents;
 mod releases;
 mod reports;
+mod shorthand;
 mod support;
 mod verdicts;

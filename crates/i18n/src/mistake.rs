@@ -10,7 +10,19 @@ use crate::say;
 /// A mistake in a sentence: where, what was found, what was expected, and what to write instead.
 pub fn mistake(text: &Text, error: &ScriptError) -> String {
     let expected = expected(text, &error.expected);
-    let said = if error.found.is_empty() {
+    let said = if let Some(setting) = error.expected.unmodelled(&error.found) {
+        let problem = say!(
+            text,
+            ScriptUnmodelled,
+            line = error.line,
+            column = error.column,
+            name = quoted(&error.found)
+        );
+        let lesson = setting
+            .lesson
+            .map(|slug| say!(text, ScriptSeeLesson, name = slug));
+        text.sentences(std::iter::once(problem).chain(lesson))
+    } else if error.found.is_empty() {
         say!(
             text,
             ScriptMissing,

@@ -3,6 +3,7 @@
 use highwater_core::kafka::release::{Feature, Version};
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{ProducerMetadata, Settings};
+use highwater_core::scenario::Scenario;
 use highwater_core::scenario::notices::{differing_defaults, invalid_configs, missing_features};
 use highwater_core::sim::Run;
 
@@ -67,8 +68,11 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
         .chain(unknown)
         .chain(invalid)
         .chain(missing);
-    let notes = not_in_force(text, scenario)
+    let notes = Scenario::default()
+        .eq(scenario)
+        .then(|| say!(text, NoteEmptyScript))
         .into_iter()
+        .chain(not_in_force(text, scenario))
         .chain(release_notes(text, &scenario.settings));
     let with = |severity| move |text| Warning { severity, text };
     severe
