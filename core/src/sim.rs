@@ -2,11 +2,14 @@
 
 mod agenda;
 mod align;
+mod blocker;
 mod chain;
 mod client_links;
 mod client_steps;
 pub mod compare;
+mod conditions;
 mod connections;
+pub mod impact;
 mod incidents;
 mod initial_records;
 mod isr_order;
@@ -31,6 +34,7 @@ pub mod verdict;
 pub mod waits;
 
 pub use agenda::Due;
+pub use impact::{Impact, impact};
 pub use judge::verdict;
 pub use network::{Gate, Network};
 pub use outside::latest_at_leader;

@@ -1,8 +1,8 @@
 //! Finds a verdict's causal chain: the shortest ordered list of events that proves it.
 
-use super::judge::is_refusal;
 use super::run::Run;
 use super::verdict::{RecordVerdict, Verdict};
+use crate::kafka::error::KafkaError;
 use crate::kafka::event::{Event, EventKind, Incident, LinkState, Outcome, Stop};
 use crate::kafka::ids::{BrokerId, EventId};
 use crate::kafka::map::Set;
@@ -248,6 +248,14 @@ fn keep_last(chain: &mut Set<EventId>) {
     while chain.len() > LONGEST {
         chain.pop_first();
     }
+}
+
+/// Whether the error means that the ISR is too small.
+fn is_refusal(error: KafkaError) -> bool {
+    matches!(
+        error,
+        KafkaError::NotEnoughReplicas | KafkaError::NotEnoughReplicasAfterAppend
+    )
 }
 
 fn is_fault(kind: &EventKind) -> bool {

@@ -7,7 +7,6 @@ use crate::kafka::broker::Broker;
 use crate::kafka::cause::Rule;
 use crate::kafka::cluster::Cluster;
 use crate::kafka::context::Context;
-use crate::kafka::error::KafkaError;
 use crate::kafka::event::{Event, EventKind, Incident, Outcome, Stop};
 use crate::kafka::ids::{BrokerId, BrokerSet, Offset, ProducerId, SendId};
 use crate::kafka::map::{Map, Set};
@@ -483,12 +482,4 @@ fn unavailable(simulation: &Simulation) -> Option<Unavailable> {
     });
     (size < min && cluster.settings.acks == Acks::All)
         .then_some(Unavailable::BelowMinIsr { isr: size, min })
-}
-
-/// Whether the error is the one that a too small ISR gives.
-pub(super) fn is_refusal(error: KafkaError) -> bool {
-    matches!(
-        error,
-        KafkaError::NotEnoughReplicas | KafkaError::NotEnoughReplicasAfterAppend
-    )
 }

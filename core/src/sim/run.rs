@@ -1,5 +1,6 @@
 //! A run: its events, messages and steps, and the state at any instant.
 
+use super::conditions::Conditions;
 use super::recorder::Recorder;
 use super::settle::{self, Rest};
 use super::simulation::Simulation;
@@ -76,6 +77,7 @@ pub struct Run {
     pub end: Millis,
     /// Whether the run was cut off at [`EVENT_LIMIT`] or at 120 s after the last step, with something still due (or at [`INPUT_LIMIT`]).
     pub cut_off: bool,
+    pub(super) conditions: Conditions,
     checkpoints: Vec<Checkpoint>,
     last: State,
 }
@@ -142,6 +144,8 @@ fn record(
     watch(&simulation, &recorder.events);
     let mut checkpoints: Vec<Checkpoint> =
         Checkpoint::of(&simulation, &recorder).into_iter().collect();
+    let mut conditions = Conditions::default();
+    conditions.observe(&simulation);
     let mut marked = recorder.event_count();
     let mut cut_off = false;
     let mut inputs = 0;
@@ -157,6 +161,9 @@ fn record(
                 simulation.advance(until, &mut recorder);
                 watch(&simulation, &recorder.events);
             }
+        }
+        if recorder.event_count() > events_before {
+            conditions.observe(&simulation);
         }
         inputs += 1;
         if recorder.event_count() >= most_events || inputs >= INPUT_LIMIT {
@@ -189,6 +196,7 @@ fn record(
         steps,
         end,
         cut_off,
+        conditions,
         checkpoints,
         last: State { simulation },
     }

@@ -13,6 +13,7 @@ pub mod difference;
 mod fingerprint;
 pub mod glossary;
 pub mod headline;
+pub mod impact;
 pub mod in_force;
 pub mod keys;
 pub mod korean;

@@ -6,7 +6,9 @@ use highwater_core::kafka::event::Event;
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::value::Scenario;
 use highwater_core::sim::verdict::Verdict;
-use highwater_core::sim::{Instant, Run};
+use highwater_core::sim::{Impact, Instant, Run};
+use highwater_i18n::Text;
+use highwater_i18n::headline::{Headline, headline};
 
 use super::moments::{Moments, after};
 use super::script;
@@ -19,6 +21,8 @@ pub struct RunResult {
     pub run: Run,
     /// What became of each record.
     pub verdict: Verdict,
+    /// The outages and waits.
+    pub impact: Impact,
     /// The events that the playhead stops at.
     pub moments: Moments,
     /// The scenes of playback.
@@ -36,11 +40,17 @@ impl RunResult {
         let times = script::times(&run.scenario, &run.steps);
         Arc::new(RunResult {
             story: Story::new(&run, &verdict.chain),
+            impact: Impact::new(&run, &verdict),
             run,
             verdict,
             moments,
             times,
         })
+    }
+
+    /// The verdict in words.
+    pub fn headline(&self, text: &Text) -> Headline {
+        headline(text, &self.verdict)
     }
 
     /// An event by its id.

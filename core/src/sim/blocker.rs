@@ -1,0 +1,179 @@
+//! Waits, divided into intervals by what blocked progress.
+
+use crate::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
+
+/// The reason for an outage or a wait.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Blocker {
+    /// The leader's process died, and its session has not expired yet.
+    LeaderDown(BrokerId),
+    /// The leader is frozen or cut off from all clients, and has not been replaced.
+    LeaderUnresponsive(BrokerId),
+    /// The partition needs an election, but no controller is running.
+    ControllerDown,
+    /// The controller has no replica to elect. It waits for one of these brokers.
+    NoEligibleLeader(BrokerSet),
+    /// This broker was elected, but has not received the metadata that says so.
+    LeaderChange(BrokerId),
+    /// The ISR is smaller than the effective `min.insync.replicas`.
+    #[non_exhaustive]
+    BelowMinIsr {
+        /// The leader's committed ISR.
+        isr: BrokerSet,
+        /// The effective minimum.
+        min: u32,
+        /// The replicas outside the ISR.
+        missing: BrokerSet,
+    },
+    /// The leader's HW waits for these followers to fetch.
+    Followers(BrokerSet),
+    /// An open transaction holds the LSO.
+    #[non_exhaustive]
+    OpenTransaction {
+        /// The transaction's number in the script.
+        transaction: u32,
+        /// Its first offset, which the LSO cannot pass.
+        offset: Offset,
+    },
+    /// The consumer reads from this follower, whose HW is behind the leader's (KIP-392).
+    FollowerHw(BrokerId),
+    /// The request went to this broker, which is not the leader (any more).
+    WrongLeader(BrokerId),
+    /// The producer's link to this leader is cut or held.
+    Unreachable(BrokerId),
+    /// The request or its response is in transit.
+    Network,
+    /// The batch is in the producer's queue: behind earlier batches, or backing off before a retry.
+    ProducerQueue,
+    /// The current leader does not have the record.
+    NotInLog,
+    /// The record's transaction was aborted, so a `read_committed` consumer skips it.
+    Aborted,
+}
+
+impl Blocker {
+    /// The name in JSON.
+    pub fn name(&self) -> &'static str {
+        match self {
+            Blocker::LeaderDown(_) => "leader_down",
+            Blocker::LeaderUnresponsive(_) => "leader_unresponsive",
+            Blocker::ControllerDown => "controller_down",
+            Blocker::NoEligibleLeader(_) => "no_eligible_leader",
+            Blocker::LeaderChange(_) => "leader_change",
+            Blocker::BelowMinIsr { .. } => "below_min_isr",
+            Blocker::Followers(_) => "followers",
+            Blocker::OpenTransaction { .. } => "open_transaction",
+            Blocker::FollowerHw(_) => "follower_hw",
+            Blocker::WrongLeader(_) => "wrong_leader",
+            Blocker::Unreachable(_) => "unreachable",
+            Blocker::Network => "network",
+            Blocker::ProducerQueue => "producer_queue",
+            Blocker::NotInLog => "not_in_log",
+            Blocker::Aborted => "aborted",
+        }
+    }
+
+    /// The brokers that are being waited for, if any.
+    pub fn brokers(&self) -> BrokerSet {
+        match self {
+            Blocker::LeaderDown(broker)
+            | Blocker::LeaderUnresponsive(broker)
+            | Blocker::LeaderChange(broker)
+            | Blocker::FollowerHw(broker)
+            | Blocker::WrongLeader(broker)
+            | Blocker::Unreachable(broker) => BrokerSet::from_iter([*broker]),
+            Blocker::NoEligibleLeader(brokers)
+            | Blocker::Followers(brokers)
+            | Blocker::BelowMinIsr {
+                missing: brokers, ..
+            } => brokers.clone(),
+            _ => BrokerSet::new(),
+        }
+    }
+}
+
+/// A part of a wait during which the blocker stayed the same.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Hold {
+    /// When it began.
+    pub start: Millis,
+    /// When it ended, or `None` if it outlasts the run.
+    pub end: Option<Millis>,
+    /// The reason for waiting.
+    pub by: Blocker,
+}
+
+impl Hold {
+    pub(super) fn length(&self) -> Millis {
+        self.end.map_or(FOREVER, |end| end.since(self.start))
+    }
+}
+
+/// Stands in for a missing end or duration in comparisons.
+pub(super) const FOREVER: Millis = Millis(u64::MAX);
+
+/// An interval spent waiting, with its reasons.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Wait {
+    /// When it began.
+    pub start: Millis,
+    /// When it ended, or `None` if it outlasts the run.
+    pub end: Option<Millis>,
+    /// Covers the wait in order, without gaps. Empty if the wait took 0 ms.
+    pub holds: Vec<Hold>,
+}
+
+impl Wait {
+    /// How long it took, or `None` if it outlasts the run.
+    pub fn duration(&self) -> Option<Millis> {
+        self.end.map(|end| end.since(self.start))
+    }
+
+    /// The longest hold. For a wait that never ends, this is the last one.
+    pub fn main_hold(&self) -> Option<&Hold> {
+        self.holds.iter().max_by_key(|hold| hold.length())
+    }
+
+    /// The blocker of the longest hold.
+    pub fn held_by(&self) -> Option<&Blocker> {
+        self.main_hold().map(|hold| &hold.by)
+    }
+
+    pub(super) fn length(&self) -> Millis {
+        self.duration().unwrap_or(FOREVER)
+    }
+
+    /// An empty wait, to be grown with [`Wait::extend`].
+    pub(super) fn starting(start: Millis) -> Wait {
+        Wait {
+            start,
+            end: Some(start),
+            holds: Vec::new(),
+        }
+    }
+
+    /// The time up to which the wait has been grown.
+    pub(super) fn reached(&self) -> Millis {
+        self.end.unwrap_or(FOREVER)
+    }
+
+    /// Prolongs the wait to `until`, unless it already lasts that long.
+    pub(super) fn extend(&mut self, until: Millis, by: &Blocker) {
+        let start = self.reached();
+        if until <= start {
+            return;
+        }
+        self.end = (until != FOREVER).then_some(until);
+        match self.holds.last_mut() {
+            Some(last) if last.by == *by => last.end = self.end,
+            _ => self.holds.push(Hold {
+                start,
+                end: self.end,
+                by: by.clone(),
+            }),
+        }
+    }
+}

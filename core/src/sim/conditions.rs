@@ -1,0 +1,173 @@
+//! Records what blocks writes and reads while a run executes, so that measuring its impact needs no replay.
+
+use super::blocker::{Blocker, FOREVER};
+use super::simulation::Simulation;
+use super::transaction_state::Transactions;
+use crate::kafka::broker::{Broker, Process};
+use crate::kafka::context::Context;
+use crate::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
+use crate::kafka::leader::Leader;
+use crate::kafka::settings::Isolation;
+
+/// A value over time. Only its changes are stored, and only the last one in each millisecond.
+#[derive(Clone, Debug)]
+pub(super) struct Series<T>(Vec<(Millis, T)>);
+
+impl<T> Default for Series<T> {
+    fn default() -> Self {
+        Series(Vec::new())
+    }
+}
+
+impl<T: PartialEq> Series<T> {
+    fn set(&mut self, now: Millis, value: T) {
+        self.0.pop_if(|(since, _)| *since == now);
+        if self.0.last().is_none_or(|(_, last)| *last != value) {
+            self.0.push((now, value));
+        }
+    }
+
+    /// The values in force between two times, each with the time until which it holds.
+    pub fn between(&self, from: Millis, to: Millis) -> impl Iterator<Item = (&T, Millis)> {
+        let first = self.0.partition_point(|(since, _)| *since <= from);
+        (first.saturating_sub(1)..self.0.len())
+            .take_while(move |&index| self.0[index].0.max(from) < to)
+            .map(move |index| {
+                let next = self.0.get(index + 1).map_or(FOREVER, |(since, _)| *since);
+                (&self.0[index].1, next.min(to))
+            })
+    }
+}
+
+/// Whether the partition can serve the producer.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Service {
+    NoLeader(Blocker),
+    Led {
+        leader: BrokerId,
+        /// Whether the producer's link to the leader works.
+        reachable: bool,
+        below_min_isr: Option<Blocker>,
+    },
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Conditions {
+    pub service: Series<Service>,
+    /// Why the leader's HW is below its LEO.
+    pub hw: Series<Option<Blocker>>,
+    /// Why the leader's LSO cannot advance.
+    pub lso: Series<Option<Blocker>>,
+    /// The follower that the consumer reads from, and the end of what it may read there.
+    pub read_replica: Series<Option<(BrokerId, Offset)>>,
+}
+
+impl Conditions {
+    pub fn observe(&mut self, simulation: &Simulation) {
+        let (cluster, now) = (&simulation.cluster, simulation.now);
+        self.read_replica.set(now, read_replica(simulation));
+        let (broker, leader) = match serving_leader(simulation) {
+            Ok(serving) => serving,
+            Err(blocker) => {
+                let blocker = if cluster.controller.running {
+                    blocker
+                } else {
+                    Blocker::ControllerDown
+                };
+                self.hw.set(now, Some(blocker.clone()));
+                self.lso.set(now, Some(blocker.clone()));
+                return self.service.set(now, Service::NoLeader(blocker));
+            }
+        };
+        let context = Context {
+            settings: &cluster.settings,
+            now,
+        };
+        let (isr, min) = (&leader.committed_isr, broker.effective_min_isr(&context));
+        let below_min_isr = (isr.len() < min as usize).then(|| Blocker::BelowMinIsr {
+            isr: isr.clone(),
+            min,
+            missing: leader
+                .replicas
+                .iter()
+                .copied()
+                .filter(|id| !isr.contains(*id))
+                .collect(),
+        });
+        if broker.hw() >= broker.leo() {
+            self.hw.set(now, None);
+        } else if below_min_isr.is_some() && context.rules().hw_gated_by_min_isr {
+            self.hw.set(now, below_min_isr.clone());
+        } else {
+            let (_, holders) = leader.hw_candidate(broker.leo(), &broker.metadata, &context);
+            // Without holders the HW moves at the leader's next check. Until then the previous blocker applies.
+            if !holders.is_empty() || self.hw.0.is_empty() {
+                self.hw.set(now, Some(Blocker::Followers(holders)));
+            }
+        }
+        if cluster.settings.isolation == Isolation::ReadCommitted {
+            self.lso.set(now, open_transaction(simulation, broker));
+        }
+        let reachable = cluster.producer.reachability.responds(broker.id);
+        self.service.set(
+            now,
+            Service::Led {
+                leader: broker.id,
+                reachable,
+                below_min_isr,
+            },
+        );
+    }
+}
+
+/// The controller's leader, if it can serve clients. Its epoch may lag: an epoch bump alone interrupts nothing.
+fn serving_leader(simulation: &Simulation) -> Result<(&Broker, &Leader), Blocker> {
+    let cluster = &simulation.cluster;
+    let partition = &cluster.controller.partition;
+    let Some(broker) = partition.leader.and_then(|id| cluster.broker(id)) else {
+        let mut eligible: BrokerSet = partition.isr.union(&partition.elr);
+        if eligible.is_empty() {
+            eligible = partition.last_known_elr.iter().copied().collect();
+        }
+        return Err(Blocker::NoEligibleLeader(eligible));
+    };
+    let id = broker.id;
+    if matches!(broker.process, Process::Down | Process::Registering) {
+        return Err(Blocker::LeaderDown(id));
+    }
+    if !cluster.producer.reachability.responds(id) && !cluster.consumer.reachability.responds(id) {
+        return Err(Blocker::LeaderUnresponsive(id));
+    }
+    Ok((broker, broker.leader().ok_or(Blocker::LeaderChange(id))?))
+}
+
+fn open_transaction(simulation: &Simulation, leader: &Broker) -> Option<Blocker> {
+    let offset = leader.log.first_unstable()?;
+    let producer = leader.log.batch_at(offset).and_then(|batch| batch.producer);
+    let identities = &simulation.cluster.producer.identities;
+    let Transactions {
+        all, active_from, ..
+    } = &simulation.transactions;
+    let owner = all
+        .iter()
+        .rfind(|t| producer.is_some_and(|stamp| stamp.id == identities[t.identity].id));
+    // Retention may have deleted the transaction's first batch.
+    let transaction = owner.or(all.get(*active_from)).or(all.last())?.number;
+    Some(Blocker::OpenTransaction {
+        transaction,
+        offset,
+    })
+}
+
+fn read_replica(simulation: &Simulation) -> Option<(BrokerId, Offset)> {
+    let cluster = &simulation.cluster;
+    let (id, _) = cluster.consumer.preferred?;
+    let follower = cluster
+        .broker(id)
+        .filter(|broker| broker.follower().is_some())?;
+    let end = match cluster.settings.isolation {
+        Isolation::ReadUncommitted => follower.hw(),
+        Isolation::ReadCommitted => follower.log.lso(),
+    };
+    Some((id, end))
+}

@@ -1,0 +1,90 @@
+//! What a run cost its clients: outages, and how long each record waited and why.
+//!
+//! The [`Verdict`] says which records survived. The [`Impact`] says when writes stopped and when records were hidden.
+//! All intervals are half-open, in milliseconds since the start of the run.
+
+mod outages;
+mod writes;
+
+pub use super::blocker::{Blocker, Hold, Wait};
+pub use outages::{Outage, OutageKind};
+pub use writes::{Delivery, Write};
+
+use super::run::Run;
+use super::verdict::Verdict;
+use crate::kafka::ids::Millis;
+
+/// The outages and waits of a run.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Impact {
+    /// In order of time. Outages never overlap.
+    pub outages: Vec<Outage>,
+    /// Every record that the script sent, in order.
+    pub writes: Vec<Write>,
+}
+
+/// Measures a run's outages and waits.
+///
+/// ```
+/// use highwater_core::kafka::ids::{BrokerId, Millis};
+/// use highwater_core::sim::impact::Blocker;
+/// use highwater_core::{scenario, sim};
+///
+/// let run = sim::run(&scenario::parse("at 1s kill 1").unwrap());
+/// let outage = &sim::impact(&run).outages[0].wait;
+/// assert_eq!(outage.start, Millis(1_000));
+/// assert_eq!(outage.held_by(), Some(&Blocker::LeaderDown(BrokerId(1))));
+/// assert!(outage.duration() > Some(Millis(8_000)));
+/// ```
+pub fn impact(run: &Run) -> Impact {
+    Impact::new(run, &super::verdict(run))
+}
+
+impl Impact {
+    /// Like [`impact()`], for a caller that already has the run's verdict.
+    pub fn new(run: &Run, verdict: &Verdict) -> Impact {
+        Impact {
+            outages: outages::outages(run),
+            writes: writes::writes(run, verdict),
+        }
+    }
+
+    /// The write that contains a record (m1 is 1).
+    pub fn record(&self, record: u64) -> Option<&Write> {
+        let index = self.writes.partition_point(|w| w.records.end <= record);
+        self.writes
+            .get(index)
+            .filter(|w| w.records.contains(&record))
+    }
+
+    /// The longest wait from a send to its final result, be it success or an error.
+    pub fn longest_ack(&self) -> Option<(&Write, &Wait)> {
+        longest(
+            self.writes
+                .iter()
+                .filter_map(|w| Some((w, w.ack.as_ref()?))),
+        )
+    }
+
+    /// The longest wait from append to readable. Records that were discarded before they became readable do not count.
+    pub fn longest_hidden(&self) -> Option<(&Write, &Wait)> {
+        let kept = self.writes.iter().filter(|w| w.discarded_at().is_none());
+        longest(kept.filter_map(|w| Some((w, w.hidden.as_ref()?))))
+    }
+
+    /// The total length of the outages that stop this run's writes, or `None` if the last one never ends.
+    pub fn downtime(&self) -> Option<Millis> {
+        let mut outages = self.outages.iter().filter(|outage| outage.stops_writes);
+        outages.try_fold(Millis(0), |sum, outage| {
+            Some(sum.plus(outage.wait.duration()?))
+        })
+    }
+}
+
+/// The first of the longest waits. A wait without an end is longer than any other.
+fn longest<'a>(
+    waits: impl DoubleEndedIterator<Item = (&'a Write, &'a Wait)>,
+) -> Option<(&'a Write, &'a Wait)> {
+    waits.rev().max_by_key(|(_, wait)| wait.length())
+}

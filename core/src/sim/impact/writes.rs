@@ -1,0 +1,292 @@
+//! Measures each record's two waits: from send to result, and from append to readable.
+
+use crate::kafka::event::{Event, EventKind, Outcome};
+use crate::kafka::ids::{BrokerId, Millis, SendId};
+use crate::kafka::settings::{Acks, Isolation};
+use crate::sim::blocker::{Blocker, FOREVER, Wait};
+use crate::sim::conditions::{Conditions, Series, Service};
+use crate::sim::run::Run;
+use crate::sim::verdict::{AppendFact, RecordVerdict, Verdict};
+use core::ops::Range;
+
+/// The result that the application receives for a send. Errors that the client retried are not results.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Delivery {
+    /// The broker reported success.
+    Acknowledged,
+    /// It was sent with `acks=0`, so no response is expected.
+    Unconfirmed,
+    /// The last attempt failed in this way and was not retried.
+    Failed(Outcome),
+    /// The batch expired in the producer (`TimeoutException`).
+    TimedOut,
+    /// The run ended first.
+    Pending,
+}
+
+impl Delivery {
+    /// The name in JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            Delivery::Acknowledged => "acknowledged",
+            Delivery::Unconfirmed => "unconfirmed",
+            Delivery::Failed(_) => "failed",
+            Delivery::TimedOut => "timed_out",
+            Delivery::Pending => "pending",
+        }
+    }
+}
+
+/// Consecutive records of one send that share their waits. This is usually the whole batch.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Write {
+    /// The records' numbers: m1 alone is `1..2`.
+    pub records: Range<u64>,
+    /// The produce call.
+    pub send: SendId,
+    /// The result of that call.
+    pub delivery: Delivery,
+    /// How many requests the producer sent.
+    pub attempts: u32,
+    /// From the call to its result. `None` if the records were sent with `acks=0`.
+    pub ack: Option<Wait>,
+    /// From the first append until the run's consumer may read the records. `None` if they were never appended.
+    pub hidden: Option<Wait>,
+    /// Whether the records belong to an aborted transaction.
+    pub aborted: bool,
+}
+
+impl Write {
+    /// When the records were aborted or dropped from the log, if that happened before they became readable.
+    pub fn discarded_at(&self) -> Option<Millis> {
+        let last = self.hidden.as_ref()?.holds.last()?;
+        (last.end.is_none() && matches!(last.by, Blocker::NotInLog | Blocker::Aborted))
+            .then_some(last.start)
+    }
+}
+
+/// Where an unfinished send is.
+#[derive(Clone, Copy, PartialEq)]
+enum Stage {
+    InProducer,
+    InTransit(BrokerId),
+    AtBroker(BrokerId),
+}
+
+struct SendProgress {
+    acks: Acks,
+    stage: Stage,
+    attempts: u32,
+    delivery: Delivery,
+    wait: Wait,
+}
+
+impl SendProgress {
+    /// Accounts for the time spent in the current stage, up to `now`.
+    fn advance(&mut self, conditions: &Conditions, now: Millis) {
+        let wait = &mut self.wait;
+        for (service, until) in conditions.service.between(wait.reached(), now) {
+            let (leader, reachable, below_min_isr) = match service {
+                Service::Led {
+                    leader,
+                    reachable,
+                    below_min_isr,
+                } => (*leader, *reachable, below_min_isr),
+                Service::NoLeader(blocker) => {
+                    wait.extend(until, blocker);
+                    continue;
+                }
+            };
+            match (self.stage, below_min_isr) {
+                (Stage::InTransit(to) | Stage::AtBroker(to), _) if to != leader => {
+                    wait.extend(until, &Blocker::WrongLeader(to));
+                }
+                _ if !reachable => wait.extend(until, &Blocker::Unreachable(leader)),
+                (_, Some(blocker)) if self.acks == Acks::All => wait.extend(until, blocker),
+                (Stage::AtBroker(_), _) => {
+                    extend_from(wait, &conditions.hw, until, &Blocker::Network)
+                }
+                (Stage::InTransit(_), _) => wait.extend(until, &Blocker::Network),
+                (Stage::InProducer, _) => wait.extend(until, &Blocker::ProducerQueue),
+            }
+        }
+    }
+
+    fn apply(&mut self, kind: &EventKind) {
+        match *kind {
+            EventKind::ProduceSent { to, .. } => {
+                self.attempts += 1;
+                self.stage = Stage::InTransit(to);
+            }
+            // The guards skip a broker's work on an attempt that the producer has abandoned.
+            EventKind::ProduceQueued { broker, .. } | EventKind::ProduceParked { broker, .. }
+                if self.stage == Stage::InTransit(broker) =>
+            {
+                self.stage = Stage::AtBroker(broker)
+            }
+            EventKind::ProduceCompleted { broker, .. } if self.stage == Stage::AtBroker(broker) => {
+                self.stage = Stage::InTransit(broker);
+            }
+            EventKind::ProduceAnswered { retry: true, .. } => self.stage = Stage::InProducer,
+            EventKind::ProduceAnswered { outcome, .. } => {
+                self.delivery = match outcome {
+                    Outcome::Ok(_) => Delivery::Acknowledged,
+                    Outcome::NoAnswerExpected => Delivery::Unconfirmed,
+                    failure => Delivery::Failed(failure),
+                };
+            }
+            EventKind::DeliveryTimedOut { .. } => self.delivery = Delivery::TimedOut,
+            _ => {}
+        }
+    }
+}
+
+/// Prolongs a wait with the blockers of a series, and with `fallback` where the series has none.
+fn extend_from(wait: &mut Wait, series: &Series<Option<Blocker>>, end: Millis, fallback: &Blocker) {
+    for (blocker, until) in series.between(wait.reached(), end) {
+        wait.extend(until, blocker.as_ref().unwrap_or(fallback));
+    }
+    wait.extend(end, fallback);
+}
+
+/// Follows every produce call to its result. The list is indexed by [`SendId`].
+fn sends(run: &Run) -> Vec<SendProgress> {
+    let mut sends = Vec::new();
+    let pending = |send: &&mut SendProgress| send.delivery == Delivery::Pending;
+    for event in &run.events {
+        match event.kind {
+            EventKind::ProduceCalled { acks, .. } => sends.push(SendProgress {
+                acks,
+                stage: Stage::InProducer,
+                attempts: 0,
+                delivery: Delivery::Pending,
+                wait: Wait::starting(event.at),
+            }),
+            EventKind::ProduceSent { send, .. }
+            | EventKind::ProduceQueued { send, .. }
+            | EventKind::ProduceParked { send, .. }
+            | EventKind::ProduceCompleted { send, .. }
+            | EventKind::ProduceAnswered { send, .. }
+            | EventKind::DeliveryTimedOut { send } => {
+                if let Some(send) = sends.get_mut(send.0 as usize).filter(pending) {
+                    send.advance(&run.conditions, event.at);
+                    send.apply(&event.kind);
+                }
+            }
+            _ => {}
+        }
+    }
+    for send in sends.iter_mut().filter(pending) {
+        send.advance(&run.conditions, FOREVER);
+    }
+    sends
+}
+
+pub(super) fn writes(run: &Run, verdict: &Verdict) -> Vec<Write> {
+    let sends = sends(run);
+    let is_election = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { .. });
+    let elections: Vec<&Event> = run.events.iter().filter(is_election).collect();
+    let mut writes: Vec<Write> = Vec::new();
+    for record in &verdict.records {
+        let Some(send) = sends.get(record.send.0 as usize) else {
+            continue;
+        };
+        let aborted_at = aborted_at(run, record.send);
+        let hidden = hidden(run, record, aborted_at, &elections);
+        match writes.last_mut() {
+            Some(last) if last.send == record.send && last.hidden == hidden => {
+                last.records.end += 1
+            }
+            _ => writes.push(Write {
+                records: record.record..record.record + 1,
+                send: record.send,
+                delivery: send.delivery,
+                attempts: send.attempts,
+                ack: (send.delivery != Delivery::Unconfirmed).then(|| send.wait.clone()),
+                hidden,
+                aborted: aborted_at.is_some(),
+            }),
+        }
+    }
+    writes
+}
+
+fn aborted_at(run: &Run, send: SendId) -> Option<Millis> {
+    let simulation = &run.last().simulation;
+    let identity = simulation
+        .cluster
+        .producer
+        .calls
+        .get(send.0 as usize)?
+        .identity?;
+    let mut transactions = simulation.transactions.all.iter();
+    let decision = transactions
+        .find(|t| t.identity == identity && !t.committed)?
+        .decided_by?;
+    // The matrix's runs omit idle events, so an id is not always an index.
+    let index = run.events.partition_point(|event| event.id < decision);
+    run.events.get(index).map(|event| event.at)
+}
+
+fn hidden(
+    run: &Run,
+    record: &RecordVerdict,
+    aborted_at: Option<Millis>,
+    elections: &[&Event],
+) -> Option<Wait> {
+    let (first, last) = (record.appended.first()?, record.appended.last()?);
+    let conditions = &run.conditions;
+    let skips_aborted = run.scenario.settings.isolation == Isolation::ReadCommitted;
+    let (end, afterwards) = match (record.visible, aborted_at) {
+        (Some(visible), _) => (visible.at, None),
+        (None, Some(at)) if skips_aborted => (at, Some(Blocker::Aborted)),
+        (None, _) if record.in_final_log => (FOREVER, None),
+        (None, _) => {
+            let deleted = record.deleted.map(|since| since.at);
+            (
+                deleted.unwrap_or_else(|| dropped_at(last, elections)),
+                Some(Blocker::NotInLog),
+            )
+        }
+    };
+    let mut wait = Wait::starting(first.since.at);
+    let committed = record.committed.map_or(end, |since| since.at.min(end));
+    extend_from(&mut wait, &conditions.hw, committed, &Blocker::NotInLog);
+    for (blocker, until) in conditions.lso.between(committed, end) {
+        match blocker {
+            Some(blocker) => wait.extend(until, blocker),
+            // A new leader's HW can be below a record that its predecessor committed.
+            None => extend_from(&mut wait, &conditions.hw, until, &Blocker::NotInLog),
+        }
+    }
+    if let Some(blocker) = afterwards {
+        wait.extend(FOREVER, &blocker);
+    }
+    let copy = record
+        .appended
+        .iter()
+        .rfind(|append| append.since.at <= end)
+        .unwrap_or(first);
+    for (replica, until) in conditions.read_replica.between(wait.reached(), FOREVER) {
+        match *replica {
+            Some((follower, readable)) if readable <= copy.offset => {
+                wait.extend(until, &Blocker::FollowerHw(follower))
+            }
+            _ => break,
+        }
+    }
+    Some(wait)
+}
+
+/// When a leader without this copy took over. If none did later, the copy was written to an already deposed leader.
+fn dropped_at(append: &AppendFact, elections: &[&Event]) -> Millis {
+    let later = &elections[elections.partition_point(|event| event.id < append.since.event)..];
+    let shorter_log = later.iter().find(|event| {
+        matches!(event.kind, EventKind::BecameLeader { epoch_start, .. } if epoch_start <= append.offset)
+    });
+    shorter_log
+        .or(later.first())
+        .map_or(append.since.at, |event| event.at)
+}

@@ -1,0 +1,55 @@
+//! Short labels for waits: how long they took and what blocked them.
+
+use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::sim::impact::Blocker;
+
+use crate::{Text, say};
+
+/// A duration rounded for reading: `524 ms`, `10.1 s`, `62 s`.
+pub fn duration(time: Millis) -> String {
+    let tenths = time.0.saturating_add(50) / 100;
+    match (tenths / 10, tenths % 10) {
+        _ if time.0 < 1000 => format!("{time} ms"),
+        (seconds, 0) => format!("{seconds} s"),
+        (seconds, tenth) => format!("{seconds}.{tenth} s"),
+    }
+}
+
+/// A label such as "waiting for broker 3".
+pub fn blocker(text: &Text, blocker: &Blocker) -> String {
+    let brokers: Vec<BrokerId> = blocker.brokers().iter().collect();
+    match blocker {
+        Blocker::LeaderDown(_) => say!(text, BlockerLeaderDown, broker = brokers),
+        Blocker::LeaderUnresponsive(_) => say!(text, BlockerUnresponsive, broker = brokers),
+        Blocker::ControllerDown => say!(text, BlockerControllerDown),
+        Blocker::NoEligibleLeader(_) => say!(text, BlockerNoEligibleLeader),
+        Blocker::LeaderChange(_) => say!(text, BlockerLeaderChange, broker = brokers),
+        Blocker::BelowMinIsr { .. } => say!(text, BlockerBelowMinIsr),
+        Blocker::Followers(_) if brokers.is_empty() => say!(text, BlockerHw),
+        Blocker::Followers(_) => say!(text, BlockerFollowers, brokers = brokers),
+        Blocker::OpenTransaction { transaction, .. } => {
+            say!(text, BlockerTransaction, n = *transaction)
+        }
+        Blocker::FollowerHw(_) => say!(text, BlockerFollowerHw, broker = brokers),
+        Blocker::WrongLeader(_) => say!(text, BlockerWrongLeader, broker = brokers),
+        Blocker::Unreachable(_) => say!(text, BlockerUnreachable, broker = brokers),
+        Blocker::Network => say!(text, BlockerNetwork),
+        Blocker::ProducerQueue => say!(text, BlockerProducerQueue),
+        Blocker::NotInLog => say!(text, BlockerNotInLog),
+        Blocker::Aborted => say!(text, BlockerAborted),
+        other => other.name().to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn durations_round_to_a_tenth_of_a_second() {
+        assert_eq!(
+            [0, 999, 1000, 10_124, 10_150, 61_960].map(|ms| duration(Millis(ms))),
+            ["0 ms", "999 ms", "1 s", "10.1 s", "10.2 s", "62 s"]
+        );
+    }
+}
