@@ -15,7 +15,7 @@ pub enum Kind {
 
 /// The format of a file, if it is an image.
 pub fn kind(bytes: &[u8]) -> Option<Kind> {
-    if bytes.starts_with(b"\x89PNG\r\n\x1a\n") {
+    if bytes.starts_with(png::SIGNATURE) {
         return Some(Kind::Png);
     }
     let is_riff = bytes.starts_with(b"RIFF") && bytes.get(8..12) == Some(b"WEBP");

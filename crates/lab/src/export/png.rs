@@ -1,93 +1,123 @@
-//! Reads and writes the text chunks of PNG files.
+//! Reads and writes the text chunks of PNG files. The pixels are never decoded, which keeps a codec out of the wasm.
 
-use std::io::{Cursor, Write};
-
-use png::{Decoder, Encoder, Info, Transformations};
+use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
 /// The keyword of the chunk that holds a picture's link.
 pub const LINK: &str = "Highwater";
+/// The first bytes of every PNG file.
+pub(super) const SIGNATURE: &[u8] = b"\x89PNG\r\n\x1a\n";
+/// The size of a chunk's length, type and checksum together.
+const CHUNK_OVERHEAD: usize = 12;
+/// The limit on a compressed text after decompression.
+const MAX_TEXT_BYTES: usize = 2 << 20;
 
-/// A failure to add text to a PNG file.
-#[derive(Debug, thiserror::Error)]
-pub enum PngError {
-    /// The input is not a valid PNG file.
-    #[error("invalid PNG: {0}")]
-    Decode(#[from] png::DecodingError),
-    /// The input is interlaced, which no renderer of ours produces.
-    #[error("interlaced PNG files are not supported")]
-    Interlaced,
-    /// The output could not be encoded.
-    #[error("cannot encode the PNG: {0}")]
-    Encode(#[from] png::EncodingError),
-}
+/// The input is not a PNG file.
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+#[error("invalid PNG: expected a signature and an IHDR chunk")]
+pub struct PngError;
 
-/// Copies an image and adds `(keyword, text)` pairs as `iTXt` chunks. It works row by row to keep wasm memory small.
+/// Copies an image and inserts `(keyword, text)` pairs as `iTXt` chunks after its header.
 pub fn with_texts(image: &[u8], texts: &[(&str, &str)]) -> Result<Vec<u8>, PngError> {
-    let mut decoder = Decoder::new(Cursor::new(image));
-    decoder.set_transformations(Transformations::EXPAND);
-    let mut reader = decoder.read_info()?;
-    if reader.info().interlaced {
-        return Err(PngError::Interlaced);
+    let header = chunks(image).next().filter(|chunk| chunk.kind == b"IHDR");
+    let header_end = SIGNATURE.len() + CHUNK_OVERHEAD + header.ok_or(PngError)?.data.len();
+    let mut out = image[..header_end].to_vec();
+    for (keyword, text) in texts {
+        // The zeros end the keyword, turn compression off, and leave the language and the translated keyword empty.
+        let data = [keyword.as_bytes(), &[0; 5], text.as_bytes()].concat();
+        out.extend((data.len() as u32).to_be_bytes());
+        out.extend(b"iTXt");
+        out.extend(&data);
+        out.extend(checksum(b"iTXt", &data).to_be_bytes());
     }
-    let (color, depth) = reader.output_color_type();
-    let mut out = Vec::new();
-    let mut encoder = Encoder::new(&mut out, reader.info().width, reader.info().height);
-    encoder.set_color(color);
-    encoder.set_depth(depth);
-    encoder.set_filter(png::Filter::NoFilter);
-    for &(keyword, text) in texts {
-        encoder.add_itxt_chunk(keyword.to_owned(), text.to_owned())?;
-    }
-    let mut writer = encoder.write_header()?;
-    let mut rows = writer.stream_writer()?;
-    while let Some(row) = reader.next_row()? {
-        rows.write_all(row.data())
-            .map_err(png::EncodingError::from)?;
-    }
-    rows.finish()?;
-    writer.finish()?;
+    out.extend(&image[header_end..]);
     Ok(out)
 }
 
-/// The text stored under `keyword`. Image editors may change the kind of chunk or move it behind the pixels.
+/// The text stored under `keyword`. Image editors may compress the chunk, change its type or move it after the pixels.
 pub fn text(image: &[u8], keyword: &str) -> Option<String> {
-    let mut reader = Decoder::new(Cursor::new(image)).read_info().ok()?;
-    find(reader.info(), keyword).or_else(|| {
-        reader.finish().ok()?;
-        find(reader.info(), keyword)
+    let (chunk, body) = chunks(image).find_map(|chunk| {
+        let body = chunk
+            .data
+            .strip_prefix(keyword.as_bytes())?
+            .strip_prefix(b"\0")?;
+        Some((chunk, body))
+    })?;
+    if chunk.checksum != checksum(chunk.kind, chunk.data) {
+        return None;
+    }
+    let inflate = |bytes| decompress_to_vec_zlib_with_limit(bytes, MAX_TEXT_BYTES).ok();
+    let latin1 = |bytes: &[u8]| bytes.iter().copied().map(char::from).collect();
+    match (chunk.kind, body) {
+        (b"tEXt", text) => Some(latin1(text)),
+        (b"zTXt", [_method, text @ ..]) => Some(latin1(&inflate(text)?)),
+        (b"iTXt", [compressed, _method, fields @ ..]) => {
+            let text = fields.splitn(3, |byte| *byte == 0).nth(2)?;
+            let bytes = if *compressed == 0 {
+                text.to_vec()
+            } else {
+                inflate(text)?
+            };
+            String::from_utf8(bytes).ok()
+        }
+        _ => None,
+    }
+}
+
+struct Chunk<'a> {
+    kind: &'a [u8; 4],
+    data: &'a [u8],
+    checksum: u32,
+}
+
+/// The chunks of a file, up to the first incomplete one.
+fn chunks(image: &[u8]) -> impl Iterator<Item = Chunk<'_>> {
+    let mut remaining = image.strip_prefix(SIGNATURE).unwrap_or_default();
+    std::iter::from_fn(move || {
+        let (length, rest) = remaining.split_first_chunk()?;
+        let (kind, rest) = rest.split_first_chunk()?;
+        let (data, rest) = rest.split_at_checked(u32::from_be_bytes(*length) as usize)?;
+        let (checksum, rest) = rest.split_first_chunk()?;
+        remaining = rest;
+        Some(Chunk {
+            kind,
+            data,
+            checksum: u32::from_be_bytes(*checksum),
+        })
     })
 }
 
-fn find(info: &Info<'_>, keyword: &str) -> Option<String> {
-    if let Some(chunk) = info.utf8_text.iter().find(|chunk| chunk.keyword == keyword) {
-        // Unlike `get_text` alone, this limits the decompressed size.
-        let mut chunk = chunk.clone();
-        chunk.decompress_text().ok()?;
-        return chunk.get_text().ok();
-    }
-    let chunk = info
-        .uncompressed_latin1_text
-        .iter()
-        .find(|chunk| chunk.keyword == keyword)?;
-    Some(chunk.text.clone())
+/// The CRC-32 of a chunk. Texts are short, so a library's lookup tables are not worth downloading.
+fn checksum(kind: &[u8], data: &[u8]) -> u32 {
+    let shift = |crc: u32, _| (crc >> 1) ^ ((crc & 1) * 0xedb8_8320);
+    let add = |crc: u32, byte: &u8| (0..8).fold(crc ^ u32::from(*byte), shift);
+    !kind.iter().chain(data).fold(u32::MAX, add)
 }
 
 #[cfg(test)]
 mod tests {
-    use png::text_metadata::TEXtChunk;
+    use std::io::Cursor;
+
+    use png::text_metadata::{ITXtChunk, TEXtChunk, ZTXtChunk};
+    use png::{Decoder, Encoder};
 
     use super::*;
 
     const PIXELS: [u8; 4] = [0, 80, 160, 255];
 
-    /// A grey 2×2 image with a `tEXt` chunk behind its pixels.
+    /// A grey 2×2 image with each type of text chunk after its pixels.
     fn image() -> Vec<u8> {
         let mut out = Vec::new();
         let mut writer = Encoder::new(&mut out, 2, 2).write_header().unwrap();
         writer.write_image_data(&PIXELS).unwrap();
         writer
-            .write_text_chunk(&TEXtChunk::new("Late", "?v=1"))
+            .write_text_chunk(&TEXtChunk::new("tEXt", "?v=1"))
             .unwrap();
+        writer
+            .write_text_chunk(&ZTXtChunk::new("zTXt", "?v=1"))
+            .unwrap();
+        let mut compressed = ITXtChunk::new("iTXt", "?v=1");
+        compressed.compressed = true;
+        writer.write_text_chunk(&compressed).unwrap();
         writer.finish().unwrap();
         out
     }
@@ -101,17 +131,17 @@ mod tests {
         }
         assert_eq!(text(&file, "Titl"), None);
         let mut pixels = [0; 4];
-        Decoder::new(Cursor::new(file))
-            .read_info()
-            .unwrap()
-            .next_frame(&mut pixels)
-            .unwrap();
+        let mut reader = Decoder::new(Cursor::new(file)).read_info().unwrap();
+        assert_eq!(reader.info().utf8_text[1].get_text().unwrap(), texts[1].1);
+        reader.next_frame(&mut pixels).unwrap();
         assert_eq!(pixels, PIXELS);
     }
 
     #[test]
-    fn latin1_text_behind_the_pixels_is_found() {
-        assert_eq!(text(&image(), "Late").as_deref(), Some("?v=1"));
+    fn text_rewritten_by_an_image_editor_is_found() {
+        for kind in ["tEXt", "zTXt", "iTXt"] {
+            assert_eq!(text(&image(), kind).as_deref(), Some("?v=1"), "{kind}");
+        }
     }
 
     #[test]
@@ -124,9 +154,6 @@ mod tests {
                 assert!(text(damaged, LINK).is_none_or(|link| link == "?v=1"));
             }
         }
-        assert!(matches!(
-            with_texts(b"not a picture", &[]),
-            Err(PngError::Decode(_))
-        ));
+        assert_eq!(with_texts(b"not a picture", &[]), Err(PngError));
     }
 }
