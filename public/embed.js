@@ -14,12 +14,14 @@
 
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(
-    ":host{display:block}:host([hidden]){display:none}iframe{display:block;width:100%;border:0;height:600px}" +
+    ":host{display:block}:host([hidden]){display:none}iframe{display:block;width:100%;border:0;height:100%}" +
       ":host{position:relative}iframe:not([data-ready]){position:absolute;top:0;left:0;opacity:0;pointer-events:none}" +
       // Never painted: it has no box. It tells which ground the browser puts under a page that paints none.
       "slot{background:Canvas}" +
       ".on{display:none}" +
-      "@media print{iframe{display:none}.on{display:contents}}",
+      // These override the `min-height` with which a snippet reserves the default height.
+      ":host([height]:not([height=auto])){min-height:0!important}" +
+      "@media print{:host{min-height:0!important}iframe{display:none}.on{display:contents}}",
   );
 
   /** What an element stands in, also when that is a component of the page with a tree of its own. */
@@ -57,10 +59,21 @@
     connectedCallback() {
       if (!this.shadowRoot) {
         const root = this.attachShadow({ mode: "open" });
-        root.adoptedStyleSheets = [sheet];
         root.append(document.createElement("slot"));
       }
+      const reserve = new CSSStyleSheet();
+      reserve.replaceSync(`@media screen{:host{height:${this.reserved}px;overflow:auto}}`);
+      this.shadowRoot.adoptedStyleSheets = [sheet, reserve];
       near.observe(this);
+    }
+
+    /** The height that the widget will have. It mirrors `Options::collapsed_height` in crates/lab. */
+    get reserved() {
+      const fixed = Number(this.getAttribute("height"));
+      if (fixed >= 80) return fixed;
+      const show = this.getAttribute("show") ?? "";
+      const twoDiagrams = /cluster/i.test(show) && /acks|lag|visibility/i.test(show);
+      return 640 + (this.hasAttribute("question") ? 160 : 0) + (twoDiagrams ? 300 : 0);
     }
 
     disconnectedCallback() {
@@ -131,7 +144,9 @@
       this.frame = frame;
       const box = this.getAttribute("sandbox");
       if (box !== null) frame.sandbox = box;
-      frame.title = this.title || (this.view ?? this.querySelector("a"))?.textContent.trim() || "Highwater";
+      // The `alt` of an exported picture starts with the scenario's name, which ends at a colon or a question mark.
+      const pictured = this.querySelector("img")?.alt.match(/^[^:?？]+[?？]?/)?.[0];
+      frame.title = this.title || (this.view ?? this.querySelector("a"))?.textContent.trim() || pictured || "Highwater";
       frame.loading = "eager";
       frame.inert = true;
       frame.src = this.address(came);
@@ -149,8 +164,13 @@
     /** The widget is as tall as that. */
     fit(height) {
       const fixed = Number(this.getAttribute("height"));
+      const before = this.offsetHeight;
       this.frame.style.height = `${fixed >= 80 ? fixed : Math.min(Math.max(height, 80), 20000)}px`;
+      // "Show less" at the end of a long run would leave the reader far below the widget.
+      const collapsed = this.offsetHeight < before && height === this.reserved;
+      if (collapsed && this.shadowRoot.activeElement) this.scrollIntoView({ block: "nearest" });
       if (this.frame.dataset.ready) return;
+      this.shadowRoot.adoptedStyleSheets = [sheet];
       this.frame.dataset.ready = "yes";
       this.frame.inert = false;
       // Whoever stands on the link goes on in the widget.

@@ -17,10 +17,22 @@ pub fn text_from(sender: &Window, event: &MessageEvent) -> Option<String> {
     (text.length() as usize <= message::MAX_LENGTH).then(|| text.into())
 }
 
+fn parent() -> Option<Window> {
+    window()
+        .parent()
+        .ok()?
+        .filter(|parent| !Object::is(parent, &window()))
+}
+
+/// The height in px of the frame that holds this page, if there is one.
+pub fn frame_height() -> Option<u32> {
+    parent()?;
+    Some(window().inner_height().ok()?.as_f64()? as u32)
+}
+
 /// Passes each valid message from the parent window to `handle`. Above the rate limit, only the last one is kept.
 pub fn listen(handle: impl Fn(Vec<Request>) + Copy + 'static) {
-    let parent = window().parent().ok().flatten();
-    let Some(parent) = parent.filter(|parent| !Object::is(parent, &window())) else {
+    let Some(parent) = parent() else {
         return;
     };
     let limiter = StoredValue::new(RateLimiter::default());

@@ -43,7 +43,6 @@ pub fn EmbedDialog(
         )
     });
     let embed = Memo::new(move |_| checked.get().ok());
-    let height = RwSignal::new(None);
     let save_script = move |_| {
         let name = query::file_name(text, &session.read_value(), "hw");
         download::save(&name, "text/plain", lab.script.get().as_bytes());
@@ -67,8 +66,8 @@ pub fn EmbedDialog(
             <div class="embed-columns">
                 <WidgetOptions form />
                 <Show when=move || embed.read().is_some()>
-                    <Preview embed height />
-                    <Output form embed session widget_text height />
+                    <Preview embed />
+                    <Output form embed session widget_text />
                 </Show>
             </div>
         </dialog>

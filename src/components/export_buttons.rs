@@ -3,7 +3,7 @@
 use highwater_diagram::style::Theme;
 use highwater_i18n::say;
 use highwater_lab::export::png::PngError;
-use highwater_lab::export::{Export, ExportOptions};
+use highwater_lab::export::{Export, ExportOptions, name_suffix};
 use highwater_lab::session::query;
 use leptos::prelude::*;
 
@@ -39,7 +39,7 @@ pub fn ExportButtons() -> impl IntoView {
         (Content::Both, say!(text, ExportBoth)),
     ]);
     let on_change = Callback::new(move |choice| content.set(choice));
-    let export = Callback::new(move |()| {
+    let draw = move || {
         let address = location().href().unwrap_or_default();
         let options = ExportOptions {
             page: address.split(['?', '#']).next().unwrap_or_default(),
@@ -51,16 +51,22 @@ pub fn ExportButtons() -> impl IntoView {
             ..ExportOptions::default()
         };
         lab.peek(|session| Export::of(session, text, &options))
-    });
-    let button = move |format: &str| {
-        let file =
-            lab.with_content(|session| query::file_name(text, session, &format.to_lowercase()));
-        view! { <SaveButton export file label=say!(text, ExportSave, format = format) /> }
+    };
+    let button = move |format: &'static str| {
+        let export = Callback::new(move |()| {
+            let export = draw();
+            let ending = format!("{}.{}", name_suffix(&export.svg), format.to_lowercase());
+            (
+                lab.peek(|session| query::file_name(text, session, &ending)),
+                export,
+            )
+        });
+        view! { <SaveButton export label=say!(text, ExportSave, format = format) /> }
     };
     view! {
         <div class="export-buttons">
             <Segmented label=say!(text, ExportContent) options=choices value=content.into() on_change />
-            {move || ["SVG", "PNG"].map(button)}
+            {["SVG", "PNG"].map(button)}
         </div>
     }
 }
@@ -68,18 +74,15 @@ pub fn ExportButtons() -> impl IntoView {
 /// Saves a picture.
 #[component]
 pub fn SaveButton(
-    /// Draws the picture.
-    export: Callback<(), Export>,
-    /// The file name. Its extension, `.svg` or `.png`, selects the format.
-    #[prop(into)]
-    file: String,
+    /// Returns the file name and the picture. The extension, `.svg` or `.png`, selects the format.
+    export: Callback<(), (String, Export)>,
     /// The text of the button.
     label: String,
 ) -> impl IntoView {
     let text = use_text();
     let error = RwSignal::new(None);
     let save = move |_| {
-        let (export, name) = (export.run(()), file.clone());
+        let (name, export) = export.run(());
         if name.ends_with(".svg") {
             return download::save(&name, "image/svg+xml", export.svg.as_bytes());
         }

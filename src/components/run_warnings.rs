@@ -9,7 +9,11 @@ use crate::store::use_lab;
 
 /// Lists the warnings of run A, then those that only run B has.
 #[component]
-pub fn RunWarnings() -> impl IntoView {
+pub fn RunWarnings(
+    /// Limits the list to one severity.
+    #[prop(optional)]
+    only: Option<Severity>,
+) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     move || {
         let mut all = warnings(text, &lab.run.read().run);
@@ -25,6 +29,7 @@ pub fn RunWarnings() -> impl IntoView {
             }
         }
         all.into_iter()
+            .filter(|warning| only.is_none_or(|only| warning.severity == only))
             .map(|warning| {
                 let (class, role) = match warning.severity {
                     Severity::Warning => ("lab-warning", "alert"),

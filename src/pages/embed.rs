@@ -4,6 +4,8 @@ mod errors;
 mod state;
 
 use highwater_i18n::say;
+use highwater_i18n::warnings::Severity;
+use highwater_lab::export::main_settings;
 use highwater_lab::question;
 use highwater_lab::session::{Session, query};
 use leptos::prelude::*;
@@ -36,8 +38,9 @@ pub fn EmbedPage(
             .peek(|session| query::name(language.text(), session))
     });
     Effect::new(move || document().set_title(&format!("{} · Highwater", title.get())));
+    let height = format!("{}px", widget.height());
     view! {
-        <main id="main" class="widget" aria-label=title>
+        <main id="main" class="widget" class:widget-collapsed=move || !widget.expanded.get() style:min-height=height aria-label=title>
             <Localized>
                 <Errors widget />
                 // Without its recording the session holds an unrelated default scenario.
@@ -50,31 +53,46 @@ pub fn EmbedPage(
 #[component]
 fn Content(widget: Widget) -> impl IntoView {
     let (lab, text, options) = (widget.lab, use_text(), widget.options.get_value());
-    let timelines = move || {
-        options
-            .show
-            .contains(&true)
-            .then(|| view! { <Timelines panels=options.show /> })
-    };
     let asking = lab.select(|session| session.question().is_some());
     view! {
+        {move || asking.get().then(Settings)}
         <Prediction widget />
         {(!options.controls.is_empty()).then(|| view! { <Toggles which=options.controls attr:hidden=asking /> })}
-        <RunWarnings />
+        <RunWarnings only=Severity::Warning />
         <Verdict />
         <div class="widget-diagrams" class:widget-pair=move || lab.run_b.read().is_some()>
-            {if options.cluster { view! { <ClusterView /> }.into_any() } else { timelines().into_any() }}
-            <Playback />
-            {options.cluster.then(timelines)}
+            {options.cluster.then(|| view! { <ClusterView /> })}
+            {options.show.contains(&true).then(|| view! { <Timelines panels=options.show /> })}
         </div>
-        <details class="widget-details" hidden=asking>
-            <summary>{say!(text, WidgetDetails)}</summary>
-            <RecordsTable />
-            <CauseChain />
+        <Playback />
+        <Show when=move || widget.expanded.get() && !asking.get()>
+            <details class="widget-details" open>
+                <summary>{say!(text, WidgetDetails)}</summary>
+                <RecordsTable />
+                <CauseChain />
+            </details>
+        </Show>
+        <details class="widget-details widget-notes">
+            <summary>{say!(text, WidgetNotes)}</summary>
+            <RunWarnings only=Severity::Note />
         </details>
         {(!options.caption.is_empty()).then(|| view! { <p class="widget-caption">{options.caption}</p> })}
-        <Footer />
+        <Footer expanded=widget.expanded />
     }
+}
+
+/// The settings that decide the answer to an open question, read-only.
+#[component]
+fn Settings() -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let items = move || {
+        let pairs = main_settings(&lab.run.read().run.scenario);
+        pairs
+            .into_iter()
+            .map(|pair| view! { <li>{pair}</li> })
+            .collect_view()
+    };
+    view! { <ul class="widget-settings" aria-label=say!(text, WidgetSettings)>{items}</ul> }
 }
 
 #[component]
@@ -90,7 +108,7 @@ fn Prediction(widget: Widget) -> impl IntoView {
 }
 
 #[component]
-fn Footer() -> impl IntoView {
+fn Footer(expanded: RwSignal<bool>) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     // Writing a link is too slow for every frame, so during playback it follows only the settings.
     let href = move || {
@@ -103,6 +121,14 @@ fn Footer() -> impl IntoView {
     };
     view! {
         <p class="widget-footer">
+            <button
+                type="button"
+                class="btn"
+                aria-expanded=move || expanded.get().to_string()
+                on:click=move |_| expanded.set(!expanded.get())
+            >
+                {move || if expanded.get() { say!(text, WidgetShowLess) } else { say!(text, WidgetShowAll) }}
+            </button>
             <a href=href target="_blank" rel="noopener">{say!(text, OpenInLab)}</a>
             <span>"Highwater · Kafka "{move || lab.settings.read().release_name()}</span>
         </p>

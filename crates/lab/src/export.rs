@@ -7,7 +7,7 @@ pub mod metadata;
 mod options;
 pub mod png;
 
-use highwater_core::scenario::{names, print};
+use highwater_core::scenario::{Scenario, print};
 use highwater_diagram::class::Look;
 use highwater_diagram::file::{File, Line};
 use highwater_i18n::arg::millis;
@@ -16,8 +16,8 @@ use highwater_i18n::headline::headline;
 use highwater_i18n::{Text, say};
 
 pub use self::options::{ExportOptions, WIDTH, WIDTH_OF_TWO, WIDTHS};
-use crate::session::comparison::TOGGLES;
 use crate::session::{Command, Session, query};
+use crate::toggle::Toggle;
 
 /// An exported picture.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -156,31 +156,39 @@ fn causes(session: &Session, text: &Text) -> Vec<Line> {
     lines
 }
 
-/// The four toggles and every non-default setting as `name=value`, except those in which A and B differ.
-fn shared_settings(session: &Session) -> Vec<String> {
-    let scenario = session.scenario();
-    let changed = session
-        .compared()
-        .map_or_else(Vec::new, |b| b.changed(&scenario.settings));
-    let toggles = TOGGLES
-        .iter()
-        .filter_map(|name| Some(format!("{name}={}", names::get(&scenario.settings, name)?)));
+/// The four toggles and every other non-default setting, each as `name=value`.
+pub fn main_settings(scenario: &Scenario) -> Vec<String> {
+    let mut pairs: Vec<String> = Toggle::ALL
+        .map(|toggle| format!("{}={}", toggle.name(), toggle.value(&scenario.settings)))
+        .into();
     let script = print(scenario);
-    let others = script
-        .lines()
-        .filter_map(|line| line.strip_prefix("set "))
-        .flat_map(str::split_whitespace)
-        .map(str::to_owned);
-    let mut pairs = Vec::new();
-    for pair in toggles.chain(others) {
-        let differs = changed
-            .iter()
-            .any(|(name, ..)| pair.split('=').next() == Some(name));
-        if !differs && !pairs.contains(&pair) {
-            pairs.push(pair);
+    let set_lines = script.lines().filter_map(|line| line.strip_prefix("set "));
+    for pair in set_lines.flat_map(str::split_whitespace) {
+        if !pairs.iter().any(|known| known == pair) {
+            pairs.push(pair.to_owned());
         }
     }
     pairs
+}
+
+/// The main settings, except those in which A and B differ.
+fn shared_settings(session: &Session) -> Vec<String> {
+    let scenario = session.scenario();
+    let mut pairs = main_settings(scenario);
+    for (name, ..) in session
+        .compared()
+        .iter()
+        .flat_map(|b| b.changed(&scenario.settings))
+    {
+        pairs.retain(|pair| pair.split('=').next() != Some(name));
+    }
+    pairs
+}
+
+/// A short hash (FNV-1a) that gives different pictures of one scenario different file names.
+pub fn name_suffix(view: &str) -> String {
+    let mix = |hash: u32, byte: u8| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
+    format!("{:08x}", view.bytes().fold(0x811c_9dc5, mix))
 }
 
 #[cfg(test)]

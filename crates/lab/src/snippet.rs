@@ -11,9 +11,12 @@ use highwater_i18n::{Key, Text, say};
 pub use form::EmbedForm;
 pub use platform::Platform;
 
-use crate::export::{Export, ExportOptions};
+use crate::export::{Export, ExportOptions, name_suffix};
 use crate::link::{self, query, widget};
 use crate::session::Session;
+
+/// The width of a typical blog column, in px.
+pub const COLUMN_WIDTH: u32 = 700;
 
 /// The view does not fit in a URL.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -79,7 +82,8 @@ impl Embed {
         let fallback = platform.runs_scripts() && (self.form.picture || self.form.load_on_touch);
         let needed = fallback || (platform.needs_picture() && !self.is_netlify_embed());
         let extension = if platform.accepts_svg() { "svg" } else { "png" };
-        needed.then(|| format!("{}.{extension}", self.file_stem))
+        let suffix = name_suffix(&self.frame_url()[self.site.len()..]);
+        needed.then(|| format!("{}-{suffix}.{extension}", self.file_stem))
     }
 
     /// Draws `session` as the widget will show it.
@@ -94,7 +98,7 @@ impl Embed {
             hidden: options.show.map(|shown| !shown),
             cluster: options.cluster,
             caption: &options.caption,
-            ..ExportOptions::default()
+            width: Some(COLUMN_WIDTH - 32),
         };
         Export::of(&session, text, &export)
     }
@@ -110,8 +114,8 @@ impl Embed {
             .then_some(("layouts/shortcodes/highwater.html", content))
     }
 
-    /// The code for the post. `alt` describes the picture; `height` is that of a plain frame, in px.
-    pub fn code(&self, alt: &str, height: u32) -> String {
+    /// The code for the post. `alt` describes the picture.
+    pub fn code(&self, alt: &str) -> String {
         let platform = self.form.platform;
         let (script, attributes, fallback) = (
             self.script_tag(),
@@ -122,9 +126,10 @@ impl Embed {
         match platform {
             Platform::Html | Platform::WordPress => format!("{script}\n{element}"),
             Platform::Frame | Platform::Tistory => format!(
-                r#"<iframe src="{}" title="{}" loading="lazy" style="width:100%;height:{height}px;border:0"></iframe>"#,
+                r#"<iframe src="{}" title="{}" loading="lazy" style="width:100%;height:{}px;border:0"></iframe>"#,
                 platform.escape_attribute(&self.frame_url()),
                 platform.escape_attribute(&self.title),
+                self.height(),
             ),
             Platform::Hugo => {
                 format!("{{{{< highwater `{attributes}` >}}}}{fallback}{{{{< /highwater >}}}}")
@@ -206,10 +211,30 @@ impl Embed {
         if self.form.load_on_touch {
             attributes.push(("load", "touch".to_owned()));
         }
+        // Without link text, the frame would have no accessible name.
+        if self.picture_file().is_some() {
+            attributes.push(("title", self.title.clone()));
+        }
         let written = attributes.iter().map(|(name, value)| {
             format!(r#"{name}="{}""#, self.form.platform.escape_attribute(value))
         });
-        written.collect::<Vec<_>>().join(" ")
+        written
+            .chain([self.reserving_style()])
+            .collect::<Vec<_>>()
+            .join(" ")
+    }
+
+    /// The `style` attribute that reserves the widget's height until `embed.js` has loaded.
+    fn reserving_style(&self) -> String {
+        let height = self.height();
+        match self.form.platform {
+            Platform::Mdx => format!(r#"style={{{{display: "block", minHeight: "{height}px"}}}}"#),
+            _ => format!(r#"style="display:block;min-height:{height}px""#),
+        }
+    }
+
+    fn height(&self) -> u32 {
+        widget::read(&self.frame_url()).collapsed_height()
     }
 
     /// The link inside the element, for readers who get no widget.

@@ -10,16 +10,12 @@ use crate::components::copy_button::CopyButton;
 use crate::components::export_buttons::SaveButton;
 use crate::i18n::use_text;
 
-/// The height of a plain frame until the preview has reported one.
-const DEFAULT_HEIGHT: u32 = 640;
-
 #[component]
 pub fn Output(
     form: RwSignal<EmbedForm>,
     embed: Memo<Option<Embed>>,
     session: StoredValue<Session>,
     widget_text: ReadSignal<&'static Text>,
-    height: RwSignal<Option<u32>>,
 ) -> impl IntoView {
     let text = use_text();
     let file = Memo::new(move |_| embed.get()?.picture_file());
@@ -33,13 +29,17 @@ pub fn Output(
             .as_ref()
             .map(|picture| picture.alt.clone())
             .unwrap_or_default();
-        let height = height.get().unwrap_or(DEFAULT_HEIGHT);
         embed
             .get()
-            .map(|embed| embed.code(&alt, height))
+            .map(|embed| embed.code(&alt))
             .unwrap_or_default()
     });
-    let export = Callback::new(move |()| picture.get().unwrap_or_default());
+    let export = Callback::new(move |()| {
+        (
+            file.get().unwrap_or_default(),
+            picture.get().unwrap_or_default(),
+        )
+    });
     let setup = Memo::new(move |_| embed.get()?.setup());
     view! {
         <div class="embed-output">
@@ -51,7 +51,7 @@ pub fn Output(
             />
             <Show when=move || form.read().platform.runs_scripts()><FallbackOptions form /></Show>
             <p class="quiet" aria-live="polite">{move || embed.get().map(|embed| embed.instructions(text))}</p>
-            {move || file.get().map(|file| view! { <SaveButton export label=say!(text, EmbedSave, file = file) file /> })}
+            {move || file.get().map(|file| view! { <SaveButton export label=say!(text, EmbedSave, file = file) /> })}
             <Show when=move || file.read().is_some() && form.read().platform.uses_picture_url()>
                 <TextField
                     label=say!(text, EmbedPictureUrl)

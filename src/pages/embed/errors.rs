@@ -43,6 +43,10 @@ pub fn Errors(widget: Widget) -> impl IntoView {
 }
 
 fn describe(text: &Text, error: &LinkError) -> String {
+    // Authors do not write the version, so the lab's explanation of a truncated or newer link applies.
+    if error.part == "v" {
+        return error.message(text);
+    }
     let (found, expected) = (
         format!("`{}`", error.found),
         expected(text, &error.expected),

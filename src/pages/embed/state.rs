@@ -2,6 +2,7 @@
 
 use highwater_i18n::Locale;
 use highwater_lab::link::message::Request;
+use highwater_lab::link::widget::Height;
 use highwater_lab::question::Response;
 use highwater_lab::session::widget::{Options, Prompt};
 use highwater_lab::session::{Command, Session};
@@ -21,6 +22,8 @@ pub struct Widget {
     pub(super) load_error: StoredValue<Option<LoadError>>,
     pub(super) prompt: RwSignal<Option<Prompt>>,
     pub(super) response: RwSignal<Option<Response>>,
+    /// Whether the reader has chosen "Show all".
+    pub(super) expanded: RwSignal<bool>,
 }
 
 impl Widget {
@@ -39,6 +42,7 @@ impl Widget {
             load_error: StoredValue::new(load_error),
             prompt: RwSignal::new(lab.peek(|session| session.question().cloned())),
             response: RwSignal::new(None),
+            expanded: RwSignal::new(false),
         }
     }
 
@@ -46,13 +50,20 @@ impl Widget {
     pub(super) fn connect(self) {
         let (lab, language, options) = (self.lab, use_language(), self.options.read_value());
         set_theme(options.theme);
-        root::set_attribute("data-fits", options.fits.then_some(""));
+        root::set_attribute("data-fits", (options.height == Height::Auto).then_some(""));
         host::listen(move |requests| self.apply(requests, language));
         if options.autoplay && !prefers_reduced_motion() {
             lab.dispatch(Command::First);
             lab.dispatch(Command::PlayPause);
         }
         self.follow_answer();
+    }
+
+    /// The height in px before "Show all". A plain iframe that its author made taller is filled.
+    pub(super) fn height(self) -> u32 {
+        let options = self.options.read_value();
+        let frame = host::frame_height().filter(|_| options.height == Height::Unspecified);
+        options.collapsed_height().max(frame.unwrap_or(0))
     }
 
     fn follow_answer(self) {

@@ -25,6 +25,13 @@ pub const LONGEST: usize = 600;
 /// The range of a fixed `height`, in px.
 const HEIGHTS: (u64, u64) = (80, 4_000);
 
+/// The height of a widget with one diagram, in px. `embed.js` reserves these same three heights.
+const BASE_HEIGHT: u32 = 640;
+/// The height that a question adds.
+const QUESTION_HEIGHT: u32 = 160;
+/// The height that timelines add below a cluster view.
+const SECOND_DIAGRAM_HEIGHT: u32 = 300;
+
 /// What is asked before the outcome is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Asks {
@@ -41,6 +48,17 @@ pub enum Asks {
 impl Asks {
     /// All of them, in the order of their names.
     pub const ALL: [Asks; 4] = [Asks::Lost, Asks::Acknowledged, Asks::Visible, Asks::Leader];
+}
+
+/// The `height` attribute.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Height {
+    /// It is absent, as in a plain iframe that the author sizes with CSS.
+    Unspecified,
+    /// The host page resizes the frame to the height that the widget reports.
+    Auto,
+    /// A fixed height in px.
+    Fixed(u32),
 }
 
 /// The options of a widget.
@@ -64,8 +82,8 @@ pub struct Options {
     pub theme: &'static str,
     /// Whether it plays by itself.
     pub autoplay: bool,
-    /// Whether the host page makes the frame as tall as its content.
-    pub fits: bool,
+    /// How the frame gets its height.
+    pub height: Height,
     /// The rest of the query: a link.
     pub link: String,
     /// Invalid attributes.
@@ -84,10 +102,23 @@ impl Default for Options {
             caption: String::new(),
             theme: "auto",
             autoplay: false,
-            fits: false,
+            height: Height::Unspecified,
             link: String::new(),
             mistakes: Vec::new(),
         }
+    }
+}
+
+impl Options {
+    /// The height in px before "Show all". It does not depend on the run, so a page can reserve it before loading.
+    pub fn collapsed_height(&self) -> u32 {
+        if let Height::Fixed(height) = self.height {
+            return height;
+        }
+        let two_diagrams = self.cluster && self.show.contains(&true);
+        BASE_HEIGHT
+            + u32::from(self.question.is_some()) * QUESTION_HEIGHT
+            + u32::from(two_diagrams) * SECOND_DIAGRAM_HEIGHT
     }
 }
 
@@ -213,9 +244,9 @@ fn set_attribute(options: &mut Options, name: &str, word: &str) {
         },
         _ => {
             let (min, max) = HEIGHTS;
-            match word.parse() {
-                _ if word == "auto" => options.fits = true,
-                Ok(px) if (min..=max).contains(&px) => {}
+            match word.parse::<u64>() {
+                _ if word == "auto" => options.height = Height::Auto,
+                Ok(px) if (min..=max).contains(&px) => options.height = Height::Fixed(px as u32),
                 _ => reject(options, name, word, Expected::Number { min, max }),
             }
         }

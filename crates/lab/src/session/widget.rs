@@ -57,7 +57,7 @@ impl Session {
     /// Applies the options that depend on the run. Call it after loading a requested recording.
     pub fn finish_widget(&mut self, options: &mut Options) {
         self.take_window(options);
-        if let Some((asks, custom)) = options.question.take() {
+        if let Some((asks, custom)) = options.question.clone() {
             let given = link::read(&options.link).view.playhead;
             if given.is_none() {
                 self.playhead = question::default_pause(&self.result);

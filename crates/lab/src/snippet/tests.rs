@@ -18,10 +18,10 @@ fn embed(platform: Platform, change: impl FnOnce(&mut EmbedForm)) -> Embed {
 
 #[test]
 fn defaults_are_left_out() {
-    let code = embed(Platform::Html, |_| {}).code("", 0);
+    let code = embed(Platform::Html, |_| {}).code("");
     let link = LAB.replace('&', "&amp;");
     let start = format!(
-        "<script async src=\"{SITE}embed.js\"></script>\n<highwater-lab lang=\"en\">\n  <a href=\"{link}\">"
+        "<script async src=\"{SITE}embed.js\"></script>\n<highwater-lab lang=\"en\" style=\"display:block;min-height:640px\">\n  <a href=\"{link}\">"
     );
     assert!(code.starts_with(&start), "{code}");
 }
@@ -46,39 +46,44 @@ fn the_widget_reads_back_every_choice() {
         (Some(Millis(10)), Some(Millis(1_500)))
     );
     assert_eq!((options.caption.as_str(), options.theme), (caption, "dark"));
-    assert!(options.controls.is_empty() && options.question.is_some() && options.fits);
+    assert!(options.controls.is_empty() && options.question.is_some());
+    assert_eq!(options.height, widget::Height::Auto);
     assert_eq!(link::read(&options.link).view, link::read(LAB).view);
-    assert!(embed.code("", 612).contains("height:612px"));
+    assert!(embed.code("").contains("height:1100px"));
 }
 
 #[test]
 fn pictures_go_where_the_platform_publishes_them() {
     for (platform, source, place) in [
-        (Platform::Html, "highwater-state-e.svg", "same folder"),
+        (Platform::Html, "NAME.svg", "same folder"),
         (
             Platform::Hugo,
-            "/highwater/highwater-state-e.svg",
-            "static/highwater/highwater-state-e.svg",
+            "/highwater/NAME.svg",
+            "static/highwater/NAME.svg",
         ),
         (
             Platform::Jekyll,
-            "{{ '/assets/highwater/highwater-state-e.svg' | relative_url }}",
-            "assets/highwater/highwater-state-e.svg",
+            "{{ '/assets/highwater/NAME.svg' | relative_url }}",
+            "assets/highwater/NAME.svg",
         ),
-        (
-            Platform::WordPress,
-            "highwater-state-e.png",
-            "Media Library",
-        ),
+        (Platform::WordPress, "NAME.png", "Media Library"),
     ] {
         let embed = embed(platform, |form| form.picture = true);
-        let code = embed.code("A loss", 0);
+        let file = embed.picture_file().expect("a picture");
+        let (name, _) = file.split_once('.').expect("an extension");
+        assert!(name.starts_with("highwater-state-e-"), "{name}");
+        let (source, place) = (source.replace("NAME", name), place.replace("NAME", name));
+        let code = embed.code("A loss");
+        assert!(
+            code.contains(&format!(r#"title="{}""#, embed.title)),
+            "{code}"
+        );
         assert!(
             code.contains(&format!(r#"<img src="{source}" alt="A loss""#)),
             "{code}"
         );
         assert!(
-            embed.instructions(&Text::english()).contains(place),
+            embed.instructions(&Text::english()).contains(&place),
             "{platform:?}"
         );
     }
@@ -115,13 +120,13 @@ fn an_uploaded_picture_is_used_by_its_url() {
     let upload = |form: &mut EmbedForm| {
         (form.load_on_touch, form.picture_url) = (true, "/up/a (1).png?w=1&h=2".into())
     };
-    let code = embed(Platform::WordPress, upload).code("", 0);
+    let code = embed(Platform::WordPress, upload).code("");
     assert!(
         code.contains(r#"load="touch""#) && code.contains("/up/a (1).png?w=1&amp;h=2"),
         "{code}"
     );
     assert_eq!(
-        embed(Platform::Velog, upload).code("[a]", 0),
+        embed(Platform::Velog, upload).code("[a]"),
         format!(r"[![\[a\]](/up/a%20%281%29.png?w=1&h=2)]({LAB})")
     );
 }
@@ -139,10 +144,10 @@ fn titles_are_not_read_as_template_syntax() {
             title: syntax.into(),
             ..embed(platform, |_| {})
         }
-        .code("", 0);
+        .code("");
         assert!(!code.contains(syntax), "{code}");
     }
-    let code = embed(Platform::Hugo, |form| form.caption = "`{a}`".into()).code("", 0);
+    let code = embed(Platform::Hugo, |form| form.caption = "`{a}`".into()).code("");
     assert!(
         code.contains(r#"caption="&#96;&#123;a&#125;&#96;""#),
         "{code}"
@@ -156,7 +161,7 @@ fn dev_to_gets_a_frame_only_from_netlify() {
             site: site.into(),
             ..embed(Platform::DevTo, |_| {})
         }
-        .code("", 0)
+        .code("")
     };
     assert!(
         code("https://a.netlify.app/").starts_with("{% embed https://a.netlify.app/embed.html?")
@@ -179,4 +184,20 @@ fn a_script_that_does_not_fit_in_a_url_is_rejected() {
     ));
     let embed = Embed::new(&session, &Text::english(), SITE, EmbedForm::new(Locale::En));
     assert!(embed.is_err_and(|error| error.length > 10_000));
+}
+
+#[test]
+fn different_views_get_different_picture_names() {
+    let plain = embed(Platform::Medium, |_| {});
+    let compared = Session::from_link(&format!("{LAB}&b.acks=all"));
+    let views = [
+        Embed::new(&compared, &Text::english(), SITE, plain.form.clone()).expect("a short URL"),
+        embed(Platform::Medium, |form| form.views[3] = true),
+        embed(Platform::Medium, |form| form.locale = Locale::Ko),
+        embed(Platform::Medium, |form| form.question = "lost"),
+        embed(Platform::Medium, |form| form.theme = "dark"),
+        plain,
+    ];
+    let names: std::collections::HashSet<_> = views.iter().map(Embed::picture_file).collect();
+    assert_eq!(names.len(), views.len());
 }

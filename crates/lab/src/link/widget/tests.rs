@@ -21,7 +21,7 @@ fn what_an_author_sets_is_read_and_the_rest_is_a_link() {
     assert_eq!(options.end, Some(Millis(1_500)));
     assert_eq!(options.question, Some((Asks::Leader, String::new())));
     assert_eq!(options.theme, "dark");
-    assert!(options.autoplay && options.fits);
+    assert!(options.autoplay && options.height == Height::Auto);
     // The page has read this one before the module is there.
     assert_eq!(read("?load=near&acks=1").mistakes, vec![]);
     assert_eq!(read("?load=near&acks=1").link, "?acks=1&");
@@ -34,8 +34,8 @@ fn without_anything_everything_is_shown() {
     assert_eq!(options.show, [true; 3]);
     assert_eq!(options.controls.len(), 4);
     assert_eq!(
-        (options.theme, options.autoplay, options.fits),
-        ("auto", false, false)
+        (options.theme, options.autoplay, options.height),
+        ("auto", false, Height::Unspecified)
     );
     assert_eq!(read("?controls=none").controls, Vec::<&str>::new());
     assert_eq!(read("?controls=").controls, Vec::<&str>::new());
