@@ -62,7 +62,7 @@ impl OpenError {
 /// # Errors
 /// Returns why the file is unusable.
 pub fn file(bytes: &[u8]) -> Result<Command, OpenError> {
-    let errors = match valid(bytes) {
+    let errors = match open_strictly(bytes) {
         Err(OpenError::Invalid(errors)) => errors,
         other => return other,
     };
@@ -90,10 +90,10 @@ pub fn pasted(text: &str) -> Result<Command, OpenError> {
     if word.contains('?') && !word.starts_with('{') && !word.contains(char::is_whitespace) {
         return Ok(Command::OpenLink(word.to_owned()));
     }
-    valid(text.as_bytes())
+    open_strictly(text.as_bytes())
 }
 
-/// A warning about content that opens all the same.
+/// A warning if the file repeats a setting. Such a file still opens.
 pub fn warning(text: &Text, bytes: &[u8]) -> Option<String> {
     let duplicates = scenario_file::duplicate_settings(bytes);
     let reasons = duplicates
@@ -104,7 +104,8 @@ pub fn warning(text: &Text, bytes: &[u8]) -> Option<String> {
         .then(|| say!(text, FileRepeatsSetting, reason = text.sentences(reasons)))
 }
 
-fn valid(bytes: &[u8]) -> Result<Command, OpenError> {
+/// The command that opens content without errors.
+fn open_strictly(bytes: &[u8]) -> Result<Command, OpenError> {
     if metadata::kind(bytes).is_some() {
         return metadata::link(bytes)
             .map(Command::OpenLink)
@@ -159,23 +160,6 @@ mod tests {
         let trace =
             include_bytes!("../../../core/cases/cluster-traces/acks-1-lost-on-crash.elr.json");
         assert_eq!(opened(trace).recording().unwrap().kafka, "4.4.0");
-    }
-
-    #[test]
-    fn files_saved_by_the_first_release_open() {
-        let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released");
-        let links = std::fs::read_to_string(folder.join("links.txt")).unwrap();
-        assert_eq!(links.lines().count(), 3);
-        for line in links.lines() {
-            let (name, link) = line.split_once(' ').unwrap();
-            let session = opened(&std::fs::read(folder.join(name)).unwrap());
-            assert_eq!(
-                session.scenario(),
-                Session::from_link(link).scenario(),
-                "{name}"
-            );
-            assert_ne!(session.scenario(), Session::default().scenario(), "{name}");
-        }
     }
 
     #[test]

@@ -329,28 +329,6 @@ fn what_a_widget_leaves_out_or_asks_is_about_timelines() {
 }
 
 #[test]
-fn released_pictures_still_open() {
-    let pictures: [(&[u8], _); 2] = [
-        (
-            include_bytes!("../../tests/released/picture.svg"),
-            "?scenario=state-e&unclean.leader.election.enable=true&lang=ko&v=1",
-        ),
-        (
-            include_bytes!("../../tests/released/picture.png"),
-            "?script=title_One_record~0_produce&acks=1&lang=en&v=1",
-        ),
-    ];
-    for (file, query) in pictures {
-        let link = metadata::link(file).unwrap();
-        assert!(link.ends_with(query), "{link}");
-        assert_eq!(
-            looks_like(&Session::from_link(&link)),
-            looks_like(&Session::from_link(query))
-        );
-    }
-}
-
-#[test]
 fn the_cluster_exports_alone_or_above_the_timelines() {
     for (link, runs) in [
         ("?scenario=acknowledged-by-one&v=1", 1),

@@ -50,8 +50,14 @@ fn released_steps_and_choices_have_not_moved() {
 
 #[test]
 fn released_progress_opens_whole() {
-    let storage: serde_json::Value =
-        serde_json::from_str(include_str!("released/storage.json")).unwrap();
+    check_released_progress(include_str!("released/storage.json"));
+    let later = check_released_progress(include_str!("released/storage-c0ceb99.json"));
+    assert!(later.is_done("lose-a-record"));
+}
+
+/// Both releases saved their storage after the same answers.
+fn check_released_progress(storage: &str) -> Progress {
+    let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
     let mut progress = Progress::read(storage[STORAGE_KEY].as_str().unwrap());
     assert!(progress.is_done(FETCH) && !progress.is_done(HW));
     assert_eq!(resume(&progress), (HW.to_owned(), 2));
@@ -74,6 +80,7 @@ fn released_progress_opens_whole() {
         assert!(question.choices[picks[0]].label.contains(label));
         assert_eq!(question.is_correct(&picks), correct);
     }
+    progress
 }
 
 #[test]
