@@ -212,23 +212,32 @@ fn fuzzed_links_name_every_mistake() {
 }
 
 #[test]
-fn a_long_link_of_nothing_but_signs_is_read_at_once() {
-    for part in [
-        "%25",
-        "&",
-        "=",
-        "!",
-        "~",
-        "%2525",
-        "amp;",
-        "&amp;",
-        "script=~&",
-        "a=1&",
-        "acks=1&",
-        "acks.x=2&",
+fn huge_repetitive_links_give_short_errors_and_few_suggestions() {
+    const REPEATS: usize = 20_000;
+    for (part, errors) in [
+        ("&", 0),
+        ("=", 0),
+        ("amp;", 0),
+        ("&amp;", 0),
+        ("%25", 1),
+        ("%2525", 1),
+        ("!", 1),
+        ("~", 1),
+        ("acks=1&", REPEATS - 1),
+        ("script=~&", REPEATS),
+        ("ack=1&", REPEATS),
     ] {
-        let link = format!("?{}", part.repeat(1_000_000 / part.len()));
-        let _ = read(&link);
+        let found = read(&format!("?{}", part.repeat(REPEATS))).mistakes;
+        assert_eq!(found.len(), errors, "{part}");
+        assert!(
+            found.iter().all(|error| error.found.chars().count() <= 41),
+            "{part}"
+        );
+        // Finding a suggestion is the expensive part of an error.
+        assert!(
+            found.iter().filter(|error| error.instead.is_some()).count() <= 3,
+            "{part}"
+        );
     }
 }
 

@@ -260,7 +260,7 @@ fn a_link_to_a_recording_waits_for_its_file() {
         before,
         "a file that cannot be read changes nothing"
     );
-    let _ = Recording::read("some.elr", file).unwrap_err();
+    assert!(Recording::read("some.elr", file).is_err());
 }
 
 #[test]
