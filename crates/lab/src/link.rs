@@ -24,7 +24,7 @@ pub const LONGEST: usize = 8_000;
 /// The corrections of the model that changed the result of published links.
 pub const CORRECTIONS: &str = include_str!("link/changes.txt");
 
-/// The link that an address opens. A bare address is not a published link, so it is free of the frozen default.
+/// Returns `query`, or the landing scenario's link if `query` sets nothing but the language.
 pub fn or_landing(query: &str) -> String {
     let link = read(query);
     let bare = link.mistakes.is_empty() && link.places.iter().all(|(name, _)| name == "lang");
@@ -84,7 +84,7 @@ pub enum Content {
 pub struct Setting {
     /// Its name in scripts.
     pub name: String,
-    /// Its value as a script writes it.
+    /// Its value in script syntax.
     pub value: String,
 }
 
@@ -97,7 +97,7 @@ impl Default for Content {
 /// A position of the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Playhead {
-    /// In that millisecond, after so many of its events.
+    /// A time in ms, and how many events of that millisecond have happened.
     At(u64, u32),
     /// At the end of the run.
     End,
@@ -106,17 +106,17 @@ pub enum Playhead {
 /// The content of a link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct View {
-    /// What is run.
+    /// The scenario to run.
     pub content: Content,
     /// Settings of A that differ from those of the content.
     pub settings: Vec<Setting>,
-    /// With a B: its settings that differ from those of A.
+    /// In a comparison, the settings in which run B differs from run A.
     pub against: Option<Vec<Setting>>,
     /// The playhead, or `None` for the default.
     pub playhead: Option<Playhead>,
     /// The selection, or `None` for the default.
     pub record: Option<Option<u64>>,
-    /// The pauses that are open, each by an instant in it, in ms.
+    /// The expanded idle periods, each identified by a time within it, in ms.
     pub open: Vec<u64>,
     /// Whether the messages view replaces the timelines.
     pub messages: bool,
@@ -124,10 +124,10 @@ pub struct View {
     pub language: Option<String>,
 }
 
-/// A link that was read.
+/// A parsed link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Link {
-    /// What it says.
+    /// The view that its valid parameters describe.
     pub view: View,
     /// The invalid parameters.
     pub mistakes: Vec<LinkError>,
@@ -156,7 +156,7 @@ pub struct LinkError {
     pub part: String,
     /// The position in the link, in characters from 1.
     pub place: usize,
-    /// What was found, shortened.
+    /// The invalid text, truncated to 40 characters.
     pub found: String,
     /// The valid values.
     pub expected: Expected,
@@ -218,7 +218,7 @@ impl LinkError {
         matches!(self.part.as_str(), "lesson" | "step")
     }
 
-    /// Whether it is the number of a version that this page does not know yet.
+    /// Whether the link has a newer format version than this build reads.
     pub fn is_of_a_newer_page(&self) -> bool {
         self.part == "v" && self.found.parse::<u32>().is_ok_and(|version| version > 1)
     }

@@ -19,13 +19,13 @@ pub fn alt(text: &Text, session: &Session, title: &str) -> String {
     if session.compared().is_some() {
         return alt;
     }
-    let ran = session.result();
-    let run = &ran.run;
+    let result = session.result();
+    let run = &result.run;
     let narrator = Narrator::new(text, run);
     // Later events would give away the answer to an open question.
     let (seen, known) = match session.until() {
         Some(until) => (run.events_before(until), 0),
-        None => (run.events.len(), ran.verdict.records.len()),
+        None => (run.events.len(), result.verdict.records.len()),
     };
     let turns = run
         .events
@@ -33,7 +33,7 @@ pub fn alt(text: &Text, session: &Session, title: &str) -> String {
         .take(seen)
         .filter(|event| is_turning_point(event));
     let turns = turns.map(|event| format!(" {}: {}", millis(event.at), narrator.caption(event)));
-    let records = ran.verdict.records.iter().take(known);
+    let records = result.verdict.records.iter().take(known);
     let records = records.map(|record| record_line(text, record));
     let records = records.map(|line| format!(" {}", say!(text, FullStop, sentence = line)));
     for sentence in turns.chain(records) {

@@ -22,7 +22,9 @@ pub fn kind(bytes: &[u8]) -> Option<Kind> {
     if is_riff || bytes.starts_with(b"\xff\xd8\xff") || bytes.starts_with(b"GIF8") {
         return Some(Kind::Other);
     }
-    let start = bytes.get(..bytes.len().min(HEAD)).unwrap_or_default();
+    let start = bytes
+        .get(..bytes.len().min(SVG_SEARCH_BYTES))
+        .unwrap_or_default();
     let start = String::from_utf8_lossy(start);
     let is_svg = start
         .trim_start_matches('\u{feff}')
@@ -33,7 +35,7 @@ pub fn kind(bytes: &[u8]) -> Option<Kind> {
 }
 
 /// How many bytes to search for `<svg`, which may follow a declaration or a comment.
-const HEAD: usize = 4096;
+const SVG_SEARCH_BYTES: usize = 4096;
 
 /// The link in an exported picture, unless an image optimiser has stripped it.
 pub fn link(bytes: &[u8]) -> Option<String> {

@@ -58,10 +58,10 @@ pub const DEFAULTS: &[(&str, &str)] = &[
 ];
 
 /// The frozen defaults that differ from `model`: name, frozen value, the model's value.
-pub fn moved(model: &Settings) -> impl Iterator<Item = (&'static str, &'static str, String)> {
+pub fn changed_in(model: &Settings) -> impl Iterator<Item = (&'static str, &'static str, String)> {
     let model = model.clone();
-    DEFAULTS.iter().filter_map(move |(name, meant)| {
+    DEFAULTS.iter().filter_map(move |(name, frozen)| {
         let now = names::get(&model, name)?;
-        (now != *meant).then_some((*name, *meant, now))
+        (now != *frozen).then_some((*name, *frozen, now))
     })
 }

@@ -2,10 +2,10 @@
 
 use std::hash::{BuildHasher, RandomState};
 
-/// Texts made of seeds by up to six changes each.
+/// Generates inputs by applying up to six random edits to a seed text.
 pub struct Mutator {
     seeds: &'static [&'static str],
-    signs: &'static [u8],
+    alphabet: &'static [u8],
     state: u64,
     round: usize,
 }
@@ -22,20 +22,20 @@ fn seed() -> u64 {
 }
 
 impl Mutator {
-    /// From these seeds, with these signs put between.
-    pub fn new(seeds: &'static [&'static str], signs: &'static [u8]) -> Mutator {
+    /// Insertions use the bytes of `alphabet`.
+    pub fn new(seeds: &'static [&'static str], alphabet: &'static [u8]) -> Mutator {
         Mutator {
             seeds,
-            signs,
+            alphabet,
             state: seed(),
             round: 0,
         }
     }
 
-    /// So many as `HIGHWATER_FUZZ` asks for, or as many as every run of the tests has time for.
-    pub fn count(usual: u64) -> u64 {
+    /// The number of inputs to try: `HIGHWATER_FUZZ`, or else `default`.
+    pub fn count(default: u64) -> u64 {
         let asked = std::env::var("HIGHWATER_FUZZ").ok();
-        asked.and_then(|n| n.parse().ok()).unwrap_or(usual)
+        asked.and_then(|n| n.parse().ok()).unwrap_or(default)
     }
 
     fn next(&mut self) -> u64 {
@@ -55,7 +55,10 @@ impl Mutator {
             let at = (self.next() as usize) % bytes.len();
             match self.next() % 4 {
                 0 => bytes[at] = self.next() as u8,
-                1 => bytes.insert(at, self.signs[self.next() as usize % self.signs.len()]),
+                1 => bytes.insert(
+                    at,
+                    self.alphabet[self.next() as usize % self.alphabet.len()],
+                ),
                 2 => drop(bytes.drain(at..(at + (self.next() as usize) % 8).min(bytes.len()))),
                 _ => {
                     let part: Vec<u8> = bytes[at..(at + 20).min(bytes.len())].to_vec();

@@ -18,11 +18,11 @@ pub enum Request {
     Theme(&'static str),
     /// `lang`: a tag of one of the three languages.
     Language(String),
-    /// `at`: where the playhead goes.
+    /// `at`: the new position of the playhead.
     At(Playhead),
-    /// `play`: whether it plays.
+    /// `play`: starts or pauses playback.
     Play(bool),
-    /// A setting by its full name, and its value as a script writes it.
+    /// A setting by its full name, and its value in script syntax.
     Set(&'static str, String),
 }
 
@@ -57,12 +57,12 @@ fn request(name: &str, value: &str) -> Option<Request> {
         "theme" => Request::Theme(THEMES.iter().find(|theme| **theme == value)?),
         "lang" => Request::Language(v1::language(value)?.to_owned()),
         "at" => Request::At(v1::playhead(value)?),
-        "play" => Request::Play(switch(value)?),
+        "play" => Request::Play(on_or_off(value)?),
         _ => Request::Set(names::find(name)?.name, value.to_owned()),
     })
 }
 
-fn switch(value: &str) -> Option<bool> {
+fn on_or_off(value: &str) -> Option<bool> {
     match value {
         "on" => Some(true),
         "off" => Some(false),
@@ -73,8 +73,8 @@ fn switch(value: &str) -> Option<bool> {
 /// A fixed-window rate limiter for incoming messages.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct RateLimiter {
-    since: f64,
-    passed: u32,
+    window_start: f64,
+    count: u32,
 }
 
 impl RateLimiter {
@@ -85,11 +85,11 @@ impl RateLimiter {
 
     /// Counts a message and returns whether it is within the limit. `now` is a monotonic time in ms.
     pub fn allows(&mut self, now: f64) -> bool {
-        if now - self.since >= f64::from(RateLimiter::WINDOW_MS) {
-            (self.since, self.passed) = (now, 0);
+        if now - self.window_start >= f64::from(RateLimiter::WINDOW_MS) {
+            (self.window_start, self.count) = (now, 0);
         }
-        self.passed = self.passed.saturating_add(1);
-        self.passed <= RateLimiter::LIMIT
+        self.count = self.count.saturating_add(1);
+        self.count <= RateLimiter::LIMIT
     }
 }
 

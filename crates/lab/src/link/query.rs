@@ -2,16 +2,16 @@
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode, utf8_percent_encode};
 
-/// One parameter.
+/// A `name=value` pair of a query.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Parameter {
     /// Its name.
     pub name: String,
     /// Its value, decoded.
     pub value: String,
-    /// Where it begins, in characters from 1 of what was given.
+    /// Its position in the address, in characters from 1.
     pub place: usize,
-    /// Whether it was UTF-8.
+    /// Whether the name and the value decoded to valid UTF-8.
     pub utf8: bool,
 }
 
@@ -23,7 +23,7 @@ pub fn parameters(address: &str) -> Vec<Parameter> {
         let (decoded, _) = decode(address);
         return match decoded.contains('=') {
             true => split(&decoded),
-            // Names without values: what is asked for is told, never silently left out.
+            // Keep names without values, so that they are reported.
             false if address.contains('?') => split(address),
             false => Vec::new(),
         };
@@ -61,14 +61,14 @@ fn split(address: &str) -> Vec<Parameter> {
         place += part.chars().count() + 1;
     }
     if let Some(last) = found.last_mut() {
-        let kept = last.value.trim_end_matches(is_of_the_sentence).len();
+        let kept = last.value.trim_end_matches(is_trailing_punctuation).len();
         last.value.truncate(kept);
     }
     found
 }
 
-/// What a sentence may put after a link.
-fn is_of_the_sentence(c: char) -> bool {
+/// Whether the character may belong to the sentence that a link was pasted into.
+fn is_trailing_punctuation(c: char) -> bool {
     c.is_whitespace() || ")]}>.,;:'\"!?*…。，、；：！？）」』】》”’".contains(c)
 }
 
@@ -84,11 +84,11 @@ pub fn plain(address: &str, name: &str) -> String {
     String::from_utf8_lossy(&bytes).into_owned()
 }
 
-/// How often an address may have been encoded.
+/// The most layers of percent-encoding that are removed.
 const LAYERS: usize = 3;
 
-/// Without percent signs, `+` being a space; and whether it is UTF-8. A value that we write has no percent sign and no
-/// `+` of its own, so what was encoded twice is decoded twice.
+/// Percent-decodes repeatedly, which is safe because our values contain no literal `%` or `+`.
+/// Returns the longest valid UTF-8 prefix, and whether that is the whole text.
 fn decode(text: &str) -> (String, bool) {
     let mut bytes = text.as_bytes().to_vec();
     for _ in 0..LAYERS {

@@ -1,7 +1,7 @@
 //! A lossless short form of a script that needs little percent-encoding. See `docs/links.md`.
 
-/// The characters that have a mark of their own; the letter after `!`.
-const MARKS: &[(char, char)] = &[
+/// Each escaped character, with the code that follows `!`.
+const ESCAPES: &[(char, char)] = &[
     ('_', '_'),
     ('~', '~'),
     ('!', '!'),
@@ -13,56 +13,56 @@ const MARKS: &[(char, char)] = &[
     ('\t', 't'),
     ('\r', 'r'),
 ];
-/// The line stands as it is.
+/// Prefixes a line that looks like a shortened step but must not be expanded.
 const VERBATIM: &str = "!v";
-/// The text does not end with a line end.
-const OPEN_END: char = 'n';
-/// Nothing: a link must not end with a sign that a sentence could have put there.
-const NOTHING: char = 'e';
+/// The escape code for a script without a final line break.
+const NO_FINAL_NEWLINE: char = 'n';
+/// An escape code that expands to nothing. It protects final punctuation, which the query parser would trim.
+const TERMINATOR: char = 'e';
 
-/// The short form of a text.
+/// Converts a script to its short form.
 pub fn shorten(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    let (body, open) = match text.strip_suffix('\n') {
+    let (body, unterminated) = match text.strip_suffix('\n') {
         Some(body) => (body, false),
         None => (text, true),
     };
-    for (place, line) in body.split('\n').enumerate() {
-        if place > 0 {
+    for (index, line) in body.split('\n').enumerate() {
+        if index > 0 {
             out.push('~');
         }
-        match short_line(line) {
-            Some(short) => mark(&mut out, &short),
+        match shorten_line(line) {
+            Some(short) => escape(&mut out, &short),
             None => {
-                if begins_short(line) {
+                if looks_shortened(line) {
                     out.push_str(VERBATIM);
                 }
-                mark(&mut out, line);
+                escape(&mut out, line);
             }
         }
     }
-    if open {
-        out.extend(['!', OPEN_END]);
+    if unterminated {
+        out.extend(['!', NO_FINAL_NEWLINE]);
     } else if !out.ends_with(|c: char| c.is_ascii_alphanumeric()) {
-        out.extend(['!', NOTHING]);
+        out.extend(['!', TERMINATOR]);
     }
     out
 }
 
-/// The text of a short form. Whatever is given stands for some text.
+/// Expands a short form into a script. Every input is accepted.
 pub fn lengthen(short: &str) -> String {
     let mut out = String::with_capacity(short.len() * 2);
-    let mut open = false;
+    let mut unterminated = false;
     let mut rest = short;
     loop {
         let end = line_end(rest);
         let (line, after) = rest.split_at_checked(end).unwrap_or((rest, ""));
         match line.strip_prefix(VERBATIM) {
-            Some(line) => open |= unmark(&mut out, line),
+            Some(line) => unterminated |= unescape(&mut out, line),
             None => {
                 let mut words = String::new();
-                open |= unmark(&mut words, line);
-                long_line(&mut out, &words);
+                unterminated |= unescape(&mut words, line);
+                expand_line(&mut out, &words);
             }
         }
         match after.strip_prefix('~') {
@@ -73,44 +73,44 @@ pub fn lengthen(short: &str) -> String {
             None => break,
         }
     }
-    if !open {
+    if !unterminated {
         out.push('\n');
     }
     out
 }
 
-/// Where the line that `text` begins with ends: at the first `~` that is not marked.
+/// The index of the first unescaped `~`, or the length of `text`.
 fn line_end(text: &str) -> usize {
-    let mut marked = false;
+    let mut escaped = false;
     for (at, c) in text.char_indices() {
         match c {
-            '~' if !marked => return at,
-            '!' => marked = !marked,
-            _ => marked = false,
+            '~' if !escaped => return at,
+            '!' => escaped = !escaped,
+            _ => escaped = false,
         }
     }
     text.len()
 }
 
-fn mark(out: &mut String, text: &str) {
+fn escape(out: &mut String, text: &str) {
     for c in text.chars() {
-        match MARKS.iter().find(|(plain, _)| *plain == c) {
+        match ESCAPES.iter().find(|(plain, _)| *plain == c) {
             Some((_, letter)) => out.extend(['!', *letter]),
             None => out.push(if c == ' ' { '_' } else { c }),
         }
     }
 }
 
-/// Adds the plain text; whether the text does not end with a line end.
-fn unmark(out: &mut String, text: &str) -> bool {
-    let mut open = false;
+/// Appends the unescaped text. Returns whether it contained [`NO_FINAL_NEWLINE`].
+fn unescape(out: &mut String, text: &str) -> bool {
+    let mut unterminated = false;
     let mut chars = text.chars();
     while let Some(c) = chars.next() {
         match c {
             '!' => match chars.next() {
-                Some(OPEN_END) => open = true,
-                Some(NOTHING) | None => {}
-                Some(letter) => match MARKS.iter().find(|(_, known)| *known == letter) {
+                Some(NO_FINAL_NEWLINE) => unterminated = true,
+                Some(TERMINATOR) | None => {}
+                Some(letter) => match ESCAPES.iter().find(|(_, known)| *known == letter) {
                     Some((plain, _)) => out.push(*plain),
                     None => out.extend(['!', letter]),
                 },
@@ -119,19 +119,19 @@ fn unmark(out: &mut String, text: &str) -> bool {
             _ => out.push(c),
         }
     }
-    open
+    unterminated
 }
 
-fn begins_short(line: &str) -> bool {
+fn looks_shortened(line: &str) -> bool {
     line.starts_with(|c: char| c.is_ascii_digit() || c == '-' || c == '.')
 }
 
-/// `530 kill 1` for `at 530ms kill 1`; none when the line has no short form that comes back as the line.
-fn short_line(line: &str) -> Option<String> {
+/// Shortens `at 530ms kill 1` to `530 kill 1`. Returns `None` if that could not be reversed exactly.
+fn shorten_line(line: &str) -> Option<String> {
     if let Some(action) = line.strip_prefix("then ") {
         return Some(format!(".{action}"));
     }
-    let (mark, rest) = match line.strip_prefix("at ") {
+    let (prefix, rest) = match line.strip_prefix("at ") {
         Some(rest) => ("", rest),
         None => ("-", line.strip_prefix("after ")?),
     };
@@ -141,11 +141,11 @@ fn short_line(line: &str) -> Option<String> {
         return None;
     }
     let short = time.strip_suffix("ms").filter(|time| is_number(time));
-    Some(format!("{mark}{} {action}", short.unwrap_or(time)))
+    Some(format!("{prefix}{} {action}", short.unwrap_or(time)))
 }
 
-fn long_line(out: &mut String, line: &str) {
-    if !begins_short(line) {
+fn expand_line(out: &mut String, line: &str) {
+    if !looks_shortened(line) {
         out.push_str(line);
         return;
     }

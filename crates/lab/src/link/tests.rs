@@ -1,4 +1,4 @@
-//! Links on their way: every mangling that is known leaves the view as it was.
+//! Links round-trip, survive mangling and report invalid parameters.
 
 use proptest::prelude::*;
 
@@ -57,7 +57,7 @@ fn any_view() -> impl Strategy<Value = View> {
         )
 }
 
-/// Texts with what breaks links in them, right and wrong scripts.
+/// Valid and invalid scripts, with characters that are special in links.
 fn any_text() -> impl Strategy<Value = String> {
     let word = prop_oneof![
         Just("at 530ms ".to_owned()),
@@ -80,7 +80,7 @@ fn any_text() -> impl Strategy<Value = String> {
     prop::collection::vec(word, 0..12).prop_map(|words| words.concat())
 }
 
-/// What happens to a link between two people.
+/// Alters a link in one of the ways that chats, mail and blogs do.
 fn mangle(link: &str, how: u32) -> String {
     let (base, query) = link.split_once('?').unwrap_or(("", link));
     let decoded_by_a_chat = || {
@@ -134,14 +134,14 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(128))]
 
     #[test]
-    fn what_is_written_is_read(view in any_view()) {
+    fn views_round_trip(view in any_view()) {
         let link = read(&write(&view));
         prop_assert_eq!(link.mistakes, vec![]);
         prop_assert_eq!(link.view, view);
     }
 
     #[test]
-    fn a_text_comes_back_as_it_was(text in any_text()) {
+    fn scripts_round_trip(text in any_text()) {
         prop_assert_eq!(script::lengthen(&script::shorten(&text)), text);
     }
 
@@ -172,7 +172,7 @@ proptest! {
     }
 
     #[test]
-    fn a_link_that_was_cut_says_so_or_is_whole(text in any_text(), cut in 1_usize..200) {
+    fn truncation_is_reported(text in any_text(), cut in 1_usize..200) {
         let view = View { content: Content::Script(text), ..View::default() };
         let mut made = write(&view);
         let kept = made.len().saturating_sub(cut).max("?script=".len());
@@ -181,7 +181,7 @@ proptest! {
     }
 }
 
-/// `HIGHWATER_FUZZ=10000000 cargo test --release -p highwater share::tests::fuzz -- --nocapture` reads so many.
+/// For a longer run: `HIGHWATER_FUZZ=10000000 cargo test --release -p highwater-lab fuzzed_links`.
 #[test]
 fn fuzzed_links_name_every_mistake() {
     let count = Mutator::count(5_000);
@@ -241,7 +241,7 @@ fn huge_repetitive_links_give_short_errors_and_few_suggestions() {
     }
 }
 
-fn said(link: &str) -> Vec<(String, usize, String)> {
+fn errors(link: &str) -> Vec<(String, usize, String)> {
     read(link)
         .mistakes
         .into_iter()
@@ -250,7 +250,7 @@ fn said(link: &str) -> Vec<(String, usize, String)> {
 }
 
 #[test]
-fn what_cannot_be_read_is_named_with_its_place_and_the_rest_is_used() {
+fn invalid_parameters_are_reported_and_the_rest_applies() {
     let link = read("?v=2&acks=1&ack=0&at=soon&record=x&lang=de&b=c&scenario=state-a&script=~");
     let parts: Vec<(&str, usize, &str)> = link
         .mistakes
@@ -275,21 +275,21 @@ fn what_cannot_be_read_is_named_with_its_place_and_the_rest_is_used() {
 }
 
 #[test]
-fn a_name_without_a_value_is_told() {
+fn a_name_without_a_value_is_reported() {
     let nothing = |link: &str| read(link).mistakes.is_empty();
     assert_eq!(
-        said("https://example.org/?ack"),
+        errors("https://example.org/?ack"),
         [("ack".to_owned(), 22, "ack".to_owned())]
     );
-    assert_eq!(said("?record"), [("record".to_owned(), 2, String::new())]);
+    assert_eq!(errors("?record"), [("record".to_owned(), 2, String::new())]);
     assert!(nothing("https://example.org/") && nothing("?") && nothing("?fbclid"));
 }
 
 #[test]
-fn twice_is_said_and_the_first_counts() {
+fn a_repeated_parameter_is_reported_and_the_first_wins() {
     let link = read("?acks=1&ACKS=0&v=1&elr=on&eligible.leader.replicas=off");
     assert_eq!(
-        said("?acks=1&ACKS=0&v=1"),
+        errors("?acks=1&ACKS=0&v=1"),
         [("ACKS".to_owned(), 9, "0".to_owned())]
     );
     assert_eq!(link.mistakes.len(), 2);
@@ -299,7 +299,7 @@ fn twice_is_said_and_the_first_counts() {
 }
 
 #[test]
-fn bytes_that_are_no_text_are_said() {
+fn invalid_utf8_is_reported() {
     assert_eq!(
         read("?scenario=%FF%FE&v=1").mistakes[0].expected,
         Expected::Utf8
@@ -318,17 +318,16 @@ fn every_setting_that_a_link_can_leave_out_is_in_the_table_and_can_be_set() {
         );
     }
     for setting in names::ALL {
-        let follows = ["brokers", "replication.factor"].contains(&setting.name)
+        let derived = ["brokers", "replication.factor"].contains(&setting.name)
             || setting.name.starts_with("rule.");
-        let stands = frozen::DEFAULTS
+        let listed = frozen::DEFAULTS
             .iter()
             .any(|(name, _)| *name == setting.name);
-        assert!(stands != follows, "{}", setting.name);
+        assert!(listed != derived, "{}", setting.name);
     }
 }
 
-/// The table is frozen: if this fails, version 2 is due, not another number here. Only a new setting may be added, with
-/// the value that changes nothing.
+/// Changing a default needs a new link version. Update the hash only to add a setting whose default changes no run.
 #[test]
 fn the_table_is_frozen() {
     let table: String = frozen::DEFAULTS
@@ -345,11 +344,11 @@ fn the_table_is_frozen() {
 }
 
 #[test]
-fn a_model_that_starts_otherwise_is_told_what_a_link_means() {
+fn changed_model_defaults_are_detected() {
     let mut later = Settings::default();
     names::set(&mut later, "retries", "2147483647").expect("a number");
     names::set(&mut later, "acks", "1").expect("a word");
-    let moved: Vec<_> = frozen::moved(&later).collect();
+    let moved: Vec<_> = frozen::changed_in(&later).collect();
     assert_eq!(
         moved,
         [

@@ -1,7 +1,6 @@
 //! Tracking parameters that other sites append to links.
 
-/// Whole names.
-pub const WHOLE: &[&str] = &[
+const NAMES: &[&str] = &[
     "igsh",
     "igshid",
     "mc_cid",
@@ -31,19 +30,17 @@ pub const WHOLE: &[&str] = &[
     "s",
     "t",
 ];
-/// How names begin.
-pub const STARTS: &[&str] = &[
+const PREFIXES: &[&str] = &[
     "utm", "_", "gad_", "n_", "pk_", "mtm_", "share", "hs", "at_",
 ];
-/// How names end.
-pub const ENDS: &[&str] = &["clid", "clkid", "braid"];
+const SUFFIXES: &[&str] = &["clid", "clkid", "braid"];
 
 /// Whether an unknown parameter is a tracker, ignoring case.
 pub fn is_tracking(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
-    WHOLE.contains(&name.as_str())
-        || ENDS.iter().any(|end| name.ends_with(end))
-        || STARTS.iter().any(|start| name.starts_with(start))
+    NAMES.contains(&name.as_str())
+        || SUFFIXES.iter().any(|end| name.ends_with(end))
+        || PREFIXES.iter().any(|start| name.starts_with(start))
 }
 
 #[cfg(test)]
@@ -52,7 +49,7 @@ mod tests {
     use highwater_core::scenario::names;
 
     #[test]
-    fn no_setting_is_taken_for_one() {
+    fn no_setting_is_mistaken_for_a_tracker() {
         for setting in names::ALL {
             for name in [Some(setting.name), setting.alias].into_iter().flatten() {
                 assert!(!is_tracking(name), "{name}");

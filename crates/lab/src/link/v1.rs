@@ -31,26 +31,26 @@ const VIEWS: &[&str] = &["timelines", "messages"];
 /// The languages that a link can ask for.
 const LANGUAGES: &[&str] = &["en", "ko", "zh"];
 
-/// Reads a link, or its query: what could be read, and what could not.
+/// Parses a link or its query. Invalid parameters are reported and skipped.
 pub fn read(link: &str) -> Link {
     let mut read = Link::default();
     for parameter in query::parameters(link) {
-        let name = known(&parameter.name);
+        let name = canonical_name(&parameter.name);
         let found = match &name {
             None if is_tracking(&parameter.name) => continue,
-            None => Err((Expected::SettingName, guess(&parameter.name, &read))),
+            None => Err((Expected::SettingName, suggest_name(&parameter.name, &read))),
             Some(name) => {
-                let said = place_name(name);
-                let twice = read.places.iter().any(|(known, _)| known == said);
+                let key = place_name(name);
+                let twice = read.places.iter().any(|(known, _)| known == key);
                 if !twice {
-                    read.places.push((said.to_owned(), parameter.place));
+                    read.places.push((key.to_owned(), parameter.place));
                 }
                 match (twice, parameter.utf8) {
                     (true, _) => Err((Expected::Once, None)),
-                    (_, true) => take(&mut read.view, name, &parameter.value),
+                    (_, true) => apply(&mut read.view, name, &parameter.value),
                     (_, false) => {
-                        // A script that was cut within a letter: what can be read of it is used.
-                        let _ = take(&mut read.view, name, &parameter.value);
+                        // The link may have been truncated inside a character, so use the valid prefix.
+                        let _ = apply(&mut read.view, name, &parameter.value);
                         Err((Expected::Utf8, None))
                     }
                 }
@@ -67,7 +67,7 @@ pub fn read(link: &str) -> Link {
     }
     let is_versioned = read.places.iter().any(|(name, _)| name == "v");
     if matches!(read.view.content, Content::Script(_)) && !is_versioned {
-        // Only a script makes a link so long that it is cut, and then its last parameter is missing.
+        // Only links with a script are long enough to get truncated, which removes the final `v`.
         let place = link.chars().count() + 1;
         let expected = Expected::Number { min: 1, max: 1 };
         read.mistakes.push(LinkError::new("v", place, "", expected));
@@ -75,7 +75,7 @@ pub fn read(link: &str) -> Link {
     read
 }
 
-/// By what name the place of a parameter is kept: a view has one content, whatever it is.
+/// The key of a parameter in [`Link::places`]. `scenario`, `recording` and `script` exclude each other, so they share one.
 pub fn place_name(name: &str) -> &str {
     match CONTENT.contains(&name) {
         true => "scenario",
@@ -83,14 +83,13 @@ pub fn place_name(name: &str) -> &str {
     }
 }
 
-type Taken = Result<(), (Expected, Option<String>)>;
-
-fn take(view: &mut View, name: &str, given: &str) -> Taken {
+/// Applies one parameter. An error has the expected values and a suggestion.
+fn apply(view: &mut View, name: &str, given: &str) -> Result<(), (Expected, Option<String>)> {
     let value = given.trim();
     let wrong = |expected| Err((expected, None));
     match name {
         "v" => {
-            // What follows the number belongs to the sentence around the link.
+            // Ignore text that was appended to a pasted link.
             let number: String = value.chars().take_while(char::is_ascii_digit).collect();
             if number != "1" {
                 return wrong(Expected::Number { min: 1, max: 1 });
@@ -137,7 +136,7 @@ fn take(view: &mut View, name: &str, given: &str) -> Taken {
         }
         "b" if value == "a" => drop(view.against.get_or_insert_default()),
         "b" => return wrong(Expected::OneOf(&["a"])),
-        // They are kept free for lessons: a page that has them reads them.
+        // These are reserved. The lab turns the error into a link to the lesson.
         "lesson" | "step" => return wrong(Expected::OneOf(NAMES)),
         _ => {
             let (settings, name) = match name.strip_prefix("b.") {
@@ -154,7 +153,7 @@ fn take(view: &mut View, name: &str, given: &str) -> Taken {
 }
 
 /// The canonical name of a parameter, if it is known.
-fn known(name: &str) -> Option<String> {
+fn canonical_name(name: &str) -> Option<String> {
     let lower = name.to_ascii_lowercase();
     if NAMES.contains(&lower.as_str()) {
         return Some(lower);
@@ -166,14 +165,14 @@ fn known(name: &str) -> Option<String> {
 }
 
 /// Suggests a name for an unknown parameter. Only the first few errors get one, to bound the cost.
-fn guess(name: &str, read: &Link) -> Option<String> {
+fn suggest_name(name: &str, read: &Link) -> Option<String> {
     let all = names::ALL.iter().flat_map(|s| [Some(s.name), s.alias]);
     let all = all.flatten().chain(NAMES.iter().copied());
     let few = read.mistakes.len() < 3;
     few.then(|| nearest(name, all)).flatten().map(str::to_owned)
 }
 
-/// The tag itself, when it is of a language that a link can ask for.
+/// Returns the tag if its language is supported.
 pub fn language(tag: &str) -> Option<&str> {
     let base = tag.split(['-', '_']).next().unwrap_or_default();
     let known = LANGUAGES.iter().any(|tag| tag.eq_ignore_ascii_case(base));

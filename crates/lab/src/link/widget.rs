@@ -13,7 +13,7 @@ pub const TOGGLES: &[&str] = &["acks", "min.insync.replicas", "unclean", "elr"];
 pub const QUESTIONS: &[&str] = &["lost", "acknowledged", "visible", "leader"];
 /// The values of `theme`.
 pub const THEMES: &[&str] = &["auto", "light", "dark"];
-/// The attributes of a widget that no link has.
+/// The parameters that only widgets accept.
 pub const NAMES: &[&str] = &[
     "show", "controls", "start", "end", "question", "caption", "theme", "autoplay", "height",
     "load",
@@ -32,12 +32,12 @@ const QUESTION_HEIGHT: u32 = 160;
 /// The height that timelines add below a cluster view.
 const SECOND_DIAGRAM_HEIGHT: u32 = 300;
 
-/// What is asked before the outcome is shown.
+/// The outcome that a question asks the reader to predict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Asks {
     /// Which records are lost at the end.
     Lost,
-    /// Which records the producer was told are written.
+    /// Which records were acknowledged.
     Acknowledged,
     /// Which records a consumer could read.
     Visible,
@@ -46,7 +46,7 @@ pub enum Asks {
 }
 
 impl Asks {
-    /// All of them, in the order of their names.
+    /// All kinds, in the order of [`QUESTIONS`].
     pub const ALL: [Asks; 4] = [Asks::Lost, Asks::Acknowledged, Asks::Visible, Asks::Leader];
 }
 
@@ -80,11 +80,11 @@ pub struct Options {
     pub caption: String,
     /// One of `auto`, `light` and `dark`.
     pub theme: &'static str,
-    /// Whether it plays by itself.
+    /// Whether playback starts automatically.
     pub autoplay: bool,
     /// How the frame gets its height.
     pub height: Height,
-    /// The rest of the query: a link.
+    /// The remaining parameters, which form a lab link.
     pub link: String,
     /// Invalid attributes.
     pub mistakes: Vec<LinkError>,
@@ -95,7 +95,7 @@ impl Default for Options {
         Options {
             show: [true; 3],
             cluster: false,
-            controls: TOGGLES.iter().filter_map(|name| full(name)).collect(),
+            controls: TOGGLES.iter().filter_map(|name| full_name(name)).collect(),
             start: None,
             end: None,
             question: None,
@@ -123,7 +123,7 @@ impl Options {
 }
 
 /// The full name of a setting.
-fn full(name: &str) -> Option<&'static str> {
+fn full_name(name: &str) -> Option<&'static str> {
     names::find(name).map(|setting| setting.name)
 }
 
@@ -135,10 +135,11 @@ pub fn read(address: &str) -> Options {
     for parameter in query::parameters(address) {
         let (given, value) = (&parameter.name, &parameter.value);
         let Some(name) = NAMES.iter().find(|name| given.eq_ignore_ascii_case(name)) else {
-            // An attribute follows the link inside, which may have another name for the same setting: the attribute counts.
-            let setting = full(given);
-            let is_other = |name: &str| full(name) == setting && !name.eq_ignore_ascii_case(given);
-            link.retain(|(name, _)| setting.is_none() || !is_other(name));
+            // Attributes come after the inner link's parameters, and override them even under another alias.
+            let setting = full_name(given);
+            let is_alias =
+                |name: &str| full_name(name) == setting && !name.eq_ignore_ascii_case(given);
+            link.retain(|(name, _)| setting.is_none() || !is_alias(name));
             link.push((given.clone(), value.clone()));
             continue;
         };
@@ -147,12 +148,12 @@ pub fn read(address: &str) -> Options {
             continue;
         }
         seen.push(name);
-        // A caption is a sentence: its signs stay as they are.
+        // Free text skips the repairs for mangled links, which would alter its punctuation.
         match *name {
             "caption" => {
                 options.caption = truncate(&mut options, name, &query::plain(address, name))
             }
-            "question" => ask(&mut options, &query::plain(address, name)),
+            "question" => set_question(&mut options, &query::plain(address, name)),
             _ => set_attribute(&mut options, name, &value.trim().to_ascii_lowercase()),
         }
     }
@@ -166,7 +167,7 @@ pub fn read(address: &str) -> Options {
     options
 }
 
-/// Notes what could not be read, and what to write instead.
+/// Records an invalid attribute with a suggested value.
 fn reject(options: &mut Options, name: &str, found: &str, expected: Expected) {
     let near = match &expected {
         Expected::OneOf(words) => nearest(found, words.iter().copied()),
@@ -174,12 +175,12 @@ fn reject(options: &mut Options, name: &str, found: &str, expected: Expected) {
         _ => None,
     };
     let instead = near.map(str::to_owned);
-    // Where it stands in the query says nothing to who wrote an attribute.
+    // The position is omitted: the author wrote an attribute and never saw the query.
     let mistake = LinkError::new(name, 0, found, expected);
     options.mistakes.push(LinkError { instead, ..mistake });
 }
 
-fn ask(options: &mut Options, value: &str) {
+fn set_question(options: &mut Options, value: &str) {
     let (kind, words) = value.split_once(':').unwrap_or((value, ""));
     let kind = kind.trim();
     let known = QUESTIONS
@@ -214,7 +215,7 @@ fn set_attribute(options: &mut Options, name: &str, word: &str) {
         "controls" => {
             let all = std::mem::take(&mut options.controls);
             for word in words(word).filter(|word| *word != "none") {
-                match full(word).filter(|name| all.contains(name)) {
+                match full_name(word).filter(|name| all.contains(name)) {
                     Some(name) => options.controls.push(name),
                     None => reject(options, name, word, Expected::OneOf(TOGGLES)),
                 }
@@ -253,7 +254,7 @@ fn set_attribute(options: &mut Options, name: &str, word: &str) {
     }
 }
 
-/// The words of a list.
+/// Splits a list at commas and spaces.
 fn words(list: &str) -> impl Iterator<Item = &str> {
     list.split([',', ' ']).filter(|word| !word.is_empty())
 }

@@ -21,7 +21,7 @@ pub use crate::link::{LONGEST, LinkError};
 pub struct Opened {
     /// The link as it was given.
     pub original: String,
-    /// What could not be read.
+    /// The invalid parameters.
     pub mistakes: Vec<LinkError>,
     /// The recording that has to be fetched.
     wanted: Option<String>,
@@ -74,7 +74,7 @@ impl Session {
         if self.selected != selected {
             view.record = Some(self.selected);
         }
-        // One that was opened before an edit may be no pause any more.
+        // An edit may have removed an idle period that was expanded.
         let open = self
             .clock
             .folds()
@@ -95,7 +95,7 @@ impl Session {
     /// The shortest link content that reproduces the script exactly.
     fn content(&self) -> View {
         let library = match &self.origin {
-            // One that a reader gave has no name that others know.
+            // A recording from the user's own file has no id to link to.
             Origin::Recording(recorded)
                 if self.recording().is_some() && !recorded.id.is_empty() =>
             {
@@ -110,7 +110,7 @@ impl Session {
         let mut read = Link::default();
         if let Some(entry) = library {
             read.view.content = Content::Library(entry.id.to_owned());
-            read.view.settings = differing(entry.text, &self.scenario.settings);
+            read.view.settings = overrides(entry.text, &self.scenario.settings);
             if resolve(&mut read) == *self.text {
                 return read.view;
             }
@@ -123,7 +123,7 @@ impl Session {
         read.view
     }
 
-    /// Opens what a link says, as far as it can be read.
+    /// Applies the valid parts of a link and records its errors.
     pub(super) fn open_link(&mut self, link: &str) {
         let mut read = link::read(link);
         let mut opened = Opened {
@@ -210,7 +210,7 @@ impl Session {
         self.run(Arc::new(without_invalid_lines(self.text.to_string())));
     }
 
-    /// The B of a link; without one there is none.
+    /// Applies the link's run B, or clears it.
     fn open_compared(&mut self, read: &mut Link) {
         let Some(settings) = read.view.against.take() else {
             if self.compared().is_some() {
@@ -231,7 +231,7 @@ impl Session {
         self.compare_with(good, None);
     }
 
-    /// The playhead, the selection and the view of a link.
+    /// Applies the link's view, comparison, playhead and selection.
     fn apply_link_view(&mut self, read: &mut Link) {
         self.messages = read.view.messages;
         self.open_compared(read);
@@ -265,8 +265,8 @@ impl Session {
     fn open_pauses(&mut self, read: &mut Link) {
         let mut open = Set::new();
         for at in core::mem::take(&mut read.view.open) {
-            let of = |pause: &&Segment| pause.from.0 <= at && at < pause.to.0;
-            if let Some(pause) = self.clock.folds().find(of) {
+            let contains = |pause: &&Segment| pause.from.0 <= at && at < pause.to.0;
+            if let Some(pause) = self.clock.folds().find(contains) {
                 open.insert(pause.from);
                 continue;
             }
@@ -281,7 +281,7 @@ impl Session {
     }
 }
 
-/// The entry of the library that a content names.
+/// The built-in scenario that a link names, if any.
 fn entry_of(content: &Content) -> Option<&'static library::Entry> {
     match content {
         Content::Library(id) => library::find(id),
@@ -322,9 +322,9 @@ fn resolve(read: &mut Link) -> String {
     let parsed = parse(&text).ok();
     let canonical = parsed.is_some() && !is_script;
     let mut scenario = parsed.unwrap_or_default();
-    for (name, meant, _) in frozen::moved(&Settings::default()) {
+    for (name, meant, _) in frozen::changed_in(&Settings::default()) {
         if !sets(&text, name) {
-            // The name is one of the table.
+            // A test checks that every frozen default can be set.
             let _ = names::set(&mut scenario.settings, name, meant);
             text = lines::with_setting(&text, name, meant);
         }
@@ -351,7 +351,7 @@ fn sets(text: &str, name: &str) -> bool {
 
 /// The current defaults that differ from the frozen ones and that `text` does not set.
 fn changed_defaults(text: &str) -> Vec<Setting> {
-    frozen::moved(&Settings::default())
+    frozen::changed_in(&Settings::default())
         .filter(|(name, ..)| !sets(text, name))
         .map(|(name, _, now)| setting(name, &now))
         .collect()
@@ -364,19 +364,19 @@ fn setting(name: &str, value: &str) -> Setting {
     }
 }
 
-/// What has to be set so that the settings of a text become `wanted`.
-fn differing(text: &str, wanted: &Settings) -> Vec<Setting> {
+/// The overrides that turn a script's settings into `wanted`.
+fn overrides(text: &str, wanted: &Settings) -> Vec<Setting> {
     let mut settings = changed_defaults(text);
     let mut from = parse(text).unwrap_or_default().settings;
     for known in names::ALL {
         let value = known.get(wanted);
-        // The replicas say it, unless they are those that the factor stands for.
-        let usual = wanted
+        // `replication.factor=N` implies replicas 1 to N. Any other list is written as `replicas`.
+        let consecutive = wanted
             .replicas
             .iter()
             .zip(1..)
             .all(|(broker, n)| broker.0 == n);
-        if known.get(&from) == value || (known.name == "replication.factor" && !usual) {
+        if known.get(&from) == value || (known.name == "replication.factor" && !consecutive) {
             continue;
         }
         if names::set(&mut from, known.name, &value).is_ok() {
@@ -387,7 +387,7 @@ fn differing(text: &str, wanted: &Settings) -> Vec<Setting> {
     settings
 }
 
-/// A text without its `set` lines, and what they say.
+/// Splits a script into its other lines and the settings of its `set` lines.
 fn without_settings(text: &str) -> (Content, Vec<Setting>) {
     let mut rest = String::with_capacity(text.len());
     let mut settings = changed_defaults(text);
@@ -401,9 +401,9 @@ fn without_settings(text: &str) -> (Content, Vec<Setting>) {
     (Content::Script(rest), settings)
 }
 
-/// The scenario of a text without the lines that have mistakes.
+/// Parses a script, skipping its invalid lines.
 fn without_invalid_lines(mut text: String) -> Scenario {
-    // Mistakes lead to others in later lines: each round takes away what the round before left wrong.
+    // Removing a line can invalidate later ones, so repeat.
     for _ in 0..ROUNDS {
         let errors = match parse(&text) {
             Ok(scenario) => return scenario,

@@ -56,7 +56,7 @@ impl Session {
 
     /// Applies the options that depend on the run. Call it after loading a requested recording.
     pub fn finish_widget(&mut self, options: &mut Options) {
-        self.take_window(options);
+        self.apply_time_range(options);
         if let Some((asks, custom)) = options.question.clone() {
             let given = link::read(&options.link).view.playhead;
             if given.is_none() {
@@ -76,7 +76,7 @@ impl Session {
         }
     }
 
-    fn take_window(&mut self, options: &mut Options) {
+    fn apply_time_range(&mut self, options: &mut Options) {
         let end = self.result.end().at;
         let mut refuse = |name: &str, at: Millis, min| {
             let expected = Expected::Time { min, max: end };
@@ -153,7 +153,7 @@ impl Session {
         self.seek(self.playhead);
     }
 
-    /// The first instant that the clock shows.
+    /// The start of the visible time range.
     pub fn begin(&self) -> Instant {
         Instant {
             at: self.window.from,
@@ -168,25 +168,26 @@ impl Session {
         (!whole).then_some((from, to))
     }
 
-    /// Where an instant stands on a scrubber of that length.
+    /// Converts a time to a slider position between 0 and `length`.
     pub fn scrub(&self, at: Millis, length: Tenths) -> Tenths {
-        let (from, to) = self.scrubbed(length);
+        let (from, to) = self.slider_range(length);
         let place = self.clock.scrub(at, length).saturating_sub(from);
-        let long = i64::from(to.saturating_sub(from)).max(1);
-        let scaled = i64::from(place) * i64::from(length) / long;
+        let span = i64::from(to.saturating_sub(from)).max(1);
+        let scaled = i64::from(place) * i64::from(length) / span;
         Tenths::try_from(scaled).unwrap_or_default()
     }
 
-    /// The instant at a place of a scrubber of that length.
+    /// The inverse of [`Session::scrub`].
     pub fn unscrub(&self, place: Tenths, length: Tenths) -> Instant {
-        let (from, to) = self.scrubbed(length);
-        let long = i64::from(to.saturating_sub(from));
-        let scaled = i64::from(place) * long / i64::from(length.max(1));
+        let (from, to) = self.slider_range(length);
+        let span = i64::from(to.saturating_sub(from));
+        let scaled = i64::from(place) * span / i64::from(length.max(1));
         let scaled = Tenths::try_from(scaled).unwrap_or_default();
         self.clock.unscrub(from.saturating_add(scaled), length)
     }
 
-    fn scrubbed(&self, length: Tenths) -> (Tenths, Tenths) {
+    /// The ends of the visible time range on a slider that covers the whole run.
+    fn slider_range(&self, length: Tenths) -> (Tenths, Tenths) {
         let place = |at| self.clock.scrub(at, length);
         match self.shown() {
             Some((from, to)) => (place(from), place(to)),

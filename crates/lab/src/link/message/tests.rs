@@ -1,11 +1,11 @@
-//! Messages in order, and the many that are not.
+//! Parsing and rate limiting of host messages.
 
 use proptest::prelude::*;
 
 use super::*;
 
 #[test]
-fn what_is_asked_for_in_order_is_read() {
+fn requests_are_parsed_in_order() {
     assert_eq!(
         read("highwater:1?theme=dark&lang=ko&at=530.2&play=on&elr=off"),
         Some(vec![
@@ -23,7 +23,7 @@ fn what_is_asked_for_in_order_is_read() {
 }
 
 #[test]
-fn one_wrong_part_makes_it_no_message() {
+fn one_invalid_part_rejects_the_message() {
     let long = format!("{PREFIX}caption={}", "x".repeat(MAX_LENGTH));
     let many = format!("{PREFIX}{}", "at=1&".repeat(MAX_PARTS + 1));
     for text in [
@@ -59,7 +59,7 @@ fn one_wrong_part_makes_it_no_message() {
 }
 
 #[test]
-fn a_flood_is_held_back_and_the_gate_opens_again() {
+fn the_rate_limit_resets_after_its_window() {
     let mut limiter = RateLimiter::default();
     let through = (0..10_000).filter(|_| limiter.allows(9_000.0)).count();
     assert_eq!(through, RateLimiter::LIMIT as usize);
@@ -70,7 +70,7 @@ fn a_flood_is_held_back_and_the_gate_opens_again() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(4_000))]
     #[test]
-    fn nothing_that_is_read_is_out_of_range(
+    fn parsed_requests_are_in_range(
         rest in "((theme|lang|at|play|acks|elr|__proto__|min.isr|\\PC{0,3})(=|%3D|)(dark|ko|on|end|[0-9.]{0,22}|%[0-9a-f]{2}|\\PC{0,3})&?){0,6}",
     ) {
         for request in read(&format!("{PREFIX}{rest}")).into_iter().flatten() {
@@ -83,7 +83,7 @@ proptest! {
     }
 
     #[test]
-    fn any_text_is_borne(text in "\\PC*") {
+    fn unrelated_text_is_ignored(text in "\\PC*") {
         prop_assert_eq!(read(&text), None);
     }
 }

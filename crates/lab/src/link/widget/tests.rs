@@ -1,16 +1,18 @@
-//! What authors write, right and wrong.
+//! Parsing of valid and invalid widget attributes.
 
 use proptest::prelude::*;
 
 use super::*;
 
 fn mistakes(query: &str) -> Vec<(String, String, Option<String>)> {
-    let told = read(query).mistakes.into_iter();
-    told.map(|one| (one.part, one.found, one.instead)).collect()
+    let error = read(query).mistakes.into_iter();
+    error
+        .map(|one| (one.part, one.found, one.instead))
+        .collect()
 }
 
 #[test]
-fn what_an_author_sets_is_read_and_the_rest_is_a_link() {
+fn attributes_are_separated_from_the_link() {
     let options = read(
         "?scenario=state-e&show=acks,visibility&controls=elr+acks&start=10ms&end=1.5s&question=leader&theme=dark&acks=1&autoplay=on&height=auto&lang=ko&v=1",
     );
@@ -22,14 +24,14 @@ fn what_an_author_sets_is_read_and_the_rest_is_a_link() {
     assert_eq!(options.question, Some((Asks::Leader, String::new())));
     assert_eq!(options.theme, "dark");
     assert!(options.autoplay && options.height == Height::Auto);
-    // The page has read this one before the module is there.
+    // The boot script handles `load`, so it is only validated and dropped here.
     assert_eq!(read("?load=near&acks=1").mistakes, vec![]);
     assert_eq!(read("?load=near&acks=1").link, "?acks=1&");
     assert_eq!(options.link, "?scenario=state-e&acks=1&lang=ko&v=1&");
 }
 
 #[test]
-fn without_anything_everything_is_shown() {
+fn all_timelines_and_toggles_are_shown_by_default() {
     let options = read("");
     assert_eq!(options.show, [true; 3]);
     assert_eq!(options.controls.len(), 4);
@@ -39,12 +41,12 @@ fn without_anything_everything_is_shown() {
     );
     assert_eq!(read("?controls=none").controls, Vec::<&str>::new());
     assert_eq!(read("?controls=").controls, Vec::<&str>::new());
-    // An empty list of timelines would be no picture.
+    // An empty list falls back to the default.
     assert_eq!(read("?show=").show, [true; 3]);
 }
 
 #[test]
-fn words_of_a_person_stay_as_they_are() {
+fn free_text_is_preserved_up_to_the_limit() {
     let query = "?caption=50%25+lost+%2B+%22m3%22%3F+%E5%95%8A.&question=lost%3A+Which%3F%21&v=1";
     let options = read(query);
     assert_eq!(options.caption, "50% lost + \"m3\"? 啊.");
@@ -52,9 +54,9 @@ fn words_of_a_person_stay_as_they_are() {
     let long = format!("?caption={}", "x".repeat(LONGEST + 50));
     let options = read(&long);
     assert_eq!(options.caption.len(), LONGEST);
-    let told = options.mistakes.first().expect("it is told");
+    let error = options.mistakes.first().expect("an error");
     assert_eq!(
-        (told.part.as_str(), told.expected.to_string()),
+        (error.part.as_str(), error.expected.to_string()),
         ("caption", "at most 600 characters".to_owned())
     );
     assert!(
@@ -65,8 +67,8 @@ fn words_of_a_person_stay_as_they_are() {
 }
 
 #[test]
-fn what_is_wrong_is_named_with_what_to_write_instead() {
-    let told = |part: &str, found: &str, instead: Option<&str>| {
+fn invalid_attributes_get_a_suggestion() {
+    let error = |part: &str, found: &str, instead: Option<&str>| {
         (
             part.to_owned(),
             found.to_owned(),
@@ -75,31 +77,31 @@ fn what_is_wrong_is_named_with_what_to_write_instead() {
     };
     assert_eq!(
         mistakes("?show=ack,lag"),
-        [told("show", "ack", Some("acks"))]
+        [error("show", "ack", Some("acks"))]
     );
     assert_eq!(read("?show=ack,lag").show, [false, true, false]);
     assert_eq!(
         mistakes("?controls=retries"),
-        [told("controls", "retries", None)]
+        [error("controls", "retries", None)]
     );
-    assert_eq!(mistakes("?start=soon"), [told("start", "soon", None)]);
+    assert_eq!(mistakes("?start=soon"), [error("start", "soon", None)]);
     assert_eq!(
         mistakes("?question=losst"),
-        [told("question", "losst", Some("lost"))]
+        [error("question", "losst", Some("lost"))]
     );
     assert_eq!(
         mistakes("?theme=drak"),
-        [told("theme", "drak", Some("dark"))]
+        [error("theme", "drak", Some("dark"))]
     );
-    assert_eq!(mistakes("?autoplay=yes"), [told("autoplay", "yes", None)]);
-    assert_eq!(mistakes("?height=9"), [told("height", "9", Some("auto"))]);
+    assert_eq!(mistakes("?autoplay=yes"), [error("autoplay", "yes", None)]);
+    assert_eq!(mistakes("?height=9"), [error("height", "9", Some("auto"))]);
     assert_eq!(
         mistakes("?load=touc"),
-        [told("load", "touc", Some("touch"))]
+        [error("load", "touc", Some("touch"))]
     );
     assert_eq!(
         mistakes("?theme=dark&theme=light"),
-        [told("theme", "light", None)]
+        [error("theme", "light", None)]
     );
     assert_eq!(read("?theme=dark&theme=light").theme, "dark");
 }
@@ -122,7 +124,7 @@ fn the_cluster_is_shown_only_on_request() {
 
 proptest! {
     #[test]
-    fn anything_is_read(query in "(\\?|&|=|%|,|[a-z]{1,4}|show|end|caption|question|lost:|[0-9]{1,20}|\\PC){0,24}") {
+    fn any_query_gives_usable_options(query in "(\\?|&|=|%|,|[a-z]{1,4}|show|end|caption|question|lost:|[0-9]{1,20}|\\PC){0,24}") {
         let options = read(&query);
         prop_assert!(options.cluster || options.show.contains(&true));
         prop_assert!(options.caption.chars().count() <= LONGEST);
@@ -145,7 +147,7 @@ proptest! {
 }
 
 #[test]
-fn an_attribute_counts_before_the_link_inside_whatever_the_setting_is_called_there() {
+fn an_attribute_overrides_an_alias_in_the_link() {
     for (query, left) in [
         (
             "?scenario=state-e&unclean.leader.election.enable=true&unclean=false&v=1",
@@ -155,7 +157,7 @@ fn an_attribute_counts_before_the_link_inside_whatever_the_setting_is_called_the
             "?elr=on&eligible.leader.replicas=off",
             "?eligible.leader.replicas=off&",
         ),
-        // Twice the same is a mistake of whoever wrote it, and is said.
+        // A repeated name is kept, so that the link parser reports it.
         ("?acks=1&acks=0", "?acks=1&acks=0&"),
     ] {
         assert_eq!(read(query).link, left);

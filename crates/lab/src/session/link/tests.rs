@@ -1,4 +1,4 @@
-//! A link and a session are two forms of one view; and the published links keep their meaning.
+//! Sessions round-trip through links, and published links keep their meaning.
 #![allow(clippy::unwrap_used)]
 
 use super::*;
@@ -15,13 +15,13 @@ fn set(name: &str, value: &str) -> Command {
     }
 }
 
-/// What a link holds of a session.
+/// The parts of a session that a link must preserve.
 fn view(session: &Session) -> (String, Instant, Option<u64>) {
     let playhead = session.playhead();
     (session.text().to_string(), playhead, session.selected())
 }
 
-fn comes_back(session: &Session) -> String {
+fn round_trip(session: &Session) -> String {
     let link = session.link(None);
     let again = Session::from_link(&link);
     assert_eq!(again.opened().unwrap().mistakes, [], "{link}");
@@ -34,7 +34,7 @@ fn comes_back(session: &Session) -> String {
 fn every_scenario_of_the_library_has_a_short_link() {
     for entry in library::entries() {
         let session = Session::new(entry.id);
-        assert_eq!(comes_back(&session), format!("?scenario={}&v=1", entry.id));
+        assert_eq!(round_trip(&session), format!("?scenario={}&v=1", entry.id));
         assert_eq!(
             *Session::from_link(&session.link(None)).origin(),
             Origin::Library(entry.id)
@@ -62,7 +62,7 @@ fn every_setting_of_every_scenario_comes_back_in_a_short_link() {
         ] {
             let mut session = Session::new(entry.id);
             session.apply(set(name, value));
-            let link = comes_back(&session);
+            let link = round_trip(&session);
             assert!(
                 link.starts_with(&format!("?scenario={}", entry.id)),
                 "{link}"
@@ -73,19 +73,19 @@ fn every_setting_of_every_scenario_comes_back_in_a_short_link() {
 }
 
 #[test]
-fn where_the_reader_looks_comes_back() {
+fn the_playhead_and_selection_round_trip() {
     let mut session = Session::default();
     let begin = session.link(None);
     session.apply(Command::Select(Some(1)));
     session.apply(Command::SeekEvent(EventId(20)));
-    let link = comes_back(&session);
+    let link = round_trip(&session);
     assert!(link.contains("record=1") && link.contains("at="), "{link}");
     session.apply(Command::Select(None));
     session.apply(Command::Last);
-    let link = comes_back(&session);
+    let link = round_trip(&session);
     assert!(link.contains("&at=end&record=none"), "{link}");
     session.apply(Command::First);
-    assert!(comes_back(&session).contains("&at=0&"));
+    assert!(round_trip(&session).contains("&at=0&"));
     session.apply(Command::OpenLink(begin.clone()));
     assert_eq!(session.link(None), begin);
     assert!(!session.can_undo(), "looking elsewhere is no edit");
@@ -96,19 +96,19 @@ fn where_the_reader_looks_comes_back() {
 }
 
 #[test]
-fn open_pauses_come_back_and_a_place_without_one_is_told() {
+fn expanded_pauses_round_trip_and_other_times_are_reported() {
     let mut session = Session::new("state-e");
     let pauses: Vec<Millis> = session.clock().folds().map(|s| s.from).collect();
     assert!(pauses.len() > 3);
     session.apply(Command::ToggleFold(pauses[1]));
     session.apply(Command::ToggleFold(pauses[3]));
-    let link = comes_back(&session);
+    let link = round_trip(&session);
     let open = format!("&open={},{}&", pauses[1].0, pauses[3].0);
     assert!(link.contains(&open), "{link}");
     let again = Session::from_link(&link);
     assert_eq!(again.unfolded(), session.unfolded());
     assert_eq!(again.clock().bottom(), session.clock().bottom());
-    // An instant in a pause stands for it.
+    // Any time within a pause identifies it.
     let near = link.replace(&open, &format!("&open={}ms&", pauses[1].0 + 3));
     let near = Session::from_link(&near);
     assert_eq!(near.opened().unwrap().mistakes, []);
@@ -116,7 +116,7 @@ fn open_pauses_come_back_and_a_place_without_one_is_told() {
         near.unfolded().iter().copied().collect::<Vec<_>>(),
         [pauses[1]]
     );
-    // Back in the history they are closed again.
+    // A link without `open` folds them again.
     session.apply(Command::OpenLink("?scenario=state-e&v=1".into()));
     assert!(session.unfolded().is_empty());
     for (value, found) in [("0", "0"), ("soon", "soon"), ("9999999", "9999999")] {
@@ -129,26 +129,26 @@ fn open_pauses_come_back_and_a_place_without_one_is_told() {
         );
         assert_eq!(mistakes[0].place, 19);
     }
-    // A pause that an edit has taken away is in no link.
+    // A pause that an edit removed is left out of the link.
     session.apply(Command::ToggleFold(pauses[1]));
     session.apply(Command::EditText("at 0ms produce\n".into()));
     assert!(!session.link(None).contains("open="));
 }
 
 #[test]
-fn the_messages_view_is_part_of_a_link_and_left_out_where_the_timelines_stand() {
+fn the_messages_view_round_trips() {
     let mut session = Session::default();
     let timelines = session.link(None);
     session.messages = true;
-    let link = comes_back(&session);
+    let link = round_trip(&session);
     assert_eq!(link, timelines.replace("v=1", "view=messages&v=1"));
     assert!(Session::from_link(&link).messages);
     // Back to a link of the timelines.
     session.apply(Command::OpenLink(timelines));
     assert!(!session.messages);
     let wrong = Session::from_link("?view=mesages&v=1");
-    let told = &wrong.opened().unwrap().mistakes;
-    assert_eq!((told.len(), told[0].part.as_str()), (1, "view"));
+    let errors = &wrong.opened().unwrap().mistakes;
+    assert_eq!((errors.len(), errors[0].part.as_str()), (1, "view"));
 }
 
 #[test]
@@ -172,11 +172,11 @@ fn a_script_comes_back_with_its_comments_and_its_mistakes() {
 }
 
 #[test]
-fn settings_of_a_script_stand_in_the_link_by_their_names() {
+fn set_lines_become_parameters() {
     let mut session = Session::default();
     let text = "title T\nset acks=1\nset min.insync.replicas=1\nat 0ms produce\n";
     session.apply(Command::EditText(text.into()));
-    let link = comes_back(&session);
+    let link = round_trip(&session);
     assert!(
         link.starts_with("?script=title_T~0_produce&acks=1&min.insync.replicas=1"),
         "{link}"
@@ -186,7 +186,7 @@ fn settings_of_a_script_stand_in_the_link_by_their_names() {
 }
 
 #[test]
-fn what_can_be_run_of_a_wrong_script_is_run() {
+fn the_valid_lines_of_an_invalid_script_run() {
     let link = "?script=title_T~0_produce~5_kil_1~600_kill_1&v=1";
     let session = Session::from_link(link);
     assert_eq!(session.errors().len(), 1);
@@ -198,19 +198,19 @@ fn what_can_be_run_of_a_wrong_script_is_run() {
 }
 
 #[test]
-fn what_does_not_fit_is_said_with_its_place_and_the_nearest_good_thing() {
+fn invalid_values_are_reported_with_a_position_and_a_suggestion() {
     let link =
         "?scenario=state-f&acks=2&min.insync.replicas=0&consumer.reads.from=9&at=99h&record=99&v=1";
     let session = Session::from_link(link);
     let opened = session.opened().unwrap();
     assert_eq!(opened.original, link);
-    let said: Vec<(&str, usize, &str)> = opened
+    let parsed: Vec<(&str, usize, &str)> = opened
         .mistakes
         .iter()
         .map(|m| (&*m.part, m.place, &*m.found))
         .collect();
     assert_eq!(
-        said,
+        parsed,
         [
             ("at", 70, "99h"),
             ("scenario", 2, "state-f"),
@@ -228,7 +228,7 @@ fn what_does_not_fit_is_said_with_its_place_and_the_nearest_good_thing() {
             max: names::INT_MAX
         }
     );
-    // What could be read is there: nothing here, so it is the first scenario, untouched.
+    // No parameter was valid, so the default scenario opens.
     assert_eq!(view(&session), view(&Session::default()));
 
     let late = Session::from_link("?scenario=state-a&acks=0&at=20m&v=1");
@@ -264,7 +264,7 @@ fn a_link_to_a_recording_waits_for_its_file() {
 }
 
 #[test]
-fn a_link_sets_what_it_says_beside_a_recording() {
+fn settings_apply_on_top_of_a_recording() {
     let file = r#"{"kafka":"4.4.0","times":2,"text":"title A\nat 1ms produce\n","observed":[]}"#;
     let mut session = Session::from_link("?recording=some.elr&acks=1&min.insync.replicas=many&v=1");
     session.apply(Command::LoadTrace {
@@ -299,11 +299,10 @@ fn back_is_an_edit_that_can_be_undone() {
     assert_eq!(session.link(None), before);
 }
 
-/// The published links and what they stand for. It only grows: an entry is never changed. A correction of a rule that
-/// changes a verdict is written into `changes.txt` and the entry gets the new facts with it.
+/// Published links with their expected results. The file's header says how to update it.
 const CORPUS: &str = include_str!("../../link/corpus.txt");
 
-/// What a link stands for: settings that are not the usual ones, start, steps, playhead, selection, and the facts.
+/// Opens a link and describes the result in the format of the corpus.
 fn facts(link: &str) -> String {
     let session = Session::from_link(link);
     let mut out = String::new();
@@ -336,13 +335,13 @@ fn facts(link: &str) -> String {
         .for_each(|line| writeln!(out, "  {line}").unwrap());
     let step = |step: &Step| writeln!(out, "  {}", print_step(step)).unwrap();
     scenario.steps.iter().for_each(step);
-    // Where the answer is may move by an event; what the link says may not.
-    let said = link::read(link).view;
-    if said.playhead.is_some() {
+    // The default playhead and selection may change, so only explicit ones are recorded.
+    let parsed = link::read(link).view;
+    if parsed.playhead.is_some() {
         let playhead = session.playhead();
         writeln!(out, "  = playhead {}.{}", playhead.at.0, playhead.position).unwrap();
     }
-    if said.record.is_some() {
+    if parsed.record.is_some() {
         writeln!(out, "  = selected {:?}", session.selected()).unwrap();
     }
     for record in &session.result().verdict.records {
@@ -375,7 +374,7 @@ fn facts(link: &str) -> String {
 }
 
 #[test]
-fn published_links_stand_for_what_they_stood_for() {
+fn published_links_keep_their_meaning() {
     let mut entries: Vec<(&str, String)> = Vec::new();
     for line in CORPUS
         .lines()
@@ -398,7 +397,7 @@ fn published_links_stand_for_what_they_stood_for() {
         .map(|l| format!("{l}\n"))
         .collect();
     for (link, expected) in &entries {
-        // Only what has no facts yet gets them: what was published is not rewritten.
+        // An update fills in new entries only.
         let now = facts(link);
         let kept = if expected.is_empty() && update {
             &now
@@ -416,12 +415,12 @@ fn published_links_stand_for_what_they_stood_for() {
 }
 
 #[test]
-fn a_recording_that_does_not_exist_is_said_with_its_place_and_the_nearest() {
+fn an_unknown_recording_is_reported_with_a_suggestion() {
     let mut session = Session::from_link("?recording=acks-1-lost.elrr&lang=en&v=1");
     assert_eq!(session.wanted_recording(), Some("acks-1-lost.elrr"));
     session.refuse_recording(&["acks-1-lost.elr", "unclean"]);
     assert_eq!(session.wanted_recording(), None);
-    let opened = session.opened().expect("what came of the link");
+    let opened = session.opened().expect("an opened link");
     let [mistake] = &opened.mistakes[..] else {
         panic!("{opened:?}");
     };

@@ -1,4 +1,4 @@
-//! A widget's session: its clock, its question and host messages.
+//! A widget's session: its time range, its question and host messages.
 
 use super::*;
 use crate::link::fuzz::Mutator;
@@ -6,11 +6,11 @@ use crate::link::message::{MAX_LENGTH, read as message};
 
 fn open(query: &str) -> (Session, Vec<(String, String)>) {
     let (session, options) = Session::of_widget(query);
-    let told = options
+    let errors = options
         .mistakes
         .into_iter()
         .map(|one| (one.part, one.found));
-    (session, told.collect())
+    (session, errors.collect())
 }
 
 fn at(at: u64) -> Instant {
@@ -21,9 +21,9 @@ fn at(at: u64) -> Instant {
 }
 
 #[test]
-fn the_clock_goes_from_start_to_end() {
-    let (mut session, told) = open("?scenario=acknowledged-by-one&start=520ms&end=560ms");
-    assert_eq!(told, []);
+fn the_playhead_stays_within_the_range() {
+    let (mut session, errors) = open("?scenario=acknowledged-by-one&start=520ms&end=560ms");
+    assert_eq!(errors, []);
     assert_eq!(session.shown(), Some((Millis(520), Millis(560))));
     session.apply(Command::First);
     assert_eq!(session.playhead(), at(520));
@@ -33,16 +33,16 @@ fn the_clock_goes_from_start_to_end() {
     assert_eq!(session.playhead().at, Millis(560));
     session.apply(Command::NextEvent);
     assert_eq!(session.playhead().at, Millis(560));
-    // The whole scrubber is this stretch.
+    // The slider covers only this range.
     assert_eq!(session.scrub(Millis(520), 10_000), 0);
     assert_eq!(session.scrub(Millis(560), 10_000), 10_000);
     assert_eq!(session.unscrub(0, 10_000).at, Millis(520));
-    // In a folded pause a place of the scrubber stands for many ms.
+    // In a folded pause, one slider position covers many milliseconds.
     assert!((550..=560).contains(&session.unscrub(10_000, 10_000).at.0));
 }
 
 #[test]
-fn playing_stops_where_the_clock_ends() {
+fn playback_stops_at_the_end_of_the_range() {
     for speed in [1.0, 4.0] {
         let (mut session, _) = open("?scenario=acknowledged-by-one&start=500ms&end=540ms");
         session.apply(Command::SetSpeed(speed));
@@ -58,18 +58,18 @@ fn playing_stops_where_the_clock_ends() {
 }
 
 #[test]
-fn a_stretch_that_the_run_does_not_have_is_told() {
-    let (session, told) = open("?scenario=state-e&start=20h&end=21h");
+fn a_range_outside_the_run_is_reported() {
+    let (session, errors) = open("?scenario=state-e&start=20h&end=21h");
     assert_eq!(
-        told,
+        errors,
         [
             ("start".to_owned(), "72000s".to_owned()),
             ("end".to_owned(), "75600s".to_owned())
         ]
     );
     assert_eq!(session.shown(), None);
-    let (_, told) = open("?scenario=state-e&start=600&end=500");
-    assert_eq!(told, [("end".to_owned(), "500ms".to_owned())]);
+    let (_, errors) = open("?scenario=state-e&start=600&end=500");
+    assert_eq!(errors, [("end".to_owned(), "500ms".to_owned())]);
 }
 
 #[test]
@@ -82,8 +82,8 @@ fn a_panel_that_is_not_shown_is_not_the_open_one() {
 
 #[test]
 fn a_question_hides_what_comes_after_it_until_it_is_answered() {
-    let (mut session, told) = open("?scenario=acknowledged-by-one&question=lost");
-    assert_eq!(told, []);
+    let (mut session, errors) = open("?scenario=acknowledged-by-one&question=lost");
+    assert_eq!(errors, []);
     let until = session.until().expect("a question");
     let lost = session
         .result()
@@ -137,7 +137,7 @@ fn host_requests_change_the_session() {
     assert_eq!(session.result().verdict.acknowledged_lost().count(), 1);
 }
 
-/// `HIGHWATER_FUZZ=10000000 cargo test --release -p highwater-lab widget::tests::fuzz -- --nocapture` sends so many.
+/// For a longer run: `HIGHWATER_FUZZ=10000000 cargo test --release -p highwater-lab fuzzed_messages`.
 #[test]
 fn fuzzed_messages_are_obeyed_or_ignored() {
     let count = Mutator::count(20_000);
@@ -163,7 +163,7 @@ fn fuzzed_messages_are_obeyed_or_ignored() {
         assert!(text.len() <= MAX_LENGTH && !asked.is_empty(), "{text:?}");
         for asked in asked {
             let is_setting = matches!(asked, Request::Set(..));
-            // A run for each setting would be a test of the model: it has its own.
+            // Each setting reruns the simulation, so limit their number.
             if is_setting && set >= 2_000 {
                 continue;
             }
@@ -180,7 +180,7 @@ fn fuzzed_messages_are_obeyed_or_ignored() {
 }
 
 #[test]
-fn a_message_with_one_wrong_setting_is_not_granted() {
+fn one_invalid_setting_rejects_the_message() {
     let session = Session::default();
     let accepts = |text: &str| session.accepts(&message(text).expect(text));
     assert!(accepts("highwater:1?acks=0&at=0"));
