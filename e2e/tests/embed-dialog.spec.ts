@@ -14,10 +14,12 @@ async function openDialog(page: Page): Promise<Locator> {
 
 test("the copied snippet shows on another origin what the preview showed", async ({ page, site, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.setViewportSize({ width: 1280, height: 900 });
   const dialog = await openDialog(page);
   const caption = `"State E" & <more>`;
   await expect(dialog.getByRole("textbox", { name: "Snippet" })).toBeInViewport();
   await expect(dialog.getByRole("status")).toContainText("px tall");
+  await expect(dialog.locator("iframe")).toBeInViewport({ ratio: 1 });
   await expectAccessible(page);
   await dialog.getByRole("checkbox", { name: "Cluster" }).check();
   await dialog.getByLabel("Caption").fill(caption);
@@ -41,11 +43,10 @@ test("each platform saves the picture that its snippet names, and a long URL is 
   await dialog.getByLabel("Add a picture").check();
   await dialog.getByLabel("Language").selectOption("한국어");
   for (const [platform, extension, signature] of [["Hugo", "svg", "<svg"], ["WordPress", "png", "PNG"]] as const) {
-    const file = `highwater-state-e.${extension}`;
     await dialog.getByLabel("Platform").selectOption(platform);
-    await expect(snippet).toHaveValue(new RegExp(`${file}" alt="[^"]*유실`));
-    const [download] = await Promise.all([page.waitForEvent("download"), dialog.getByRole("button", { name: file }).click()]);
-    expect(download.suggestedFilename()).toBe(file);
+    await expect(snippet).toHaveValue(new RegExp(`${extension}" alt="[^"]*유실`));
+    const [download] = await Promise.all([page.waitForEvent("download"), dialog.getByRole("button", { name: "Save highwater-" }).click()]);
+    expect(await snippet.inputValue()).toContain(`${download.suggestedFilename()}" alt=`);
     expect((await readFile(await download.path(), "latin1")).slice(0, 100)).toContain(signature);
   }
   await dialog.getByLabel("Picture URL").fill("/uploads/e.png");

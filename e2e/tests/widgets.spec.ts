@@ -2,7 +2,7 @@
 import type { FrameLocator, Locator } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { type Blog, expect, fits, height, post, send, test, toggle, verdict, widget } from "../helpers/blog";
-import { ready } from "../helpers/page";
+import { open, ready } from "../helpers/page";
 
 const LOSS = "?scenario=acknowledged-by-one&v=1";
 const playhead = (inside: FrameLocator): Locator => inside.getByRole("slider", { name: "Playhead" });
@@ -29,7 +29,8 @@ test("a link becomes a widget that fits its content and stores nothing @phone", 
   await expect(verdict(inside)).toBeInViewport();
   await expect(labLink(inside)).toHaveAttribute("href", /scenario=state-e&unclean.leader.election.enable=true/);
   const closed = await height(page);
-  await inside.getByText("Records and causes").click();
+  await inside.getByRole("button", { name: "Show all" }).click();
+  await expect(inside.getByText("Records and causes")).toBeVisible();
   await expect.poll(() => height(page)).toBeGreaterThan(closed + 40);
   await fits(page);
   const traces = await inside.locator("html").evaluate(() => [localStorage.length, document.cookie, /unclean/.test(location.href)]);
@@ -51,9 +52,10 @@ test("any script at any width shows its diagram on scrolling into view", async (
   await fits(page);
   const inside = widget(page);
   await expect(inside.getByRole("heading", { name: "My own" })).toBeVisible();
-  await expect(timelines(inside).getByRole("img")).toContainText("m1");
+  await expect(timelines(inside)).toContainText("m1");
   await expect(toggle(inside, "acks", "1")).toBeChecked();
   await expect(page.getByAltText("Fallback")).toBeHidden();
+  await expect(page.locator("iframe")).toHaveAttribute("title", "Fallback");
   await page.locator("highwater-lab").evaluate((lab) => lab.style.setProperty("width", "280px"));
   await expect.poll(() => inside.locator("html").evaluate((root) => root.scrollWidth)).toBe(280);
 });
@@ -86,9 +88,9 @@ test("attributes choose the diagrams, toggles, time range, theme and height", as
   await expect.poll(() => height(page)).toBe(500);
   await expect(inside.getByRole("alert")).toHaveCount(0);
   await expect(inside.locator("html")).toHaveAttribute("data-theme", "dark");
-  await expect(inside.getByRole("radiogroup")).toHaveCount(2);
+  await expect(inside.getByRole("radiogroup", { name: /acks|insync|unclean|ELR/i })).toHaveCount(2);
   await expect(cluster(inside)).toBeVisible();
-  await expect(timelines(inside).getByRole("img")).toHaveCount(2);
+  await expect(timelines(inside)).toContainText("acks=all");
   await expect(timelines(inside)).toContainText("Producer acks");
   await expect(timelines(inside)).not.toContainText("Follower HW lag");
   await expect(labLink(inside)).toHaveAttribute("href", /b.acks=all&at=524&record=2/);
@@ -131,6 +133,22 @@ test("a question hides the outcome until it is answered", async ({ page, site })
   }
   await toggle(inside, "acks", "all").check();
   await expect(inside.getByText("Correct.")).toHaveCount(0);
+});
+
+test("a question shows the settings that decide its answer", async ({ page }) => {
+  for (const unclean of [true, false]) {
+    await open(page, `embed.html?scenario=state-e&unclean=${unclean}&show=cluster&controls=none&question=lost&v=1`);
+    const settings = page.getByRole("list", { name: "Settings of this run" });
+    await expect(settings.getByText(`unclean.leader.election.enable=${unclean}`)).toBeInViewport();
+  }
+});
+
+test("notes on an old release are folded, and a truncated URL is explained", async ({ page }) => {
+  await open(page, "embed.html?script=0_produce&version=0.10&controls=acks&show=cluster");
+  await expect(page.getByRole("alert")).toContainText("probably cut off");
+  await expect(page.getByRole("note")).toHaveCount(0);
+  await page.getByText("Notes on the settings").click();
+  await expect(page.getByRole("note").filter({ hasText: "ELR" })).toBeVisible();
 });
 
 test("invalid attributes are listed, and the rest works", async ({ page, site }) => {

@@ -1,0 +1,75 @@
+// A widget fits on a screen and does not move the post around it.
+import { expect, fits, height, post, send, test, verdict, widget } from "../helpers/blog";
+
+const LOSS = "?scenario=acknowledged-by-one&v=1";
+const COLUMN = { filler: 0, style: "body { max-width: 700px } main { padding-bottom: 200vh }" };
+
+test("the default widget fits in 640 px, leaves scrolling to the page and can show all @phone", async ({ page, site }) => {
+  await site.visit(site.lab("", LOSS), COLUMN);
+  const inside = widget(page);
+  await fits(page);
+  for (const [lang, name] of [["ko", "모두 보기"], ["zh", "显示全部"], ["en", "Show all"]]) {
+    await send(page, `highwater:1?lang=${lang}`);
+    await expect(inside.getByRole("button", { name })).toBeVisible();
+    await fits(page);
+    expect(await height(page)).toBe(640);
+  }
+  const timelines = inside.getByRole("group", { name: "Timelines", exact: true });
+  const play = inside.getByRole("button", { name: "Play", exact: true });
+  for (const part of [inside.getByRole("radiogroup", { name: "ELR" }), verdict(inside), timelines, play]) {
+    await expect(part).toBeInViewport({ ratio: 0.95 });
+  }
+  await timelines.hover();
+  await page.mouse.wheel(0, 50);
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+
+  await inside.getByRole("button", { name: "Show all" }).click();
+  await expect.poll(() => height(page)).toBeGreaterThan(1000);
+  expect(await timelines.evaluate((element) => element.scrollHeight - element.clientHeight)).toBeLessThan(2);
+  await inside.getByRole("button", { name: "Show less" }).click();
+  await expect.poll(() => height(page)).toBe(640);
+  await expect(verdict(inside)).toBeInViewport();
+});
+
+for (const [attributes, reserved] of [
+  [`style="display:block;min-height:640px"`, 640],
+  [`style="display:block;min-height:640px" height="520"`, 520],
+  [`question="lost" show="cluster"`, 800],
+  [`show="cluster,lag"`, 940],
+] as const) {
+  test(`a widget with ${attributes} loads into its reserved height @mobile`, async ({ page, site }) => {
+    let release = () => {};
+    const released = new Promise<void>((resolve) => {
+      release = resolve;
+    });
+    await page.route("**/*.wasm", (route) => released.then(() => route.continue()));
+    await page.goto(site.put("/", post(`${site.lab(attributes, LOSS)}<p>Below</p>`, { head: site.script, ...COLUMN })), { waitUntil: "commit" });
+    const element = page.locator("highwater-lab");
+    await expect(element.locator("iframe")).toBeAttached();
+    await expect(element).toHaveJSProperty("offsetHeight", reserved);
+    release();
+    await expect(element.getByRole("link")).toBeHidden();
+    await fits(page);
+    await expect(element).toHaveJSProperty("offsetHeight", reserved);
+    const layoutShift = await page.evaluate(() => {
+      const observer = new PerformanceObserver(() => {});
+      observer.observe({ type: "layout-shift", buffered: true });
+      return observer.takeRecords().reduce((sum, entry) => sum + entry.toJSON().value, 0);
+    });
+    expect(layoutShift).toBeLessThan(0.05);
+  });
+}
+
+test("playback changes neither the height nor the page's position @mobile", async ({ page, site }) => {
+  await site.visit(site.lab(`b.unclean="true" show="cluster" lang="ko"`), COLUMN);
+  await fits(page);
+  const inside = widget(page);
+  const slider = inside.getByRole("slider");
+  const positions = new Set<number | undefined>();
+  for (let position = 0; position <= 10_000; position += 500) {
+    await slider.fill(String(position));
+    await expect(inside.getByRole("main")).toHaveJSProperty("offsetHeight", 640);
+    positions.add((await slider.boundingBox())?.y);
+  }
+  expect(positions.size).toBe(1);
+});
