@@ -1,4 +1,28 @@
-// Starts the worker. Trunk's own loader calls wasm-bindgen in a deprecated way, which logs a warning.
-importScripts("./worker.js");
-// @ts-expect-error worker.js declares this global.
-wasm_bindgen({ module_or_path: "./worker_bg.wasm" });
+// Starts the worker from the files that its URL names, and runs one job for each port that it receives.
+const files = new URLSearchParams(location.search);
+importScripts(files.get("js") ?? "");
+// @ts-expect-error The imported script declares this global, with the exports of src/bin/worker.rs.
+const bindings = wasm_bindgen;
+const loaded = bindings({ module_or_path: files.get("wasm") });
+
+/**
+ * Sends the next update for each `true` on the port, and frees the job on `false`.
+ * @param {MessageEvent} event
+ */
+function startJob({ data: request, ports: [port] }) {
+  const job = new bindings.EncodedJob(request);
+  port.onmessage = ({ data: proceed }) => (proceed ? port.postMessage(job.advance()) : job.free());
+}
+
+/**
+ * Throws outside the promise: an uncaught error reaches the page, but an unhandled rejection does not.
+ * @param {unknown} error
+ */
+function fail(error) {
+  setTimeout(() => {
+    throw error;
+  });
+}
+
+loaded.catch(fail);
+addEventListener("message", (event) => loaded.then(() => startJob(event)).catch(fail));

@@ -5,56 +5,35 @@ use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 
 use crate::browser::{root, storage};
-use crate::components::header::Header;
 use crate::components::term::TermTooltip;
 use crate::i18n::Language;
-use crate::pages::checker::CheckerPage;
-use crate::pages::course::{self, CoursePage};
-use crate::pages::embed::{EmbedPage, Widget};
-use crate::pages::import::ImportPage;
 use crate::route::Route;
 
-/// Mounts the page that `<html data-page>` names.
-pub fn start() {
+// A run makes many small allocations, which talc serves faster than the default allocator.
+#[global_allocator]
+static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
+
+/// Loads the language and calls `mount_page`, which returns `None` if it cannot replace the static page.
+pub fn start(mount_page: impl AsyncFnOnce(Language) -> Option<()> + 'static) {
     // A panic also traps, and the boot script reports the trap to the user.
     std::panic::set_hook(Box::new(|info| leptos::logging::error!("{info}")));
     wasm_bindgen_futures::spawn_local(async {
         let route = root::route();
         let language = Language::default();
         language.switch(initial_locale(&route)).await;
-        mount("header", language, Header);
+        root::set_attribute("data-static", None);
         leptos::mount::mount_to_body(move || view! { <TermTooltip language /> });
-        match route {
-            Route::Lab => mount("app", language, crate::pages::lab::LabPage),
-
-            Route::Embed => {
-                let widget = Widget::load().await;
-                mount("app", language, move || view! { <EmbedPage widget /> });
-            }
-
-            Route::Course | Route::Lesson(_) => {
-                let Some((page, draft)) = course::read_static_page() else {
-                    return root::set_attribute("data-app", Some("failed"));
-                };
-                mount("app", language, move || view! { <CoursePage page draft /> });
-            }
-
-            Route::Checker => {
-                let search = location().search().unwrap_or_default();
-                mount("app", language, move || view! { <CheckerPage search /> });
-            }
-
-            Route::Import => mount("app", language, ImportPage),
-
-            // The evidence page has no interactive parts.
-            Route::Evidence => {}
-        }
-        root::set_attribute("data-app", Some("ready"));
+        let state = mount_page(language).await.map_or("failed", |()| "ready");
+        root::set_attribute("data-app", Some(state));
     });
 }
 
 /// Replaces the content of the element `id`, if the document has one.
-fn mount<V: IntoView + 'static>(id: &str, language: Language, view: impl FnOnce() -> V + 'static) {
+pub fn mount<V: IntoView + 'static>(
+    id: &str,
+    language: Language,
+    view: impl FnOnce() -> V + 'static,
+) {
     let Some(parent) = document().get_element_by_id(id) else {
         return;
     };

@@ -1,5 +1,6 @@
 //! Thin wrappers around web APIs. They panic outside a browser, so call them from effects and event handlers.
 
+pub mod assets;
 pub mod clipboard;
 pub mod download;
 pub mod fetch;

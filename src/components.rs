@@ -13,6 +13,7 @@ pub mod messages;
 pub mod playback;
 pub mod question;
 pub mod records;
+pub mod reload;
 pub mod run_warnings;
 pub mod script_link;
 pub mod segmented;

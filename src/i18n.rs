@@ -6,10 +6,13 @@
 use std::sync::OnceLock;
 
 use highwater_i18n::{CatalogueError, Locale, Text, say};
+use js_sys::Promise;
 use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::JsFuture;
 
 use crate::browser::fetch::{self, FetchError};
-use crate::browser::root;
+use crate::browser::{assets, root};
 
 static CATALOGUES: [OnceLock<Text>; Locale::ALL.len()] = [const { OnceLock::new() }; _];
 
@@ -19,7 +22,7 @@ pub enum LoadError {
     /// The request failed.
     #[error(transparent)]
     Fetch(#[from] FetchError),
-    /// The file belongs to another build.
+    /// The response is not a language file.
     #[error(transparent)]
     Catalogue(#[from] CatalogueError),
 }
@@ -30,15 +33,29 @@ fn english() -> &'static Text {
 
 /// Loads the messages of a language without switching to it.
 pub async fn load(locale: Locale) -> Result<&'static Text, LoadError> {
-    let Some(file) = locale.file() else {
+    if locale == Locale::En {
         return Ok(english());
-    };
+    }
     let cached = &CATALOGUES[locale as usize];
     if let Some(text) = cached.get() {
         return Ok(text);
     }
-    let text = Text::read(locale, fetch::text(file).await?)?;
+    let name = format!("text-{}", locale.folder());
+    let file = match preloaded(&name).await {
+        Some(file) => file,
+        None => fetch::text(&assets::path(&name)).await?,
+    };
+    let text = Text::read(locale, file)?;
     Ok(cached.get_or_init(|| text))
+}
+
+/// The language file that the boot script requested together with the wasm.
+async fn preloaded(name: &str) -> Option<String> {
+    let request = window().get(&format!("highwater-{name}"))?;
+    JsFuture::from(request.dyn_into::<Promise>().ok()?)
+        .await
+        .ok()?
+        .as_string()
 }
 
 /// The language of the page, provided as context.
@@ -85,7 +102,6 @@ impl Language {
         let current = self.text.get_untracked();
         match loaded {
             Ok(text) => {
-                root::set_attribute("lang", Some(locale.tag()));
                 self.error.set(None);
                 if current.locale() != locale {
                     self.text.set(text);
@@ -97,6 +113,7 @@ impl Language {
                 reason = error.to_string()
             ))),
         }
+        root::set_attribute("lang", Some(self.text.get_untracked().locale().tag()));
     }
 }
 

@@ -1,4 +1,4 @@
-//! The Leptos front end. [`app::start`] mounts it in the browser; `highwater-site` renders its static pages.
+//! The Leptos front end. The binaries in `src/bin` mount it in the browser; `highwater-site` renders its static pages.
 
 #[cfg(target_arch = "wasm32")]
 pub mod app;

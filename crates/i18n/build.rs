@@ -7,8 +7,6 @@ use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-#[path = "src/fingerprint.rs"]
-mod fingerprint;
 #[path = "src/source.rs"]
 mod source;
 #[path = "src/template.rs"]
@@ -42,9 +40,7 @@ fn generate() -> Result<(), Box<dyn Error>> {
         let mut bundle = String::new();
         for (original, translation) in english.iter().zip(read(language, &names)?) {
             errors.extend(source::compare(original, &translation));
-            for entry in translation.entries {
-                bundle += &format!("{} = {}\n", entry.key, entry.message);
-            }
+            bundle += &source::messages(&translation);
         }
         fs::write(out.join(format!("{language}.txt")), bundle)?;
     }
@@ -57,7 +53,6 @@ fn generate() -> Result<(), Box<dyn Error>> {
         entries: english.into_iter().flat_map(|file| file.entries).collect(),
     };
     fs::write(out.join("keys.rs"), source::keys(&all))?;
-    fs::write(out.join("en.msg"), source::messages(&all))?;
     Ok(())
 }
 

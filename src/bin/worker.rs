@@ -1,29 +1,25 @@
 //! Entry point of the web worker. It does not use the app's library, so it contains no Leptos.
 
-use gloo_worker::{Bincode, Codec, Registrable};
-use highwater_worker::{Job, JobWorker, Request};
+use gloo_worker::{Bincode, Codec};
+use highwater_worker::{Job, Request};
 use wasm_bindgen::prelude::*;
 
 #[cfg(target_arch = "wasm32")]
 #[global_allocator]
 static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
 
-fn main() {
-    if cfg!(target_arch = "wasm32") && web_sys::window().is_none() {
-        JobWorker::registrar().register();
-    }
-}
+fn main() {}
 
-/// A job for a page that may not start workers and has loaded this module itself.
+/// A job as seen by `worker_loader.js`, or by a page that may not start workers and loads this module itself.
 #[wasm_bindgen]
-pub struct InPageJob(Job);
+pub struct EncodedJob(Job);
 
 #[wasm_bindgen]
-impl InPageJob {
+impl EncodedJob {
     /// Starts an encoded request.
     #[wasm_bindgen(constructor)]
-    pub fn new(request: JsValue) -> InPageJob {
-        InPageJob(Bincode::decode::<Request>(request).start())
+    pub fn new(request: JsValue) -> EncodedJob {
+        EncodedJob(Bincode::decode::<Request>(request).start())
     }
 
     /// Returns the next update, encoded.

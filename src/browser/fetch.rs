@@ -1,6 +1,7 @@
 //! Loads the site's own data files.
 
 use gloo_net::http::Request;
+use web_sys::RequestCache;
 
 use super::root;
 
@@ -18,7 +19,14 @@ pub enum FetchError {
 /// Fetches a text file by its path from the site root.
 pub async fn text(path: &str) -> Result<String, FetchError> {
     let url = format!("{}{path}", root::route().root());
-    let response = Request::get(&url).send().await?;
+    let mut response = Request::get(&url).send().await?;
+    if !response.ok() {
+        // The error may be a cached one from a deployment in progress.
+        response = Request::get(&url)
+            .cache(RequestCache::Reload)
+            .send()
+            .await?;
+    }
     if !response.ok() {
         return Err(FetchError::Status(response.status()));
     }

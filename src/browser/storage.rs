@@ -2,8 +2,6 @@
 
 /// The chosen language: `en`, `ko` or `zh-Hans`.
 pub const LANGUAGE: &str = "highwater.language";
-/// The chosen theme: `light` or `dark`. Absent means the system's.
-pub const THEME: &str = "highwater.theme";
 
 fn storage() -> Option<web_sys::Storage> {
     web_sys::window()?.local_storage().ok()?

@@ -1,10 +1,12 @@
 //! The site header. Its menus are HTML popovers and its languages are links, so it also works without scripts.
+//!
+//! `src/boot/preferences.js` applies the theme and stores the choices.
 
 use highwater_i18n::{Locale, say};
 use leptos::prelude::*;
 use leptos::{ev, html, task};
 
-use crate::browser::{root, storage};
+use super::reload::ReloadHint;
 use crate::i18n::{Localized, use_language, use_text};
 use crate::route::{Route, use_route};
 
@@ -19,7 +21,7 @@ pub fn Header() -> impl IntoView {
             </Localized>
             <Preferences />
         </header>
-        {move || language.error().map(|error| view! { <p class="failed" role="alert">{error}</p> })}
+        {move || language.error().map(|error| view! { <p class="failed" role="alert">{error}<ReloadHint /></p> })}
     }
 }
 
@@ -84,13 +86,7 @@ fn LanguageLink(locale: Locale, menu: NodeRef<html::Div>) -> impl IntoView {
     let (language, route) = (use_language(), use_route());
     let href = route.href(&route, locale);
     let choose = move |event: ev::MouseEvent| {
-        storage::write(storage::LANGUAGE, Some(locale.tag()));
-        if route.has_language_folder() {
-            // Keep the lesson step or the checker's settings.
-            let link = event_target::<web_sys::HtmlAnchorElement>(&event);
-            link.set_search(&location().search().unwrap_or_default());
-            link.set_hash(&location().hash().unwrap_or_default());
-        } else {
+        if !route.has_language_folder() {
             event.prevent_default();
             task::spawn_local(language.switch(locale));
             if let Some(menu) = menu.get() {
@@ -109,24 +105,15 @@ fn LanguageLink(locale: Locale, menu: NodeRef<html::Div>) -> impl IntoView {
 #[component]
 fn ThemePicker() -> impl IntoView {
     let text = use_text();
-    // The boot script applies the stored theme before the first paint.
-    let current = RwSignal::new(None);
-    Effect::new(move || current.set(root::attribute("data-theme")));
     let options = [
-        (None, say!(text, ThemeSystem)),
-        (Some("light"), say!(text, ThemeLight)),
-        (Some("dark"), say!(text, ThemeDark)),
+        ("", say!(text, ThemeSystem)),
+        ("light", say!(text, ThemeLight)),
+        ("dark", say!(text, ThemeDark)),
     ]
     .map(|(theme, label)| {
-        let choose = move |_| {
-            storage::write(storage::THEME, theme);
-            root::set_attribute("data-theme", theme);
-            current.set(theme.map(str::to_owned));
-        };
-        let checked = move || current.read().as_deref() == theme;
         view! {
             <label>
-                <input type="radio" name="theme" prop:checked=checked on:change=choose />
+                <input type="radio" name="theme" value=theme />
                 {label}
             </label>
         }

@@ -6,6 +6,7 @@ use highwater_i18n::say;
 use highwater_worker::{Request, Update};
 use leptos::prelude::*;
 
+use super::reload::ReloadHint;
 use crate::browser::worker;
 use crate::i18n::use_text;
 
@@ -57,6 +58,7 @@ pub fn JobError(
         <Show when=move || job.failed.get()>
             <p class="tool-error" role="alert">
                 {say!(text, WorkerFailed)}
+                <ReloadHint />
                 <button class="btn" on:click=move |_| job.retry.notify()>{say!(text, WorkerRetry)}</button>
             </p>
         </Show>

@@ -10,7 +10,6 @@ pub mod catalogue;
 mod chinese;
 pub mod describe;
 pub mod difference;
-mod fingerprint;
 pub mod glossary;
 pub mod headline;
 pub mod impact;
@@ -50,10 +49,10 @@ impl Text {
         }
     }
 
-    /// A language from the text of its file ([`Locale::file`]).
+    /// A language from the text of its file ([`bundle`]).
     ///
     /// # Errors
-    /// [`CatalogueError`] when the file does not belong to this version of the page.
+    /// [`CatalogueError`] when the file is incomplete.
     pub fn read(locale: Locale, file: String) -> Result<Text, CatalogueError> {
         Ok(Text {
             locale,

@@ -25,7 +25,7 @@ impl Locale {
         }
     }
 
-    /// Its name in itself.
+    /// The language's native name.
     pub fn name(self) -> &'static str {
         match self {
             Locale::En => "English",
@@ -34,7 +34,7 @@ impl Locale {
         }
     }
 
-    /// The folder of its lessons and of what the page was checked against.
+    /// The folder name of this language's pages.
     pub fn folder(self) -> &'static str {
         self.tag().get(..2).unwrap_or("en")
     }
@@ -57,15 +57,6 @@ impl Locale {
             Some(Locale::Zh)
         } else {
             None
-        }
-    }
-
-    /// The file to fetch, relative to the page; none for English, which is embedded.
-    pub fn file(self) -> Option<&'static str> {
-        match self {
-            Locale::En => None,
-            Locale::Ko => Some("text/ko.txt"),
-            Locale::Zh => Some("text/zh.txt"),
         }
     }
 }

@@ -265,24 +265,12 @@ pub fn keys(english: &Source) -> String {
         );
     }
     let _ = writeln!(out, "}}\n");
-    let print = english
-        .entries
-        .iter()
-        .fold(FINGERPRINT_START, |print, entry| {
-            fingerprint(print, &entry.key)
-        });
-    let _ = writeln!(
-        out,
-        "/// Made of all keys in their order: a loaded language file must have the same.\npub const FINGERPRINT: u32 = {print};"
-    );
     out
 }
 
 fn doc(message: &str) -> String {
     format!("`{}`", message.replace('`', "'"))
 }
-
-pub use super::fingerprint::{FINGERPRINT_START, fingerprint};
 
 #[cfg(test)]
 mod tests {
@@ -382,7 +370,6 @@ mod tests {
             "        pub hw: (),",
             "        pub names: (),",
             "    pub const hw: u16 = 0;",
-            "pub const FINGERPRINT: u32 = ",
         ] {
             assert!(table.contains(part), "{part} in {table}");
         }

@@ -1,12 +1,16 @@
 //! The HTML document around a static page.
 
 use highwater::components::header::Header;
+use highwater::i18n::use_text;
 use highwater::route::Route;
-use highwater_i18n::Locale;
+use highwater_i18n::{Locale, say};
 use leptos::attr::custom::CustomAttribute;
 use leptos::prelude::*;
 
 use crate::shell::Shell;
+
+/// The link preview of pages without their own: a screenshot of the lab.
+pub const DEFAULT_PREVIEW: &str = "preview.png";
 
 /// The metadata of a page.
 #[derive(Clone)]
@@ -19,6 +23,25 @@ pub struct Page {
     pub preview: Option<String>,
 }
 
+impl Page {
+    /// The URL of this page's file in a language, relative to the site root.
+    pub fn path(&self, locale: Locale) -> String {
+        match self.route {
+            Route::Lab => String::new(),
+            _ => self.route.path(locale),
+        }
+    }
+}
+
+/// Disables the controls of a static page, because the app would discard their input when it starts.
+#[component]
+pub fn UntilReady(children: Children) -> impl IntoView {
+    view! {
+        <fieldset class="until-ready contents" role="none" disabled>{children()}</fieldset>
+        <p class="loading" role="status">{say!(use_text(), AppLoading)}</p>
+    }
+}
+
 #[component]
 pub fn Document(
     page: Page,
@@ -28,10 +51,15 @@ pub fn Document(
 ) -> impl IntoView {
     let root = page.route.root();
     let embedded = page.route == Route::Embed;
-    let stylesheets = shell
-        .stylesheets
-        .iter()
-        .map(|name| view! { <link rel="stylesheet" href=format!("{root}{name}") /> });
+    let module = shell.module(&page.route).cloned();
+    // A link to a scenario shows nothing until the wasm runs.
+    let preload = module
+        .clone()
+        .filter(|_| page.route == Route::Lab)
+        .map(|module| {
+            view! { <link rel="preload" r#as="fetch" crossorigin="anonymous" href=module.wasm /> }
+        });
+    let (js, wasm) = module.map(|module| (module.js, module.wasm)).unzip();
     let metadata = if embedded {
         view! { <meta name="robots" content="noindex" /> }.into_any()
     } else {
@@ -49,8 +77,18 @@ pub fn Document(
                 <title>{format!("{} · Highwater", page.title)}</title>
                 {metadata}
                 <link rel="icon" type="image/svg+xml" href=format!("{root}favicon.svg") />
-                <script src=format!("{root}boot.js") data-js=shell.js data-wasm=shell.wasm></script>
-                {stylesheets.collect_view()}
+                <script
+                    id="boot"
+                    src=format!("{root}{}", shell.boot)
+                    data-js=js
+                    data-wasm=wasm
+                    data-worker-js=shell.worker.js
+                    data-worker-wasm=shell.worker.wasm
+                    data-text-ko=shell.korean
+                    data-text-zh=shell.chinese
+                ></script>
+                <link rel="stylesheet" href=format!("{root}{}", shell.stylesheet) />
+                {preload}
             </head>
             <body>
                 {(!embedded).then(|| view! { <div id="header"><Header /></div> })}
@@ -65,20 +103,25 @@ pub fn Document(
 #[component]
 fn SearchMetadata(page: Page, address: Option<String>) -> impl IntoView {
     let absolute = address.map(|address| {
-        let url = |locale| format!("{address}{}", page.route.path(locale));
-        let image = page.preview.as_ref().map(|file| {
+        let url = |locale| format!("{address}{}", page.path(locale));
+        let image = match &page.preview {
+            Some(file) => url(page.locale) + file,
+            None => format!("{address}{DEFAULT_PREVIEW}"),
+        };
+        // A canonical URL would make a shared lab link lose its scenario.
+        let canonical = page.route.has_language_folder().then(|| {
             view! {
-                {open_graph("image", &(url(page.locale) + file))}
-                {open_graph("image:alt", &page.title)}
-                <meta name="twitter:card" content="summary_large_image" />
+                {open_graph("url", &url(page.locale))}
+                <link rel="canonical" href=url(page.locale) />
+                {Locale::ALL.map(|locale| view! { <link rel="alternate" hreflang=locale.tag() href=url(locale) /> })}
+                <link rel="alternate" hreflang="x-default" href=url(Locale::En) />
             }
         });
         view! {
-            {open_graph("url", &url(page.locale))}
-            {image}
-            <link rel="canonical" href=url(page.locale) />
-            {Locale::ALL.map(|locale| view! { <link rel="alternate" hreflang=locale.tag() href=url(locale) /> })}
-            <link rel="alternate" hreflang="x-default" href=url(Locale::En) />
+            {open_graph("image", &image)}
+            {open_graph("image:alt", &page.title)}
+            <meta name="twitter:card" content="summary_large_image" />
+            {canonical}
         }
     });
     let locale = match page.locale {
@@ -106,7 +149,7 @@ fn open_graph(name: &str, content: &str) -> AnyView {
 
 /// The page at a URL without a language. The boot script forwards it; without scripts it leads to English.
 #[component]
-pub fn LanguageRedirect() -> impl IntoView {
+pub fn LanguageRedirect(boot: String) -> impl IntoView {
     let links = Locale::ALL.map(|locale| {
         view! { <li><a href=format!("{}/", locale.folder()) lang=locale.tag()>{locale.name()}</a></li> }
     });
@@ -118,7 +161,7 @@ pub fn LanguageRedirect() -> impl IntoView {
                 <title>"Highwater"</title>
                 <meta name="robots" content="noindex" />
                 <link rel="icon" type="image/svg+xml" href="../favicon.svg" />
-                <script src="../boot.js"></script>
+                <script src=format!("../{boot}")></script>
                 <noscript><meta http-equiv="refresh" content="0; url=en/" /></noscript>
             </head>
             <body><ul>{links}</ul></body>

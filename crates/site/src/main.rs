@@ -3,70 +3,35 @@
 mod document;
 mod embed;
 mod evidence;
+mod lab;
 mod lessons;
 mod recordings;
 mod shell;
 mod site;
-mod styles;
 mod tools;
 
-use std::path::PathBuf;
-
 use anyhow::{Context, Result};
-use clap::{Parser, ValueEnum};
-use highwater_i18n::Locale;
 
 use site::Site;
 
-/// Completes a Trunk build. Run it from the repository root.
-#[derive(Parser)]
-struct Args {
-    /// The folder with Trunk's index.html [default: $TRUNK_STAGING_DIR]
-    output: Option<PathBuf>,
-    /// Write only these parts
-    #[arg(long, value_delimiter = ',')]
-    only: Vec<Part>,
-}
-
-#[derive(Clone, Copy, PartialEq, ValueEnum)]
-enum Part {
-    Languages,
-    Recordings,
-    Embed,
-    Lessons,
-    Evidence,
-    Tools,
-}
-
+#[allow(unexpected_cfgs, reason = "`erase_components` is a flag of Leptos")]
 fn main() -> Result<()> {
-    let args = Args::parse();
-    let output = args
-        .output
-        .or_else(|| std::env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from))
-        .context("expected an output folder, as an argument or in TRUNK_STAGING_DIR")?;
-    let site = Site::open(output)?;
-    let parts = if args.only.is_empty() {
-        Part::value_variants()
-    } else {
-        &args.only
-    };
-    parts.iter().try_for_each(|part| match part {
-        Part::Languages => write_languages(&site),
-        Part::Recordings => recordings::write(&site),
-        Part::Tools => tools::write(&site),
-        Part::Embed => embed::write(&site),
-        Part::Lessons => lessons::write(&site),
-        Part::Evidence => evidence::write(&site),
-    })
-}
-
-fn write_languages(site: &Site) -> Result<()> {
-    for locale in Locale::ALL {
-        if let Some(file) = locale.file() {
-            site.write(file, highwater_i18n::bundle(locale))?;
-        }
+    if !cfg!(erase_components) {
+        eprintln!(
+            "warning: add `--cfg erase_components` to RUSTFLAGS; without it the wasm is larger and slower to build"
+        );
     }
-    ["lessons", "check", "import", "evidence"]
-        .into_iter()
-        .try_for_each(|folder| site.write_language_redirect(folder))
+    let output = std::env::var_os("TRUNK_STAGING_DIR")
+        .context("TRUNK_STAGING_DIR is not set; run `trunk build`")?;
+    let site = Site::open(output.into())?;
+    for folder in ["lessons", "check", "import", "evidence"] {
+        site.write_language_redirect(folder)?;
+    }
+    site.write(document::DEFAULT_PREVIEW, std::fs::read("docs/lab.png")?)?;
+    recordings::write(&site)?;
+    lab::write(&site)?;
+    tools::write(&site)?;
+    embed::write(&site)?;
+    lessons::write(&site)?;
+    evidence::write(&site)
 }

@@ -1,53 +1,130 @@
-//! Reads the asset names and the policy from Trunk's `index.html`, so that every page shares them.
+//! Turns Trunk's output into the assets that all pages share.
+//!
+//! Assets are named after their content, so that a cached page can never load a file of another build.
+
+use std::fs;
+use std::hash::{DefaultHasher, Hasher};
+use std::path::Path;
 
 use anyhow::{Context, Result};
+use highwater::route::Route;
+use highwater_i18n::Locale;
 
-/// The parts of `<head>` that all pages share. File names are relative to the site root.
+/// The shared parts of `<head>`. File names are relative to the site root.
 #[derive(Clone)]
 pub struct Shell {
     pub policy: String,
-    pub stylesheets: Vec<String>,
-    pub js: String,
-    pub wasm: String,
+    pub stylesheet: String,
+    pub boot: String,
+    lab: Module,
+    widget: Module,
+    pages: Module,
+    pub worker: Module,
+    pub korean: String,
+    pub chinese: String,
     /// The inline script that `trunk serve` adds to reload the page.
     pub live_reload: Option<String>,
 }
 
+/// The files of one binary in `src/bin`.
+#[derive(Clone)]
+pub struct Module {
+    pub js: String,
+    pub wasm: String,
+}
+
 impl Shell {
-    pub fn parse(html: &str) -> Result<Shell> {
-        let dom = tl::parse(html, tl::ParserOptions::default())?;
-        let all = |selector: &str, attribute: &str| -> Vec<String> {
-            let nodes = dom.query_selector(selector).into_iter().flatten();
-            nodes
-                .filter_map(|node| {
-                    let value = node
-                        .get(dom.parser())?
-                        .as_tag()?
-                        .attributes()
-                        .get(attribute)??;
-                    Some(
-                        value
-                            .as_utf8_str()
-                            .trim_start_matches(['.', '/'])
-                            .to_owned(),
-                    )
-                })
-                .collect()
-        };
-        let one = |selector, attribute| {
-            all(selector, attribute)
-                .pop()
-                .with_context(|| format!("index.html: expected `{selector}` with `{attribute}`"))
-        };
-        let live_reload = html
+    /// Joins and renames the files in `output` that the repository's `index.html` lists.
+    pub fn build(output: &Path) -> Result<Shell> {
+        let source = fs::read_to_string("index.html").context("cannot read index.html")?;
+        let dom = tl::parse(&source, tl::ParserOptions::default())?;
+        let built = String::from_utf8(take(output, &["index.html".to_owned()])?)?;
+        let live_reload = built
             .split_once("<script>")
-            .and_then(|(_, rest)| rest.split_once("</script>"));
+            .and_then(|(_, rest)| rest.split_once("</script>"))
+            .map(|(script, _)| script.to_owned());
+        let mut policy = attributes(&dom, "meta[http-equiv]", "content")
+            .pop()
+            .context("index.html: expected a content security policy")?;
+        if live_reload.is_some() {
+            policy = policy.replace("script-src", "script-src 'unsafe-inline'");
+        }
+
+        // The boot script keeps its name, so that an outdated page can still report that its module is gone.
+        let boot = take(output, &attributes(&dom, "script", "src"))?;
+        fs::write(output.join("boot.js"), &boot)?;
+
+        let write = |stem: &str, extension: &str, content: &[u8]| -> Result<String> {
+            let name = format!("{stem}-{}.{extension}", hash(content));
+            fs::write(output.join(&name), content)?;
+            Ok(name)
+        };
+        let module = |name: &str| -> Result<Module> {
+            Ok(Module {
+                js: write(name, "js", &take(output, &[format!("{name}.js")])?)?,
+                wasm: write(name, "wasm", &take(output, &[format!("{name}_bg.wasm")])?)?,
+            })
+        };
+        let messages = |locale: Locale| {
+            write(
+                locale.folder(),
+                "txt",
+                highwater_i18n::bundle(locale).as_bytes(),
+            )
+        };
+        let styles = take(output, &attributes(&dom, "link[rel=css]", "href"))?;
         Ok(Shell {
-            live_reload: live_reload.map(|(script, _)| script.to_owned()),
-            policy: one("meta[http-equiv]", "content")?,
-            stylesheets: all("link[rel=stylesheet]", "href"),
-            js: one("script", "data-js")?,
-            wasm: one("script", "data-wasm")?,
+            policy,
+            stylesheet: write("style", "css", &styles)?,
+            boot: format!("boot.js?{}", hash(&boot)),
+            lab: module("lab")?,
+            widget: module("widget")?,
+            pages: module("pages")?,
+            worker: module("worker")?,
+            korean: messages(Locale::Ko)?,
+            chinese: messages(Locale::Zh)?,
+            live_reload,
         })
     }
+
+    /// The module that makes a page interactive, if it needs one.
+    pub fn module(&self, route: &Route) -> Option<&Module> {
+        match route {
+            Route::Lab => Some(&self.lab),
+            Route::Embed => Some(&self.widget),
+            Route::Course | Route::Lesson(_) | Route::Checker | Route::Import => Some(&self.pages),
+            Route::Evidence => None,
+        }
+    }
+}
+
+fn attributes(dom: &tl::VDom, selector: &str, name: &str) -> Vec<String> {
+    let nodes = dom.query_selector(selector).into_iter().flatten();
+    nodes
+        .filter_map(|node| {
+            let tag = node.get(dom.parser())?.as_tag()?;
+            Some(tag.attributes().get(name)??.as_utf8_str().into_owned())
+        })
+        .collect()
+}
+
+/// Removes Trunk's copies of `sources` and returns them joined: many small requests would delay the first paint.
+fn take(output: &Path, sources: &[String]) -> Result<Vec<u8>> {
+    let mut content = Vec::new();
+    for source in sources {
+        let path = output.join(Path::new(source).file_name().unwrap_or_default());
+        content.extend(fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?);
+        // The minifier drops a script's last semicolon.
+        if source.ends_with(".js") {
+            content.extend(b";\n");
+        }
+        fs::remove_file(path)?;
+    }
+    Ok(content)
+}
+
+fn hash(content: &[u8]) -> String {
+    let mut hasher = DefaultHasher::new();
+    hasher.write(content);
+    format!("{:016x}", hasher.finish())
 }

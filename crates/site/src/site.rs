@@ -6,17 +6,26 @@ use std::sync::LazyLock;
 
 use anyhow::{Context, Result};
 use highwater::i18n::Language;
+use highwater::route::Route;
 use highwater_i18n::{Locale, Text};
 use leptos::prelude::*;
 
 use crate::document::{Document, LanguageRedirect, Page};
 use crate::shell::Shell;
-use crate::styles;
 
 /// The messages of a language.
 pub fn text(locale: Locale) -> &'static Text {
     static TEXTS: LazyLock<Vec<Text>> = LazyLock::new(highwater_i18n::every_language);
     &TEXTS[locale as usize]
+}
+
+/// Renders a view with the context that the app gives it in the browser.
+pub fn render<V: IntoView>(route: Route, locale: Locale, view: impl FnOnce() -> V) -> String {
+    Owner::new().with(|| {
+        provide_context(route);
+        provide_context(Language::new(text(locale)));
+        view().to_html()
+    })
 }
 
 /// A site that Trunk has built and that the hook adds files to.
@@ -29,23 +38,11 @@ pub struct Site {
 
 impl Site {
     pub fn open(output: PathBuf) -> Result<Site> {
-        let index = output.join("index.html");
-        let html = fs::read_to_string(&index)
-            .with_context(|| format!("cannot read {}", index.display()))?;
         let address = std::env::var("HIGHWATER_ADDRESS")
             .ok()
             .filter(|address| !address.is_empty())
             .map(|address| format!("{}/", address.trim_end_matches('/')));
-        let mut html = styles::join(&output, &Shell::parse(&html)?.stylesheets, &html)?;
-        let mut shell = Shell::parse(&html)?;
-        if shell.live_reload.is_some() {
-            let relaxed = shell
-                .policy
-                .replace("script-src", "script-src 'unsafe-inline'");
-            html = html.replace(&shell.policy, &relaxed);
-            shell.policy = relaxed;
-        }
-        fs::write(&index, html)?;
+        let shell = Shell::build(&output)?;
         Ok(Site {
             output,
             shell,
@@ -67,16 +64,14 @@ impl Site {
         page: Page,
         body: impl FnOnce() -> V,
     ) -> Result<()> {
-        let mut path = page.route.path(page.locale);
-        if path.ends_with('/') {
+        let mut path = page.path(page.locale);
+        if !path.ends_with(".html") {
             path += "index.html";
         }
         let (shell, address) = (self.shell.clone(), self.address.clone());
-        let html = Owner::new().with(|| {
-            provide_context(page.route.clone());
-            provide_context(Language::new(text(page.locale)));
+        let html = render(page.route.clone(), page.locale, || {
             let body = body();
-            view! { <Document page shell address>{body}</Document> }.to_html()
+            view! { <Document page shell address>{body}</Document> }
         });
         self.write_html(&path, &html)
     }
@@ -85,7 +80,7 @@ impl Site {
     pub fn write_language_redirect(&self, folder: &str) -> Result<()> {
         self.write_html(
             &format!("{folder}/index.html"),
-            &LanguageRedirect().to_html(),
+            &view! { <LanguageRedirect boot=self.shell.boot.clone() /> }.to_html(),
         )
     }
 

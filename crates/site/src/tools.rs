@@ -7,7 +7,7 @@ use highwater::route::Route;
 use highwater_i18n::{Locale, say};
 use leptos::prelude::*;
 
-use crate::document::Page;
+use crate::document::{Page, UntilReady};
 use crate::site::{Site, text};
 
 pub fn write(site: &Site) -> Result<()> {
@@ -25,13 +25,16 @@ pub fn write(site: &Site) -> Result<()> {
             say!(text, CheckerTitle),
             say!(text, CheckerIntro),
         );
-        site.write_page(checker, || view! { <CheckerPage /> })?;
+        site.write_page(
+            checker,
+            || view! { <UntilReady><CheckerPage /></UntilReady> },
+        )?;
         let import = page(
             Route::Import,
             say!(text, NavImport),
             say!(text, ImportIntro),
         );
-        site.write_page(import, ImportPage)?;
+        site.write_page(import, || view! { <UntilReady><ImportPage /></UntilReady> })?;
     }
     Ok(())
 }

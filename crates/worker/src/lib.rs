@@ -3,10 +3,8 @@
 //! A job is an iterator of [`Update`]s. The page pulls them one at a time, so it cancels a job by no longer pulling, and
 //! several jobs share one worker.
 
-use std::collections::HashMap;
 use std::iter;
 
-use gloo_worker::{HandlerId, Worker, WorkerScope};
 use highwater_checker::{Ladder, LadderReport, Query, Search, SearchReport};
 use highwater_import::{Edit, ImportError, Report, Source};
 use serde::{Deserialize, Serialize};
@@ -67,34 +65,5 @@ impl Request {
                 highwater_import::import(&sources, &edits).map(Box::new),
             ))),
         }
-    }
-}
-
-/// Runs one job per bridge. `Some` input starts it and `None` continues it; `None` output means that it has finished.
-#[derive(Default)]
-pub struct JobWorker {
-    jobs: HashMap<HandlerId, Job>,
-}
-
-impl Worker for JobWorker {
-    type Message = ();
-    type Input = Option<Request>;
-    type Output = Option<Update>;
-
-    fn create(_: &WorkerScope<Self>) -> Self {
-        JobWorker::default()
-    }
-
-    fn update(&mut self, _: &WorkerScope<Self>, (): ()) {}
-
-    fn received(&mut self, scope: &WorkerScope<Self>, request: Option<Request>, id: HandlerId) {
-        if let Some(request) = request {
-            self.jobs.insert(id, request.start());
-        }
-        scope.respond(id, self.jobs.get_mut(&id).and_then(Iterator::next));
-    }
-
-    fn disconnected(&mut self, _: &WorkerScope<Self>, id: HandlerId) {
-        self.jobs.remove(&id);
     }
 }

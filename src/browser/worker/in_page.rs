@@ -1,5 +1,7 @@
 //! Runs the worker's module on the main thread, for pages that may not start workers.
 
+use std::cell::RefCell;
+
 use gloo_timers::future::TimeoutFuture;
 use gloo_worker::{Bincode, Codec};
 use highwater_worker::{Request, Update};
@@ -10,29 +12,40 @@ use wasm_bindgen_futures::{JsFuture, future_to_promise};
 
 use crate::browser::root;
 
-// `worker.js` defines the global `wasm_bindgen`, with the exports of `src/bin/worker.rs`.
+// The worker's script defines the global `wasm_bindgen`, with the exports of `src/bin/worker.rs`.
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_name = wasm_bindgen)]
     fn instantiate(options: &Object) -> Promise;
 
     #[wasm_bindgen(js_namespace = wasm_bindgen)]
-    type InPageJob;
+    type EncodedJob;
 
     #[wasm_bindgen(constructor, catch, js_namespace = wasm_bindgen)]
-    fn new(request: JsValue) -> Result<InPageJob, JsValue>;
+    fn new(request: JsValue) -> Result<EncodedJob, JsValue>;
 
     #[wasm_bindgen(method, catch)]
-    fn advance(job: &InPageJob) -> Result<JsValue, JsValue>;
+    fn advance(job: &EncodedJob) -> Result<JsValue, JsValue>;
 }
 
 thread_local! {
-    static LOADED: Promise = future_to_promise(load());
+    static LOADING: RefCell<Option<Promise>> = const { RefCell::new(None) };
 }
 
-pub async fn run(request: Request, on_update: impl Fn(Update)) -> Result<(), JsValue> {
-    JsFuture::from(LOADED.with(Promise::clone)).await?;
-    let job = InPageJob::new(Bincode::encode(request))?;
+pub async fn run(
+    files: [String; 2],
+    request: Request,
+    on_update: impl Fn(Update),
+) -> Result<(), JsValue> {
+    let loading = LOADING.with_borrow_mut(|loading| {
+        loading
+            .get_or_insert_with(|| future_to_promise(load(files)))
+            .clone()
+    });
+    JsFuture::from(loading)
+        .await
+        .inspect_err(|_| LOADING.set(None))?;
+    let job = EncodedJob::new(Bincode::encode(request))?;
     while let Some(update) = Bincode::decode::<Option<Update>>(job.advance()?) {
         on_update(update);
         // Let the page paint and handle input.
@@ -41,10 +54,10 @@ pub async fn run(request: Request, on_update: impl Fn(Update)) -> Result<(), JsV
     Ok(())
 }
 
-async fn load() -> Result<JsValue, JsValue> {
+async fn load([js, wasm]: [String; 2]) -> Result<JsValue, JsValue> {
     let site = root::route().root();
     let script: web_sys::HtmlElement = document().create_element("script")?.unchecked_into();
-    script.set_attribute("src", &format!("{site}worker.js"))?;
+    script.set_attribute("src", &format!("{site}{js}"))?;
     document()
         .body()
         .ok_or(JsValue::NULL)?
@@ -58,7 +71,7 @@ async fn load() -> Result<JsValue, JsValue> {
     Reflect::set(
         &options,
         &"module_or_path".into(),
-        &format!("{site}worker_bg.wasm").into(),
+        &format!("{site}{wasm}").into(),
     )?;
     JsFuture::from(instantiate(&options)).await
 }

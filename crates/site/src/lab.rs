@@ -1,0 +1,44 @@
+//! Writes `index.html`, with the lab's first screen in every language. `src/boot/first-screen.js` picks one.
+
+use anyhow::Result;
+use highwater::components::header::Header;
+use highwater::route::Route;
+use highwater_i18n::{Locale, say};
+use leptos::prelude::*;
+
+use crate::document::{Page, UntilReady};
+use crate::site::{self, Site};
+
+pub fn write(site: &Site) -> Result<()> {
+    let text = site::text(Locale::En);
+    let page = Page {
+        route: Route::Lab,
+        locale: Locale::En,
+        title: say!(text, SiteTagline),
+        description: "Run a small Kafka cluster in the page, break it where you like, and see which records survive and why.".to_owned(),
+        preview: None,
+    };
+    let translations = [Locale::Ko, Locale::Zh].map(|locale| {
+        let html = site::render(Route::Lab, locale, || {
+            view! {
+                <div id="header"><Header /></div>
+                <div id="app"><FirstScreen /></div>
+            }
+        });
+        view! { <template lang=locale.tag() inner_html=html></template> }
+    });
+    site.write_page(page, || {
+        view! {
+            <noscript>
+                <p>"The controls need JavaScript and WebAssembly. "<a href="./lessons/en/">"The lessons"</a>" work without them."</p>
+            </noscript>
+            <FirstScreen />
+            {translations}
+        }
+    })
+}
+
+#[component]
+fn FirstScreen() -> impl IntoView {
+    view! { <UntilReady>""</UntilReady> }
+}

@@ -1,0 +1,17 @@
+//! Entry point of the widget that other sites embed.
+
+#[cfg(target_arch = "wasm32")]
+fn main() {
+    use highwater::app;
+    use highwater::pages::embed::{EmbedPage, Widget};
+    use leptos::prelude::*;
+
+    app::start(async |language| {
+        let widget = Widget::load().await;
+        app::mount("app", language, move || view! { <EmbedPage widget /> });
+        Some(())
+    });
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+fn main() {}

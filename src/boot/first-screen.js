@@ -1,0 +1,16 @@
+// Shows the lab's static first screen in the visitor's language, unless the address asks for another view.
+(() => {
+  const root = document.documentElement;
+  if (root.dataset.page !== "lab") return;
+  const isBare = [...new URLSearchParams(location.search).keys()].every((name) => /^(lang|utm_\w+)$/.test(name));
+  if (isBare && root.lang === "en") return;
+  root.dataset.static = "hidden";
+  addEventListener("DOMContentLoaded", () => {
+    const screen = document.querySelector(`template[lang="${root.lang}"]`);
+    if (screen instanceof HTMLTemplateElement) {
+      for (const part of [...screen.content.children]) document.getElementById(part.id)?.replaceWith(part);
+    }
+    if (isBare) delete root.dataset.static;
+    else document.querySelector(".until-ready")?.remove();
+  });
+})();

@@ -1,0 +1,49 @@
+// Reports an embedded page's height to its host, and follows the host's theme. Lessons need both even without the app.
+(() => {
+  const PREFIX = "highwater:1?";
+  const root = document.documentElement;
+  const isWidget = root.dataset.page === "embed";
+  /** @type {string[]} Messages that arrived before the widget started. */
+  let pending = [];
+  let reported = 0;
+
+  /** @param {MessageEvent} event */
+  function receive({ source, data }) {
+    if (source !== parent || typeof data !== "string" || data.length > 1000 || !data.startsWith(PREFIX)) return;
+    if (isWidget && root.dataset.app === "ready") return;
+    const parts = new URLSearchParams(data.slice(PREFIX.length));
+    const theme = parts.get("theme");
+    if (isWidget && [...parts.keys()].join() !== "theme") dispatchEvent(new Event("highwater:start"));
+    else if (theme === "light" || theme === "dark") root.dataset.theme = theme;
+    else if (theme === "auto") delete root.dataset.theme;
+    if (isWidget) pending = [...pending.slice(-19), data];
+  }
+
+  /** @returns {void} */
+  function update() {
+    const state = root.dataset.app;
+    // The first height replaces the author's fallback, so a widget sends none until it has something to show.
+    if (isWidget && state !== "ready" && state !== "waiting") return;
+    const due = state === "ready" ? pending.splice(0) : [];
+    for (const data of due) dispatchEvent(new MessageEvent("message", { data, source: parent }));
+    const height = Math.ceil(document.body.getBoundingClientRect().height);
+    if (height && height !== reported) parent.postMessage(`${PREFIX}height=${height}`, "*");
+    reported = height;
+  }
+
+  /** Points the placeholder's links at the same view in the lab. */
+  function completeLinks() {
+    const widgetOnly = /^(show|controls|start|end|question|caption|theme|autoplay|height|load)(=|$)/;
+    const view = location.search.split(/[?&]/).filter((part) => part && !widgetOnly.test(part));
+    for (const link of document.links) link.search = view.join("&");
+  }
+
+  if (isWidget) addEventListener("DOMContentLoaded", completeLinks);
+  if (!root.hasAttribute("data-embed") || parent === window) return;
+  addEventListener("message", receive);
+  addEventListener("DOMContentLoaded", () => {
+    new ResizeObserver(update).observe(document.body);
+    // Browsers suspend resize observers in frames that are off screen.
+    new MutationObserver(() => setTimeout(update)).observe(root, { attributeFilter: ["data-app"] });
+  });
+})();

@@ -1,0 +1,26 @@
+// Shows one step of a static lesson: before the app starts, and where it cannot run.
+(() => {
+  const root = document.documentElement;
+  if (!root.dataset.page?.startsWith("lessons/") || !document.adoptedStyleSheets) return;
+  const query = new URLSearchParams(location.search.replace(/&(amp;)+/g, "&").toLowerCase());
+  const [, kind, only] = /^(step|question)-(\d+)/.exec(query.get("only") ?? "") ?? [];
+  const sheet = new CSSStyleSheet();
+  document.adoptedStyleSheets = [sheet];
+
+  /** @returns {void} */
+  function update() {
+    const requested = only ?? /^#step-(\d+)/.exec(location.hash)?.[1] ?? root.dataset.step ?? query.get("step");
+    const step = Number.parseInt(requested ?? "", 10) || 1;
+    root.dataset.step = String(step);
+    sheet.replaceSync(`.lesson-static:has(#${kind ?? "step"}-${step}) .lesson-step:not(#step-${step}) { display: none }`);
+  }
+
+  if (kind) root.dataset.only = kind;
+  addEventListener("DOMContentLoaded", () => document.getElementById(`${kind}-${only}`) ?? root.removeAttribute("data-only"));
+  addEventListener("hashchange", ({ newURL }) => {
+    if (!newURL.includes("#")) root.removeAttribute("data-step");
+    update();
+    if (!root.hasAttribute("data-embed") && location.hash.startsWith("#step-")) scrollTo(0, 0);
+  });
+  update();
+})();

@@ -1,0 +1,38 @@
+// Repairs the address, and sets the language and the theme on <html> before the first paint.
+(() => {
+  const root = document.documentElement;
+  const page = root.dataset.page ?? "";
+
+  /**
+   * @param {string} key
+   * @returns {string | null}
+   */
+  function stored(key) {
+    try {
+      return page === "embed" ? null : localStorage.getItem(`highwater.${key}`);
+    } catch {
+      return null; // A cross-site frame throws.
+    }
+  }
+
+  // Some blogs write `&` as `&#038;`, which turns the rest of the query into a fragment.
+  if (location.search && /^#0*38;/.test(location.hash)) {
+    history.replaceState(history.state, "", (location.search + location.hash).replace(/&?#0*38;/g, "&"));
+  }
+  const query = new URLSearchParams(location.search.replace(/&(amp;)+/g, "&").toLowerCase());
+  const embedded = page === "embed" || (page.startsWith("lessons/") && query.has("embed"));
+  root.toggleAttribute("data-embed", embedded);
+  const theme = embedded ? query.get("theme") : stored("theme");
+  if (theme === "light" || theme === "dark") root.dataset.theme = theme;
+  if (stored("tour") === "seen") root.dataset.tour = "seen";
+  if (page === "embed" && query.get("load") === "touch") root.dataset.app = "waiting";
+
+  // The other pages have one file per language.
+  if (["lab", "embed", "redirect"].includes(page)) {
+    const tags = [query.get("lang"), stored("language"), ...navigator.languages];
+    const known = tags.find((tag) => /^(en|ko|zh(?!.*(hant|tw|hk|mo)))([^a-z]|$)/i.test(tag ?? "")) ?? "en";
+    const language = known.slice(0, 2).toLowerCase();
+    root.lang = language === "zh" ? "zh-Hans" : language;
+    if (page === "redirect") location.replace(`${language}/${location.search}${location.hash}`);
+  }
+})();

@@ -1,0 +1,11 @@
+//! The hashed file names of this build, which the page lists on its boot script.
+
+use leptos::prelude::document;
+
+/// The path of an asset from the site root, by a name such as `worker-js` or `text-ko`.
+pub fn path(name: &str) -> String {
+    document()
+        .get_element_by_id("boot")
+        .and_then(|script| script.get_attribute(&format!("data-{name}")))
+        .unwrap_or_default()
+}
