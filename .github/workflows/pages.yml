@@ -34,10 +34,10 @@ jobs:
           rustup toolchain install
           sudo apt-get update
           sudo apt-get install -y fonts-dejavu-core fonts-noto-cjk
+      - name: Test
+        run: cargo xtask test
       - name: Build
-        run: |
-          cargo xtask build
-          find dist \( -name '*.br' -o -name '*.gz' \) -delete
+        run: cargo xtask package # Leaves dist/ without compressed copies, which Pages does not use.
         env:
           HIGHWATER_ADDRESS: ${{ steps.pages.outputs.base_url }}/
       - uses: actions/upload-pages-artifact@v3

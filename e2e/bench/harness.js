@@ -33,13 +33,14 @@ export async function withPage({ mbit, rtt = 0, cpu = 1, phone = false }, measur
 }
 
 /**
- * The page's clock in the first frame that has this text.
+ * The page's clock in the first frame that shows this text.
  * @param {Page} page
  * @param {string} text
  * @returns {Promise<number>}
  */
 export async function timeOf(page, text) {
-  const time = await page.waitForFunction((text) => document.body?.textContent?.includes(text) && performance.now(), text);
+  // biome-ignore lint/performance/useDomNodeTextContent: Hidden static text must not count.
+  const time = await page.waitForFunction((text) => document.body?.innerText.includes(text) && performance.now(), text);
   return Number(await time.jsonValue());
 }
 

@@ -6,15 +6,34 @@ const LINK = "./?scenario=state-e&unclean.leader.election.enable=true&lang=en&v=
 const VERDICT = "acknowledged record";
 
 /** @returns {Promise<void>} */
-export function load() {
-  return withPage({ mbit: 9, rtt: 60 }, async (page) => {
-    await page.goto(LINK, { waitUntil: "commit" });
-    report("link to verdict (ms)", await timeOf(page, VERDICT));
-  });
+export async function load() {
+  const pages = { "bare address": "./", "lab link": LINK, widget: LINK.replace("?", "embed.html?") };
+  for (const [name, url] of Object.entries(pages)) {
+    await withPage({ mbit: 9, rtt: 60 }, async (page) => {
+      await page.goto(url, { waitUntil: "commit" });
+      report(`${name} to verdict (ms)`, await timeOf(page, VERDICT));
+    });
+  }
 }
 
 /**
- * The first toggle after loading, without a hover before it.
+ * Runs in the page: the time from a click, without a hover before it, until after the next paint.
+ * @param {HTMLElement} radio
+ * @returns {Promise<number>}
+ */
+async function timeToPaint(radio) {
+  const before = document.body.textContent;
+  const start = performance.now();
+  radio.focus();
+  radio.click();
+  await new Promise((painted) => requestAnimationFrame(() => setTimeout(painted)));
+  const end = performance.now();
+  if (document.body.textContent === before) throw new Error("the toggle changed nothing");
+  return end - start;
+}
+
+/**
+ * The first toggle after loading, and a second one to settings that have not run yet.
  * @param {number} cpu
  * @returns {Promise<void>}
  */
@@ -22,19 +41,11 @@ export function toggle(cpu) {
   return withPage({ cpu }, async (page) => {
     await page.goto(LINK);
     await timeOf(page, VERDICT);
-    await page.waitForTimeout(1000);
-    const acks = page.getByRole("radio", { name: "1", exact: true, checked: false }).first();
-    const time = await acks.evaluate(async (/** @type {HTMLElement} */ radio) => {
-      const before = document.body.textContent;
-      const start = performance.now();
-      radio.focus();
-      radio.click();
-      await new Promise((painted) => requestAnimationFrame(() => setTimeout(painted)));
-      const end = performance.now();
-      if (document.body.textContent === before) throw new Error("the toggle changed nothing");
-      return end - start;
-    });
-    report(`toggle to paint, ${cpu}× CPU (ms)`, time);
+    for (const [which, acks] of Object.entries({ first: "1", later: "0" })) {
+      await page.waitForTimeout(1000);
+      const radio = page.getByRole("radio", { name: acks, exact: true, checked: false }).first();
+      report(`${which} toggle to paint, ${cpu}× CPU (ms)`, await radio.evaluate(timeToPaint));
+    }
   });
 }
 
@@ -71,8 +82,13 @@ export function longRun() {
     await page.getByRole("textbox", { name: "Script text" }).fill(await readFile("core/examples/long-run.hw", "utf8"));
     await page.getByRole("heading", { name: "Ten thousand events" }).waitFor();
     await page.getByRole("tab", { name: "Timelines" }).click();
-    report("playing, p95 frame (ms)", await page.getByRole("button", { name: "Play", exact: true }).evaluate(frameTime));
-    report("scrubbing, p95 frame (ms)", await page.getByRole("slider").evaluate(frameTime));
+    for (const view of ["Steps", "Charts"]) {
+      await page.getByRole("radio", { name: view }).check();
+      const [play, slider] = [page.getByRole("button", { name: "Play", exact: true }), page.locator("input[type=range]")];
+      await slider.fill("0");
+      report(`playing ${view}, p95 frame (ms)`, await play.evaluate(frameTime));
+      report(`scrubbing ${view}, p95 frame (ms)`, await slider.evaluate(frameTime));
+    }
     const bytes = await page.locator("script[data-js]").evaluate(async (script) => {
       const glue = await import(new URL(script.dataset.js ?? "", location.href).href);
       return (await glue.default()).memory.buffer.byteLength;

@@ -1,18 +1,9 @@
 // The site behind nginx with hosting/nginx.conf, as docs/hosting.md describes.
 import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
-import { createServer } from "node:net";
 import { resolve } from "node:path";
 import { test as base, expect, open } from "../helpers/page";
-
-async function freePort() {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address();
-  await once(server.close(), "close");
-  return port;
-}
+import { freePort } from "../helpers/port";
 
 const test = base.extend({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructuring pattern here.
@@ -23,7 +14,7 @@ const test = base.extend({
       info.outputPath("nginx.conf"),
       `daemon off; master_process off; pid nginx.pid; events {}
        http { access_log off; ${temporary.join(" ")}
-         server { listen 127.0.0.1:${port}; root "${resolve("../dist")}"; include "${resolve("../hosting/nginx.conf")}"; } }`,
+         server { listen 127.0.0.1:${port}; root "${process.env.HIGHWATER_SITE}"; include "${resolve("../hosting/nginx.conf")}"; } }`,
     );
     const options = ["-p", info.outputDir, "-c", "nginx.conf", "-e", "stderr"];
     const nginx = spawn(process.env.HIGHWATER_NGINX ?? "nginx", options, { stdio: "inherit" });
@@ -46,7 +37,11 @@ test("nginx serves the site with the documented headers @full", async ({ page, r
     "cache-control": "public, max-age=31536000, immutable",
     "access-control-allow-origin": "*",
   });
-  for (const path of ["", "embed.html", "embed.js", "boot.js", "worker_bg.wasm", "text/ko.txt"]) {
+  for (const name of ["worker-js", "worker-wasm", "text-ko"]) {
+    const path = await page.locator("#boot").getAttribute(`data-${name}`);
+    expect((await request.get(`./${path}`)).headers()["cache-control"], name).toContain("immutable");
+  }
+  for (const path of ["", "embed.html", "embed.js", "boot.js", "worker_loader.js"]) {
     expect((await request.get(`./${path}`)).headers(), path).toMatchObject({
       "cache-control": "no-cache",
       "content-security-policy": expect.stringContaining("frame-ancestors *"),

@@ -37,7 +37,7 @@
    * @returns {Promise<void>}
    */
   async function retry() {
-    await Promise.allSettled([js, wasm].map(async (url) => (await fetch(url, { cache: "reload" })).blob()));
+    await Promise.allSettled([js, wasm].map((url) => fetch(url, { cache: "reload" }).then((file) => file.blob())));
     location.reload();
   }
 
@@ -46,7 +46,7 @@
    * @param {unknown} [error]
    * @returns {Promise<void>}
    */
-  async function report(kind, error = "") {
+  async function report(kind, error) {
     if (root.dataset.app === "failed") return;
     root.dataset.app = "failed";
     // Lessons are complete as static HTML.
@@ -54,15 +54,10 @@
     await parsed;
     const messages = MESSAGES[language];
     const alert = Object.assign(document.createElement("div"), { className: "app-error", role: "alert" });
-    alert.append(
-      Object.assign(document.createElement("p"), { textContent: messages[kind] }),
-      Object.assign(document.createElement("code"), { textContent: String(error) }),
-      Object.assign(document.createElement("button"), {
-        className: "btn",
-        textContent: messages.reload,
-        onclick: retry,
-      }),
-    );
+    const message = Object.assign(document.createElement("p"), { textContent: messages[kind] });
+    const detail = Object.assign(document.createElement("code"), { textContent: String(error ?? "") });
+    const button = Object.assign(document.createElement("button"), { className: "btn", textContent: messages.reload, onclick: retry });
+    alert.append(message, detail, button);
     document.body.prepend(alert);
   }
 

@@ -8,24 +8,30 @@ use xshell::{Cmd, Shell, cmd};
 
 use crate::figures::Budget::{self, AtLeast, AtMost, TimesBaseline};
 use crate::figures::{self, Samples};
+use crate::library::RELEASE;
 use crate::{browser, build, paths, tools};
 
-/// The release that relative budgets refer to.
-const BASELINE: &str = "26bfd88";
 const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
 
-const ENGINE: (&str, Budget) = ("engine, long run (ms)", TimesBaseline(1.2));
-const CHECKER: (&str, Budget) = ("checker (µs per state)", TimesBaseline(1.2));
+const ENGINE: (&str, Budget) = ("engine, long run (ms)", TimesBaseline(1.1));
+const CHECKER: (&str, Budget) = ("checker (µs per state)", TimesBaseline(1.1));
 const PAGE: &[(&str, Budget)] = &[
-    ("link to verdict (ms)", TimesBaseline(1.5)),
-    ("toggle to paint, 1× CPU (ms)", TimesBaseline(1.25)),
-    ("toggle to paint, 4× CPU (ms)", TimesBaseline(1.25)),
-    ("playing, p95 frame (ms)", AtMost(16.7)),
-    ("scrubbing, p95 frame (ms)", AtMost(16.7)),
+    ("bare address to verdict (ms)", TimesBaseline(0.4)),
+    ("lab link to verdict (ms)", TimesBaseline(0.75)),
+    ("widget to verdict (ms)", TimesBaseline(0.6)),
+    ("first toggle to paint, 1× CPU (ms)", TimesBaseline(0.5)),
+    ("later toggle to paint, 1× CPU (ms)", TimesBaseline(0.5)),
+    ("first toggle to paint, 4× CPU (ms)", TimesBaseline(0.5)),
+    ("later toggle to paint, 4× CPU (ms)", TimesBaseline(0.5)),
+    ("playing Steps, p95 frame (ms)", AtMost(16.7)),
+    ("scrubbing Steps, p95 frame (ms)", AtMost(16.7)),
+    ("playing Charts, p95 frame (ms)", AtMost(16.7)),
+    ("scrubbing Charts, p95 frame (ms)", AtMost(16.7)),
+    ("six widgets, renderer memory (MB)", TimesBaseline(1.1)),
     ("wasm memory (MB)", AtMost(64.0)),
     ("checker, first rung (ms)", AtMost(1000.0)),
-    ("lesson LCP (ms)", AtMost(1500.0)),
+    ("lesson LCP (ms)", TimesBaseline(1.1)),
     ("lesson CLS", AtMost(0.05)),
     ("import, 10,000 partitions (ms)", AtMost(2000.0)),
     ("import, longest task (ms)", AtMost(200.0)),
@@ -62,8 +68,6 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
         build::compressed(sh)?;
         if !checkout.join("dist/index.html.br").is_file() {
             let _dir = sh.push_dir(&checkout);
-            // The baseline minifies its scripts only when its Node packages are installed.
-            tools::node_packages(sh)?;
             cmd!(sh, "cargo xtask build")
                 .env_remove("CARGO_TARGET_DIR")
                 .run()?;
@@ -87,9 +91,9 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
 }
 
 fn check_out_baseline(sh: &Shell) -> Result<PathBuf> {
-    let folder = paths::target().join("baseline");
+    let folder = paths::target().join(format!("baseline-{RELEASE}"));
     if !folder.join("Cargo.toml").is_file() {
-        let archive = cmd!(sh, "git archive {BASELINE}")
+        let archive = cmd!(sh, "git archive {RELEASE}")
             .output()
             .context("the benchmarks need the full git history")?;
         sh.create_dir(&folder)?;

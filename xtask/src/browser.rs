@@ -53,6 +53,18 @@ pub fn prepare_full(sh: &Shell) -> Result<()> {
             tools::system_program(sh, variable, names, &[package])?,
         );
     }
+    if cfg!(target_os = "linux") {
+        let packages = ["webkit2gtk-driver", "xvfb", "xauth", "dbus-x11"];
+        for (variable, name) in [
+            ("HIGHWATER_WEBKIT", "WebKitWebDriver"),
+            ("HIGHWATER_XVFB", "xvfb-run"),
+        ] {
+            sh.set_var(
+                variable,
+                tools::system_program(sh, variable, &[name], &packages)?,
+            );
+        }
+    }
     Ok(())
 }
 
@@ -74,6 +86,7 @@ pub fn test(sh: &Shell, site: &Path, arguments: &[String]) -> Result<Counts> {
     let outcome = node(sh, site)?
         .args(["node_modules/@playwright/test/cli.js", "test"])
         .args(arguments)
+        .env("HIGHWATER_SITE", site)
         .env("PLAYWRIGHT_JSON_OUTPUT_FILE", &results)
         .run();
     let report: serde_json::Value = serde_json::from_str(&sh.read_file(results)?)?;

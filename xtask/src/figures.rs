@@ -40,6 +40,8 @@ pub enum Budget {
     AtLeast(f64),
     /// At most this multiple of the baseline's median.
     TimesBaseline(f64),
+    /// Only reported.
+    Unlimited,
 }
 
 /// Prints each median beside its budget, and fails if any is missed.
@@ -48,6 +50,7 @@ pub fn judge(budgets: &[(&str, Budget)], current: &Samples, baseline: &Samples) 
     for &(name, budget) in budgets {
         let value = current.median(name)?;
         let (met, limit) = match budget {
+            Budget::Unlimited => (true, "no budget".to_owned()),
             Budget::AtMost(limit) => (value <= limit, format!("at most {limit}")),
             Budget::AtLeast(limit) => (value >= limit, format!("at least {limit}")),
             Budget::TimesBaseline(factor) => {

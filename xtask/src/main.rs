@@ -37,7 +37,7 @@ enum Command {
     Build,
     /// Write an archive of the site for any static server
     Package,
-    /// Compare the lab's download size with its budget
+    /// Compare download sizes with their budgets
     Size,
     /// Compare speed and memory with their budgets
     Bench(bench::Options),
@@ -95,6 +95,7 @@ fn main() -> ExitCode {
 fn run(command: Command) -> Result<()> {
     let sh = &Shell::new()?;
     sh.change_dir(paths::root());
+    build::keep_erased_components(sh);
     let cli = |name, rest: Forwarded| forward("highwater-cli", &[name], &rest.arguments);
     match command {
         Command::Serve(options) => serve::run(sh, &options),

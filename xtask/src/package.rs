@@ -25,7 +25,7 @@ pub fn test_archive(sh: &Shell) -> Result<Counts> {
     let (archive, temporary) = (archive(sh)?, sh.create_temp_dir()?);
     let folder = temporary.path();
     cmd!(sh, "tar -xzf {archive} -C {folder}").run()?;
-    browser::test(sh, folder, &["site.spec".to_owned()])
+    browser::test(sh, folder, &["site.spec", "nginx.spec"].map(str::to_owned))
 }
 
 /// Installs the CLI from the working tree and from the last commit, and runs both in a temporary folder.

@@ -1,41 +1,61 @@
-//! `cargo xtask size`: the brotli bytes that a lab link needs before it is interactive.
+//! `cargo xtask size`: the compressed bytes that a page needs before it is interactive, in English.
+
+use std::collections::BTreeSet;
 
 use anyhow::{Result, ensure};
 use xshell::Shell;
 
-use crate::figures::{self, Budget, Samples};
+use crate::figures::Budget::{AtMost, Unlimited};
+use crate::figures::{self, Samples};
 use crate::{build, paths};
 
-const FIGURE: &str = "download with wasm (KB)";
+const PAGES: [(&str, &str); 3] = [
+    ("lab", "index.html"),
+    ("widget", "embed.html"),
+    ("lesson", "lessons/en/first-ten-minutes/index.html"),
+];
 
 pub fn run(sh: &Shell) -> Result<()> {
     build::compressed(sh)?;
-    let dist = paths::dist();
-    let html = sh.read_file(dist.join("index.html"))?;
-    let mut names: Vec<_> = html
-        .split('"')
-        .map(|value| value.trim_start_matches("./"))
-        .chain(["index.html"])
-        .collect();
-    names.retain(|name| dist.join(name).is_file());
-    names.sort_unstable();
-    names.dedup();
-    ensure!(
-        names.iter().any(|name| name.ends_with(".wasm")),
-        "index.html names no wasm module"
-    );
-
-    let mut total = 0;
-    for name in names {
-        let bytes = dist.join(format!("{name}.br")).metadata()?.len();
-        println!("{name:<40}{bytes:>10}");
-        total += bytes;
-    }
     let mut samples = Samples::default();
-    samples.add(&format!("{FIGURE}: {}", total as f64 / 1000.0))?;
-    figures::judge(
-        &[(FIGURE, Budget::AtMost(650.0))],
-        &samples,
-        &Samples::default(),
-    )
+    for (page, file) in PAGES {
+        let html = sh.read_file(paths::dist().join(file))?;
+        let assets = assets(&html);
+        ensure!(
+            assets.iter().any(|name| name.ends_with(".wasm")),
+            "{file} names no wasm module"
+        );
+        for (encoding, extension) in [("brotli", "br"), ("gzip", "gz")] {
+            let mut total = 0;
+            for name in assets.iter().chain([&file]) {
+                total += paths::dist()
+                    .join(format!("{name}.{extension}"))
+                    .metadata()?
+                    .len();
+            }
+            samples.add(&format!(
+                "{page}, {encoding} (KB): {}",
+                total as f64 / 1000.0
+            ))?;
+        }
+    }
+    let budgets = [
+        ("lab, brotli (KB)", AtMost(800.0)),
+        ("lab, gzip (KB)", Unlimited),
+        ("widget, brotli (KB)", AtMost(550.0)),
+        ("widget, gzip (KB)", Unlimited),
+        ("lesson, brotli (KB)", Unlimited),
+        ("lesson, gzip (KB)", Unlimited),
+    ];
+    figures::judge(&budgets, &samples, &Samples::default())
+}
+
+/// The files in the site root that a page loads on start-up. The worker and other languages load on demand.
+fn assets(html: &str) -> BTreeSet<&str> {
+    [" href=\"", " src=\"", " data-js=\"", " data-wasm=\""]
+        .into_iter()
+        .flat_map(|attribute| html.split(attribute).skip(1))
+        .filter_map(|rest| rest.trim_start_matches(['.', '/']).split(['"', '?']).next())
+        .filter(|name| paths::dist().join(name).is_file())
+        .collect()
 }

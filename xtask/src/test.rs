@@ -136,7 +136,9 @@ fn in_browser(sh: &Shell, report: &mut Report, options: &Options) {
         return;
     }
     if options.full {
-        report.check("Firefox and nginx set-up", || browser::prepare_full(sh));
+        report.check("Firefox, WebKit and nginx set-up", || {
+            browser::prepare_full(sh)
+        });
         report.tests("site archive", || package::test_archive(sh));
     }
     report.tests("browser tests", || {

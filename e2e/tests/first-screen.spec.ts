@@ -1,0 +1,70 @@
+// What visitors see before the wasm has loaded.
+import { expect, open, ready, test } from "../helpers/page";
+
+async function holdWasm(page) {
+  let release = () => {};
+  const held = new Promise((resolve) => {
+    release = resolve;
+  });
+  await page.route("**/*.wasm", (route) => held.then(() => route.continue()));
+  return () => {
+    release();
+    return ready(page);
+  };
+}
+
+/** The text and position of every innermost element on screen. */
+const layout = (page) =>
+  page.locator("main").evaluate((main) =>
+    [...main.querySelectorAll("*")]
+      .filter((element) => !element.children.length && element.textContent.trim() && element.checkVisibility())
+      .map((element) => [element.textContent.trim(), element.getBoundingClientRect()])
+      .filter(([, box]) => box.width > 1 && box.top < innerHeight)
+      .map(([text, box]) => `${text} ${Math.round(box.left)},${Math.round(box.top)}`),
+  );
+
+for (const [locale, word] of [
+  ["en-GB", "acknowledged record was lost"],
+  ["ko-KR", "레코드"],
+  ["zh-CN", "记录"],
+]) {
+  test.describe(locale, () => {
+    test.use({ locale });
+    test("the bare address is readable without the wasm, and nothing moves when it starts @phone", async ({ page }) => {
+      const start = await holdWasm(page);
+      await page.goto("./", { waitUntil: "domcontentloaded" });
+      await expect(page.getByRole("main").getByRole("status").filter({ hasText: word }).first()).toBeInViewport();
+      const acks = page.getByRole("radio", { name: "all", exact: true });
+      await expect(acks).toBeChecked();
+      await expect(acks).toBeDisabled();
+      const before = await layout(page);
+      expect(before.length).toBeGreaterThan(20);
+      await start();
+      await expect(acks).toBeEnabled();
+      await expect.poll(() => layout(page)).toEqual(before);
+    });
+  });
+}
+
+test("a link never shows the default scenario, and its language loads beside the wasm", async ({ page }) => {
+  const start = await holdWasm(page);
+  const language = page.waitForResponse(/ko-\w+\.txt/);
+  await page.goto("./?scenario=state-e&lang=ko&v=1", { waitUntil: "domcontentloaded" });
+  await language;
+  expect((await page.locator("body").innerText()).trim()).toBe("불러오는 중…");
+  await page.route("**/*.txt", (route) => route.abort());
+  await start();
+  await expect(page.getByRole("main")).toContainText("브로커");
+});
+
+test("the evidence page loads no wasm, and its theme menu works", async ({ page }) => {
+  const requests = [];
+  page.on("request", (request) => requests.push(request.url()));
+  await open(page, "evidence/en/");
+  await page.getByRole("button", { name: "language and theme" }).click();
+  await page.getByRole("radio", { name: "Dark" }).check();
+  await page.reload();
+  await page.getByRole("button", { name: "language and theme" }).click();
+  await expect(page.getByRole("radio", { name: "Dark" })).toBeChecked();
+  expect(requests.filter((url) => url.includes(".wasm"))).toEqual([]);
+});
