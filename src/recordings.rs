@@ -3,7 +3,6 @@
 use highwater_i18n::{Text, say};
 use highwater_lab::recording::{self, IndexEntry, Recording};
 use highwater_lab::session::Command;
-use leptos::prelude::*;
 
 use crate::browser::fetch::{self, FetchError};
 use crate::store::Lab;
@@ -65,7 +64,7 @@ pub async fn load_requested(lab: Lab) -> Result<(), LoadError> {
         Err(_) => index().await.unwrap_or_default(),
     };
     // The user may have opened something else in the meantime.
-    if lab.hovered.is_disposed() || requested().as_ref() != Some(&id) {
+    if lab.is_disposed() || requested().as_ref() != Some(&id) {
         return Ok(());
     }
     let known: Vec<&str> = index.iter().map(|entry| entry.id.as_str()).collect();

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use highwater_core::kafka::settings::Settings;
 use highwater_core::sim::Instant;
+use highwater_diagram::cluster::Motion;
 use highwater_lab::session::comparison::ComparedRun;
 use highwater_lab::session::{Command, RunResult, Session};
 use leptos::prelude::*;
@@ -14,6 +15,11 @@ use leptos::prelude::*;
 #[derive(Clone, Copy)]
 pub struct Lab {
     session: RwSignal<Session>,
+    // A notification wakes every effect below it, even if no memo on the way changes. These triggers keep a moving
+    // playhead from waking the views that do not depend on it.
+    content_changed: Trigger,
+    mode_changed: Trigger,
+    frame_passed: Trigger,
     /// The text in the editor, which may be invalid.
     pub script: Memo<Arc<str>>,
     /// The run of the last valid script.
@@ -36,22 +42,30 @@ impl Lab {
     /// Wraps a session. Provide the handle as context for [`use_lab`].
     pub fn new(session: Session) -> Lab {
         let session = RwSignal::new(session);
-        let run = shared_memo(move || session.read().result().clone());
+        let (content_changed, mode_changed) = (Trigger::new(), Trigger::new());
+        let on = move |trigger: Trigger| {
+            trigger.track();
+            session.read_untracked()
+        };
+        let run = shared_memo(move || on(content_changed).result().clone());
         Lab {
             session,
-            script: shared_memo(move || session.read().text().clone()),
+            content_changed,
+            mode_changed,
+            frame_passed: Trigger::new(),
+            script: shared_memo(move || on(content_changed).text().clone()),
             run,
             run_b: Memo::new_with_compare(
-                move |_| session.read().compared().cloned(),
+                move |_| on(content_changed).compared().cloned(),
                 |old, new| {
                     let address = |run: &Option<Arc<ComparedRun>>| run.as_ref().map(Arc::as_ptr);
                     old.map(address) != new.map(address)
                 },
             ),
             settings: Memo::new(move |_| run.read().run.scenario.settings.clone()),
-            selected: Memo::new(move |_| session.read().selected()),
+            selected: Memo::new(move |_| on(mode_changed).selected()),
             playhead: Memo::new(move |_| session.read().playhead()),
-            playing: Memo::new(move |_| session.read().playing()),
+            playing: Memo::new(move |_| on(mode_changed).playing()),
             hovered: RwSignal::new(None),
         }
     }
@@ -63,18 +77,67 @@ impl Lab {
 
     /// Changes or replaces the session directly.
     pub fn update(self, change: impl FnOnce(&mut Session)) {
-        self.session.update(change);
+        self.notify_after(|| self.session.update(change));
     }
 
-    /// Reads the session and tracks every change, including each frame of playback.
+    /// Advances playback by `elapsed` ms of real time. Between two scenes only [`Lab::motion`] changes.
+    pub fn tick(self, elapsed: f64) {
+        self.notify_after(|| {
+            self.session.maybe_update(|session| {
+                let before = session.playhead();
+                session.apply(Command::Tick(elapsed));
+                session.playhead() != before || !session.playing()
+            });
+        });
+        self.frame_passed.notify();
+    }
+
+    fn notify_after(self, change: impl FnOnce()) {
+        let mode = |session: &Session| (session.selected(), session.playing());
+        // A timer or a download can finish after its lab has been removed.
+        if self.is_disposed() {
+            return;
+        }
+        let (old_content, old_mode) = (self.peek(Content::of), self.peek(mode));
+        change();
+        if !old_content.is_same(&self.peek(Content::of)) {
+            self.content_changed.notify();
+        }
+        if old_mode != self.peek(mode) {
+            self.mode_changed.notify();
+        }
+    }
+
+    /// Whether the component that created this lab has been removed.
+    pub fn is_disposed(self) -> bool {
+        self.session.is_disposed()
+    }
+
+    /// The progress towards the next scene. Tracks each frame of playback.
+    pub fn motion(self) -> Option<Motion> {
+        self.frame_passed.track();
+        self.with(Session::motion)
+    }
+
+    /// The result of run B if `is_b` and there is one, else that of run A. Reactive.
+    pub fn result(self, is_b: bool) -> Arc<RunResult> {
+        let b = is_b.then(|| self.run_b.get()).flatten();
+        b.map_or_else(|| self.run.get(), |b| b.result.clone())
+    }
+
+    /// Subscribes to the script and the two runs.
+    pub fn track_content(self) {
+        self.content_changed.track();
+    }
+
+    /// Reads the session and tracks every command and each move of the playhead.
     pub fn with<T>(self, read: impl FnOnce(&Session) -> T) -> T {
         read(&self.session.read())
     }
 
     /// Reads the session and tracks only the script and the two runs.
     pub fn with_content<T>(self, read: impl FnOnce(&Session) -> T) -> T {
-        // A memo that is tracked without being read stays stale and never notifies.
-        drop((self.script.get(), self.run.get(), self.run_b.get()));
+        self.track_content();
         self.peek(read)
     }
 
@@ -89,6 +152,29 @@ impl Lab {
         read: impl Fn(&Session) -> T + Send + Sync + 'static,
     ) -> Memo<T> {
         Memo::new(move |_| self.with(&read))
+    }
+}
+
+/// The script and the runs of a session, compared by address.
+struct Content {
+    script: Arc<str>,
+    a: Arc<RunResult>,
+    b: Option<Arc<ComparedRun>>,
+}
+
+impl Content {
+    fn of(session: &Session) -> Content {
+        Content {
+            script: session.text().clone(),
+            a: session.result().clone(),
+            b: session.compared().cloned(),
+        }
+    }
+
+    fn is_same(&self, other: &Content) -> bool {
+        Arc::ptr_eq(&self.script, &other.script)
+            && Arc::ptr_eq(&self.a, &other.a)
+            && self.b.as_ref().map(Arc::as_ptr) == other.b.as_ref().map(Arc::as_ptr)
     }
 }
 

@@ -4,6 +4,9 @@
 pub const LANGUAGE: &str = "highwater.language";
 
 fn storage() -> Option<web_sys::Storage> {
+    if !cfg!(target_arch = "wasm32") {
+        return None;
+    }
     web_sys::window()?.local_storage().ok()?
 }
 

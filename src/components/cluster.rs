@@ -42,22 +42,24 @@ pub fn ClusterView(
     let compared = Memo::new(move |_| lab.run_b.read().is_some());
     let board = move |is_b: bool| {
         let snapshot = Memo::new(move |_| {
-            let b = lab.run_b.get();
-            let columns = if b.is_some() {
+            let columns = if compared.get() {
                 COMPARED_COLUMNS
             } else {
                 COLUMNS
             };
-            let result = b
-                .filter(|_| is_b)
-                .map_or_else(|| lab.run.get(), |b| b.result.clone());
-            Snapshot::new(&result.run, lab.playhead.get(), columns)
+            Snapshot::new(&lab.result(is_b).run, lab.playhead.get(), columns)
         });
         Board::new(snapshot, parts, controls, hw_guess.filter(|_| !is_b))
     };
     let (a, b) = (board(false), board(true));
     view! {
-        <div class="cluster-view" class:cl-compared=compared role="group" aria-label=say!(text, ClusterName)>
+        <div
+            class="cluster-view"
+            class:cl-compared=compared
+            class:cl-playing=lab.playing
+            role="group"
+            aria-label=say!(text, ClusterName)
+        >
             <div class="cl-boards">
                 <Nodes board=a is_b=false />
                 <Show when=move || compared.get()><Nodes board=b is_b=true /></Show>
@@ -85,11 +87,10 @@ fn Nodes(board: Board, is_b: bool) -> impl IntoView {
         )
     };
     let wired = move || board.parts.get().messages;
-    let dense = move || board.snapshot.read().brokers.len() > 3;
     view! {
         <div class="cl-board" role="group" aria-label=move || lab.run_b.read().is_some().then_some(letter)>
             {heading}
-            <div class="cl-grid" class:cl-wired=wired class:cl-dense=dense>
+            <div class="cl-grid" class:cl-wired=wired>
                 <For each=move || board.rows.get() key=|node| *node let:node><Card board node /></For>
                 <Show when=wired><Network board /></Show>
             </div>

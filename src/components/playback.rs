@@ -12,39 +12,13 @@ use leptos::prelude::*;
 
 use super::walk_through::WalkControls;
 use crate::i18n::use_text;
-use crate::store::{Lab, use_lab};
+use crate::store::use_lab;
 
 const SCRUBBER_STEPS: i32 = 10_000;
 const PLAY_ICON: &str = "M3 1l10 6-10 6z";
 const PAUSE_ICON: &str = "M2 1h4v12H2zM8 1h4v12H8z";
 const PREVIOUS_ICON: &str = "M2 2h2v10H2zM12 2v10L5 7z";
 const NEXT_ICON: &str = "M10 2h2v10h-2zM2 2v10l7-5z";
-
-/// Controls playback from code.
-#[derive(Clone, Copy)]
-pub struct Player(Lab);
-
-impl Player {
-    /// Plays from `from` (by default the playhead) to `to` (by default the end).
-    pub fn play(self, from: Option<Instant>, to: Option<Instant>) {
-        self.0.dispatch(Command::Play { from, to });
-    }
-
-    /// Pauses playback.
-    pub fn pause(self) {
-        self.0.dispatch(Command::Pause);
-    }
-
-    /// Whether playback is running. Reactive.
-    pub fn playing(self) -> bool {
-        self.0.playing.get()
-    }
-}
-
-/// The player of the nearest store.
-pub fn use_player() -> Player {
-    Player(use_lab())
-}
 
 /// Advances the nearest store on every animation frame while it plays. [`Playback`] already calls this.
 pub fn use_frame_loop() {
@@ -58,7 +32,7 @@ pub fn use_frame_loop() {
         let requested = js_sys::Date::now();
         let request = request_animation_frame_with_handle(move || {
             frame.notify();
-            lab.dispatch(Command::Tick(js_sys::Date::now() - requested));
+            lab.tick(js_sys::Date::now() - requested);
         });
         if let Ok(request) = request {
             on_cleanup(move || request.cancel());
@@ -72,6 +46,9 @@ pub fn Playback(
     /// Replaces the caption while it is set.
     #[prop(optional, into)]
     note: MaybeProp<String>,
+    /// Whether the page plays and pauses on Space, which the Play button then says.
+    #[prop(optional)]
+    space_key: bool,
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     use_frame_loop();
@@ -87,7 +64,7 @@ pub fn Playback(
     let live = move || if lab.playing.get() { "off" } else { "polite" };
     view! {
         <div class="player" class:walking=walking role="group" aria-label=say!(text, PlayerName)>
-            <Show when=move || walking.get() fallback=Transport><WalkControls /></Show>
+            <Show when=move || walking.get() fallback=move || view! { <Transport space_key /> }><WalkControls /></Show>
             <p class="player-caption" aria-live=live aria-atomic="true">
                 <Show when=move || note.read().is_some() fallback=Caption>{move || note.get()}</Show>
                 {move || walk_ended.get().then(conclusion)}
@@ -97,7 +74,7 @@ pub fn Playback(
 }
 
 #[component]
-fn Transport() -> impl IntoView {
+fn Transport(space_key: bool) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let speed = lab.select(Session::speed);
     let set_speed = move |event| {
@@ -111,11 +88,17 @@ fn Transport() -> impl IntoView {
     view! {
         <div class="player-controls">
             <StepButton label=say!(text, PlayerPrevious) icon=PREVIOUS_ICON target=Session::previous_scene />
-            <button type="button" class="btn main player-toggle" on:click=move |_| lab.dispatch(Command::PlayPause)>
+            <button
+                type="button"
+                class="btn main player-toggle"
+                aria-keyshortcuts=space_key.then_some("Space")
+                on:click=move |_| lab.dispatch(Command::PlayPause)
+            >
                 <svg viewBox="0 0 14 14" aria-hidden="true">
                     <path d=move || if lab.playing.get() { PAUSE_ICON } else { PLAY_ICON } />
                 </svg>
                 {move || if lab.playing.get() { say!(text, PlayerPause) } else { say!(text, PlayerPlay) }}
+                {space_key.then(|| view! { <kbd aria-hidden="true">{say!(text, PlayerSpaceKey)}</kbd> })}
             </button>
             <StepButton label=say!(text, PlayerNext) icon=NEXT_ICON target=Session::next_scene />
             <Scrubber />

@@ -24,11 +24,13 @@ pub fn Segmented<T: Clone + std::hash::Hash + Eq + Send + Sync + 'static>(
     let group = NEXT_GROUP.replace(NEXT_GROUP.get() + 1);
     let option = move |(option, label): (T, String)| {
         let chosen = option.clone();
+        let initially_checked = value.get_untracked() == option;
         view! {
             <label>
                 <input
                     type="radio"
                     name=format!("segmented-{group}")
+                    checked=initially_checked
                     prop:checked=move || value.get() == option
                     on:change=move |_| on_change.run(chosen.clone())
                 />

@@ -37,14 +37,14 @@ pub fn Toggles(
 #[component]
 fn ToggleControl(toggle: Toggle, b: bool) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
-    let settings = move || match lab.run_b.get().filter(|_| b) {
-        Some(run) => run.scenario.settings.clone(),
-        None => lab.settings.get(),
-    };
-    let value = Signal::derive(move || toggle.value(&settings()));
+    let value = Signal::from(Memo::new(move |_| {
+        toggle.value(&lab.result(b).run.scenario.settings)
+    }));
+    let values = Memo::new(move |_| toggle.values(&lab.result(b).run.scenario.settings));
     let options = Signal::derive(move || {
-        let values = toggle.values(&settings()).into_iter();
         values
+            .get()
+            .into_iter()
             .map(|value| (value.clone(), value_label(text, &value)))
             .collect()
     });

@@ -6,6 +6,7 @@ mod comparison;
 mod dialog;
 mod events;
 mod files;
+mod first_visit;
 mod keyboard;
 mod matrix;
 mod notices;
@@ -29,6 +30,7 @@ use crate::components::walk_through::WalkThrough;
 use crate::i18n::Localized;
 use crate::store::Lab;
 use comparison::{CompareDialog, Difference};
+use first_visit::FirstVisit;
 use notices::Notices;
 use picker::PickerDialog;
 use settings::SettingsDialog;
@@ -37,7 +39,7 @@ use state::{Modal, Page, use_page};
 use toolbar::Toolbar;
 use workspace::Workspace;
 
-/// The lab page. Its state outlives a change of language.
+/// The lab page. Its state outlives a change of language. Static rendering gives the first screen of the bare address.
 #[component]
 pub fn LabPage() -> impl IntoView {
     let lab = Lab::new(Session::from_address(&address::query()));
@@ -50,14 +52,15 @@ pub fn LabPage() -> impl IntoView {
     view! {
         <Localized>
             <main id="main" class="lab" tabindex="-1">
+                // Drawn at the bottom, but first in the tab order.
+                <div class="lab-playback"><Playback space_key=true /></div>
                 <Toolbar />
                 <Notices />
                 <Verdict>
-                    <WalkThrough />
+                    <div class="lab-guides"><WalkThrough /><FirstVisit /></div>
                 </Verdict>
                 <Difference />
                 <Workspace />
-                <div class="lab-playback"><Playback /></div>
                 <Modals />
             </main>
         </Localized>

@@ -2,51 +2,18 @@
 
 use highwater_core::kafka::ids::{Millis, Offset};
 use highwater_core::kafka::message::Node;
-use highwater_core::scenario::{Action, ElectionKind, Produce, print_action};
+use highwater_core::scenario::{Action, ElectionKind, Produce};
 use highwater_diagram::cluster::{Replica, Snapshot};
 use highwater_i18n::{Text, say};
 
-/// The script verbs that have a control.
-const VERBS: &[&str] = &[
-    "produce",
-    "begin-transaction",
-    "commit-transaction",
-    "abort-transaction",
-    "kill",
-    "start",
-    "stop",
-    "power-loss",
-    "pause-fetch",
-    "resume-fetch",
-    "fetch",
-    "slow-fetch",
-    "isolate",
-    "heal",
-    "heal-all",
-    "cut-controller",
-    "heal-controller",
-    "kill-controller",
-    "start-controller",
-    "elect",
-    "freeze",
-    "thaw",
-    "blackhole",
-    "wipe",
-    "retention",
-    "reassign",
-    "cancel-reassignment",
-];
 const BATCH_SIZE: u64 = 3;
 const SLOW_FETCH: Millis = Millis(10_000);
 
-/// A set of allowed actions, by script verb. The default is empty.
+/// Whether a cluster view offers actions. By default it does not.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Controls(u64);
-
-/// A verb that has no control.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("unknown control `{0}`, expected one of: {verbs}", verbs = VERBS.join(", "))]
-pub struct UnknownControl(pub String);
+pub struct Controls {
+    enabled: bool,
+}
 
 /// A button or menu item.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,37 +35,15 @@ pub struct Offer {
 
 impl Controls {
     /// A read-only view.
-    pub const NONE: Controls = Controls(0);
+    pub const NONE: Controls = Controls { enabled: false };
     /// Every control.
-    pub const ALL: Controls = Controls((1 << VERBS.len()) - 1);
+    pub const ALL: Controls = Controls { enabled: true };
 
-    /// Allows only the given script verbs.
-    pub fn from_verbs(
-        verbs: impl IntoIterator<Item = impl AsRef<str>>,
-    ) -> Result<Controls, UnknownControl> {
-        verbs
-            .into_iter()
-            .try_fold(Controls::NONE, |controls, verb| {
-                let bit =
-                    bit(verb.as_ref()).ok_or_else(|| UnknownControl(verb.as_ref().to_owned()))?;
-                Ok(Controls(controls.0 | bit))
-            })
-    }
-
-    /// Whether the verb of `action` is allowed.
-    pub fn allows(&self, action: &Action) -> bool {
-        print_action(action)
-            .split(' ')
-            .next()
-            .and_then(bit)
-            .is_some_and(|bit| self.0 & bit != 0)
-    }
-
-    /// The allowed actions that make sense for `node` in its current state.
+    /// The actions that make sense for `node` in its current state.
     pub fn offer(&self, text: &Text, snapshot: &Snapshot, node: Node) -> Offer {
         let mut offer = Offer::default();
         match (node, snapshot.replica(node)) {
-            _ if *self == Controls::NONE => {}
+            _ if !self.enabled => {}
             (Node::Producer, _) => offer.producer(text, snapshot),
             (Node::Controller, _) => offer.controller(text, snapshot),
             (_, Some(replica)) => {
@@ -111,20 +56,11 @@ impl Controls {
             }
             _ => {}
         }
-        offer.buttons.retain(|control| self.allows(&control.action));
-        offer.menu.retain(|control| self.allows(&control.action));
         if offer.buttons.is_empty() && offer.menu.len() == 1 {
             offer.buttons.append(&mut offer.menu);
         }
         offer
     }
-}
-
-fn bit(verb: &str) -> Option<u64> {
-    VERBS
-        .iter()
-        .position(|known| *known == verb)
-        .map(|index| 1 << index)
 }
 
 impl Offer {

@@ -49,10 +49,18 @@ fn ActionMenu(offer: Memo<Offer>) -> impl IntoView {
     let id = format!("cluster-menu-{}", NEXT_ID.fetch_add(1, Ordering::Relaxed));
     let menu = NodeRef::<html::Div>::new();
     let position = RwSignal::new(String::new());
+    let is_open = RwSignal::new(false);
     let open = move |event: ev::MouseEvent| {
         // The cluster must not move on while the user is choosing.
         lab.dispatch(Command::Pause);
+        is_open.set(true);
         position.set(popover::style_near(&event_target(&event), MENU_WIDTH));
+    };
+    let toggled = move |_| {
+        is_open.set(
+            menu.get()
+                .is_some_and(|menu| menu.matches(":popover-open") == Ok(true)),
+        )
     };
     let item = move |Control { label, action }| {
         let act = move |_| {
@@ -67,8 +75,8 @@ fn ActionMenu(offer: Memo<Offer>) -> impl IntoView {
         <button type="button" class="btn" popovertarget=id.clone() aria-label=say!(text, ControlMore) on:click=open>
             "⋯"
         </button>
-        <div class="cl-menu" id=id popover="auto" node_ref=menu style=move || position.get()>
-            {move || offer.get().menu.into_iter().map(item).collect_view()}
+        <div class="cl-menu" id=id popover="auto" node_ref=menu style=move || position.get() on:toggle=toggled>
+            {move || is_open.get().then(|| offer.get().menu.into_iter().map(item).collect_view())}
         </div>
     }
 }

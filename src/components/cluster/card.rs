@@ -3,6 +3,7 @@
 use highwater_core::kafka::message::Node;
 use highwater_diagram::cluster::Replica;
 use highwater_diagram::cluster::labels::{self, Label};
+use highwater_lab::controls::Controls;
 use leptos::prelude::*;
 
 use super::actions::Actions;
@@ -29,6 +30,7 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
             class:cl-broker=is_broker
             class:cl-producer=node == Node::Producer
             class:cl-down=move || board.replica(node, Replica::is_up) == Some(false)
+            class:cl-controlled=move || board.controls.get() != Controls::NONE
             style=style
             role="group"
             aria-label=labels::name(text, node)
@@ -46,10 +48,8 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
 
 #[component]
 fn Badges(labels: Memo<Vec<Label>>) -> impl IntoView {
-    // Keyed by content, so that a changed badge is a new element and animates in.
-    view! {
-        <For each=move || labels.get().into_iter().enumerate() key=Clone::clone let((_, label))>
-            <span class=format!("cl-badge {}", label.tone.class()) data-term=label.term>{label.text}</span>" "
-        </For>
-    }
+    let badge = |label: Label| {
+        view! { <span class=format!("cl-badge {}", label.tone.class()) data-term=label.term>{label.text}</span>" " }
+    };
+    move || labels.get().into_iter().map(badge).collect_view()
 }

@@ -3,78 +3,124 @@
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
 use highwater_diagram::cluster::labels::{self, CellLabel};
+use highwater_diagram::cluster::{Parts, Replica};
 use highwater_i18n::say;
 use highwater_lab::session::Command;
 use leptos::prelude::*;
+use web_sys::{Element, MouseEvent};
 
 use super::board::Board;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
+/// The HW, LSO and LEO markers of a log.
+#[derive(Clone, PartialEq)]
+struct Markers {
+    /// Their columns, as CSS variables.
+    style: String,
+    hw: Option<Offset>,
+    leo: Option<Offset>,
+}
+
+impl Markers {
+    fn new(replica: &Replica, parts: Parts) -> Markers {
+        let [hw, lso, leo] =
+            [replica.hw, replica.lso, replica.leo].map(|offset| replica.column(offset));
+        Markers {
+            style: format!("--hw-at:{hw};--lso-at:{lso};--leo-at:{leo}"),
+            hw: parts.hw.then_some(replica.hw),
+            leo: parts.leo.then_some(replica.leo),
+        }
+    }
+
+    fn view(self) -> impl IntoView {
+        let hw = self.hw.map(|hw| {
+            view! {
+                <i class="cl-lso-line" />
+                <i class="cl-hw-line" />
+                <div class="cl-hw-mark"><span data-term="hw">{format!("HW {hw}")}</span></div>
+            }
+        });
+        let leo = self
+            .leo
+            .map(|leo| view! { <span data-term="leo">{format!("LEO {leo}")}</span> });
+        view! { <div class="cl-marks" style=self.style><div class="cl-before-leo">{hw}</div>{leo}</div> }
+    }
+}
+
 #[component]
 pub fn Log(board: Board, node: Node) -> impl IntoView {
-    let text = use_text();
+    let (lab, text) = (use_lab(), use_text());
     let cells = board.select(move |snapshot, parts| {
         snapshot
             .replica(node)
             .map_or_else(Vec::new, |replica| labels::cells(snapshot, replica, parts))
     });
+    let markers =
+        board.select(move |snapshot, parts| Some(Markers::new(snapshot.replica(node)?, parts)));
     let style = move || {
+        let snapshot = board.snapshot.read();
+        let longest = snapshot.brokers.iter().map(|replica| replica.leo).max();
+        let digits = longest.unwrap_or_default().to_string().len();
+        format!("--columns:{};--digits:{digits}", cells.read().len())
+    };
+    let description = move || {
         board.replica(node, |replica| {
-            let [hw, lso, leo] =
-                [replica.hw, replica.lso, replica.leo].map(|offset| replica.column(offset));
-            let (columns, digits) = (replica.cells.len(), replica.hw.to_string().len());
-            format!(
-                "--columns:{columns};--hw-at:{hw};--lso-at:{lso};--leo-at:{leo};--digits:{digits}"
-            )
+            labels::describe_log(text, replica, board.parts.get())
         })
     };
-    let hide_hw = move || !board.parts.get().hw;
     let leads = move || board.snapshot.read().partition.leader.map(Node::Broker) == Some(node);
+    // One effect for the whole row is much cheaper than several for each cell.
+    let row = move || {
+        let highlighted = lab.hovered.get().or(lab.selected.get());
+        cells
+            .get()
+            .into_iter()
+            .map(|cell| cell_view(cell, highlighted))
+            .collect_view()
+    };
+    let select = move |event| {
+        let record = record_at(&event).filter(|record| lab.selected.get() != Some(*record));
+        lab.dispatch(Command::Select(record));
+    };
+    let hover = move |record| {
+        if lab.hovered.get_untracked() != record {
+            lab.hovered.set(record);
+        }
+    };
     view! {
         <div class="cl-log" style=style>
-            <div role="img" aria-label=move || board.replica(node, |replica| labels::describe_log(text, replica))>
-                <div class="cl-cells">
-                    <For each=move || 0..cells.read().len() key=|column| *column let:column>
-                        <LogCell cell=Memo::new(move |_| cells.read().get(column).cloned().unwrap_or_default()) />
-                    </For>
-                    <i class="cl-lso-line" hidden=hide_hw />
-                    <i class="cl-hw-line" hidden=hide_hw />
+            <div role="img" aria-label=description>
+                <div
+                    class="cl-cells"
+                    on:click=select
+                    on:pointerover=move |event| hover(record_at(&event))
+                    on:pointerleave=move |_| hover(None)
+                >
+                    {row}
                 </div>
-                <div class="cl-marks">
-                    <div class="cl-before-leo">
-                        <div class="cl-hw-mark" hidden=hide_hw>
-                            <span data-term="hw">"HW "{move || board.replica(node, |replica| replica.hw.0)}</span>
-                        </div>
-                    </div>
-                    <span data-term="leo" hidden=move || !board.parts.get().leo>
-                        "LEO "{move || board.replica(node, |replica| replica.leo.0)}
-                    </span>
-                </div>
+                {move || markers.get().map(Markers::view)}
             </div>
             {board.hw_guess.map(|on_guess| view! { <Show when=leads><HwGuess board node on_guess /></Show> })}
         </div>
     }
 }
 
-#[component]
-fn LogCell(cell: Memo<CellLabel>) -> impl IntoView {
-    let lab = use_lab();
-    let selected = move || {
-        cell.read()
-            .record
-            .is_some_and(|record| lab.selected.get() == Some(record))
-    };
-    let toggle = move |_| {
-        let record = cell.get().record.filter(|_| !selected());
-        lab.dispatch(Command::Select(record));
-    };
+/// The record in the cell under the pointer.
+fn record_at(event: &MouseEvent) -> Option<u64> {
+    let cell = event_target::<Element>(event).closest(".cl-cell").ok()??;
+    cell.get_attribute("data-record")?.parse().ok()
+}
+
+fn cell_view(cell: CellLabel, highlighted: Option<u64>) -> impl IntoView {
+    let selected = highlighted.is_some() && cell.record == highlighted;
+    let long_name = cell.name.chars().count() > 3;
     view! {
-        <span class=move || format!("cl-cell {}", cell.read().class) data-selected=selected on:click=toggle>
-            <b>{move || cell.get().name}</b>
+        <span class=format!("cl-cell {}", cell.class) data-record=cell.record data-selected=selected>
+            <b data-long=long_name>{cell.name}</b>
             <small>
-                <span class="cl-offset">{move || cell.get().offset}</span>
-                {move || cell.get().epoch.map(|epoch| view! { <span class="cl-epoch" data-term="epoch">{epoch}</span> })}
+                {cell.offset}
+                {cell.epoch.map(|epoch| view! { <span class="cl-epoch" data-term="epoch">{epoch}</span> })}
             </small>
         </span>
     }

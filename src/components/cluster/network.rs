@@ -1,9 +1,8 @@
 //! Connections and the messages that travel along them.
 
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::{Flight, labels};
+use highwater_diagram::cluster::{Flight, FlightState, labels};
 use highwater_i18n::say;
-use highwater_lab::session::Session;
 use leptos::prelude::*;
 
 use super::board::Board;
@@ -51,16 +50,21 @@ fn Message(board: Board, flight: Flight, route: String) -> impl IntoView {
         from = flight.message.from,
         to = flight.message.to
     );
+    let wire = match flight.state {
+        FlightState::Lost => "cl-wire cl-broken",
+        FlightState::Held => "cl-wire cl-paused",
+        FlightState::Travelling { .. } => "cl-wire cl-active",
+    };
     let position = move || {
         let now = lab.playhead.get().at;
         let (moving, still) = (
-            flight.progress(now, lab.with(Session::motion)),
+            flight.progress(now, lab.motion()),
             flight.progress(now, None),
         );
         format!("--moving:{moving:.3};--still:{still:.3}")
     };
     view! {
-        <div class="cl-wire cl-active" style=route>
+        <div class=wire style=route>
             <span class=format!("cl-message {}", label.tone.class()) style=position>
                 <span class="unseen">{endpoints}" "</span>
                 // Lets Kafka's long error names wrap.

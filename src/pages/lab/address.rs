@@ -3,7 +3,7 @@
 use gloo_timers::callback::Timeout;
 use highwater_i18n::headline::headline;
 use highwater_lab::link::{self, LONGEST};
-use highwater_lab::session::{Command, Session, query as describe};
+use highwater_lab::session::{Command, Session};
 use leptos::ev;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -17,8 +17,11 @@ use crate::recordings;
 /// Browsers limit how often a page may change its address.
 const THROTTLE_MS: u32 = 350;
 
-/// The query of the address, with its question mark.
+/// The query of the address, with its question mark. Empty in static rendering.
 pub fn query() -> String {
+    if !cfg!(target_arch = "wasm32") {
+        return String::new();
+    }
     location().search().unwrap_or_default()
 }
 
@@ -39,7 +42,7 @@ pub fn synchronize(page: Page) {
     let (lab, language) = (page.lab, use_language());
     Effect::new(move || {
         let text = language.text();
-        let name = lab.with_content(|session| describe::name(text, session));
+        let name = page.name.get();
         let verdict = headline(text, &lab.run.read().verdict).title;
         document().set_title(&format!("{verdict} · {name} · Highwater"));
     });

@@ -17,7 +17,7 @@ pub fn compare(page: Page, settings: Vec<(String, String)>) {
     page.lab.dispatch(Command::Compare(settings));
     page.modal.set(None);
     if page.tab.get_untracked() != Tab::Messages {
-        page.show(Tab::Timelines);
+        page.select(Tab::Timelines);
     }
 }
 

@@ -3,16 +3,12 @@
 use std::sync::Arc;
 
 use highwater_i18n::Text;
-use leptos::ev;
+use highwater_lab::session::{Command, query};
 use leptos::prelude::*;
 
 use crate::browser::focus;
-use crate::browser::observe::on_window;
 use crate::i18n::{Language, use_language};
 use crate::store::Lab;
-
-/// The cluster and three open timelines fit side by side from this window width, in px.
-const TWO_COLUMNS: f64 = 1080.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Tab {
@@ -54,8 +50,10 @@ pub struct Page {
     language: Language,
     chosen_tab: RwSignal<Tab>,
     pub tab: Memo<Tab>,
-    /// Whether the cluster has its own column. Otherwise it is a tab.
-    pub split: Memo<bool>,
+    /// Whether run B is open. The views then need the full width, so the cluster becomes a tab.
+    pub comparing: Memo<bool>,
+    /// The name of the scenario.
+    pub name: Memo<String>,
     pub modal: RwSignal<Option<Modal>>,
     /// A problem with a file, paste or recording, and the script that was open afterwards.
     error: RwSignal<Option<(String, Arc<str>)>>,
@@ -65,22 +63,15 @@ pub struct Page {
 
 impl Page {
     pub fn new(lab: Lab) -> Page {
-        let is_wide =
-            || window().inner_width().ok().and_then(|width| width.as_f64()) >= Some(TWO_COLUMNS);
-        let wide = RwSignal::new(is_wide());
-        on_window(ev::resize, move |_| wide.set(is_wide()));
-        let split = Memo::new(move |_| wide.get() && lab.run_b.read().is_none());
-        let chosen_tab = RwSignal::new(if is_wide() {
-            Tab::Timelines
-        } else {
-            Tab::Cluster
-        });
+        let language = use_language();
+        let comparing = Memo::new(move |_| lab.run_b.read().is_some());
+        let chosen_tab = RwSignal::new(Tab::Timelines);
         // The messages view is part of a link, so the session decides whether it is open.
         let flags = lab.select(|session| (session.messages, session.recording().is_some()));
         let tab = Memo::new(move |_| match (chosen_tab.get(), flags.get()) {
             (_, (true, _)) => Tab::Messages,
             (Tab::Messages, _) | (Tab::Recording, (_, false)) => Tab::Timelines,
-            (Tab::Cluster, _) if split.get() => Tab::Timelines,
+            (Tab::Cluster, _) if !comparing.get() => Tab::Timelines,
             (tab, _) => tab,
         });
         let (modal, error) = (RwSignal::new(None::<Modal>), RwSignal::new(None));
@@ -95,10 +86,13 @@ impl Page {
         );
         Page {
             lab,
-            language: use_language(),
+            language,
             chosen_tab,
             tab,
-            split,
+            comparing,
+            name: Memo::new(move |_| {
+                lab.with_content(|session| query::name(language.text(), session))
+            }),
             modal,
             error,
             oversized_link: RwSignal::new(None),
@@ -117,10 +111,17 @@ impl Page {
         (script == self.lab.script.get()).then_some(message)
     }
 
+    /// Opens a tab and scrolls to it.
     pub fn show(self, tab: Tab) {
+        self.select(tab);
+        focus::scroll_down_to(".lab-views");
+    }
+
+    /// Opens a tab without scrolling.
+    pub fn select(self, tab: Tab) {
         self.chosen_tab.set(tab);
         self.lab
-            .update(|session| session.messages = tab == Tab::Messages);
+            .dispatch(Command::ShowMessages(tab == Tab::Messages));
     }
 
     /// The current messages, for handlers that outlive a change of language.

@@ -1,7 +1,7 @@
 //! The scenario's name, the toggles and the main actions.
 
 use highwater_i18n::say;
-use highwater_lab::session::{Command, query};
+use highwater_lab::session::Command;
 use leptos::prelude::*;
 
 use super::comparison::ComparisonActions;
@@ -13,20 +13,15 @@ use crate::i18n::use_text;
 pub fn Toolbar() -> impl IntoView {
     let (page, text) = (use_page(), use_text());
     let lab = page.lab;
-    let comparing = move || lab.run_b.read().is_some();
-    let name = Memo::new(move |_| lab.with_content(|session| query::name(text, session)));
+    let comparing = move || page.comparing.get();
     let new = move |_| {
         lab.dispatch(Command::New);
-        page.show(if page.split.get() {
-            Tab::Timelines
-        } else {
-            Tab::Cluster
-        });
+        page.select(Tab::Timelines);
     };
     view! {
         <div class="lab-toolbar">
-            <h1 title=name>
-                <ModalButton modal=Modal::Picker><span>{name}</span></ModalButton>
+            <h1 title=page.name>
+                <ModalButton modal=Modal::Picker><span>{page.name}</span></ModalButton>
             </h1>
             <div class="lab-toggles">
                 <Show when=comparing><b class="run-letter">"A"</b></Show>

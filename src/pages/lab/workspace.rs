@@ -12,14 +12,13 @@ use super::recording::RecordingView;
 use super::script::ScriptView;
 use super::state::{Tab, use_page};
 use super::steps::action_id;
-use crate::browser::{focus, storage};
+use crate::browser::focus;
 use crate::components::cluster::ClusterView;
 use crate::components::inspector::Inspector;
 use crate::components::messages::MessagesView;
 use crate::components::records::RecordsTable;
 use crate::components::timelines::Timelines;
 use crate::i18n::use_text;
-use crate::route::Route;
 
 const TABS: [(Tab, Key); 9] = [
     (Tab::Cluster, Key::LabTabCluster),
@@ -32,8 +31,6 @@ const TABS: [(Tab, Key); 9] = [
     (Tab::Matrix, Key::LabTabMatrix),
     (Tab::Inspector, Key::LabTabInspector),
 ];
-/// Set to `seen` once the pointer to the first lesson has been followed or dismissed.
-const TOUR_KEY: &str = "highwater.tour";
 
 fn tab_id(tab: Tab) -> String {
     format!("tab-{tab:?}")
@@ -44,7 +41,7 @@ pub fn Workspace() -> impl IntoView {
     let page = use_page();
     view! {
         <div class="lab-workspace">
-            <Show when=move || page.split.get()>
+            <Show when=move || !page.comparing.get()>
                 <div class="lab-cluster"><Cluster /></div>
             </Show>
             <div class="lab-views">
@@ -82,7 +79,7 @@ fn Tabs() -> impl IntoView {
     let recorded = page.lab.select(|session| session.recording().is_some());
     let tabs = move || {
         let available = TABS.into_iter().filter(|(tab, _)| match tab {
-            Tab::Cluster => !page.split.get(),
+            Tab::Cluster => page.comparing.get(),
             Tab::Recording => recorded.get(),
             _ => true,
         });
@@ -162,31 +159,15 @@ fn UndoButtons() -> impl IntoView {
     })
 }
 
+/// The cluster with every control. Starting playback or a walk-through brings it into view.
 #[component]
 fn Cluster() -> impl IntoView {
-    view! {
-        <ClusterView controls=Controls::ALL />
-        <FirstVisit />
-    }
-}
-
-#[component]
-fn FirstVisit() -> impl IntoView {
-    let text = use_text();
-    let shown = RwSignal::new(storage::read(TOUR_KEY).as_deref() != Some("seen"));
-    let remember = || storage::write(TOUR_KEY, Some("seen"));
-    let dismiss = move |_| {
-        remember();
-        shown.set(false);
-    };
-    let lesson = Route::Lab.href(
-        &Route::Lesson("first-ten-minutes".to_owned()),
-        text.locale(),
-    );
-    view! {
-        <p class="lab-welcome" hidden=move || !shown.get()>
-            <a href=lesson on:click=move |_| remember()>{say!(text, FirstVisit)}</a>
-            <button type="button" class="btn plain" on:click=dismiss>{say!(text, TourDismiss)}</button>
-        </p>
-    }
+    let lab = use_page().lab;
+    let walk_step = lab.select(Session::walk_step);
+    Effect::new(move || {
+        if walk_step.get().is_some() || lab.playing.get() {
+            focus::scroll_down_to(".lab .cl-boards");
+        }
+    });
+    view! { <ClusterView controls=Controls::ALL /> }
 }

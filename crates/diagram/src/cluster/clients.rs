@@ -89,10 +89,15 @@ impl Sent {
     }
 }
 
-/// The latest sends, and the number of earlier ones.
-pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, usize) {
+/// The latest sends, and whether there are earlier ones.
+pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, bool) {
+    let previous_call = events
+        .iter()
+        .filter(|event| matches!(event.kind, EventKind::ProduceCalled { .. }))
+        .nth_back(LATEST_SENDS);
+    let start = previous_call.map_or(0, |event| event.id.0 as usize + 1);
     let mut sends = Map::new();
-    for event in events {
+    for event in &events[start..] {
         match event.kind {
             EventKind::ProduceCalled {
                 send,
@@ -131,8 +136,7 @@ pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, usize) {
             _ => {}
         }
     }
-    let earlier = sends.len().saturating_sub(LATEST_SENDS);
-    let mut latest: Vec<Sent> = sends.values().skip(earlier).copied().collect();
+    let mut latest: Vec<Sent> = sends.values().copied().collect();
     let leader = cluster
         .controller
         .partition
@@ -151,7 +155,7 @@ pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, usize) {
             sent.state = SendState::Missing;
         }
     }
-    (latest, earlier)
+    (latest, previous_call.is_some())
 }
 
 /// The consumer.

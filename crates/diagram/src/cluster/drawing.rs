@@ -240,7 +240,11 @@ impl Canvas<'_> {
             .flights
             .iter()
             .filter_map(|flight| Some((flight, route(flight.message.from, flight.message.to)?)));
-        for (_, route @ (_, _, to)) in flights.clone() {
+        for (flight, route @ (_, _, to)) in flights.clone() {
+            if flight.state == super::FlightState::Lost {
+                self.wire("cl-broken", route);
+                continue;
+            }
             self.wire("cl-active", route);
             let _ = write!(
                 self.out,

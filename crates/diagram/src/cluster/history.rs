@@ -23,8 +23,21 @@ pub fn events(run: &Run, instant: Instant) -> &[Event] {
     &run.events[..before + run.events[before..].iter().take_while(continues).count()]
 }
 
-/// Every batch that a broker has held so far, oldest first, including those it has since dropped.
-pub fn batches(run: &Run, events: &[Event], id: BrokerId) -> Vec<Batch> {
+/// For each of `brokers`, every batch that it has held so far, oldest first, including those it has since dropped.
+pub fn batches(run: &Run, events: &[Event], brokers: &[BrokerId]) -> Vec<Vec<Batch>> {
+    let mut logs: Vec<_> = brokers.iter().map(|id| initial_batches(run, *id)).collect();
+    for event in events {
+        if let EventKind::Appended { broker, batch, .. } = &event.kind
+            && let Some(row) = brokers.iter().position(|id| id == broker)
+        {
+            logs[row].push(*batch);
+        }
+    }
+    logs
+}
+
+/// The batches that the start section gives a broker.
+fn initial_batches(run: &Run, id: BrokerId) -> Vec<Batch> {
     let mut batches = Vec::new();
     let mut initial = run.scenario.start.iter().flat_map(|start| &start.replicas);
     if let Some(replica) = initial.find(|replica| replica.broker == id) {
@@ -40,9 +53,5 @@ pub fn batches(run: &Run, events: &[Event], id: BrokerId) -> Vec<Batch> {
             base = base.plus(count);
         }
     }
-    batches.extend(events.iter().filter_map(|event| match event.kind {
-        EventKind::Appended { broker, batch, .. } if broker == id => Some(batch),
-        _ => None,
-    }));
     batches
 }

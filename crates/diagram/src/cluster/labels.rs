@@ -117,7 +117,7 @@ pub fn status(text: &Text, snapshot: &Snapshot, node: Node, parts: Parts) -> Vec
 
 fn producer_status(text: &Text, snapshot: &Snapshot) -> Vec<Label> {
     let mut labels = Vec::new();
-    if snapshot.earlier_sends > 0 {
+    if snapshot.earlier_sends {
         labels.push(Tone::Quiet.label("…"));
     }
     let alike = |a: &Sent, b: &Sent| {
@@ -215,7 +215,7 @@ fn controller_status(text: &Text, snapshot: &Snapshot, parts: Parts) -> Vec<Labe
     if !partition.elr.is_empty() {
         labels.push(
             Tone::Warning
-                .label(format!("ELR {}", partition.elr))
+                .label(format!("ELR {}", broker_set(partition.elr.iter())))
                 .term("elr"),
         );
     }
@@ -277,6 +277,20 @@ fn broker_status(text: &Text, snapshot: &Snapshot, replica: &Replica, parts: Par
             labels.push(Tone::Warning.label(say!(text, ClusterSlow)).term("fetch"));
         }
     }
+    // The HW follows the LEO that the leader knows, which a paused follower cannot update.
+    if let Some(leo) = replica.reported_leo.filter(|leo| *leo < replica.leo)
+        && parts.hw
+        && parts.leo
+        && replica.paused
+        && !snapshot.manual_fetch
+        && partition.isr.contains(replica.id)
+    {
+        labels.push(
+            Tone::Info
+                .label(say!(text, ClusterReportedLeo, offset = leo))
+                .term("leo"),
+        );
+    }
     if parts.hw && replica.lso < replica.hw {
         labels.push(
             Tone::Warning
@@ -296,7 +310,7 @@ fn broker_status(text: &Text, snapshot: &Snapshot, replica: &Replica, parts: Par
     labels
 }
 
-/// The gist of a message, such as "fetch from 3" or "m3, HW 2".
+/// The gist of a message, such as "fetch offset 3" or "m3, HW 2".
 pub fn flight(text: &Text, flight: &Flight, parts: Parts) -> Label {
     let mut label = body(text, &flight.message.body, parts);
     if flight.queued > 0 {
@@ -343,6 +357,9 @@ fn body(text: &Text, body: &Body, parts: Parts) -> Label {
             response.error,
             quiet(format!("{}–{}", response.earliest, response.latest)),
         ),
+        Body::AlterPartitionRequest(_) | Body::AlterPartitionResponse(_) if !parts.isr => {
+            quiet("AlterPartition".to_owned())
+        }
         Body::AlterPartitionRequest(request) => {
             Tone::Info.label(isr(text, request.isr.iter().map(|(id, _)| *id)) + "?")
         }
@@ -516,28 +533,40 @@ pub fn legend(
         .collect()
 }
 
-/// A replica's log in words.
-pub fn describe_log(text: &Text, replica: &Replica) -> String {
+/// A replica's log in words, without the parts that are hidden.
+pub fn describe_log(text: &Text, replica: &Replica, parts: Parts) -> String {
     let name = |cell: &Cell| match (cell.payload, cell.count()) {
         (Some(Payload::Before), _) | (_, 2..) => Arg::SomeRecords(cell.count()).write(text),
         _ => cell_name(cell),
     };
-    let groups = [
-        (CellState::Committed, say!(text, ClusterKeyCommitted)),
-        (CellState::Uncommitted, say!(text, ClusterKeyUncommitted)),
-        (CellState::Removed, say!(text, ClusterKeyRemoved)),
-    ];
-    let mut clauses = vec![format!("HW {}, LEO {}", replica.hw, replica.leo)];
-    for (state, meaning) in groups {
+    let mut groups: Vec<(&[CellState], String)> = if parts.hw {
+        vec![
+            (&[CellState::Committed], say!(text, ClusterKeyCommitted)),
+            (&[CellState::Uncommitted], say!(text, ClusterKeyUncommitted)),
+        ]
+    } else {
+        vec![(
+            &[CellState::Committed, CellState::Uncommitted],
+            say!(text, ClusterKeyStored),
+        )]
+    };
+    groups.push((&[CellState::Removed], say!(text, ClusterKeyRemoved)));
+    let mut markers = Vec::from_iter(parts.hw.then(|| format!("HW {}", replica.hw)));
+    markers.extend(parts.leo.then(|| format!("LEO {}", replica.leo)));
+    let mut clauses = Vec::from_iter((!markers.is_empty()).then(|| markers.join(", ")));
+    for (states, meaning) in groups {
         let names: Vec<_> = replica
             .cells
             .iter()
-            .filter(|cell| cell.state == state)
+            .filter(|cell| states.contains(&cell.state))
             .map(name)
             .collect();
         if !names.is_empty() {
             clauses.push(format!("{meaning}: {}", list(text, names)));
         }
+    }
+    if clauses.is_empty() {
+        return say!(text, ClusterNoRecords);
     }
     clauses.join("; ")
 }
@@ -550,7 +579,7 @@ pub fn describe(text: &Text, snapshot: &Snapshot, parts: Parts) -> String {
             .chain(status(text, snapshot, node, parts));
         let log = snapshot
             .replica(node)
-            .map(|replica| describe_log(text, replica));
+            .map(|replica| describe_log(text, replica, parts));
         let facts: Vec<_> = labels.map(|label| label.text).chain(log).collect();
         say!(
             text,
@@ -568,12 +597,17 @@ fn leader(text: &Text, leader: Option<BrokerId>) -> String {
 }
 
 fn isr(text: &Text, members: impl Iterator<Item = BrokerId>) -> String {
-    let members: Vec<_> = members.map(|id| id.to_string()).collect();
-    if members.is_empty() {
-        say!(text, ClusterIsrEmpty)
-    } else {
-        format!("ISR {}", members.join(","))
+    let mut members = members.peekable();
+    match members.peek() {
+        None => say!(text, ClusterIsrEmpty),
+        Some(_) => format!("ISR {}", broker_set(members)),
     }
+}
+
+/// Broker ids in braces, so that a single id does not read as a count.
+fn broker_set(members: impl Iterator<Item = BrokerId>) -> String {
+    let ids: Vec<_> = members.map(|id| id.to_string()).collect();
+    format!("{{{}}}", ids.join(", "))
 }
 
 fn nodes(text: &Text, nodes: &[Node]) -> String {

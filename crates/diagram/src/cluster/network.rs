@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{MessageId, Millis};
-use highwater_core::kafka::map::Set;
 use highwater_core::kafka::message::{Body, Message, Node};
 use highwater_core::sim::{MessageRecord, Run, Simulation};
 
@@ -85,7 +84,7 @@ pub enum FlightState {
     },
     /// Held back by a fault.
     Held,
-    /// Lost in this millisecond.
+    /// Lost in this millisecond, or on its way to a node that is down.
     Lost,
 }
 
@@ -131,11 +130,10 @@ pub(super) fn flights(
     events: &[Event],
     now: Millis,
 ) -> Vec<Flight> {
-    let mut held = Set::new();
-    held.extend(events.iter().filter_map(|event| match event.kind {
-        EventKind::MessageHeld { message } => Some(message),
-        _ => None,
-    }));
+    let was_held = |record: &MessageRecord| {
+        let mut since_sent = events[record.sent_event.0 as usize..].iter();
+        since_sent.any(|event| matches!(event.kind, EventKind::MessageHeld { message } if message == record.id))
+    };
     let at_gate = |id| {
         simulation
             .network
@@ -157,7 +155,7 @@ pub(super) fn flights(
         } else if is_stalled(simulation, record.message.from, record.message.to) {
             // Stalled polls would only pile up in front of the messages that matter.
             (!run.events[record.sent_event.0 as usize].idle).then_some(FlightState::Held)
-        } else if held.contains(&record.id) {
+        } else if was_held(record) {
             match arrival.filter(|arrival| arrival.since(latency) <= now) {
                 Some(arrival) => Some(FlightState::Travelling {
                     departure: arrival.since(latency),
@@ -165,6 +163,10 @@ pub(super) fn flights(
                 }),
                 None => is_current(simulation, record).then_some(FlightState::Held),
             }
+        } else if record.arrived_at.is_none() && !simulation.cluster.is_up(record.message.to) {
+            let under_way = now <= arrival.unwrap_or(record.sent_at.plus(latency));
+            (under_way && !run.events[record.sent_event.0 as usize].idle)
+                .then_some(FlightState::Lost)
         } else {
             let arrival = arrival.unwrap_or(record.sent_at.plus(latency));
             (now <= arrival).then_some(FlightState::Travelling {

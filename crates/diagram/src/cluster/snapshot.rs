@@ -50,6 +50,8 @@ pub struct Replica {
     pub hw: Offset,
     /// Its log end offset.
     pub leo: Offset,
+    /// Its LEO according to the leader: the offset of its last fetch.
+    pub reported_leo: Option<Offset>,
     /// Its log. All replicas have the same columns.
     pub cells: Vec<Cell>,
 }
@@ -58,13 +60,12 @@ impl Replica {
     fn new(simulation: &Simulation, broker: &Broker, row: usize, cells: Vec<Cell>) -> Replica {
         let node = Node::Broker(broker.id);
         let registration = simulation.cluster.controller.brokers.get(&broker.id);
-        let mut parked: Vec<Node> = broker
-            .parked_fetches
-            .iter()
-            .map(|fetch| fetch.from)
-            .collect();
-        parked.sort_unstable();
-        parked.dedup();
+        let cluster = &simulation.cluster;
+        let leader = cluster
+            .controller
+            .partition
+            .leader
+            .and_then(|id| cluster.broker(id)?.leader());
         Replica {
             id: broker.id,
             hue: (row + 1).min(5),
@@ -81,11 +82,17 @@ impl Replica {
                 .filter(|(from, _)| *from == node)
                 .map(|(_, to)| to)
                 .collect(),
-            parked,
+            parked: broker
+                .parked_fetches
+                .iter()
+                .map(|fetch| fetch.from)
+                .collect(),
             log_start: broker.log.log_start(),
-            lso: broker.log.lso(),
-            hw: broker.hw(),
+            // After a power loss the checkpointed HW can exceed the LEO. Kafka caps it when it loads the log.
+            lso: broker.log.lso().min(broker.leo()),
+            hw: broker.hw().min(broker.leo()),
             leo: broker.leo(),
+            reported_leo: leader.and_then(|leader| leader.followers.get(&broker.id)?.leo),
             cells,
         }
     }
@@ -119,8 +126,8 @@ pub struct Snapshot {
     pub manual_fetch: bool,
     /// The latest produce calls.
     pub sends: Vec<Sent>,
-    /// The number of calls before those.
-    pub earlier_sends: usize,
+    /// Whether there were calls before those.
+    pub earlier_sends: bool,
     /// Whether the producer has an open transaction.
     pub in_transaction: bool,
     /// The consumer.
@@ -139,11 +146,11 @@ impl Snapshot {
         let partition = &cluster.controller.partition;
         let events = history::events(run, instant);
 
-        let replicas: Vec<_> = run
-            .scenario
-            .all_replicas()
-            .into_iter()
-            .filter_map(|id| Some((cluster.broker(id)?, history::batches(run, events, id))))
+        let ids = run.scenario.all_replicas();
+        let replicas: Vec<_> = ids
+            .iter()
+            .zip(history::batches(run, events, &ids))
+            .filter_map(|(id, history)| Some((cluster.broker(*id)?, history)))
             .collect();
         let logs: Vec<_> = replicas
             .iter()

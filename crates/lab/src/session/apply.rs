@@ -87,6 +87,7 @@ impl Session {
             Command::Play { from, to } => self.play(from, to),
             Command::Pause => self.player.playing = false,
             Command::Tick(elapsed) => self.tick(elapsed),
+            Command::ShowMessages(shown) => self.messages = shown,
             Command::SetSpeed(speed) => self.set_speed(speed),
             Command::Walk(step) => self.walk(step),
             Command::Select(record) => self.selected = record.filter(|r| self.has_record(*r)),

@@ -127,6 +127,8 @@ pub enum Command {
     Walk(Option<usize>),
 
     // --- looking ---
+    /// Opens or closes the Messages view.
+    ShowMessages(bool),
     /// Selects a record, or none.
     Select(Option<u64>),
     /// Opens or folds a pause.

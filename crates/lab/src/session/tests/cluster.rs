@@ -67,7 +67,7 @@ fn checked(run: &Run, instant: Instant) -> Snapshot {
             .map(|offset| replica.cells[replica.column(offset)].offsets.start);
         assert_eq!(
             markers,
-            [broker.log.lso(), broker.hw(), broker.leo()],
+            [broker.log.lso(), broker.hw(), broker.leo()].map(|offset| offset.min(broker.leo())),
             "{place}"
         );
         let count = |state| {
@@ -197,7 +197,7 @@ fn messages_show_what_they_carry_and_an_idle_fetch_waits_at_the_leader() {
     assert_eq!(flights(100), ["m1"]);
     assert_eq!(flights(101), ["m1, HW 0", "m1, HW 0"]);
     assert_eq!(status(&at(101), Node::Consumer), ["m1 not visible yet"]);
-    assert_eq!(flights(102), ["fetch from 1", "fetch from 1"]);
+    assert_eq!(flights(102), ["fetch offset 1", "fetch offset 1"]);
     assert_eq!(flights(103), ["✓ ack", "m1, HW 1"]);
     assert_eq!(status(&at(103), Node::Producer), ["m1 waiting…"]);
     assert_eq!(status(&at(104), Node::Producer), ["✓ m1"]);

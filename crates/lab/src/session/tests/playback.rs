@@ -245,12 +245,3 @@ fn every_offered_action_can_be_performed_and_keeps_the_past() {
         }
     }
 }
-
-#[test]
-fn a_limited_set_of_controls_offers_nothing_else() {
-    let controls = Controls::from_verbs(["stop", "start"]).unwrap();
-    let offer = controls.offer(&Text::english(), &view(&new_cluster()), LEADER);
-    assert_eq!((offer.buttons.len(), offer.menu.len()), (1, 0));
-    assert_eq!(offer.buttons[0].action, Action::Stop(BrokerId(1)));
-    assert!(Controls::from_verbs(["crash"]).is_err());
-}
