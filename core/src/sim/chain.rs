@@ -1,4 +1,4 @@
-//! Finds a verdict's causal chain: the shortest ordered list of events that proves it.
+//! Finds a verdict's causal chain: the events that led to it, in order.
 
 use super::run::Run;
 use super::verdict::{RecordVerdict, Verdict};
@@ -8,12 +8,11 @@ use crate::kafka::ids::{BrokerId, EventId};
 use crate::kafka::map::Set;
 use crate::kafka::message::Node;
 
-/// The most moments of a chain.
-const LONGEST: usize = 9;
+/// The maximum length of a chain.
+const MAX_CAUSES: usize = 20;
 
-/// The moments that prove the headline: of a lost acknowledged record, else of a lost one, else of what makes the
-/// partition unavailable, else of a refusal, of a duplicate, of an outcome that the producer does not know. Empty when everything
-/// went well.
+/// Returns the causes of the worst outcome. From worst to least bad, the outcomes are: a lost record, reordering, a skipped
+/// record, unavailability, a rejected write, a duplicate and an unknown result. The chain is empty if there is none.
 pub fn chain(run: &Run, verdict: &Verdict) -> Vec<EventId> {
     let records = &verdict.records;
     let lost = records
@@ -53,33 +52,76 @@ pub fn chain(run: &Run, verdict: &Verdict) -> Vec<EventId> {
     } else if let Some(record) = records.iter().find(|r| r.duplicated) {
         chain.extend(record.appended.iter().map(|append| append.since.event));
         chain.extend(unanswered(run, record));
-    } else if let Some((record, told)) = records.iter().find_map(in_doubt) {
-        doubt(run, record, told, &mut chain);
+    } else if let Some((record, response)) = records.iter().find_map(in_doubt) {
+        doubt(run, record, response, &mut chain);
     }
-    chain.into_iter().take(LONGEST).collect()
+    add_disruptions(run, &mut chain);
+    let mut chain: Vec<_> = chain.into_iter().collect();
+    // The start and the outcome of a long incident say more than its middle.
+    if chain.len() > MAX_CAUSES {
+        chain.drain(MAX_CAUSES / 2..chain.len() - MAX_CAUSES / 2);
+    }
+    chain
 }
 
-/// From the promise to the loss: who had the record, what failed, who was elected, when the last copies went.
+/// Adds the faults, restarts, ISR shrinks and elections between the last full recovery before the chain and its end.
+fn add_disruptions(run: &Run, chain: &mut Set<EventId>) {
+    let (Some(&first), Some(&last)) = (chain.first(), chain.iter().next_back()) else {
+        return;
+    };
+    let recovery = run.events[..first.0 as usize]
+        .iter()
+        .rposition(|event| restores_isr(&event.kind));
+    let incident = &run.events[recovery.map_or(0, |index| index + 1)..last.0 as usize];
+    let mut last_cut = None;
+    let disruptions = incident.iter().filter(|event| match &event.kind {
+        // Isolating a broker cuts several links at once.
+        EventKind::LinkChanged {
+            state: LinkState::Cut,
+            ..
+        } => last_cut.replace(event.at) != Some(event.at),
+        EventKind::LinkChanged {
+            state: LinkState::FetchPaused,
+            ..
+        }
+        | EventKind::Incident {
+            what: Incident::Thawed | Incident::Reconnected,
+            ..
+        }
+        | EventKind::ConfigSet { result: Ok(()), .. }
+        | EventKind::BrokerStarted { .. }
+        | EventKind::ControllerStopped => true,
+        kind => is_fault(kind) || shrinks(kind) || moves_leader(kind),
+    });
+    chain.extend(disruptions.map(|event| event.id));
+}
+
+fn restores_isr(kind: &EventKind) -> bool {
+    matches!(kind, EventKind::PartitionChanged { before, after, .. }
+        if before.isr.len() < after.isr.len() && after.isr.len() == after.replicas.len())
+}
+
+/// Adds the causes of a loss: the acknowledgment, the faults, the election and the last truncation.
 fn loss(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) {
     let Some(lost) = record.lost else { return };
     let first_append = record
         .appended
         .first()
         .map_or(record.sent.event, |append| append.since.event);
-    if let Some(promise) = record.acknowledged.or(record.visible) {
-        chain.insert(completed(run, record, promise.event));
+    if let Some(ack) = record.acknowledged.or(record.visible) {
+        chain.insert(completed(run, record, ack.event));
     }
     chain.extend(paused(run, first_append, lost.event));
     chain.extend(left_isr(run, lost.event));
     let between = |event: &&Event| event.id > first_append && event.id <= lost.event;
-    let (held, faults) = trouble(run, between);
+    let (held, faults) = holds_and_faults(run, between);
     chain.extend(held.first().into_iter().chain(&faults).copied());
     let election = run
         .events
         .iter()
         .filter(between)
         .rfind(|e| moves_leader(&e.kind));
-    // A leader that does not know yet that there is another one may still promise something.
+    // A stale leader can acknowledge a write after its successor has been elected.
     let replaced = || {
         let append = record.appended.first()?;
         let mut before = run.events.iter().filter(|e| e.id < first_append);
@@ -112,8 +154,8 @@ fn reordering(
     chain.extend(appended(record));
 }
 
-/// When the HW was kept back, and every fault.
-fn trouble(run: &Run, between: impl Fn(&&Event) -> bool) -> (Vec<EventId>, Vec<EventId>) {
+/// Returns the events that held the HW back, and the faults.
+fn holds_and_faults(run: &Run, between: impl Fn(&&Event) -> bool) -> (Vec<EventId>, Vec<EventId>) {
     let all = |is: fn(&EventKind) -> bool| {
         let events = run.events.iter().filter(&between);
         events.filter(|e| is(&e.kind)).map(|e| e.id).collect()
@@ -122,19 +164,19 @@ fn trouble(run: &Run, between: impl Fn(&&Event) -> bool) -> (Vec<EventId>, Vec<E
     (all(is_held), all(is_fault))
 }
 
-/// A record of which the producer was told something that says nothing, and when.
+/// Returns the record and its last response, if that response left the outcome unknown.
 fn in_doubt(record: &RecordVerdict) -> Option<(&RecordVerdict, EventId)> {
-    let (outcome, told) = record.last_outcome?;
-    (record.unknown && outcome != Outcome::NoAnswerExpected).then_some((record, told.event))
+    let (outcome, response) = record.last_outcome?;
+    (record.unknown && outcome != Outcome::NoAnswerExpected).then_some((record, response.event))
 }
 
-/// What kept the answer back, what ended the wait, and why the record is gone when it is.
-fn doubt(run: &Run, record: &RecordVerdict, told: EventId, chain: &mut Set<EventId>) {
+/// Adds the causes of an unknown outcome, and of the record's removal if it is not in the final log.
+fn doubt(run: &Run, record: &RecordVerdict, response: EventId, chain: &mut Set<EventId>) {
     let sent = record.sent.event;
-    let (held, faults) = trouble(run, |event| event.id > sent && event.id < told);
-    // At first everybody lacks the record: who still does at the end was waited for.
+    let (held, faults) = holds_and_faults(run, |event| event.id > sent && event.id < response);
+    // Every follower lacks the record at first, so only the last hold names the slow ones.
     chain.extend(held.last().into_iter().chain(&faults).copied());
-    chain.insert(told);
+    chain.insert(response);
     if let Some(append) = record.appended.first().filter(|_| !record.in_final_log) {
         let mut after = run.events.iter().filter(|e| e.id > append.since.event);
         let elected =
@@ -148,7 +190,7 @@ fn elects_another(kind: &EventKind, than: BrokerId) -> bool {
     matches!(kind, EventKind::PartitionChanged { after, .. } if after.leader.is_some_and(|leader| leader != than))
 }
 
-/// When the last copy of a record was cut off a log.
+/// Finds the truncation that removed the last copy of a record.
 fn truncation(run: &Run, record: &RecordVerdict) -> Option<EventId> {
     let append = record.appended.first()?;
     let mut after = run.events.iter().filter(|e| e.id > append.since.event);
@@ -158,7 +200,7 @@ fn truncation(run: &Run, record: &RecordVerdict) -> Option<EventId> {
     cut.map(|e| e.id)
 }
 
-/// Why the leader that lost the record never had it: its fetches were paused when the record was appended.
+/// Finds the fetch pause that kept the record from the broker that later became leader.
 fn paused(run: &Run, append: EventId, lost: EventId) -> Option<EventId> {
     let EventKind::BecameLeader { broker, .. } = run.events.get(lost.0 as usize)?.kind else {
         return None;
@@ -171,13 +213,13 @@ fn paused(run: &Run, append: EventId, lost: EventId) -> Option<EventId> {
     pause.then_some(last.id)
 }
 
-/// Why nobody waited for the leader that lost the record: when it left the ISR for the last time.
+/// Finds the new leader's last removal from the ISR, after which writes no longer waited for it.
 fn left_isr(run: &Run, lost: EventId) -> Option<EventId> {
     let EventKind::BecameLeader { broker, .. } = run.events.get(lost.0 as usize)?.kind else {
         return None;
     };
     let mut before = run.events.get(..lost.0 as usize)?.iter();
-    // Its own election puts it back.
+    // Skip its own election, which puts it back in the ISR.
     let last = before.rfind(|event| match &event.kind {
         EventKind::PartitionChanged { before, after, .. } => {
             before.isr.contains(broker) != after.isr.contains(broker) && !moves_leader(&event.kind)
@@ -187,7 +229,7 @@ fn left_isr(run: &Run, lost: EventId) -> Option<EventId> {
     shrinks(&last.kind).then_some(last.id)
 }
 
-/// Why the producer sent a record again: its answer was lost on the way, or what it was told in place of an ok.
+/// Finds the lost response or the error that made the producer send a record again.
 fn unanswered(run: &Run, record: &RecordVerdict) -> Option<EventId> {
     let first = record.appended.first()?.since.event;
     let after = run.events.get(first.0 as usize..)?.iter();
@@ -204,12 +246,12 @@ fn unanswered(run: &Run, record: &RecordVerdict) -> Option<EventId> {
     after.next().map(|event| event.id)
 }
 
-/// The broker's answer that became the promise, when the run has it.
-fn completed(run: &Run, record: &RecordVerdict, promise: EventId) -> EventId {
+/// Finds the broker's successful response at or before `ack`, or returns `ack` if there is none.
+fn completed(run: &Run, record: &RecordVerdict, ack: EventId) -> EventId {
     let answer = run.events.iter().find(|e| {
-        e.id <= promise && matches!(e.kind, EventKind::ProduceCompleted { send, result: Ok(_), .. } if send == record.send)
+        e.id <= ack && matches!(e.kind, EventKind::ProduceCompleted { send, result: Ok(_), .. } if send == record.send)
     });
-    answer.map_or(promise, |event| event.id)
+    answer.map_or(ack, |event| event.id)
 }
 
 fn unavailability(run: &Run, chain: &mut Set<EventId>) {
@@ -243,9 +285,9 @@ fn refusal(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) {
     keep_last(chain);
 }
 
-/// Of a long history the end matters.
+/// Drops the oldest events of a chain that is too long.
 fn keep_last(chain: &mut Set<EventId>) {
-    while chain.len() > LONGEST {
+    while chain.len() > MAX_CAUSES {
         chain.pop_first();
     }
 }

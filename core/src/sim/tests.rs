@@ -373,10 +373,14 @@ fn an_outcome_that_nobody_knows_has_its_causes_too() {
     assert_eq!(
         chained(script),
         [
+            "LinkChanged",
+            "LinkChanged",
             "HwHeld",
             "BrokerStopped",
             "ProduceAnswered",
+            "BrokerFenced",
             "PartitionChanged",
+            "BrokerStarted",
             "Truncated"
         ]
     );
