@@ -1,5 +1,6 @@
 //! Every setting beyond the four toggles.
 
+use highwater_core::clients::Client;
 use highwater_core::scenario::names;
 use highwater_i18n::say;
 use highwater_lab::session::state::CommandError;
@@ -35,8 +36,35 @@ pub fn SettingsDialog() -> impl IntoView {
     view! {
         <Dialog title=say!(text, SettingsTitle) kind="settings">
             <a href=checker>{say!(text, AskChecker)}</a>
+            <ClientChoice />
             {groups().into_iter().map(group).collect_view()}
         </Dialog>
+    }
+}
+
+#[component]
+fn ClientChoice() -> impl IntoView {
+    let (lab, text) = (use_page().lab, use_text());
+    let current = move || Client::matching(&lab.settings.read());
+    let choose = move |event| {
+        if let Some(client) = Client::from_id(&event_target_value(&event)) {
+            lab.dispatch(Command::SetClient(client));
+        }
+    };
+    let option = move |client: Client| {
+        view! { <option value=client.id() prop:selected=move || current() == Some(client)>{client.name()}</option> }
+    };
+    view! {
+        <div>
+            <label class="strong">
+                {say!(text, ClientDefaults)}
+                <select class="field lab-client" on:change=choose>
+                    <option value="" disabled prop:selected=move || current().is_none()>{say!(text, ClientCustom)}</option>
+                    {Client::ALL.iter().copied().map(option).collect_view()}
+                </select>
+            </label>
+            <p class="quiet">{say!(text, ClientDefaultsAbout)}</p>
+        </div>
     }
 }
 

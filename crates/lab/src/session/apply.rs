@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use highwater_core::clients::Client;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::map::Set;
 use highwater_core::scenario::value::{Action, Scenario};
-use highwater_core::scenario::{names, normalize, parse, parse_with_lines, print};
+use highwater_core::scenario::{names, normalize, parse};
 use highwater_core::sim::Instant;
 
 use super::command::Command;
@@ -29,6 +30,7 @@ impl Session {
             Command::LoadScenario(id) => self.load_scenario(&id),
             Command::LoadTrace { id, file } => self.load_trace(&id, &file),
             Command::SetSetting { name, value } => self.set_setting(name, value),
+            Command::SetClient(client) => self.set_client(client),
             Command::EditText(text) => self.edit_text(&text),
             Command::AddStep(action) => self.add_step(action),
             Command::New => self.new_cluster(),
@@ -182,12 +184,21 @@ impl Session {
         }
         self.edit(None);
         if self.errors.is_empty() {
-            let text = self.text_for(&scenario, Some((&name, &value)));
+            let unedited = query::library_entry(self)
+                .filter(|entry| entry.script(&self.scenario.settings) == *self.text);
+            let text = Arc::<str>::from(match unedited {
+                Some(entry) => entry.script(&scenario.settings),
+                // A client's defaults depend on the release, so they must not be written out.
+                None if name == "kafka.version" && lines::sets(&self.text, names::CLIENT) => {
+                    lines::with_setting(&self.text, &name, &value)
+                }
+                None => rewrite::with_settings(&self.text, &scenario.settings),
+            });
             // With fewer brokers, for example, some steps are no longer valid.
-            if parse(&text).is_err() {
+            let Ok(scenario) = parse(&text) else {
                 self.take_text(text);
                 return self.run_valid_lines();
-            }
+            };
             let before = self.result.clone();
             self.take_scenario(scenario, text);
             self.no_effect = Toggle::from_name(&name)
@@ -204,6 +215,26 @@ impl Session {
                 self.run(Arc::new(scenario));
             }
         }
+    }
+
+    fn set_client(&mut self, client: Client) {
+        if !self.errors.is_empty() {
+            self.error = Some(CommandError::InvalidScript);
+            return;
+        }
+        let mut settings = self.scenario.settings.clone();
+        client.apply(&mut settings);
+        let implicit = lines::without_setting(&self.text, "enable.idempotence");
+        let named = lines::with_setting(&implicit, names::CLIENT, client.id());
+        let text = if parse(&named).is_ok() {
+            &*named
+        } else {
+            &*self.text
+        };
+        // This removes the script's own producer settings, which would override the client's.
+        let text = rewrite::with_settings(text, &settings);
+        self.edit(None);
+        self.take_text(text.into());
     }
 
     fn edit_text(&mut self, text: &str) {
@@ -241,14 +272,12 @@ impl Session {
             self.error = Some(CommandError::InvalidScript);
             return;
         }
-        let line = parse_with_lines(&self.text)
-            .ok()
-            .and_then(|parsed| parsed.step_lines.get(step).copied());
+        let isolated = rewrite::isolate_step(&self.text, step);
         let when = self.scenario.steps.get(step).map(|step| step.when);
-        let (Some(line), Some(when)) = (line, when) else {
+        let (Some((text, line)), Some(when)) = (isolated, when) else {
             return;
         };
-        let Some(text) = lines::with_action(&self.text, line, when, &action) else {
+        let Some(text) = lines::with_action(&text, line, when, &action) else {
             return;
         };
         match parse(&text) {
@@ -281,18 +310,17 @@ impl Session {
         let Some(place) = change(&mut scenario, &self.result.times) else {
             return;
         };
+        let mut text = rewrite::with_steps(&self.text, &scenario.steps);
         if query::title_source(self).is_some() {
-            scenario.title.clear();
+            text = lines::without_title(&text);
         }
-        let text = self.text_for(&scenario, None);
-        // What cannot be written as text (a retry before its call, say) is not done.
+        // An edit can make the script invalid, for example by moving a retry before its first attempt.
         match parse(&text) {
-            Ok(read) if read == scenario => {
+            Ok(scenario) => {
                 self.edit(group);
                 self.touched = Some(place);
-                self.take_scenario(scenario, text);
+                self.take_scenario(scenario, text.into());
             }
-            Ok(_) => {}
             Err(errors) => {
                 self.error = errors.into_iter().next().map(|error| CommandError::Step {
                     step: place,
@@ -310,27 +338,6 @@ impl Session {
         self.no_effect = None;
         self.error = None;
         self.touched = None;
-    }
-
-    /// The script for `scenario`, keeping the user's comments and spacing where possible.
-    pub(super) fn text_for(&self, scenario: &Scenario, setting: Option<(&str, &str)>) -> Arc<str> {
-        let (canonical, before) = (print(scenario), print(&self.scenario));
-        if *self.text == *before {
-            return canonical.into();
-        }
-        let says_it =
-            |text: &String| *text != canonical && parse(text).is_ok_and(|read| read == *scenario);
-        // One after another: while a hand drags an event this is done for every frame.
-        let whole = || rewrite::carry(&self.text, &before, &canonical);
-        let steps = || {
-            let steps = (self.scenario.steps.len(), scenario.steps.len());
-            rewrite::carry_steps(&self.text, &before, &canonical, steps)
-        };
-        let line = || setting.map(|(name, value)| lines::with_setting(&self.text, name, value));
-        let found = Some(whole()).filter(says_it);
-        let found = found.or_else(|| Some(steps()).filter(says_it));
-        let found = found.or_else(|| line().filter(says_it));
-        found.unwrap_or(canonical).into()
     }
 
     fn take_text(&mut self, text: Arc<str>) {

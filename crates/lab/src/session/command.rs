@@ -1,5 +1,6 @@
 //! User actions.
 
+use highwater_core::clients::Client;
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::scenario::value::Action;
 use highwater_core::sim::Instant;
@@ -32,6 +33,8 @@ pub enum Command {
         /// The value as a script writes it.
         value: String,
     },
+    /// Gives the producer a client library's default settings.
+    SetClient(Client),
     /// Replaces the script. The last valid run is kept while the text is invalid.
     EditText(String),
     /// Adds a step at the playhead.

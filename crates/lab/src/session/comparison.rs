@@ -13,6 +13,7 @@ use highwater_core::sim::matrix::Toggles;
 
 use super::command::Command;
 use super::moments::{after, end_of};
+use super::rewrite;
 use super::run_cache::RunCache;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session, clock_of};
@@ -309,7 +310,7 @@ impl Session {
             return;
         }
         self.edit(None);
-        let text = self.text_for(&scenario, None);
+        let text = rewrite::with_settings(&self.text, &scenario.settings).into();
         self.take_scenario(scenario, text);
         if swap {
             self.set_compared(Some(Arc::new(before)));

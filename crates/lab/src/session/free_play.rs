@@ -3,29 +3,21 @@
 use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_core::scenario::{Action, Scenario, names, print};
+use highwater_core::scenario::Action;
 
-use super::comparison::TOGGLES;
 use super::script;
 use super::state::Session;
 
 impl Session {
-    /// Opens a healthy, empty cluster under the current toggles.
+    /// Opens a healthy, empty cluster with the default settings and Kafka's own producer, which retries.
     pub(super) fn new_cluster(&mut self) {
-        let mut scenario = Scenario::default();
-        for name in TOGGLES {
-            if let Some(value) = names::get(&self.scenario.settings, name) {
-                // A value that does not suit the default cluster keeps its default.
-                let _ = names::set(&mut scenario.settings, name, &value);
-            }
-        }
-        self.open_text(print(&scenario));
+        self.open_text("set client=java\n".to_owned());
         self.seek(self.begin());
     }
 
     /// Adds a step after the playhead and plays its consequences.
     pub(super) fn act(&mut self, action: Action) {
-        let at = self.action_time();
+        let at = self.action_time(&action);
         let before = self.result.clone();
         self.edit_steps(None, |scenario, times| {
             let index = script::add(scenario, times, action, at);
@@ -53,14 +45,22 @@ impl Session {
         }
     }
 
-    fn action_time(&self) -> Millis {
+    fn action_time(&self, action: &Action) -> Millis {
         if self.scenario.steps.is_empty() && self.playhead.at == Millis(0) {
             return Millis(0);
         }
         let story_is_over = self
             .runs()
             .all(|run| run.story.split(self.playhead).1.is_empty());
-        if story_is_over && !self.result.run.cut_off {
+        // A scenario can open in the middle of its recovery. A user who has not chosen that instant expects a normal write.
+        let sends_after_script = matches!(action, Action::Produce(_))
+            && !self.player.positioned
+            && self
+                .result
+                .times
+                .last()
+                .is_none_or(|last| *last <= self.playhead.at);
+        if (story_is_over || sends_after_script) && !self.result.run.cut_off {
             // Let the idle cluster settle, or a fetch parked before a pause would still pick up the next record.
             let settled = self.end().at.plus(self.scenario.settings.settle);
             Millis((settled.0 / 100 + 1) * 100)

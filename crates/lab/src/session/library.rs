@@ -1,6 +1,21 @@
 //! The built-in scenarios from `scenarios/`.
 
+use highwater_core::kafka::settings::Settings;
 use highwater_i18n::{Key, Text};
+
+use super::{lines, rewrite};
+
+/// The script titles of earlier releases, by id. Saved scripts and links still contain them.
+const FORMER_TITLES: [(&str, &str); 8] = [
+    ("hw-6-4-5", "LEO 6, 4 and 5"),
+    ("state-a", "State A: three in the ISR"),
+    ("state-b", "State B: two in the ISR"),
+    ("state-c", "State C: the leader alone"),
+    ("state-d", "State D: the leader dies after its ok"),
+    ("state-e", "State E: only a stale replica is left"),
+    ("input-leader-crash", "The leader dies just after its ok"),
+    ("input-lost-response", "The answer is lost"),
+];
 
 /// A scenario of the library.
 #[derive(Clone, Copy, Debug)]
@@ -35,18 +50,37 @@ impl Entry {
         let title = lines.find_map(|line| line.strip_prefix("title "));
         title.unwrap_or_default().trim()
     }
+
+    /// The title that its script had in earlier releases, if it has changed.
+    pub fn former_title(&self) -> Option<&'static str> {
+        let (_, title) = FORMER_TITLES.iter().find(|(id, _)| *id == self.id)?;
+        Some(title)
+    }
+
+    /// Whether `title` is the current or former title of its script.
+    pub fn has_title(&self, title: &str) -> bool {
+        self.title() == title || self.former_title() == Some(title)
+    }
+
+    /// Its script under other settings, without the lines about brokers that those settings lack.
+    pub fn script(&self, settings: &Settings) -> String {
+        lines::without_invalid(rewrite::with_settings(self.text, settings))
+    }
 }
 
 /// The scenario of a link that names none.
 pub const FIRST: &str = "acknowledged-by-one";
 
 /// The scenarios that the picker shows before any search.
-pub const FEATURED: [&str; 12] = [
+pub const FEATURED: [&str; 15] = [
     "four-toggles",
     "acknowledged-by-one",
     "state-a",
+    "stalled-follower",
+    "crash-or-shutdown",
+    "rolling-restart-traffic",
     "input-late-follower",
-    "hw-6-4-5",
+    "leo-6-4-5",
     "input-isr-one",
     "input-leader-crash",
     "state-e",
@@ -72,6 +106,14 @@ const ACKNOWLEDGED: Entry = entry!("acknowledged-by-one", ScenarioOne, ScenarioO
 static ENTRIES: &[Entry] = &[
     ACKNOWLEDGED,
     entry!("four-toggles", ScenarioToggles, ScenarioTogglesAbout),
+    entry!("stalled-follower", ScenarioStalled, ScenarioStalledAbout),
+    entry!("crash-or-shutdown", ScenarioFailover, ScenarioFailoverAbout),
+    entry!(
+        "rolling-restart-traffic",
+        ScenarioRollingTraffic,
+        ScenarioRollingTrafficAbout
+    ),
+    entry!("leo-6-4-5", ScenarioLeo, ScenarioLeoAbout),
     entry!("hw-6-4-5", Scenario645, Scenario645About),
     entry!("state-a", ScenarioA, ScenarioAAbout),
     entry!("state-b", ScenarioB, ScenarioBAbout),

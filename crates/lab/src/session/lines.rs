@@ -1,36 +1,112 @@
 //! Edits single lines of a script.
 
 use highwater_core::scenario::value::When;
-use highwater_core::scenario::{names, time};
+use highwater_core::scenario::{names, parse, time};
 
-/// Two ways to set the replicas. A script may use only one of them.
-const REPLICAS: [&str; 2] = ["replicas", "replication.factor"];
+use super::script::exceeds_step_limit;
 
-/// `text` with the setting written into its `set` line, or into a new one before the first step. Works on a text with
-/// mistakes too.
-pub fn with_setting(text: &str, name: &str, value: &str) -> String {
-    let setting = names::find(name);
-    let names_it = |word: &str| {
-        word.split_once('=')
-            .is_some_and(|(written, _)| match (setting, names::find(written)) {
-                (Some(wanted), Some(found)) => {
-                    wanted.name == found.name
-                        || [wanted, found]
-                            .iter()
-                            .all(|each| REPLICAS.contains(&each.name))
-                }
-                _ => written == name,
-            })
+/// The most rounds of removing invalid lines. Removing one line can invalidate a later one.
+const MAX_ROUNDS: u32 = 8;
+
+/// The name that a setting shares with its aliases. A script may set each such name only once.
+fn canonical_name(name: &str) -> &str {
+    match names::find(name).map_or(name, |setting| setting.name) {
+        "replication.factor" => "replicas",
+        "client.defaults" => names::CLIENT,
+        name => name,
+    }
+}
+
+/// Whether `word` is a `name=value` pair for the setting `name`.
+fn assigns(word: &str, name: &str) -> bool {
+    word.split_once('=')
+        .is_some_and(|(written, _)| canonical_name(written) == canonical_name(name))
+}
+
+/// The words after `set`, without any comment. Empty for other lines.
+fn assignments(line: &str) -> impl Iterator<Item = &str> {
+    let mut words = line.split_whitespace();
+    let is_set = words.next() == Some("set");
+    words.take_while(move |word| is_set && !word.starts_with('#'))
+}
+
+/// The comment at the end of a line, with its `#` or `//`.
+pub fn comment(line: &str) -> Option<&str> {
+    line.match_indices(['#', '/'])
+        .map(|(at, _)| line.split_at(at))
+        .filter(|(code, _)| code.is_empty() || code.ends_with(char::is_whitespace))
+        .map(|(_, rest)| rest.trim_end())
+        .find(|rest| rest.starts_with('#') || rest.starts_with("//"))
+}
+
+/// Whether a `set` line of the script assigns the setting.
+pub fn sets(text: &str, name: &str) -> bool {
+    text.lines()
+        .flat_map(assignments)
+        .any(|word| assigns(word, name))
+}
+
+/// Removes a setting from the `set` lines.
+pub fn without_setting(text: &str, name: &str) -> String {
+    let edit = |line: &str| {
+        if !sets(line, name) {
+            return line.to_owned();
+        }
+        let mut words: Vec<_> = assignments(line)
+            .filter(|word| !assigns(word, name))
+            .collect();
+        if !words.is_empty() {
+            words.insert(0, "set");
+        }
+        words.extend(comment(line));
+        if words.is_empty() {
+            String::new()
+        } else {
+            words.join(" ") + "\n"
+        }
     };
-    let printed = setting.map_or(name, |setting| setting.name);
+    text.split_inclusive('\n').map(edit).collect()
+}
+
+/// Removes the title line.
+pub fn without_title(text: &str) -> String {
+    let lines = text.split_inclusive('\n');
+    lines
+        .filter(|line| !line.trim_start().starts_with("title"))
+        .collect()
+}
+
+/// Removes the lines that have errors. Returns an empty script if that does not make it valid.
+pub fn without_invalid(mut text: String) -> String {
+    for _ in 0..MAX_ROUNDS {
+        let errors = match parse(&text) {
+            Ok(_) => return text,
+            // The verdict of a truncated script would be misleading.
+            Err(errors) if exceeds_step_limit(&errors) => break,
+            Err(errors) => errors,
+        };
+        let mut lines: Vec<&str> = text.split_inclusive('\n').collect();
+        for error in errors {
+            if let Some(line) = lines.get_mut(error.line.saturating_sub(1) as usize) {
+                *line = "";
+            }
+        }
+        text = lines.concat();
+    }
+    String::new()
+}
+
+/// Writes a setting into its `set` line, or into a new one before the first step. The script may be invalid.
+pub fn with_setting(text: &str, name: &str, value: &str) -> String {
+    let printed = names::find(name).map_or(name, |setting| setting.name);
     let pair = format!("{printed}={value}");
     let mut out = String::with_capacity(text.len() + pair.len() + 8);
     let mut done = false;
     for line in text.split_inclusive('\n') {
         let words = line.trim_start();
         let is_set = words.starts_with("set ") || words.starts_with("set\t");
-        if is_set && !done && words.split_whitespace().any(names_it) {
-            out.push_str(&replace_word(line, names_it, &pair));
+        if !done && sets(line, name) {
+            out.push_str(&replace_word(line, |word| assigns(word, name), &pair));
             done = true;
             continue;
         }
@@ -68,8 +144,7 @@ fn replace_word(line: &str, wanted: impl Fn(&str) -> bool, by: &str) -> String {
     out
 }
 
-/// `text` with another action in the step on line `line` (from 1); its time and its comment stay. None when there is
-/// no such line.
+/// Replaces the action on line `line` (counted from 1), keeping its time and comment. Returns `None` if there is no such line.
 pub fn with_action(text: &str, line: u32, when: When, action: &str) -> Option<String> {
     let place = usize::try_from(line.checked_sub(1)?).ok()?;
     let old = text.split_inclusive('\n').nth(place)?;
@@ -82,20 +157,10 @@ pub fn with_action(text: &str, line: u32, when: When, action: &str) -> Option<St
         When::Settled => "then".to_owned(),
     };
     let indent = old.strip_suffix(old.trim_start())?;
-    let comment = old
-        .char_indices()
-        .find(|(at, c)| {
-            *c == '#'
-                && old
-                    .get(..*at)
-                    .is_some_and(|s| s.ends_with(char::is_whitespace))
-        })
-        .and_then(|(at, _)| old.get(at..))
-        .map(str::trim_end);
     // One step is one line: a line break would make two of them.
     let action = action.replace(['\n', '\r'], " ");
     let mut changed = format!("{indent}{when} {}", action.trim());
-    if let Some(comment) = comment {
+    if let Some(comment) = comment(old) {
         changed.push(' ');
         changed.push_str(comment);
     }

@@ -6,11 +6,11 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::value::Scenario;
-use highwater_core::scenario::{Expected, names, nearest, parse, print};
+use highwater_core::scenario::{Expected, names, nearest, parse};
 use highwater_core::sim::Instant;
 
 use super::state::{Origin, Session};
-use super::{library, lines, script};
+use super::{library, lines, rewrite};
 use crate::link::{self, Content, Link, Playhead, Setting, View, frozen};
 use highwater_diagram::clock::Segment;
 
@@ -30,7 +30,11 @@ pub struct Opened {
 impl Session {
     /// Opens a link with an empty undo history.
     pub fn from_link(link: &str) -> Session {
-        let mut session = Session::default();
+        let mut session = match link::read(link).view.content {
+            // The default scenario stays open if the recording cannot be loaded.
+            Content::Recording(_) => Session::default(),
+            _ => Session::with_script(library::FIRST, ""),
+        };
         session.open_link(link);
         session.history = Default::default();
         session
@@ -178,7 +182,7 @@ impl Session {
         let mut scenario = Scenario::clone(&self.scenario);
         set_all(read, &mut scenario.settings, |_| {});
         if scenario != *self.scenario {
-            let text = self.text_for(&scenario, None);
+            let text = rewrite::with_settings(&self.text, &scenario.settings).into();
             self.take_scenario(scenario, text);
             self.focus_on_outcome();
         }
@@ -207,7 +211,8 @@ impl Session {
     }
 
     pub(super) fn run_valid_lines(&mut self) {
-        self.run(Arc::new(without_invalid_lines(self.text.to_string())));
+        let valid = lines::without_invalid(self.text.to_string());
+        self.run(Arc::new(parse(&valid).unwrap_or_default()));
     }
 
     /// Applies the link's run B, or clears it.
@@ -319,11 +324,9 @@ fn resolve(read: &mut Link) -> String {
             }
         },
     };
-    let parsed = parse(&text).ok();
-    let canonical = parsed.is_some() && !is_script;
-    let mut scenario = parsed.unwrap_or_default();
+    let mut scenario = parse(&text).unwrap_or_default();
     for (name, meant, _) in frozen::changed_in(&Settings::default()) {
-        if !sets(&text, name) {
+        if !lines::sets(&text, name) {
             // A test checks that every frozen default can be set.
             let _ = names::set(&mut scenario.settings, name, meant);
             text = lines::with_setting(&text, name, meant);
@@ -332,27 +335,17 @@ fn resolve(read: &mut Link) -> String {
     set_all(read, &mut scenario.settings, |set| {
         text = lines::with_setting(&text, &set.name, &set.value);
     });
-    match canonical && !read.view.settings.is_empty() {
-        true => print(&scenario),
-        false => text,
+    if is_script || read.view.settings.is_empty() {
+        return text;
     }
-}
-
-/// Whether the text has a `set` line for that setting.
-fn sets(text: &str, name: &str) -> bool {
-    text.lines()
-        .filter_map(|line| line.trim_start().strip_prefix("set "))
-        .flat_map(str::split_whitespace)
-        .filter_map(|pair| names::find(pair.split_once('=')?.0))
-        .any(|setting| {
-            setting.name == name || (name == "replicas" && setting.name == "replication.factor")
-        })
+    let entry = entry_of(&read.view.content).unwrap_or(library::first());
+    entry.script(&scenario.settings)
 }
 
 /// The current defaults that differ from the frozen ones and that `text` does not set.
 fn changed_defaults(text: &str) -> Vec<Setting> {
     frozen::changed_in(&Settings::default())
-        .filter(|(name, ..)| !sets(text, name))
+        .filter(|(name, ..)| !lines::sets(text, name))
         .map(|(name, _, now)| setting(name, &now))
         .collect()
 }
@@ -400,32 +393,6 @@ fn without_settings(text: &str) -> (Content, Vec<Setting>) {
     }
     (Content::Script(rest), settings)
 }
-
-/// Parses a script, skipping its invalid lines.
-fn without_invalid_lines(mut text: String) -> Scenario {
-    // Removing a line can invalidate later ones, so repeat.
-    for _ in 0..ROUNDS {
-        let errors = match parse(&text) {
-            Ok(scenario) => return scenario,
-            // The verdict of a truncated script would be misleading.
-            Err(errors) if script::exceeds_step_limit(&errors) => break,
-            Err(errors) => errors,
-        };
-        let mut lines: Vec<Option<&str>> = text.split_inclusive('\n').map(Some).collect();
-        for error in errors {
-            let place = error.line.saturating_sub(1) as usize;
-            if let Some(line) = lines.get_mut(place) {
-                *line = None;
-            }
-        }
-        let kept: String = lines.into_iter().flatten().collect();
-        text = kept;
-    }
-    Scenario::default()
-}
-
-/// The most rounds of removing invalid lines.
-const ROUNDS: u32 = 8;
 
 #[cfg(test)]
 mod tests;

@@ -185,6 +185,7 @@ impl Session {
     fn duration(&self, next: Instant) -> f64 {
         let reading = match self.weight() {
             None => return 300.0,
+            Some(Weight::Routine) => 250.0,
             Some(Weight::Minor) => 800.0,
             Some(Weight::Normal) => 1_300.0,
             Some(Weight::Major) => 2_800.0,

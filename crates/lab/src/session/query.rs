@@ -53,7 +53,16 @@ pub fn view_now(session: &Session) -> View {
 pub fn library_entry(session: &Session) -> Option<&'static library::Entry> {
     let scenario = session.scenario();
     library::entries()
-        .find(|entry| entry.title() == scenario.title && same_steps(entry.text, scenario))
+        .find(|entry| entry.has_title(&scenario.title))
+        .filter(|entry| {
+            same_steps(entry.text, scenario)
+                || same_steps(&entry.script(&scenario.settings), scenario)
+        })
+}
+
+/// Whether the open library scenario runs without some of its lines, because the cluster has too few brokers.
+pub fn is_shortened(session: &Session) -> bool {
+    library_entry(session).is_some_and(|entry| !same_steps(entry.text, session.scenario()))
 }
 
 fn same_steps(script: &str, scenario: &Scenario) -> bool {
@@ -70,7 +79,7 @@ pub(super) fn title_source(session: &Session) -> Option<&str> {
             Some(&recording.text)
         }
         _ => library::entries()
-            .find(|entry| entry.title() == title)
+            .find(|entry| entry.has_title(title))
             .map(|entry| entry.text),
     }
 }

@@ -1,259 +1,159 @@
-//! Applies a change of a scenario to the user's script, keeping its comments and spacing.
+//! Writes changed settings or steps into a script, keeping the lines that the change does not touch.
+//!
+//! A script is a header (title, settings and start section) followed by step lines. One line can expand to several
+//! steps, as `repeat`, `restart` and `kill 1,2` do.
 
-/// Applies the change from `before` to `after`, both canonical, to `text`. Falls back to `after`.
-pub fn carry(text: &str, before: &str, after: &str) -> String {
-    let old: Vec<&str> = content(before).collect();
-    let new: Vec<&str> = content(after).collect();
-    let blocks = blocks(text);
-    if blocks.lines.len() != old.len() {
-        return after.to_owned();
+use highwater_core::kafka::settings::Settings;
+use highwater_core::scenario::{
+    Parsed, Scenario, Step, names, parse, parse_with_lines, print, print_step,
+};
+
+use super::lines;
+
+/// The fewest equal steps that are written as a `repeat` line.
+const MIN_REPEAT: usize = 3;
+
+/// Returns a valid script with its settings replaced. The result is invalid if it mentions a broker that `settings` lack.
+pub fn with_settings(text: &str, settings: &Settings) -> String {
+    let parsed = parse_with_lines(text).unwrap_or_default();
+    let (header, body) = split(text, &parsed);
+    let mut scenario = parsed.scenario;
+    let steps = std::mem::take(&mut scenario.steps);
+    let was_canonical = header == print(&scenario);
+    scenario.settings = settings.clone();
+    let edited = (!was_canonical).then(|| edit_header(header, settings));
+    let header = edited.flatten().unwrap_or_else(|| {
+        let comments = header.lines().filter_map(lines::comment);
+        comments
+            .flat_map(|comment| [comment, "\n"])
+            .collect::<String>()
+            + &print(&scenario)
+    });
+    let text = format!("{header}{body}");
+    // `kill leader` must keep its broker even if another one leads under the new settings.
+    if parse(&text).is_ok_and(|reparsed| reparsed.steps != steps) {
+        return with_steps(&text, &steps);
     }
-    let mut out = String::with_capacity(text.len().max(after.len()));
-    let mut kept = common_lines(&old, &new).into_iter().peekable();
-    let mut from_old = 0;
-    for (place, line) in new.iter().enumerate() {
-        match kept.peek() {
-            Some(&(old_place, new_place)) if new_place == place => {
-                // Comments above a line that is gone stay where they were.
-                for block in blocks.lines.get(from_old..=old_place).unwrap_or_default() {
-                    out.push_str(block.above);
-                }
-                if let Some(block) = blocks.lines.get(old_place) {
-                    push_line(&mut out, block.line);
-                }
-                from_old = old_place.saturating_add(1);
-                kept.next();
-            }
-            _ => push_line(&mut out, line),
-        }
-    }
-    for block in blocks.lines.get(from_old..).unwrap_or_default() {
-        out.push_str(block.above);
-    }
-    out.push_str(blocks.tail);
-    out
+    text
 }
 
-/// Like [`carry`], but leaves the header alone. `steps` has the step counts of `before` and `after`.
-pub fn carry_steps(text: &str, before: &str, after: &str, steps: (usize, usize)) -> String {
-    let [(head, old), (_, before), (_, after)] = [
-        at_steps(text, steps.0),
-        at_steps(before, steps.0),
-        at_steps(after, steps.1),
-    ];
-    let end = if head.is_empty() || head.ends_with('\n') {
-        ""
-    } else {
-        "\n"
-    };
-    format!("{head}{end}{}", carry(old, before, after))
-}
-
-/// A text cut before the last `count` lines that say something.
-fn at_steps(text: &str, count: usize) -> (&str, &str) {
-    let mut left = count;
-    let mut at = text.len();
-    let mut from = text.len();
-    for line in text.split_inclusive('\n').rev() {
-        if left == 0 {
-            break;
-        }
-        at -= line.len();
-        if says_something(line) {
-            left -= 1;
-            from = at;
-        }
-    }
-    text.split_at_checked(from).unwrap_or((text, ""))
-}
-
-/// Whether a line says something: it is neither blank nor a comment.
-fn says_something(line: &str) -> bool {
-    let line = line.trim();
-    !line.is_empty() && !line.starts_with('#')
-}
-
-fn content(text: &str) -> impl Iterator<Item = &str> {
-    text.lines().filter(|line| says_something(line))
-}
-
-struct Block<'a> {
-    /// Blank lines and comments above the line, with their line ends.
-    above: &'a str,
-    /// The line, without its end.
-    line: &'a str,
-}
-
-struct Blocks<'a> {
-    lines: Vec<Block<'a>>,
-    /// What follows the last line that says something.
-    tail: &'a str,
-}
-
-fn blocks(text: &str) -> Blocks<'_> {
-    let mut lines = Vec::new();
-    let mut above_from = 0;
-    let mut at = 0;
-    for whole in text.split_inclusive('\n') {
-        let start = at;
-        at += whole.len();
-        if says_something(whole) {
-            lines.push(Block {
-                above: text.get(above_from..start).unwrap_or_default(),
-                line: whole.trim_end_matches(['\n', '\r']),
-            });
-            above_from = at;
-        }
-    }
-    Blocks {
-        lines,
-        tail: text.get(above_from..).unwrap_or_default(),
-    }
-}
-
-fn push_line(out: &mut String, line: &str) {
-    if !out.is_empty() && !out.ends_with('\n') {
-        out.push('\n');
-    }
-    out.push_str(line);
-    out.push('\n');
-}
-
-/// Pairs of places (old, new) of lines that are the same, both ascending. Equal ends are paired first; only what lies
-/// between is compared, and when that is too much (an edit changes one line, not thousands) nothing there is paired.
-fn common_lines(old: &[&str], new: &[&str]) -> Vec<(usize, usize)> {
-    const MOST: usize = 250_000;
-    let head = old.iter().zip(new).take_while(|(a, b)| a == b).count();
-    let (old_rest, new_rest) = (
-        old.get(head..).unwrap_or_default(),
-        new.get(head..).unwrap_or_default(),
-    );
-    let tail = old_rest
-        .iter()
-        .rev()
-        .zip(new_rest.iter().rev())
-        .take_while(|(a, b)| a == b)
-        .count();
-    let old_mid = old_rest.get(..old_rest.len() - tail).unwrap_or_default();
-    let new_mid = new_rest.get(..new_rest.len() - tail).unwrap_or_default();
-    let mut pairs: Vec<(usize, usize)> = (0..head).map(|place| (place, place)).collect();
-    if old_mid.len().saturating_mul(new_mid.len()) <= MOST {
-        pairs.extend(
-            longest_common(old_mid, new_mid)
-                .into_iter()
-                .map(|(a, b)| (a + head, b + head)),
-        );
-    }
-    let (old_tail, new_tail) = (old.len() - tail, new.len() - tail);
-    pairs.extend((0..tail).map(|place| (old_tail + place, new_tail + place)));
-    pairs
-}
-
-/// The longest common subsequence as pairs of places.
-fn longest_common(old: &[&str], new: &[&str]) -> Vec<(usize, usize)> {
-    let width = new.len() + 1;
-    let mut length = vec![0u32; (old.len() + 1) * width];
-    let get = |length: &[u32], a: usize, b: usize| length.get(a * width + b).copied().unwrap_or(0);
-    for (a, left) in old.iter().enumerate().rev() {
-        for (b, right) in new.iter().enumerate().rev() {
-            let best = if left == right {
-                get(&length, a + 1, b + 1) + 1
+/// Edits the `set` lines of a header until it has the `wanted` settings. Returns `None` if that fails.
+fn edit_header(header: &str, wanted: &Settings) -> Option<String> {
+    let settings_of = |header: &str| Some(parse(header).ok()?.settings);
+    let mut header = header.to_owned();
+    let mut current = settings_of(&header)?;
+    for setting in names::ALL {
+        let value = setting.get(wanted);
+        if setting.get(&current) != value {
+            let without = lines::without_setting(&header, setting.name);
+            let is_default =
+                settings_of(&without).is_some_and(|defaults| setting.get(&defaults) == value);
+            header = if is_default {
+                without
             } else {
-                get(&length, a + 1, b).max(get(&length, a, b + 1))
+                lines::with_setting(&header, setting.name, &value)
             };
-            if let Some(cell) = length.get_mut(a * width + b) {
-                *cell = best;
-            }
+            current = settings_of(&header)?;
         }
     }
-    let (mut a, mut b) = (0, 0);
-    let mut pairs = Vec::new();
-    while let (Some(left), Some(right)) = (old.get(a), new.get(b)) {
-        if left == right {
-            pairs.push((a, b));
-            a += 1;
-            b += 1;
-        } else if get(&length, a + 1, b) >= get(&length, a, b + 1) {
-            a += 1;
-        } else {
-            b += 1;
-        }
-    }
-    pairs
+    (current == *wanted).then_some(header)
 }
 
-#[cfg(test)]
-mod tests {
-    use super::{carry, carry_steps};
+/// Returns a valid script with its steps replaced. It keeps every comment, and every line whose steps are unchanged.
+pub fn with_steps(text: &str, steps: &[Step]) -> String {
+    let Parsed {
+        scenario,
+        step_lines,
+    } = parse_with_lines(text).unwrap_or_default();
+    let old = &scenario.steps;
+    let common_prefix = old.iter().zip(steps).take_while(|(a, b)| a == b).count();
+    let growth = steps.len().cast_signed() - old.len().cast_signed();
 
-    #[test]
-    fn steps_are_carried_when_what_stands_before_them_is_written_otherwise() {
-        let text = "# mine\nset a=1 b=2 # both\n\n# one\nat 1 x # hello\nat 2 y\n";
-        let before = "set a=1\nat 1ms x\nat 2ms y\n";
-        assert_eq!(
-            carry_steps(
-                text,
-                before,
-                "set a=1\nat 1ms x\nat 2ms y\nat 3ms z\n",
-                (2, 3)
-            ),
-            format!("{text}at 3ms z\n")
-        );
-        assert_eq!(
-            carry_steps(text, before, "set a=1\nat 2ms y\n", (2, 1)),
-            "# mine\nset a=1 b=2 # both\n\n# one\nat 2 y\n"
-        );
-        // The first step of a text without a line end.
-        assert_eq!(
-            carry_steps("# mine", "", "at 1ms x\n", (0, 1)),
-            "# mine\nat 1ms x\n"
-        );
+    let mut out = String::with_capacity(text.len());
+    // Lines without steps wait here, so that a comment stays directly above its step.
+    let mut pending = String::new();
+    let (mut read, mut written) = (0, 0);
+    for (line, number) in text.lines().zip(1..) {
+        let count = step_lines[read..]
+            .iter()
+            .take_while(|at| **at == number)
+            .count();
+        if count == 0 {
+            let target = if read == 0 { &mut out } else { &mut pending };
+            target.extend([line, "\n"]);
+            continue;
+        }
+        // Adding or removing steps shifts the later ones by `growth`. Moving one shifts those that it passes by one.
+        let expected_shift = if read + count <= common_prefix {
+            0
+        } else {
+            growth
+        };
+        let position = [expected_shift, 0, 1, -1]
+            .into_iter()
+            .filter_map(|shift| read.checked_add_signed(shift))
+            .find(|&at| {
+                at >= written && steps.get(at..at + count) == Some(&old[read..read + count])
+            });
+        read += count;
+        if let Some(position) = position {
+            push_steps(&mut out, &steps[written..position]);
+            written = position + count;
+        }
+        out.push_str(&std::mem::take(&mut pending));
+        if let Some(kept) = position.map(|_| line).or_else(|| lines::comment(line)) {
+            out.extend([kept, "\n"]);
+        }
     }
+    push_steps(&mut out, &steps[written..]);
+    out + &pending
+}
 
-    #[test]
-    fn comments_and_spacing_stay() {
-        let text =
-            "# why\ntitle One\n\nset   acks=1   # mine\n# the fault\nat 5ms   kill 1\n# end\n";
-        let before = "title One\nset acks=1\nat 5ms kill 1\n";
-        let after = "title One\nset acks=1\nset elr=off\nat 5ms kill 1\nat 9ms kill 2\n";
-        assert_eq!(
-            carry(text, before, after),
-            "# why\ntitle One\n\nset   acks=1   # mine\nset elr=off\n# the fault\nat 5ms   kill 1\nat 9ms kill 2\n# end\n"
-        );
+/// Returns a valid script in which the step at `index` has a line of its own, and that line's number.
+pub fn isolate_step(text: &str, index: usize) -> Option<(String, u32)> {
+    let Parsed {
+        scenario: Scenario { steps, .. },
+        step_lines,
+    } = parse_with_lines(text).ok()?;
+    let target = *step_lines.get(index)?;
+    let first = step_lines.partition_point(|line| *line < target);
+    let end = step_lines.partition_point(|line| *line <= target);
+    if end - first == 1 {
+        return Some((text.to_owned(), target));
     }
-
-    #[test]
-    fn the_comment_of_a_line_that_goes_is_kept() {
-        let text = "# a\nat 1ms kill 1\n# b\nat 2ms kill 2\n";
-        let before = "at 1ms kill 1\nat 2ms kill 2\n";
-        assert_eq!(
-            carry(text, before, "at 2ms kill 2\n"),
-            "# a\n# b\nat 2ms kill 2\n"
-        );
-        assert_eq!(carry(text, before, ""), "# a\n# b\n");
+    let mut rest = text.split_inclusive('\n');
+    let mut out: String = rest.by_ref().take(target as usize - 1).collect();
+    if let Some(comment) = lines::comment(rest.next()?) {
+        out.extend([comment, "\n"]);
     }
+    push_steps(&mut out, &steps[first..index]);
+    push_steps(&mut out, &steps[index..=index]);
+    let number = u32::try_from(out.lines().count()).ok()?;
+    push_steps(&mut out, &steps[index + 1..end]);
+    out.extend(rest);
+    Some((out, number))
+}
 
-    #[test]
-    fn a_changed_line_is_replaced_in_its_place() {
-        let text = "set acks=1\n\nat 1ms check";
-        assert_eq!(
-            carry(
-                text,
-                "set acks=1\nat 1ms check\n",
-                "set acks=all\nat 1ms check\n"
-            ),
-            "set acks=all\n\nat 1ms check\n"
-        );
-    }
+/// Splits a script before its first step.
+fn split<'a>(text: &'a str, parsed: &Parsed) -> (&'a str, &'a str) {
+    let header_lines = parsed
+        .step_lines
+        .first()
+        .map_or(usize::MAX, |line| *line as usize - 1);
+    text.split_at(
+        text.split_inclusive('\n')
+            .take(header_lines)
+            .map(str::len)
+            .sum(),
+    )
+}
 
-    #[test]
-    fn lines_that_cannot_be_paired_give_the_canonical_text() {
-        assert_eq!(carry("a\n", "a\nb\n", "c\n"), "c\n");
-    }
-
-    #[test]
-    fn an_unchanged_scenario_leaves_the_text_alone() {
-        let text = "# only\n\n a  1\n\n#x\n";
-        assert_eq!(carry(text, "a 1\n", "a 1\n"), text);
+fn push_steps(out: &mut String, steps: &[Step]) {
+    for equal in steps.chunk_by(|a, b| a == b) {
+        let line = print_step(&equal[0]) + "\n";
+        out.push_str(&match equal.len() {
+            count @ MIN_REPEAT.. => format!("repeat {count} {line}"),
+            count => line.repeat(count),
+        });
     }
 }

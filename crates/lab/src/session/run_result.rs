@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use highwater_core::kafka::event::Event;
 use highwater_core::kafka::ids::{EventId, Millis};
-use highwater_core::scenario::value::Scenario;
+use highwater_core::scenario::value::{Action, Scenario};
 use highwater_core::sim::verdict::Verdict;
 use highwater_core::sim::{Impact, Instant, Run};
 use highwater_i18n::Text;
@@ -66,6 +66,14 @@ impl RunResult {
     /// The last significant event at or before `instant`.
     pub fn event_at(&self, instant: Instant) -> Option<&Event> {
         self.event(self.moments.at(instant)?.1)
+    }
+
+    /// The last significant event before the script's `check` step, if it has exactly one.
+    pub fn marked_instant(&self) -> Option<Instant> {
+        let steps = self.run.scenario.steps.iter().zip(&self.run.steps);
+        let mut checks = steps.filter(|(step, _)| step.action == Action::Check);
+        let (_, check) = checks.next().filter(|_| checks.next().is_none())?;
+        Some(self.moments.previous(self.after(check.event?)?)?.0)
     }
 
     /// The instant at the end of the run.

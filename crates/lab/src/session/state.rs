@@ -148,7 +148,12 @@ impl Session {
     /// Opens a library scenario, or the default one for an unknown id.
     pub fn new(id: &str) -> Session {
         let entry = library::find(id).unwrap_or_else(library::first);
-        let (scenario, errors) = match highwater_core::scenario::parse(entry.text) {
+        Session::with_script(entry.id, entry.text)
+    }
+
+    /// Opens a script whose origin is the library entry `id`.
+    pub(super) fn with_script(id: &'static str, text: &str) -> Session {
+        let (scenario, errors) = match highwater_core::scenario::parse(text) {
             Ok(scenario) => (scenario, Vec::new()),
             Err(errors) => (Scenario::default(), errors),
         };
@@ -156,8 +161,8 @@ impl Session {
         let result = cache.result(&scenario);
         let unfolded = Set::new();
         let mut session = Session {
-            origin: Origin::Library(entry.id),
-            text: Arc::from(entry.text),
+            origin: Origin::Library(id),
+            text: Arc::from(text),
             errors: Arc::new(errors),
             scenario: Arc::new(scenario),
             clock: clock_of(&result, None, &unfolded),
@@ -314,7 +319,8 @@ impl Session {
         (self.selected, self.playhead) = self.default_focus();
     }
 
-    /// The first lost record, and the first A/B difference, else the verdict's first cause, else the last event.
+    /// The initial selection and playhead. The first lost record is selected. The playhead goes to the first of these that
+    /// exists: an A/B difference, a cause of the verdict, the instant that the script marks, the last event.
     pub(super) fn default_focus(&self) -> (Option<u64>, Instant) {
         let verdict = &self.result.verdict;
         let lost = verdict.acknowledged_lost().chain(verdict.lost()).next();
@@ -326,6 +332,7 @@ impl Session {
         let playhead = self
             .first_difference_instant()
             .or(proof)
+            .or_else(|| self.result.marked_instant())
             .or(last)
             .unwrap_or_else(|| self.result.end());
         (lost.map(|record| record.record), playhead)

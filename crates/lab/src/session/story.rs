@@ -1,19 +1,27 @@
 //! Condenses a run into the scenes that playback stops at.
 //!
 //! Every turning point gets a scene. Any other millisecond in which something visible happens gets one, captioned by its
-//! most telling event. Idle time has none, so playback skips it.
+//! most telling event. Idle time has none, so playback skips it. Under steady traffic, a routine send gets one short
+//! scene instead of one for each hop.
+
+use std::ops::Range;
 
 use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState, Loss};
-use highwater_core::kafka::ids::EventId;
+use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::value::{Action, StepOutcome};
 use highwater_core::sim::{Instant, Run};
 use highwater_diagram::cluster::Flight;
 
 use super::moments::{after, matters};
 
+/// A run with more sends than this counts as steady traffic.
+const DETAILED_SENDS: usize = 20;
+
 /// How much attention an event deserves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Weight {
+    /// One of many sends under steady traffic.
+    Routine,
     /// Bookkeeping, or a message on its way.
     Minor,
     /// The normal progress of a record.
@@ -42,6 +50,7 @@ impl Story {
     pub fn new(run: &Run, chain: &[EventId]) -> Story {
         let mut scenes: Vec<Scene> = Vec::new();
         let mut previous = None;
+        let traffic = steady_traffic(run);
         for events in run.events.chunk_by(|a, b| a.at == b.at) {
             let mut candidates: Vec<_> = events
                 .iter()
@@ -51,6 +60,9 @@ impl Story {
                     } else {
                         weight(run, event)?
                     };
+                    if weight < Weight::Major && traffic.contains(&event.at) {
+                        return is_send(event).then_some((event, Weight::Routine));
+                    }
                     Some((event, weight))
                 })
                 .collect();
@@ -87,6 +99,19 @@ impl Story {
     pub fn split(&self, instant: Instant) -> (&[Scene], &[Scene]) {
         self.0
             .split_at(self.0.partition_point(|scene| scene.instant <= instant))
+    }
+}
+
+fn is_send(event: &Event) -> bool {
+    matches!(event.kind, EventKind::ProduceCalled { .. })
+}
+
+/// The time from the second send until the last. Empty if there are few sends.
+fn steady_traffic(run: &Run) -> Range<Millis> {
+    let sends: Vec<_> = run.events.iter().filter(|event| is_send(event)).collect();
+    match sends[..] {
+        [_, second, .., last] if sends.len() > DETAILED_SENDS => second.at..last.at,
+        _ => Range::default(),
     }
 }
 

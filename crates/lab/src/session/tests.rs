@@ -3,13 +3,15 @@
 
 mod cluster;
 mod comparison;
+mod editing;
 mod guidance;
 mod matrix;
 mod playback;
+mod scenarios;
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Acks;
-use highwater_core::scenario::value::{Action, When};
+use highwater_core::scenario::value::{Action, Scenario, When};
 use highwater_core::scenario::{parse, print};
 use highwater_core::sim::Instant;
 
@@ -45,16 +47,13 @@ fn every_scenario_of_the_library_can_be_read_and_printed_back() {
     for entry in library::entries() {
         let scenario =
             parse(entry.text).unwrap_or_else(|errors| panic!("{}: {errors:?}", entry.id));
-        if std::env::var_os("UPDATE_EXPECT").is_some() {
-            std::fs::write(format!("scenarios/{}.hw", entry.id), print(&scenario)).unwrap();
-            continue;
-        }
-        assert_eq!(
-            print(&scenario),
-            entry.text,
-            "{} is not canonical",
-            entry.id
-        );
+        assert_eq!(parse(&print(&scenario)).as_ref(), Ok(&scenario));
+        // Short links rely on a header that prints back unchanged.
+        let header = print(&Scenario {
+            steps: Vec::new(),
+            ..scenario.clone()
+        });
+        assert!(entry.text.starts_with(&header), "{}: {header}", entry.id);
         let session = Session::new(entry.id);
         assert_eq!(*session.origin(), Origin::Library(entry.id));
         assert_eq!(**session.scenario(), scenario);

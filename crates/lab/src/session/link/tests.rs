@@ -5,7 +5,7 @@ use super::*;
 use crate::recording::Recording;
 use crate::session::Command;
 use highwater_core::kafka::ids::EventId;
-use highwater_core::scenario::{Step, print_step};
+use highwater_core::scenario::{Step, print, print_step};
 use std::fmt::Write as _;
 
 fn set(name: &str, value: &str) -> Command {
@@ -325,7 +325,11 @@ fn facts(link: &str) -> String {
             writeln!(out, "  {}={value}", setting.name).unwrap();
         }
     }
+    // The corpus has the titles of the first release.
+    let entry = library::entries().find(|entry| entry.title() == scenario.title);
+    let former_title = entry.and_then(library::Entry::former_title);
     let bare = Scenario {
+        title: former_title.unwrap_or(&scenario.title).to_owned(),
         settings: Settings::default(),
         steps: Vec::new(),
         ..Scenario::clone(scenario)

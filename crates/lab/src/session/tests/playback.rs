@@ -198,6 +198,7 @@ fn new_send_crash_restart_is_an_ordinary_script_however_fast_the_clicks() {
 #[test]
 fn pausing_the_followers_before_a_crash_loses_an_acknowledged_record() {
     let mut session = new_cluster();
+    session.apply(super::set("acks", "1"));
     click(&mut session, Node::Producer, "Send a record");
     finish(&mut session);
     for id in [2, 3] {
@@ -244,4 +245,41 @@ fn every_offered_action_can_be_performed_and_keeps_the_past() {
             assert!(run.events[..seen] == before.run.events[..seen], "{script}");
         }
     }
+}
+
+#[test]
+fn a_send_after_a_crash_and_a_restart_succeeds() {
+    for patient in [true, false] {
+        let mut session = Session::from_address("");
+        session.apply(Command::New);
+        let settings = &session.scenario().settings;
+        assert!(settings.elr && !settings.unclean_leader_election);
+        let send = (Node::Producer, "Send a record");
+        for (node, label) in [send, (LEADER, "Crash"), (LEADER, "Restart"), send] {
+            click(&mut session, node, label);
+            if patient {
+                finish(&mut session);
+            }
+        }
+        let records = session.result().verdict.records.iter();
+        let written = records.filter(|record| {
+            record.acknowledged.is_some() && record.in_final_log && !record.duplicated
+        });
+        assert_eq!(written.count(), 2, "{}", session.text());
+    }
+}
+
+#[test]
+fn a_record_sent_from_the_first_screen_is_replicated() {
+    let mut session = Session::from_address("");
+    click(&mut session, Node::Producer, "Send a record");
+    let record = &session.result().verdict.records[3];
+    assert!(record.acknowledged.is_some() && record.committed.is_some());
+}
+
+#[test]
+fn steady_traffic_plays_in_about_a_minute() {
+    let mut session = Session::new("stalled-follower");
+    session.apply(Command::PlayPause);
+    assert!((300..700).contains(&finish(&mut session).len()));
 }
