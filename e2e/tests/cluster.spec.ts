@@ -19,7 +19,7 @@ async function press(control: Locator): Promise<void> {
 
 const finished = (page: Page) => expect(button(player(page), "Play")).toBeVisible({ timeout: 30_000 });
 
-test("New, send, crash, restart is four clicks and gives a script @phone", async ({ page }) => {
+test("New, send, crash, restart, send succeeds and gives a script @phone", async ({ page }) => {
   await open(page, LOSS);
   await player(page).getByLabel("Speed").selectOption("8");
   await press(button(page, "New"));
@@ -37,8 +37,21 @@ test("New, send, crash, restart is four clicks and gives a script @phone", async
     await expect(log(page, broker)).toHaveAccessibleName(/^HW 1, LEO 1;.*m1/);
     await expect(log(page, broker)).toBeInViewport({ ratio: 0.99 });
   }
+  await press(button(page, "Send a record"));
+  await finished(page);
+  await expect(card(page, "Producer")).toContainText("✓ m1–m2");
   await expect(page).toHaveURL(/produce.*kill_1.*start_1/);
   await fits(page);
+});
+
+test("the cluster keeps its height throughout a run @phone", async ({ page }) => {
+  await open(page, "?scenario=four-toggles&at=0&v=1");
+  const heights = new Set<number>();
+  for (let position = 0; position <= 10_000; position += 500) {
+    await player(page).getByRole("slider").fill(String(position));
+    heights.add(await group(page, "Cluster").evaluate((cluster) => cluster.clientHeight));
+  }
+  expect([...heights]).toHaveLength(1);
 });
 
 test("other faults are one menu away @phone", async ({ page }) => {

@@ -47,7 +47,7 @@ test("a toggle without effect says why and offers a scenario @phone", async ({ p
 test("the picker leads with questions and finds recordings", async ({ page }) => {
   await open(page);
   await title(page).getByRole("button").click();
-  await expect(page.getByRole("dialog").getByRole("listitem")).toHaveCount(12);
+  await expect(page.getByRole("dialog").getByRole("listitem")).toHaveCount(15);
   await expectAccessible(page);
   await page.getByRole("searchbox").fill("acks-1-lost-on-crash.elr");
   await button(page, /acks-1-lost-on-crash.elr/).click();
@@ -57,6 +57,37 @@ test("the picker leads with questions and finds recordings", async ({ page }) =>
   await expect(page.getByText(/matches all \d+ recorded values/)).toBeInViewport();
   await toggle(page, "acks", "0").check();
   await expect(page.getByRole("tab", { name: "Real cluster" })).toBeHidden();
+});
+
+test("a short screen shows three brokers and the lesson invitation", async ({ page }) => {
+  await open(page);
+  for (const size of [{ width: 1366, height: 650 }, { width: 390, height: 664 }]) {
+    await page.setViewportSize(size);
+    await expect(page.getByRole("link", { name: /ten-minute/ })).toBeInViewport({ ratio: 1 });
+    const log = await box(page.getByRole("group", { name: "Broker 3", exact: true }).getByRole("img"));
+    expect(log.y + log.height).toBeLessThan((await box(page.getByRole("group", { name: "Playback" }))).y);
+  }
+  await showTab(page, "Timelines");
+  await expect(page.getByRole("tabpanel")).toBeInViewport({ ratio: 1 });
+  expect((await box(page.getByRole("tabpanel"))).height).toBeGreaterThan(480);
+});
+
+test("Play is two tab stops after the skip link", async ({ page }) => {
+  await open(page);
+  for (const key of ["Tab", "Enter", "Tab", "Tab"]) await page.keyboard.press(key);
+  await expect(button(page, "Play")).toBeFocused();
+});
+
+test("a client's defaults and a crash are added to steady traffic", async ({ page }) => {
+  await open(page, "?scenario=stalled-follower&at=1100&v=1");
+  await button(page, "More settings").click();
+  await expect(page.getByLabel("Client defaults")).toHaveValue("java");
+  await page.getByLabel("Client defaults").selectOption("sarama");
+  await page.keyboard.press("Escape");
+  await expect(toggle(page, "acks", "1")).toBeChecked();
+  await button(page.getByRole("group", { name: "Broker 1", exact: true }), "Crash").click();
+  await showTab(page, "Script");
+  await expect(editor(page)).toHaveValue(/client=sarama\nrepeat 4 .*\nat 1.101s kill 1\n(.*\n)+repeat 56 /);
 });
 
 test("settings are validated and lead to the checker", async ({ page }) => {
