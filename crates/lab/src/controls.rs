@@ -29,7 +29,7 @@ pub struct Control {
 pub struct Offer {
     /// The common actions.
     pub buttons: Vec<Control>,
-    /// The rest.
+    /// The less common actions.
     pub menu: Vec<Control>,
 }
 

@@ -51,7 +51,7 @@ pub fn tables(text: &Text, run: &Run, instant: Instant) -> Vec<Table> {
     tables
 }
 
-/// A message as far as it is known at an instant.
+/// A message and its delivery status at an instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecentMessage {
     /// Its id in the run.
@@ -112,7 +112,7 @@ impl Output {
     }
 }
 
-/// Everything that an operator could look at.
+/// The tool output, files and metrics that an operator would see at `instant`.
 pub fn operator_outputs(run: &Run, instant: Instant) -> Vec<Output> {
     let topic = Topic::default();
     let sections = operator::sections(&operator::view(run, instant, &topic), &topic);

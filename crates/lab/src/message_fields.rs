@@ -14,11 +14,11 @@ use highwater_i18n::Key;
 /// A field, its value, and what it means.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Field {
-    /// Kafka's name.
+    /// The field's name in Kafka's protocol.
     pub name: &'static str,
     /// The value as Kafka sends it.
     pub value: String,
-    /// The sentence that says what it means.
+    /// The explanation of the field.
     pub meaning: Key,
 }
 
@@ -67,7 +67,7 @@ pub fn or_minus_one<T: Display>(value: Option<T>) -> String {
     value.map_or_else(|| "-1".to_owned(), |value| value.to_string())
 }
 
-/// What a message is for.
+/// The explanation of a message's purpose.
 pub fn purpose(body: &Body) -> Key {
     match body {
         Body::ProduceRequest(_) => Key::ForProduceRequest,

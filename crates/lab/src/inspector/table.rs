@@ -7,7 +7,7 @@ use highwater_i18n::Key;
 pub struct Table {
     /// The process and the class. Unique among the tables of a state.
     pub name: String,
-    /// What the table shows.
+    /// The description of the table.
     pub description: Key,
     /// The column names.
     pub columns: Vec<&'static str>,

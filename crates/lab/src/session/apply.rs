@@ -43,13 +43,13 @@ impl Session {
             Command::RemoveStep(step) => self.remove_step(step),
             Command::Undo => {
                 let now = self.snapshot();
-                if let Some(before) = self.history.back(now) {
+                if let Some(before) = self.history.undo(now) {
                     self.restore(before);
                 }
             }
             Command::Redo => {
                 let now = self.snapshot();
-                if let Some(after) = self.history.forward(now) {
+                if let Some(after) = self.history.redo(now) {
                     self.restore(after);
                 }
             }
@@ -114,7 +114,7 @@ impl Session {
         }
     }
 
-    /// Both runs, or the only one.
+    /// Run A, then run B if there is one.
     pub(super) fn runs(&self) -> impl Iterator<Item = &RunResult> {
         let other = self.compared.as_ref().map(|b| &*b.result);
         std::iter::once(&*self.result).chain(other)
@@ -205,7 +205,7 @@ impl Session {
                 .and_then(|toggle| no_effect(toggle, &before, &self.result));
             return;
         }
-        // The text has a mistake: the setting is written into it all the same, and the last good run follows.
+        // The script is invalid, so apply the setting both to its text and to the last valid scenario.
         let text: Arc<str> = lines::with_setting(&self.text, &name, &value).into();
         match parse(&text) {
             Ok(scenario) => self.take_scenario(scenario, text),
@@ -334,7 +334,7 @@ impl Session {
     /// Records an undo point. Call it before the change.
     pub(super) fn edit(&mut self, group: Option<Group>) {
         let before = self.snapshot();
-        self.history.note(before, group);
+        self.history.record(before, group);
         self.no_effect = None;
         self.error = None;
         self.touched = None;
@@ -376,7 +376,7 @@ impl Session {
         }
     }
 
-    /// Runs a scenario; the playhead stays where it is, as far as the run goes.
+    /// Runs a scenario. The playhead keeps its position unless the new run is shorter.
     pub(super) fn run(&mut self, scenario: Arc<Scenario>) {
         self.result = self.cache.result(&scenario);
         self.scenario = scenario;

@@ -18,7 +18,7 @@ pub fn query(settings: &Settings) -> String {
     let mut query = format!("?replication.factor={}", settings.replicas.len());
     for (name, value) in names::entries(settings) {
         if CHECKED.contains(&name) || name.starts_with("rule.") {
-            // Words, numbers and switches: nothing that an address would change.
+            // The values are plain words and numbers, so they need no percent-encoding.
             query.push('&');
             query.push_str(name);
             query.push('=');

@@ -10,7 +10,7 @@ use highwater_diagram::view::Panel;
 /// A user action.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
-    // --- what is run ---
+    // Scenario and edits
     /// Opens the valid parts of a link or query.
     OpenLink(String),
     /// Opens a script and resets the view.
@@ -21,16 +21,16 @@ pub enum Command {
     LoadScenario(String),
     /// Opens a file in the format of [`crate::recording`].
     LoadTrace {
-        /// Its id.
+        /// The recording's id.
         id: String,
-        /// The file.
+        /// The file's content.
         file: String,
     },
     /// Sets a setting by its name in scripts.
     SetSetting {
-        /// The name.
+        /// The setting's name or alias.
         name: String,
-        /// The value as a script writes it.
+        /// The value, in script syntax.
         value: String,
     },
     /// Gives the producer a client library's default settings.
@@ -54,20 +54,20 @@ pub enum Command {
         /// until then.
         to: Millis,
     },
-    /// Moves a step to an instant; while a step is dragged these are undone together.
+    /// Moves a step to another time. Consecutive moves are undone together, until [`Command::DropStep`].
     MoveStep {
-        /// Its index.
+        /// The step's index.
         step: usize,
-        /// To there.
+        /// The new time.
         at: Millis,
     },
-    /// Ends a drag or a spell of typing, so that the next edit is undone separately.
+    /// Ends a drag or a sequence of keystrokes, so that the next edit is undone separately.
     DropStep,
-    /// Replaces what a step does by an action as a script writes it.
+    /// Replaces a step's action.
     EditStep {
-        /// Its index.
+        /// The step's index.
         step: usize,
-        /// For example `kill 1`.
+        /// The action in script syntax, such as `kill 1`.
         action: String,
     },
     /// Removes a step.
@@ -77,14 +77,14 @@ pub enum Command {
     /// Redoes the last undone edit.
     Redo,
 
-    // --- beside it ---
+    // Comparison
     /// Changes settings of run B, which starts as a copy of A.
     Compare(Vec<(String, String)>),
-    /// B becomes a copy of A.
+    /// Gives run B the settings of run A.
     CopyToB,
-    /// A becomes a copy of B.
+    /// Gives run A the settings of run B.
     CopyToA,
-    /// A and B change places.
+    /// Swaps the settings of the two runs.
     Swap,
     /// Ends the comparison.
     CloseB,
@@ -95,10 +95,10 @@ pub enum Command {
 
     /// Starts or discards the outcome matrix.
     ShowMatrix(bool),
-    /// Computes its next cell.
+    /// Computes the next cell of the outcome matrix.
     MatrixStep,
 
-    // --- time ---
+    // Playback
     /// Moves the playhead.
     Seek(Instant),
     /// Puts the playhead just after an event.
@@ -107,13 +107,13 @@ pub enum Command {
     NextEvent,
     /// Moves to the previous significant event.
     PreviousEvent,
-    /// To the beginning.
+    /// Moves the playhead to the beginning.
     First,
-    /// To the end.
+    /// Moves the playhead to the end.
     Last,
     /// Starts or stops playing; from the end it starts over.
     PlayPause,
-    /// So many milliseconds of the reader's time passed while playing.
+    /// Advances playback by this many milliseconds of real time.
     Tick(f64),
     /// Plays a part of the run.
     Play {
@@ -129,14 +129,14 @@ pub enum Command {
     /// Shows a step of the walk-through, or ends it.
     Walk(Option<usize>),
 
-    // --- looking ---
+    // View
     /// Opens or closes the Messages view.
     ShowMessages(bool),
     /// Selects a record, or none.
     Select(Option<u64>),
-    /// Opens or folds a pause.
+    /// Expands or collapses the folded period that starts at this time.
     ToggleFold(Millis),
-    /// Opens a panel (phone).
+    /// Chooses the timeline to show where there is room for only one.
     OpenPanel(Panel),
     /// Sets the width for an exported diagram, in px.
     Resize(u32),

@@ -22,7 +22,7 @@ use crate::toggle::Toggle;
 use highwater_diagram::view::Panel;
 use highwater_i18n::difference::records;
 
-/// The four toggles by name, in the order of the page. B always has its own.
+/// The names of the four toggles, in display order. Run B always overrides all four.
 pub const TOGGLES: [&str; 4] = [
     Toggle::Acks.name(),
     Toggle::MinIsr.name(),
@@ -30,20 +30,20 @@ pub const TOGGLES: [&str; 4] = [
     Toggle::Elr.name(),
 ];
 
-/// The values of toggles in that order, as a script writes them.
+/// The toggles' values in script syntax, in the order of [`TOGGLES`].
 pub fn toggle_values(toggles: Toggles) -> [String; 4] {
     let mut settings = Settings::default();
     toggles.apply(&mut settings);
     TOGGLES.map(|name| names::get(&settings, name).unwrap_or_default())
 }
 
-/// Settings by name and value, as a script writes them.
+/// Setting names and values, in script syntax.
 pub type Overrides = Vec<(String, String)>;
 
-/// The other run.
+/// Run B and its differences from run A.
 #[derive(Clone, Debug)]
 pub struct ComparedRun {
-    /// B's own settings; all others are A's.
+    /// The settings that B overrides. It inherits the rest from A.
     pub overrides: Arc<Overrides>,
     /// The script under B's settings.
     pub scenario: Scenario,
@@ -54,11 +54,11 @@ pub struct ComparedRun {
 }
 
 impl ComparedRun {
-    /// The script of A under B's own settings.
+    /// Applies B's overrides to A's scenario.
     pub(super) fn scenario(a: &Scenario, overrides: &Overrides) -> Scenario {
         let mut scenario = a.clone();
         for (name, value) in overrides {
-            // They were set once, so they are good.
+            // Overrides are validated when they are added.
             let _ = names::set(&mut scenario.settings, name, value);
         }
         scenario
@@ -92,7 +92,7 @@ impl ComparedRun {
             .collect()
     }
 
-    /// B's own settings that are not A's: name, A's value, B's value.
+    /// The overrides that differ from A's settings: name, A's value, B's value.
     pub fn changed(&self, a: &Settings) -> Vec<(&str, String, String)> {
         let get = |settings, name| names::get(settings, name).unwrap_or_default();
         self.overrides
@@ -135,7 +135,7 @@ pub fn reason<'a>(
     decided.or_else(|| result.event(moment?.event?))
 }
 
-/// The panel in which a difference is seen.
+/// The timeline that shows a kind of difference.
 pub fn panel_of(subject: Subject) -> Panel {
     match subject {
         Subject::Committed(_) => Panel::Lag,
@@ -177,12 +177,12 @@ impl Session {
         self.remake_clock();
     }
 
-    /// The other run, while there is one.
+    /// Run B, during a comparison.
     pub fn compared(&self) -> Option<&Arc<ComparedRun>> {
         self.compared.as_ref()
     }
 
-    /// Where the first difference is marked: when, in which panel, at which record; `None` = at the partition.
+    /// The first difference, its timeline and its record. A difference in the partition's state has no record.
     pub fn first_difference(&self) -> Option<(&Difference, Panel, Option<u64>)> {
         let first = self.compared()?.comparison.first()?;
         let record = records(first.subject, &self.result.run).map(|(record, _)| record);
@@ -215,7 +215,7 @@ impl Session {
         limits.fold(self.end(), Instant::min)
     }
 
-    /// The clock of what runs, with the pauses that are open.
+    /// Rebuilds the scrubber's time scale after the runs or their folds have changed.
     pub(super) fn remake_clock(&mut self) {
         let other = self.compared.as_ref().map(|b| &*b.result);
         self.clock = clock_of(&self.result, other, &self.unfolded);
@@ -230,7 +230,7 @@ impl Session {
         self.playhead = self.playhead.min(self.last()).max(self.begin());
     }
 
-    /// The commands about B.
+    /// Applies a comparison command.
     pub(super) fn compare(&mut self, command: Command) {
         let overrides = self.compared.as_ref().map(|b| b.overrides.clone());
         match command {
@@ -284,7 +284,7 @@ impl Session {
                 self.seek(instant);
                 self.player.reset(false);
             }
-            // Where one panel is open it is the one in which the difference is seen.
+            // On a narrow screen, switch to the timeline that shows the difference.
             let first = self.compared.as_ref().and_then(|b| b.comparison.first());
             if let Some(subject) = first.map(|first| first.subject) {
                 self.panel = panel_of(subject);
@@ -292,7 +292,7 @@ impl Session {
         }
     }
 
-    /// A takes B's own settings; when they are swapped, B takes those that A had.
+    /// Applies B's overrides to A. With `swap`, B gets A's previous values.
     fn adopt_overrides(&mut self, overrides: Option<Arc<Overrides>>, swap: bool) {
         let Some(overrides) = overrides.filter(|_| self.errors.is_empty()) else {
             self.error = Some(CommandError::InvalidScript);
@@ -317,7 +317,7 @@ impl Session {
         }
     }
 
-    /// The instant just after a difference has come out, in the run where it does first.
+    /// The instant just after a difference appears, in whichever run shows it first.
     fn instant_of(&self, difference: &Difference) -> Instant {
         let other = self.compared.as_ref().map(|b| &b.result);
         let moments = [
@@ -331,7 +331,7 @@ impl Session {
         instants.min().unwrap_or_default()
     }
 
-    /// To the next difference in outcome; after the last one to the first.
+    /// Moves the playhead to the next difference in outcome, wrapping around.
     fn next_difference(&mut self) {
         let Some(compared) = self.compared.clone() else {
             return;

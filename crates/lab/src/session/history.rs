@@ -10,28 +10,28 @@ use super::state::Origin;
 /// The state that undo restores.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Snapshot {
-    /// The text in the editor, right or wrong.
+    /// The text in the editor, which may be invalid.
     pub text: Arc<str>,
-    /// The last scenario that could be read.
+    /// The last valid scenario.
     pub scenario: Arc<Scenario>,
-    /// Where it came from.
+    /// The scenario's origin.
     pub origin: Origin,
-    /// B's own settings, while there is a B.
+    /// The settings that run B overrides, during a comparison.
     pub overrides: Option<Arc<Overrides>>,
 }
 
 /// Consecutive edits of one group are undone together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
-    /// Typing in the text.
+    /// Typing in the script editor.
     Text,
     /// Dragging a step.
     Drag,
 }
 
-/// Bytes of text that are kept for undoing; the oldest go first, the newest always stays.
+/// The limit on script text in the undo stack, in bytes. The newest entry is kept even if it is larger.
 const MAX_BYTES: usize = 16 << 20;
-/// Edits that are kept.
+/// The maximum number of undo steps.
 const MAX_EDITS: usize = 500;
 
 /// The undo and redo stacks.
@@ -45,7 +45,7 @@ pub struct History {
 
 impl History {
     /// Records the state before an edit, unless the edit continues the open group.
-    pub fn note(&mut self, before: Snapshot, group: Option<Group>) {
+    pub fn record(&mut self, before: Snapshot, group: Option<Group>) {
         self.future.clear();
         if group.is_some() && group == self.open {
             return;
@@ -64,8 +64,8 @@ impl History {
         self.open = None;
     }
 
-    /// Goes back: returns what was before, and keeps `now` for going forward.
-    pub fn back(&mut self, now: Snapshot) -> Option<Snapshot> {
+    /// Returns the state before the last edit, and saves `now` for a redo.
+    pub fn undo(&mut self, now: Snapshot) -> Option<Snapshot> {
         self.open = None;
         let before = self.past.pop()?;
         self.future.push(now);
@@ -73,8 +73,8 @@ impl History {
         Some(before)
     }
 
-    /// Goes forward again.
-    pub fn forward(&mut self, now: Snapshot) -> Option<Snapshot> {
+    /// Returns the state after the last undone edit, and saves `now` for an undo.
+    pub fn redo(&mut self, now: Snapshot) -> Option<Snapshot> {
         self.open = None;
         let after = self.future.pop()?;
         self.past.push(now);

@@ -157,7 +157,7 @@ pub fn with_action(text: &str, line: u32, when: When, action: &str) -> Option<St
         When::Settled => "then".to_owned(),
     };
     let indent = old.strip_suffix(old.trim_start())?;
-    // One step is one line: a line break would make two of them.
+    // A line break in the action would add a second step.
     let action = action.replace(['\n', '\r'], " ");
     let mut changed = format!("{indent}{when} {}", action.trim());
     if let Some(comment) = comment(old) {

@@ -325,11 +325,11 @@ fn resolve(read: &mut Link) -> String {
         },
     };
     let mut scenario = parse(&text).unwrap_or_default();
-    for (name, meant, _) in frozen::changed_in(&Settings::default()) {
+    for (name, frozen_value, _) in frozen::changed_in(&Settings::default()) {
         if !lines::sets(&text, name) {
             // A test checks that every frozen default can be set.
-            let _ = names::set(&mut scenario.settings, name, meant);
-            text = lines::with_setting(&text, name, meant);
+            let _ = names::set(&mut scenario.settings, name, frozen_value);
+            text = lines::with_setting(&text, name, frozen_value);
         }
     }
     set_all(read, &mut scenario.settings, |set| {

@@ -7,19 +7,19 @@ use highwater_i18n::{Key, Text, say};
 
 use crate::record_table::Tone;
 
-/// The matrix of a script, as far as it was computed.
+/// The outcome matrix of a script, which may be incomplete.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Matrix {
     /// The script and the settings that are the same in every cell.
     of: Scenario,
     /// Every combination, in the order of the table.
     pub all: Vec<Toggles>,
-    /// The cells that were computed, from the first on.
+    /// The cells computed so far, in table order.
     pub done: Vec<Cell>,
 }
 
 impl Matrix {
-    /// Nothing is computed yet.
+    /// Creates a matrix with no cell computed.
     pub fn new(scenario: &Scenario) -> Matrix {
         let all = combinations(&scenario.settings);
         Matrix {
@@ -34,7 +34,7 @@ impl Matrix {
         self.done.len() >= self.all.len()
     }
 
-    /// Computes the next cell. Often it is known from the one without unclean election, which comes before it.
+    /// Computes the next cell. If unclean election cannot matter, it reuses the earlier cell that has it off.
     pub fn step(&mut self) {
         let Some(toggles) = self.all.get(self.done.len()) else {
             return;
@@ -45,7 +45,7 @@ impl Matrix {
         self.done.push(next);
     }
 
-    /// The matrix of the scenario as it is now: begun anew unless only a toggle has changed.
+    /// Discards the computed cells if anything other than a toggle has changed.
     pub fn follow(&mut self, scenario: &Scenario) {
         let now = Matrix::new(scenario);
         if now.of != self.of || now.all != self.all {

@@ -1,4 +1,4 @@
-//! The moments of a run that a reader steps through: events that matter, in order.
+//! An index of a run's significant events ("moments"), which the user can step through.
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{EventId, Millis};
@@ -12,8 +12,8 @@ pub fn after(event: &Event) -> Instant {
     }
 }
 
-/// Whether an event is worth a stop of the playhead: it changes something that the picture or the producer shows.
-/// Messages on their way, parked fetches and bookkeeping are told by the events that follow from them.
+/// Whether an event changes something that the user can see.
+/// Messages in transit, parked fetches and bookkeeping do not count; the events that they cause do.
 pub fn matters(event: &Event) -> bool {
     if event.idle {
         return false;
@@ -38,19 +38,19 @@ pub fn matters(event: &Event) -> bool {
     )
 }
 
-/// The events that matter, ascending.
+/// The significant events of a run, in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Moments {
     list: Vec<(Instant, EventId)>,
 }
 
 impl Moments {
-    /// The moments of a run. Those that prove its verdict are among them, whatever they are: each can be pointed at.
-    pub fn of(run: &Run, proof: &[EventId]) -> Moments {
+    /// Indexes a run. The verdict's `causes` are always included, so that the playhead can stop at each.
+    pub fn of(run: &Run, causes: &[EventId]) -> Moments {
         let list = run
             .events
             .iter()
-            .filter(|event| matters(event) || proof.contains(&event.id))
+            .filter(|event| matters(event) || causes.contains(&event.id))
             .map(|event| (after(event), event.id))
             .collect();
         Moments { list }
@@ -68,29 +68,29 @@ impl Moments {
         self.list.get(count).copied()
     }
 
-    /// The last moment before `instant`, that at `instant` itself not counted.
+    /// The last moment strictly before `instant`.
     pub fn previous(&self, instant: Instant) -> Option<(Instant, EventId)> {
         let count = self.list.partition_point(|(moment, _)| *moment < instant);
         self.list.get(count.checked_sub(1)?).copied()
     }
 
-    /// All of them.
+    /// Iterates over the moments in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (Instant, EventId)> + '_ {
         self.list.iter().copied()
     }
 
-    /// How many there are.
+    /// The number of moments.
     pub fn len(&self) -> usize {
         self.list.len()
     }
 
-    /// Whether nothing matters.
+    /// Whether the run has no significant event.
     pub fn is_empty(&self) -> bool {
         self.list.is_empty()
     }
 }
 
-/// The end of a millisecond: everything that happened in it has happened.
+/// The instant after every event of a millisecond.
 pub fn end_of(at: Millis) -> Instant {
     Instant {
         at,

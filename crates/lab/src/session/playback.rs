@@ -10,7 +10,7 @@ use super::run_result::RunResult;
 use super::state::Session;
 use super::story::{Scene, Weight};
 
-/// A gap between scenes that is worth pointing out.
+/// The caption mentions gaps between scenes of at least this length.
 const LONG_GAP: Millis = Millis(2_000);
 /// Extra real time before such a gap, in ms: the user's chance to act before a timeout fires.
 const HOLD_BEFORE_GAP: f64 = 1_000.0;
@@ -20,7 +20,7 @@ const HOLD_BEFORE_GAP: f64 = 1_000.0;
 pub struct Caption {
     /// The event to describe in run A and in run B.
     pub events: [Option<EventId>; 2],
-    /// Whether there is time to read the reason too.
+    /// Whether to add the event's explanation. Short scenes leave no time to read it.
     pub explained: bool,
     /// The idle time that was skipped to get here, if it was long.
     pub skipped: Option<Millis>,

@@ -19,7 +19,7 @@ use super::story::Story;
 pub struct RunResult {
     /// The run.
     pub run: Run,
-    /// What became of each record.
+    /// The outcome of each record.
     pub verdict: Verdict,
     /// The outages and waits.
     pub impact: Impact,
@@ -27,7 +27,7 @@ pub struct RunResult {
     pub moments: Moments,
     /// The scenes of playback.
     pub story: Story,
-    /// When each step was carried out.
+    /// The start time of each step.
     pub times: Vec<Millis>,
 }
 
@@ -84,7 +84,7 @@ impl RunResult {
         }
     }
 
-    /// The instant after everything that happens in that millisecond, not after the end of the run.
+    /// The instant after the last event of a millisecond, clamped to the end of the run.
     pub fn settle(&self, at: Millis) -> Instant {
         let at = at.min(self.run.end);
         let count = self.run.events.partition_point(|event| event.at <= at);

@@ -21,7 +21,7 @@ pub fn exceeds_step_limit(errors: &[ScriptError]) -> bool {
     })
 }
 
-/// When each step was carried out; a step that the run did not reach counts as carried out with the one before.
+/// Returns the start time of each step. A step that never ran gets its `at` time, or else the time of the previous step.
 pub fn times(scenario: &Scenario, records: &[StepRecord]) -> Vec<Millis> {
     let mut last = Millis(0);
     (0..scenario.steps.len())
@@ -37,10 +37,10 @@ pub fn times(scenario: &Scenario, records: &[StepRecord]) -> Vec<Millis> {
         .collect()
 }
 
-/// Puts `action` at `at`, after the steps of that very millisecond. Returns its place.
+/// Inserts a step at `at`, after any others in that millisecond. Returns its index.
 pub fn add(scenario: &mut Scenario, times: &[Millis], action: Action, at: Millis) -> usize {
     let place = times.iter().take_while(|time| **time <= at).count();
-    untie(scenario, times, place);
+    pin(scenario, times, place);
     let step = Step {
         when: When::At(at),
         action,
@@ -50,7 +50,7 @@ pub fn add(scenario: &mut Scenario, times: &[Millis], action: Action, at: Millis
     place
 }
 
-/// Moves the step at `index` to `at`. Returns its new place; `None` when there is no such step.
+/// Moves the step at `index` to `at`. Returns its new index, or `None` if there is no such step.
 pub fn move_to(
     scenario: &mut Scenario,
     times: &[Millis],
@@ -60,7 +60,7 @@ pub fn move_to(
     if index >= scenario.steps.len() {
         return None;
     }
-    // As long as the order stays, what is tied to the step goes along: `then await-fenced 1` is about the kill before it.
+    // If the order is unchanged, the relative steps after this one move with it, as `then await-fenced 1` must after a kill.
     let fixed = |(step, time): (&Step, &Millis)| matches!(step.when, When::At(_)).then_some(*time);
     let rest = scenario.steps.iter().zip(times).skip(index + 1);
     let next = rest.filter_map(fixed).next();
@@ -69,13 +69,13 @@ pub fn move_to(
         scenario.steps[index].when = When::At(at);
         return Some(index);
     }
-    untie(scenario, times, index.saturating_add(1));
+    pin(scenario, times, index.saturating_add(1));
     let step = scenario.steps.remove(index);
     let mut others = times.to_vec();
     if index < others.len() {
         others.remove(index);
     }
-    // Among steps of one millisecond a moved step keeps its side: it does not jump over its neighbour for nothing.
+    // Keep the step's order relative to the other steps in its new millisecond.
     let earlier = others.iter().take_while(|time| **time < at).count();
     let same = others
         .iter()
@@ -85,7 +85,7 @@ pub fn move_to(
     let place = index
         .clamp(earlier, earlier.saturating_add(same))
         .min(scenario.steps.len());
-    untie(scenario, &others, place);
+    pin(scenario, &others, place);
     scenario.steps.insert(
         place,
         Step {
@@ -96,18 +96,18 @@ pub fn move_to(
     Some(place)
 }
 
-/// Removes the step at `index`; false when there is none.
+/// Removes the step at `index`. Returns whether it existed.
 pub fn remove(scenario: &mut Scenario, times: &[Millis], index: usize) -> bool {
     if index >= scenario.steps.len() {
         return false;
     }
-    untie(scenario, times, index.saturating_add(1));
+    pin(scenario, times, index.saturating_add(1));
     scenario.steps.remove(index);
     true
 }
 
-/// The step at `index` happens at its own time from now on.
-fn untie(scenario: &mut Scenario, times: &[Millis], index: usize) {
+/// Turns a relative step into an `at` step, at the time when it last ran.
+fn pin(scenario: &mut Scenario, times: &[Millis], index: usize) {
     let (Some(step), Some(time)) = (scenario.steps.get_mut(index), times.get(index)) else {
         return;
     };
@@ -168,7 +168,7 @@ mod tests {
             order(&s),
             [
                 (0, When::At(Millis(0))),
-                (2, When::At(Millis(805))), // it was tied to the moved one
+                (2, When::At(Millis(805))), // pinned, because its predecessor moved
                 (3, When::At(Millis(2000))),
                 (1, When::At(Millis(2500))),
             ]
@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_tied_to_a_step_goes_along_while_the_order_stays() {
+    fn relative_steps_move_with_their_predecessor() {
         let at = |ms| When::At(Millis(ms));
         let (mut s, times) = scenario(&[at(0), at(500), When::Settled, at(9000)]);
         assert_eq!(move_to(&mut s, &times, 1, Millis(3000)), Some(1));
@@ -195,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn a_step_between_two_tied_ones_cuts_the_tie() {
+    fn inserting_before_a_relative_step_pins_it() {
         let (mut s, times) = scenario(&[When::At(Millis(0)), When::Settled]);
         assert_eq!(add(&mut s, &times, Action::Check, Millis(100)), 1);
         assert_eq!(

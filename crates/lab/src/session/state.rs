@@ -30,7 +30,7 @@ use highwater_i18n::{Text, say};
 /// Where the open scenario came from.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Origin {
-    /// The library, by its id.
+    /// A library scenario, by its id.
     Library(&'static str),
     /// A recording of a real cluster.
     Recording(Arc<Recording>),
@@ -39,24 +39,24 @@ pub enum Origin {
 /// Why the last command was rejected. The next edit clears it.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum CommandError {
-    /// A setting cannot have that value.
+    /// A setting has an invalid value.
     #[error("invalid value {value:?} for {name}")]
     Setting {
-        /// Its name.
+        /// The setting's name.
         name: String,
         /// The value that was given.
         value: String,
-        /// Why.
+        /// The reason for the rejection.
         error: SettingError,
     },
-    /// A step cannot do that.
+    /// An edit would make a step invalid.
     #[error("invalid step at index {step}")]
     Step {
-        /// Its index.
+        /// The step's index.
         step: usize,
-        /// What was written.
+        /// The action that the user typed. Empty for other edits.
         action: String,
-        /// Why.
+        /// The reason for the rejection.
         error: ScriptError,
     },
     /// Steps cannot be edited while the script is invalid.
@@ -274,7 +274,7 @@ impl Session {
         &self.clock
     }
 
-    /// The open panel of a phone.
+    /// The timeline to show where there is room for only one.
     pub fn panel(&self) -> Panel {
         self.panel
     }
@@ -324,14 +324,14 @@ impl Session {
     pub(super) fn default_focus(&self) -> (Option<u64>, Instant) {
         let verdict = &self.result.verdict;
         let lost = verdict.acknowledged_lost().chain(verdict.lost()).next();
-        // What led up to it, such as a paused follower, comes before there is anything to see.
-        let proof = verdict.chain.iter().filter_map(|id| self.result.event(*id));
-        let mut proof = proof.filter(|e| !matches!(e.kind, EventKind::LinkChanged { .. }));
-        let proof = proof.next().map(after);
+        // Skip link changes such as a fetch pause: their effect is not visible yet.
+        let causes = verdict.chain.iter().filter_map(|id| self.result.event(*id));
+        let mut causes = causes.filter(|e| !matches!(e.kind, EventKind::LinkChanged { .. }));
+        let cause = causes.next().map(after);
         let last = self.result.moments.iter().next_back().map(|(at, _)| at);
         let playhead = self
             .first_difference_instant()
-            .or(proof)
+            .or(cause)
             .or_else(|| self.result.marked_instant())
             .or(last)
             .unwrap_or_else(|| self.result.end());

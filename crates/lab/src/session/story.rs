@@ -1,7 +1,7 @@
 //! Condenses a run into the scenes that playback stops at.
 //!
 //! Every turning point gets a scene. Any other millisecond in which something visible happens gets one, captioned by its
-//! most telling event. Idle time has none, so playback skips it. Under steady traffic, a routine send gets one short
+//! most important event. Idle time has none, so playback skips it. Under steady traffic, a routine send gets one short
 //! scene instead of one for each hop.
 
 use std::ops::Range;
@@ -143,7 +143,7 @@ fn weight(run: &Run, event: &Event) -> Option<Weight> {
     Some(match &event.kind {
         _ if event.idle || event.removes_nothing() => return None,
         EventKind::Step { step } => return step_weight(run, *step as usize),
-        // The initial leader is not news.
+        // Every run begins with this event.
         EventKind::BecameLeader { .. } if event.at.0 == 0 => return None,
         EventKind::Incident {
             what: Incident::LogStartMoved(_),

@@ -196,7 +196,7 @@ impl Session {
     }
 }
 
-/// The panel that is open where there is room for one: one that is shown.
+/// Returns `open` if that timeline is shown, or else the first one that is.
 pub fn shown_panel(show: [bool; 3], open: Panel) -> Panel {
     let is_shown = |panel: &Panel| show.get(panel.place()).copied().unwrap_or(true);
     let first = Panel::ALL.into_iter().find(is_shown);
