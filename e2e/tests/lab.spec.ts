@@ -140,7 +140,7 @@ test("steps are edited in the list", async ({ page }) => {
   await expect(title(page)).toHaveText("Your scenario");
   await button(page, "Remove step 6").click();
   await expect(editor(page)).not.toHaveValue(/kill 1/);
-  await page.getByLabel("Step to add").selectOption("stop broker 2");
+  await page.getByLabel("Step to add").selectOption("shut down broker 2");
   await button(page, /^Add step/).click();
   await expect(editor(page)).toHaveValue(/stop 2/);
 });

@@ -9,7 +9,7 @@ use super::arg::{assignment, record_range};
 use super::{Arg, Text};
 use crate::say;
 
-/// The steps of a scenario in the words of the script list: `produce m3`, `kill broker 1`.
+/// The steps of a scenario in the words of the script list: `send m3`, `crash broker 1`.
 pub fn steps(text: &Text, scenario: &Scenario) -> Vec<String> {
     let mut next_record = 1;
     scenario

@@ -272,12 +272,12 @@ fn an_answer_with_a_retry_says_when_it_comes() {
 fn a_step_is_said_in_the_words_of_the_list() {
     assert_eq!(
         said(EventKind::Step { step: 1 }, Cause::of(Rule::Script)),
-        "Script: kill broker 1."
+        "Script: crash broker 1."
     );
     // Two records were produced by the first step.
     assert_eq!(
         said(EventKind::Step { step: 2 }, Cause::of(Rule::Script)),
-        "Script: produce m3."
+        "Script: send m3."
     );
 }
 

@@ -120,13 +120,13 @@ fn records_are_numbered_through_the_script_and_a_retry_keeps_its_own() {
     assert_eq!(
         &words[..7],
         [
-            "produce m1",
-            "produce m2–m6 to broker 1 with acks=all, lose the request",
-            "produce m7 with acks=1",
-            "produce m8 to broker 2, lose the response",
+            "send m1",
+            "send m2–m6 to broker 1 with acks=all, lose the request",
+            "send m7 with acks=1",
+            "send m8 to broker 2, lose the response",
             "resend batch b",
             "begin a transaction",
-            "produce m9, in the transaction",
+            "send m9, in the transaction",
         ]
     );
 }

@@ -46,14 +46,16 @@ impl Session {
     }
 
     fn action_time(&self, action: &Action) -> Millis {
-        if self.scenario.steps.is_empty() && self.playhead.at == Millis(0) {
+        let is_send = matches!(action, Action::Produce(_));
+        // A fault at 0 ms would precede the first fetches, before the leader knows that its followers are in sync.
+        if is_send && self.scenario.steps.is_empty() && self.playhead.at == Millis(0) {
             return Millis(0);
         }
         let story_is_over = self
             .runs()
             .all(|run| run.story.split(self.playhead).1.is_empty());
         // A scenario can open in the middle of its recovery. A user who has not chosen that instant expects a normal write.
-        let sends_after_script = matches!(action, Action::Produce(_))
+        let sends_after_script = is_send
             && !self.player.positioned
             && self
                 .result

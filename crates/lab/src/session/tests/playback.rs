@@ -283,3 +283,11 @@ fn steady_traffic_plays_in_about_a_minute() {
     session.apply(Command::PlayPause);
     assert!((300..700).contains(&finish(&mut session).len()));
 }
+
+#[test]
+fn a_paused_follower_of_an_idle_cluster_stays_in_the_isr() {
+    let mut session = new_cluster();
+    click(&mut session, Node::Broker(BrokerId(3)), "Pause");
+    finish(&mut session);
+    assert_eq!(view(&session).partition.isr.len(), 3);
+}
