@@ -6,7 +6,10 @@ use highwater_core::kafka::ids::{BrokerId, EventId, Millis, SendId};
 use highwater_core::scenario::Action;
 use highwater_core::sim::{Instant, Run};
 
+use highwater_i18n::{Text, say};
+
 use super::shape::Tenths;
+use crate::timeline::{Lane, Timeline};
 
 /// A timeline.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -24,6 +27,25 @@ impl Panel {
     /// From left to right.
     pub const ALL: [Panel; 3] = [Panel::Acks, Panel::Lag, Panel::Visibility];
 
+    /// The timeline that a lane belongs to.
+    pub fn of(lane: Lane) -> Option<Panel> {
+        match lane {
+            Lane::Story => None,
+            Lane::Producer => Some(Panel::Acks),
+            Lane::Broker(_) => Some(Panel::Lag),
+            Lane::Consumer => Some(Panel::Visibility),
+        }
+    }
+
+    /// Its title.
+    pub fn title(self, text: &Text) -> String {
+        match self {
+            Panel::Acks => say!(text, PanelAcks),
+            Panel::Lag => say!(text, PanelLag),
+            Panel::Visibility => say!(text, PanelVisibility),
+        }
+    }
+
     /// Its place from the left, from 0.
     pub fn place(self) -> usize {
         match self {
@@ -31,6 +53,33 @@ impl Panel {
             Panel::Lag => 1,
             Panel::Visibility => 2,
         }
+    }
+}
+
+/// A run to show.
+pub struct Source<'a> {
+    /// The run.
+    pub run: &'a Run,
+    /// Its marks and spans.
+    pub timeline: &'a Timeline,
+    /// Its name in a comparison, such as "B: acks=1".
+    pub name: String,
+}
+
+/// The part of the timelines to show.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Options {
+    /// Which timelines, in the order of [`Panel::ALL`].
+    pub panels: [bool; 3],
+    /// The first and the last millisecond, or `None` for the whole run.
+    pub range: Option<(Millis, Millis)>,
+    /// The expanded pauses, each by a time inside it.
+    pub unfolded: Set<Millis>,
+}
+
+impl Default for Options {
+    fn default() -> Options {
+        Options { panels: [true; 3], range: None, unfolded: Set::new() }
     }
 }
 

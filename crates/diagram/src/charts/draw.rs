@@ -1,0 +1,209 @@
+//! Writes the charts of one run as SVG. All lengths are in px.
+
+use std::fmt::Write;
+
+use highwater_core::kafka::ids::Millis;
+
+use super::series::{Chart, Form, Point, Series};
+use super::{Charts, Incident};
+use crate::svg::escape;
+use crate::view::Panel;
+
+/// The margin left of the plots, which holds the values.
+pub const LEFT: i32 = 50;
+/// The margin right of the plots.
+pub const RIGHT: i32 = 10;
+const LINE: i32 = 16;
+const PLOT: i32 = 88;
+const SYMBOL_STRIP: i32 = 9;
+const SWATCH: i32 = 20;
+const MAX_PEAK_LABELS: usize = 4;
+
+struct Canvas<'a> {
+    charts: &'a Charts,
+    width: i32,
+    out: String,
+}
+
+impl Charts {
+    /// The markup inside the `<svg>` of run A (0) or B (1), and its height. Both runs line up and share their scales.
+    pub fn svg(&self, side: usize, width: u32) -> (String, u32) {
+        let Some(own) = self.sides.get(side) else { return (String::new(), 0) };
+        let mut canvas = Canvas { charts: self, width: width.clamp(200, 10_000) as i32, out: String::new() };
+        let mut y = 2;
+        for row in 0..self.sides.iter().map(|side| side.incidents.len()).max().unwrap_or(0) {
+            if let Some(incident) = own.incidents.get(row) {
+                canvas.incident(incident, y);
+            }
+            y += LINE + 5;
+        }
+        for (index, chart) in own.charts.iter().enumerate() {
+            let peers: Vec<&Chart> = self.sides.iter().map(|side| &side.charts[index]).collect();
+            y = canvas.chart(chart, &peers, &own.incidents, y + 4);
+        }
+        (canvas.out, y.unsigned_abs())
+    }
+}
+
+fn text_width(text: &str) -> i32 {
+    crate::measure::widest(crate::class::Look::Badge, text) / 10
+}
+
+/// The smallest of 1, 2, 5, 10, 20 … that divides `range` into at most `count` parts.
+fn tick_step(range: u64, count: u64) -> u64 {
+    let mut steps = (0..19).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
+    steps.find(|step| range.div_ceil(*step) <= count).unwrap_or(range)
+}
+
+fn time_tick(ms: u64) -> String {
+    match (ms / 1000, ms % 1000) {
+        (0, 0) => "0".to_owned(),
+        (0, _) => format!("{ms} ms"),
+        (seconds, 0) => format!("{seconds} s"),
+        (seconds, rest) => format!("{seconds}.{} s", format!("{rest:03}").trim_end_matches('0')),
+    }
+}
+
+fn count_tick(count: u64) -> String {
+    match count.checked_ilog10() {
+        Some(digits @ 6..) => format!("{}e{}", count / 10_u64.pow(digits - 1), digits - 1),
+        _ => count.to_string(),
+    }
+}
+
+impl Canvas<'_> {
+    fn x(&self, at: Millis) -> i32 {
+        LEFT + (self.charts.fraction(at) * f64::from(self.width - LEFT - RIGHT)).round() as i32
+    }
+
+    fn text(&mut self, class: &str, x: i32, y: i32, text: &str) {
+        let _ = write!(self.out, r#"<text class="chart-text {class}" x="{x}" y="{y}">"#);
+        escape(&mut self.out, text);
+        self.out.push_str("</text>");
+    }
+
+    fn path(&mut self, form: &str, class: &str, path: &str) {
+        let _ = write!(self.out, r#"<path class="{form} {class}" d="{path}"/>"#);
+    }
+
+    fn bands(&mut self, form: &str, incident: &Incident, top: i32, height: i32) {
+        let mut path = String::new();
+        for &(from, to) in &incident.intervals {
+            let (left, width) = (self.x(from), (self.x(to) - self.x(from)).max(2));
+            let _ = write!(path, "M{left} {top}h{width}v{height}h-{width}z");
+        }
+        self.path(form, incident.class, &path);
+    }
+
+    fn incident(&mut self, incident: &Incident, top: i32) {
+        let start = incident.intervals.first().map_or(LEFT, |(from, _)| self.x(*from));
+        let x = start.min(self.width - text_width(&incident.label)).max(0);
+        self.text("", x, top + 12, &incident.label);
+        self.bands("chart-bar", incident, top + LINE, 4);
+    }
+
+    /// Draws a chart and returns its bottom edge. `peers` holds the same chart of every run.
+    fn chart(&mut self, chart: &Chart, peers: &[&Chart], incidents: &[Incident], top: i32) -> i32 {
+        self.text("chart-title", 0, top + 13, &chart.title);
+        for (x, line, name, series) in self.key(chart) {
+            let y = top + line * LINE + 13;
+            self.text("", x + series.map_or(0, |_| SWATCH), y, name);
+            if let Some(series) = series {
+                let shape = if let Form::Symbol(symbol) = series.form { symbol } else { "m-8 0h14" };
+                self.path("chart-line", &series.class, &format!("M{} {}{shape}", x + 10, y - 4));
+            }
+        }
+        let last_line = peers.iter().filter_map(|peer| Some(self.key(peer).last()?.1)).max().unwrap_or(0);
+        let strips = peers.iter().map(|peer| peer.symbols().count()).max().unwrap_or(0) as i32;
+        let top = top + (last_line + 1) * LINE + 4;
+        // One line above the plot stays free for the label of the highest peak.
+        let bottom = top + strips * SYMBOL_STRIP + LINE + 2 + PLOT;
+        for incident in incidents {
+            self.bands("chart-band", incident, top, bottom - top);
+        }
+
+        let maximum = peers.iter().map(|peer| peer.maximum()).max().unwrap_or(0).max(1);
+        let y = move |value: u64| bottom - (value as f64 / maximum as f64 * f64::from(PLOT)).round() as i32;
+        let step = tick_step(maximum, 4);
+        for value in (0..=maximum / step).map(|index| index * step) {
+            self.path("chart-grid", "", &format!("M{LEFT} {}H{}", y(value), self.width - RIGHT));
+            let label = if chart.panel == Panel::Lag { count_tick(value) } else { time_tick(value) };
+            self.text("chart-value", LEFT - 6, y(value) + 3, &label);
+        }
+        self.time_axis(bottom);
+        let mut strip = top + SYMBOL_STRIP / 2;
+        for series in &chart.series {
+            self.series(series, &y, strip);
+            if matches!(series.form, Form::Symbol(_)) {
+                strip += SYMBOL_STRIP;
+            }
+        }
+        self.peaks(chart, &y);
+        bottom + LINE + 6
+    }
+
+    /// Flows the unit and the names of the series after the title. Each has its x and its line.
+    fn key<'c>(&self, chart: &'c Chart) -> Vec<(i32, i32, &'c str, Option<&'c Series>)> {
+        let named = chart.series.iter().filter(|series| !series.name.is_empty());
+        let entries = std::iter::once((&chart.unit, None)).chain(named.map(|series| (&series.name, Some(series))));
+        let (mut x, mut line) = (text_width(&chart.title) + 14, 0);
+        let mut placed = Vec::new();
+        for (name, series) in entries {
+            let width = text_width(name) + series.map_or(0, |_| SWATCH);
+            if x + width > self.width {
+                (x, line) = (0, line + 1);
+            }
+            placed.push((x, line, name.as_str(), series));
+            x += width + 4;
+        }
+        placed
+    }
+
+    fn time_axis(&mut self, y: i32) {
+        let (from, to) = self.charts.range;
+        let step = tick_step(to.since(from).0, u64::from(self.width.unsigned_abs() / 70));
+        let mut path = format!("M{LEFT} {y}H{}", self.width - RIGHT);
+        for at in (from.0.div_ceil(step)..=to.0 / step).map(|index| index * step) {
+            let (x, label) = (self.x(Millis(at)), time_tick(at));
+            let _ = write!(path, "M{x} {y}v4");
+            self.text("chart-time", x.min(self.width - text_width(&label) / 2), y + LINE + 1, &label);
+        }
+        self.path("chart-axis", "", &path);
+    }
+
+    fn series(&mut self, series: &Series, y: &dyn Fn(u64) -> i32, strip: i32) {
+        let (mut path, mut dots) = (String::new(), String::new());
+        let mut reached = None;
+        for point in &series.points {
+            let (x, top) = (self.x(point.from), y(point.value));
+            let _ = match series.form {
+                Form::Symbol(symbol) => write!(path, "M{x} {strip}{symbol}"),
+                Form::Stems => write!(path, "M{x} {}V{top}", y(0)).and(write!(dots, "M{x} {top}h.1")),
+                Form::Line if reached == Some(point.from) => write!(path, "V{top}H{}", self.x(point.to)),
+                Form::Line => write!(path, "M{x} {top}H{}", self.x(point.to)),
+            };
+            reached = Some(point.to);
+        }
+        if series.form == Form::Stems {
+            self.path("chart-stems", &series.class, &path);
+            self.path("chart-dots", &series.class, &dots);
+        } else {
+            self.path("chart-line", &series.class, &path);
+        }
+    }
+
+    /// Labels the highest peaks. It skips those that are small, repeat a label or would touch one.
+    fn peaks(&mut self, chart: &Chart, y: &dyn Fn(u64) -> i32) {
+        let extent = |point: &Point, label: &str| {
+            let half = text_width(label) / 2;
+            let middle = self.x(point.from).min(self.width - half).max(LEFT + half);
+            (middle - half, middle + half)
+        };
+        let mut candidates: Vec<_> = chart.peaks.iter().map(|(point, label)| (point.value, label, extent(point, label))).collect();
+        for _ in 0..MAX_PEAK_LABELS {
+            let Some(&(value, label, (left, right))) = candidates.iter().rev().max_by_key(|(value, ..)| *value) else { break };
+            self.text("chart-peak", (left + right) / 2, y(value) - 6, label);
+            candidates.retain(|(other, name, (from, to))| *other > value / 10 && *name != label && (*to < left || *from > right));
+        }
+    }
+}

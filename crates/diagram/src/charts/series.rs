@@ -1,0 +1,157 @@
+//! The data of one chart: its series, the records that have no value, and its peaks.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_i18n::{Arg, Text, say};
+
+use crate::steps::labels::{duration, of_broker};
+use crate::timeline::{Lane, Missing, SendLatency, SpanKind, Timeline};
+use crate::view::Panel;
+
+/// The number of `chart-broker-N` colours.
+const COLOURS: usize = 6;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Chart {
+    pub panel: Panel,
+    pub title: String,
+    pub unit: String,
+    pub series: Vec<Series>,
+    /// The highest point of each excursion, with its label.
+    pub peaks: Vec<(Point, String)>,
+    pub summary: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Series {
+    pub form: Form,
+    pub class: String,
+    /// Its entry in the key. It is empty if it has none.
+    pub name: String,
+    pub points: Vec<Point>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Form {
+    /// A stem with a dot for each send.
+    Stems,
+    /// A step line, interrupted where there is no value.
+    Line,
+    /// This path at each point, in a strip above the plot, because the points have no value.
+    Symbol(&'static str),
+}
+
+/// A value that holds from one time to another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Point {
+    pub from: Millis,
+    pub to: Millis,
+    pub value: u64,
+}
+
+const CROSS: &str = "m-3-3l6 6m0-6l-6 6";
+const SQUARE: &str = "m-2.5-2.5h5v5h-5z";
+const DIAMOND: &str = "m0-3l3 3l-3 3l-3-3z";
+const TICK: &str = "m0-3v6";
+
+/// The name of the reason why a latency has no value.
+pub fn missing(text: &Text, why: Missing) -> String {
+    match why {
+        Missing::Pending => say!(text, ChartPending),
+        Missing::NotRequested => say!(text, TimelineNoAck),
+        Missing::Rejected => say!(text, ChartRejected),
+        Missing::Unknown => say!(text, ChartUnknown),
+        Missing::NeverReadable => say!(text, TimelineNeverReadable),
+    }
+}
+
+impl Chart {
+    pub fn new(panel: Panel, timeline: &Timeline, range: (Millis, Millis), text: &Text) -> Chart {
+        let unit = match panel {
+            Panel::Acks => say!(text, ChartAckUnit),
+            Panel::Lag => say!(text, ChartLagUnit),
+            Panel::Visibility => say!(text, ChartReadUnit),
+        };
+        let mut chart = Chart { panel, title: panel.title(text), unit, series: Vec::new(), peaks: Vec::new(), summary: String::new() };
+        let sends: Vec<_> = timeline.sends.iter().filter(|send| (range.0..=range.1).contains(&send.at)).collect();
+        match panel {
+            Panel::Acks => chart.add_latencies(&sends, |send| send.ack, "chart-ack", text),
+            Panel::Lag => chart.add_lags(timeline, range, text),
+            Panel::Visibility => chart.add_latencies(&sends, |send| send.readable, "chart-read", text),
+        }
+        let highest = chart.peaks.iter().max_by_key(|(point, _)| point.value);
+        let mut facts = vec![highest.map_or_else(|| say!(text, ChartNoPeak), |(_, label)| say!(text, ChartPeak, value = *label))];
+        facts.extend(chart.symbols().map(|series| series.name.clone()));
+        chart.summary = say!(text, TimelineDetail, a = chart.title, b = facts.join(", "));
+        chart
+    }
+
+    /// The series of records without a value.
+    pub fn symbols(&self) -> impl Iterator<Item = &Series> {
+        self.series.iter().filter(|series| matches!(series.form, Form::Symbol(_)))
+    }
+
+    pub fn maximum(&self) -> u64 {
+        let points = self.series.iter().flat_map(|series| &series.points);
+        points.map(|point| point.value).max().unwrap_or(0)
+    }
+
+    fn add_latencies(&mut self, sends: &[&SendLatency], latency: fn(&SendLatency) -> Result<Millis, Missing>, class: &str, text: &Text) {
+        let point = |send: &SendLatency, value| Point { from: send.at, to: send.at, value };
+        let points: Vec<Point> = sends.iter().filter_map(|send| Some(point(send, latency(send).ok()?.0))).collect();
+        self.peaks = peaks(&points).map(|peak| (peak, duration(Millis(peak.value)))).collect();
+        self.series.push(Series { form: Form::Stems, class: class.to_owned(), name: String::new(), points });
+
+        let failures = [
+            (None, CROSS, "chart-lost"),
+            (Some(Missing::Rejected), SQUARE, "chart-rejected"),
+            (Some(Missing::NeverReadable), SQUARE, "chart-rejected"),
+            (Some(Missing::Unknown), DIAMOND, "chart-unknown"),
+            (Some(Missing::Pending), TICK, "chart-pending"),
+            (Some(Missing::NotRequested), TICK, "chart-pending"),
+        ];
+        for (why, symbol, class) in failures {
+            let failed = sends.iter().filter(|send| latency(send).err() == why && (why.is_some() || send.lost));
+            let count = failed.clone().map(|send| send.records.count).sum();
+            if count > 0 {
+                let name = why.map_or_else(|| say!(text, ChartLost), |why| missing(text, why));
+                self.series.push(Series {
+                    form: Form::Symbol(symbol),
+                    class: class.to_owned(),
+                    name: say!(text, TimelineDetail, a = name, b = Arg::SomeRecords(count)),
+                    points: failed.map(|send| point(send, 0)).collect(),
+                });
+            }
+        }
+    }
+
+    fn add_lags(&mut self, timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) {
+        let line = |class, name, points| Series { form: Form::Line, class, name, points };
+        for (index, &broker) in timeline.brokers.iter().enumerate() {
+            let (mut hw, mut leo) = (Vec::new(), Vec::new());
+            let spans = timeline.spans.iter().filter(|span| span.lane == Lane::Broker(broker));
+            for span in spans.filter(|span| span.start <= to && span.end.is_none_or(|end| end > from)) {
+                let point = |value| Point { from: span.start, to: span.end.unwrap_or(timeline.end), value };
+                match span.kind {
+                    SpanKind::HwLag(n) => hw.push(point(n)),
+                    SpanKind::LeoLag(n) => leo.push(point(n)),
+                    _ => {}
+                }
+            }
+            if hw.is_empty() {
+                continue;
+            }
+            self.peaks.extend(peaks(&hw).map(|peak| (peak, of_broker(text, broker, &say!(text, SomeRecords, n = peak.value)))));
+            let colour = format!("chart-broker-{}", index % COLOURS + 1);
+            self.series.push(line(format!("chart-thin {colour}"), String::new(), leo));
+            self.series.push(line(colour, say!(text, TimelineBroker, broker = broker), hw));
+        }
+        self.series.push(line("chart-thin chart-pending".to_owned(), say!(text, ChartLeoLag), Vec::new()));
+    }
+}
+
+/// The first highest point of each stretch above a tenth of the maximum.
+fn peaks(points: &[Point]) -> impl Iterator<Item = Point> {
+    let floor = points.iter().map(|point| point.value).max().unwrap_or(0) / 10;
+    let stretches = points.split(move |point| point.value <= floor);
+    stretches.filter_map(|stretch| stretch.iter().rev().max_by_key(|point| point.value).copied())
+}

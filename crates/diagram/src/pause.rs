@@ -1,0 +1,40 @@
+//! Explains a pause by the timer that ends it.
+
+use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
+use highwater_core::kafka::ids::{EventId, Millis};
+use highwater_core::sim::Run;
+use highwater_i18n::{Text, say};
+
+/// A timer that fired longer before an event than this did not end the pause before it.
+const RECENT: Millis = Millis(100);
+
+/// Names the timer that led to an event, by following its triggers back.
+pub fn reason(text: &Text, run: &Run, event: EventId) -> Option<String> {
+    let find = |id: EventId| run.events.get(id.0 as usize);
+    let last = find(event)?;
+    std::iter::successors(Some(last), |event| find(event.cause.trigger?))
+        .take_while(|event| last.at.since(event.at) < RECENT)
+        .find_map(|event| timer(text, event))
+}
+
+fn timer(text: &Text, event: &Event) -> Option<String> {
+    Some(match (&event.kind, event.cause.rule) {
+        (
+            EventKind::BrokerFenced { broker, session_expired: true }
+            | EventKind::PartitionChanged { reason: ChangeReason::SessionExpired(broker), .. },
+            _,
+        ) => say!(text, PauseSession, broker = *broker),
+        (EventKind::PartitionChanged { reason: ChangeReason::UncleanElectionTimer | ChangeReason::LeaderRebalance, .. }, _) => {
+            say!(text, PauseElection)
+        }
+        (EventKind::BrokerUnfenced { broker }, _) => say!(text, PauseUnfenced, broker = *broker),
+        (EventKind::IsrProposed { .. }, Rule::IsrShrink) => say!(text, PauseLagCheck),
+        (_, Rule::DelayedFetchExpired) => say!(text, PauseFetchWait),
+        (_, Rule::DelayedProduceExpired | Rule::ProducerRequestTimeout) => say!(text, PauseRequestTimeout),
+        (_, Rule::ProducerDeliveryTimeout) => say!(text, PauseDeliveryTimeout),
+        (EventKind::ProduceSent { attempt: 2.., .. }, _) => say!(text, PauseRetry),
+        (_, Rule::FetchBackoff) => say!(text, PauseBackoff),
+        _ => return None,
+    })
+}

@@ -1,0 +1,222 @@
+//! The Steps view as a table of text: a row for each millisecond in which something changes, and a cell for each lane.
+//!
+//! It holds no pixels. The page lays it out with CSS, and export writes it as SVG.
+
+mod build;
+mod gaps;
+pub(crate) mod labels;
+
+use std::sync::Arc;
+
+use highwater_core::kafka::ids::Millis;
+use highwater_i18n::{Key, Text};
+
+use crate::timeline::{Lane, Records};
+use crate::view::Panel;
+
+/// The rows of one run, or of A and B.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Steps {
+    /// One section for a single run. A comparison has the common start, then both runs; either may be absent.
+    pub sections: Vec<Section>,
+}
+
+/// Rows under one heading.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Section {
+    /// The heading of each side: one, or two where A and B differ.
+    pub headings: Vec<Heading>,
+    /// The rows, in order of time.
+    pub rows: Vec<Arc<Row>>,
+}
+
+/// The column headings of one side.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Heading {
+    /// The name of the run, such as "B: acks=1". It is empty outside a comparison.
+    pub run: String,
+    /// The timelines that are shown.
+    pub panels: Vec<PanelHeading>,
+}
+
+/// The heading of one timeline.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PanelHeading {
+    /// The timeline.
+    pub panel: Panel,
+    /// Its title.
+    pub title: String,
+    /// The subtitle of each lane, such as "Broker 2" or "acks=all, min ISR 2".
+    pub lanes: Vec<String>,
+}
+
+/// The changes of one millisecond.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Row {
+    /// The millisecond.
+    pub at: Millis,
+    /// A long pause before this row.
+    pub gap: Option<Gap>,
+    /// One side for each heading of the section.
+    pub sides: Vec<Side>,
+    /// The indexes of the script steps that begin here in run A.
+    pub steps: Vec<usize>,
+}
+
+/// A long pause between two rows.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Gap {
+    /// The time of the previous row.
+    pub from: Millis,
+    /// Its length and reason, such as "10.1 s later: broker 1's session expires".
+    pub text: String,
+    /// Whether the reader has expanded it. The text then also counts the requests sent meanwhile.
+    pub open: bool,
+}
+
+/// One run's part of a row.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Side {
+    /// The "What happens" column.
+    pub story: Vec<Label>,
+    /// One cell for each lane of the heading.
+    pub cells: Vec<Cell>,
+}
+
+/// One lane of one row.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Cell {
+    /// The lane.
+    pub lane: Lane,
+    /// The vertical line at the left edge.
+    pub line: Option<Line>,
+    /// The background.
+    pub fill: Option<Fill>,
+    /// The text, which flows and wraps.
+    pub labels: Vec<Label>,
+    /// Whether the last line of text may extend into the next row, which is empty there.
+    pub spills: bool,
+}
+
+/// A short phrase, such as "**✓ m1 acked** in 4 ms".
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Label {
+    /// Its number in the verdict's chain of causes, drawn as a badge before the text.
+    pub cause: Option<usize>,
+    /// The style of `strong`.
+    pub tone: Tone,
+    /// The emphasized start. It may be empty.
+    pub strong: String,
+    /// The plain remainder. It may be empty.
+    pub rest: String,
+    /// The records that it is about.
+    pub records: Option<Records>,
+}
+
+/// The style of a label's emphasized part.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub enum Tone {
+    /// Bold text.
+    #[default]
+    Plain,
+    /// Amber text, for HW lag.
+    Lag,
+    /// Small text for the name of a Kafka error.
+    Error,
+    /// An outlined chip for records in a log.
+    Record,
+    /// A black chip.
+    Leader,
+    /// A dark blue chip.
+    LeaderHw,
+    /// A light blue chip, for a follower's HW and for readable records.
+    Hw,
+    /// A green chip.
+    Acked,
+    /// A purple outlined chip.
+    Rejected,
+    /// An amber outlined chip.
+    Unknown,
+    /// A red chip.
+    Lost,
+}
+
+/// The vertical line of a cell.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Line {
+    /// Thick: the broker leads.
+    Leader,
+    /// Thin: a follower in the ISR.
+    InSync,
+    /// Dotted: a follower outside the ISR.
+    OutOfSync,
+    /// A grey bar that begins in this row: a write waits, or a record is hidden.
+    WaitStart,
+    /// The bar passes through this row.
+    Wait,
+    /// The bar ends at the first line of this row.
+    WaitEnd,
+}
+
+/// The background of a cell.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Fill {
+    /// Amber: the follower's HW is behind the leader's.
+    Lag,
+    /// Grey: the broker is down or, in a client's lane, there is no leader.
+    Down,
+    /// Hatched: the broker is paused, frozen or cut off.
+    Stalled,
+    /// Amber and hatched.
+    StalledLag,
+}
+
+/// The key to the lines and backgrounds.
+pub const KEY: [(Option<Line>, Option<Fill>, Key); 5] = [
+    (Some(Line::Leader), None, Key::TimelineLeader),
+    (Some(Line::InSync), None, Key::TimelineKeyInSync),
+    (Some(Line::OutOfSync), None, Key::TimelineKeyOutOfSync),
+    (Some(Line::Wait), None, Key::TimelineKeyWait),
+    (None, Some(Fill::Lag), Key::TimelineKeyLag),
+];
+
+impl Steps {
+    /// The rows of all sections, in order of time.
+    pub fn rows(&self) -> impl DoubleEndedIterator<Item = &Arc<Row>> {
+        self.sections.iter().flat_map(|section| &section.rows)
+    }
+
+    /// The last row at or before a time.
+    pub fn row_at(&self, at: Millis) -> Option<&Arc<Row>> {
+        self.sections.iter().rev().find_map(|section| {
+            section.rows[..section.rows.partition_point(|row| row.at <= at)].last()
+        })
+    }
+}
+
+impl Side {
+    /// The labels of all columns.
+    pub fn labels(&self) -> impl Iterator<Item = &Label> {
+        let cells = self.cells.iter().flat_map(|cell| &cell.labels);
+        self.story.iter().chain(cells)
+    }
+
+    /// The labels as one line of text, with the names of the brokers.
+    pub fn describe(&self, text: &Text) -> String {
+        let mut parts: Vec<String> = self.story.iter().map(Label::text).collect();
+        for cell in &self.cells {
+            parts.extend(cell.labels.iter().map(|label| match cell.lane {
+                Lane::Broker(broker) => labels::of_broker(text, broker, &label.text()),
+                _ => label.text(),
+            }));
+        }
+        parts.join("; ")
+    }
+}
+
+impl Label {
+    /// Both parts as plain text.
+    pub fn text(&self) -> String {
+        format!("{} {}", self.strong, self.rest).trim().to_owned()
+    }
+}

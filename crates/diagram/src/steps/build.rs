@@ -1,0 +1,196 @@
+//! Arranges the marks and spans of one or two runs in rows.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::settings::Isolation;
+use highwater_i18n::{Text, say};
+
+use super::labels::Labeller;
+use super::{Cell, Fill, Heading, Line, PanelHeading, Row, Section, Side, Steps, gaps};
+use crate::timeline::{Fault, Lane, Span, SpanKind};
+use crate::view::{Options, Panel, Source};
+
+impl Steps {
+    /// The rows of one run, or of A and B.
+    pub fn new(sources: &[Source<'_>], options: &Options, text: &Text) -> Steps {
+        let lanes = lanes(sources, options);
+        let times = times(sources, options, &lanes);
+        let mut rows: Vec<Row> = times.iter().map(|&at| Row { at, gap: None, sides: Vec::new(), steps: Vec::new() }).collect();
+        for source in sources {
+            // Two chains of causes would share their numbers.
+            let labeller = Labeller::new(text, source.run, sources.len() == 1);
+            for (row, side) in rows.iter_mut().zip(sides(source, &labeller, &lanes, &times)) {
+                row.sides.push(side);
+            }
+        }
+        for (row, previous) in rows.iter_mut().skip(1).zip(&times) {
+            row.gap = gaps::between(*previous, row.at, sources, options, text);
+        }
+        for (index, step) in sources.iter().take(1).flat_map(|a| &a.run.steps).enumerate() {
+            if let Some(row) = step.began.and_then(|at| times.binary_search(&at).ok()) {
+                rows[row].steps.push(index);
+            }
+        }
+
+        let common = rows.iter().take_while(|row| row.sides.first() == row.sides.last()).count();
+        let apart = rows.split_off(common);
+        rows.iter_mut().for_each(|row| row.sides.truncate(1));
+        let shared_name = match (sources.len(), apart.is_empty()) {
+            (1, _) => String::new(),
+            (_, true) => say!(text, TimelineNoDifference),
+            (_, false) => say!(text, TimelineCommon),
+        };
+        let shared = vec![heading(shared_name, sources, &lanes, text)];
+        let own = sources.chunks(1).map(|one| heading(one[0].name.clone(), one, &lanes, text));
+        let mut sections = vec![section(shared, rows), section(own.collect(), apart)];
+        sections.retain(|section| !section.rows.is_empty());
+        Steps { sections }
+    }
+}
+
+fn lanes(sources: &[Source<'_>], options: &Options) -> Vec<Lane> {
+    let mut lanes = vec![Lane::Producer];
+    for broker in sources.iter().flat_map(|source| &source.timeline.brokers) {
+        if !lanes.contains(&Lane::Broker(*broker)) {
+            lanes.push(Lane::Broker(*broker));
+        }
+    }
+    lanes.push(Lane::Consumer);
+    lanes.retain(|lane| Panel::of(*lane).is_some_and(|panel| options.panels[panel.place()]));
+    lanes
+}
+
+/// The milliseconds in which a shown lane changes.
+fn times(sources: &[Source<'_>], options: &Options, lanes: &[Lane]) -> Vec<Millis> {
+    let (from, to) = options.range.unwrap_or((Millis(0), Millis(u64::MAX)));
+    let shown = |lane| lane == Lane::Story || lanes.contains(&lane);
+    let mut times = BTreeSet::new();
+    for Source { timeline, .. } in sources {
+        times.extend(timeline.marks.iter().filter(|mark| shown(mark.lane)).map(|mark| mark.at));
+        for span in timeline.spans.iter().filter(|span| shown(span.lane) && fill_of(span).is_some()) {
+            times.insert(span.start);
+            times.extend(span.end);
+        }
+    }
+    times.retain(|at| (from..=to).contains(at));
+    if times.is_empty() {
+        times.insert(from);
+    }
+    times.into_iter().collect()
+}
+
+fn fill_of(span: &Span) -> Option<Fill> {
+    match span.kind {
+        SpanKind::NoLeader | SpanKind::Fault(Fault::Down) => Some(Fill::Down),
+        SpanKind::Fault(_) => Some(Fill::Stalled),
+        SpanKind::HwLag(1..) => Some(Fill::Lag),
+        _ => None,
+    }
+}
+
+/// One run's side of every row.
+fn sides(source: &Source<'_>, labeller: &Labeller<'_>, lanes: &[Lane], times: &[Millis]) -> Vec<Side> {
+    let side = |at: &Millis| {
+        let empty = |&lane| Cell { lane, line: None, fill: None, labels: Vec::new(), spills: false };
+        let mut side = Side { story: Vec::new(), cells: lanes.iter().map(empty).collect() };
+        for mark in source.timeline.marks_at(*at) {
+            if mark.lane == Lane::Story {
+                side.story.extend(labeller.mark(mark));
+            } else if let Some(cell) = side.cells.iter_mut().find(|cell| cell.lane == mark.lane) {
+                cell.labels.extend(labeller.mark(mark));
+                // Error names are too long for a lane.
+                let error = labeller.error(mark).filter(|error| !side.story.contains(error));
+                side.story.extend(error);
+            }
+        }
+        side
+    };
+    let mut sides: Vec<Side> = times.iter().map(side).collect();
+    for (column, lane) in lanes.iter().enumerate() {
+        let is_client = !matches!(lane, Lane::Broker(_));
+        let spans = source.timeline.spans.iter();
+        let spans = spans.filter(|span| span.lane == *lane || (is_client && span.kind == SpanKind::NoLeader));
+        let mut cells: Vec<&mut Cell> = sides.iter_mut().map(|side| &mut side.cells[column]).collect();
+        paint(&mut cells, times, spans, labeller);
+    }
+    sides
+}
+
+/// Draws a lane's spans into its cells.
+fn paint<'a>(cells: &mut [&mut Cell], times: &[Millis], spans: impl Iterator<Item = &'a Span>, labeller: &Labeller<'_>) {
+    // Thousands of waits can overlap, so they are counted rather than drawn one by one.
+    let mut wait_changes = vec![0_i64; times.len() + 1];
+    for span in spans {
+        let row_of = |at| times.partition_point(|time| *time < at);
+        let (first, end) = (row_of(span.start), span.end.map_or(times.len(), row_of));
+        let line = match span.kind {
+            SpanKind::Wait => {
+                wait_changes[first] += 1;
+                wait_changes[end] -= 1;
+                continue;
+            }
+            SpanKind::Leader => Some(Line::Leader),
+            SpanKind::Follower(true) => Some(Line::InSync),
+            SpanKind::Follower(false) => Some(Line::OutOfSync),
+            _ => None,
+        };
+        for cell in &mut cells[first..end] {
+            cell.line = line.or(cell.line);
+            cell.fill = match (cell.fill, fill_of(span)) {
+                (Some(_), Some(_)) => Some(Fill::StalledLag),
+                (old, new) => old.or(new),
+            };
+        }
+        if first < end && fill_of(span).is_some() {
+            cells[first].labels.extend(labeller.span(span));
+        }
+    }
+    let mut waits = 0;
+    for (cell, change) in cells.iter_mut().zip(wait_changes) {
+        cell.line = match (waits > 0, waits + change > 0) {
+            (false, false) => cell.line,
+            (false, true) => Some(Line::WaitStart),
+            (true, true) => Some(Line::Wait),
+            (true, false) => Some(Line::WaitEnd),
+        };
+        waits += change;
+    }
+}
+
+fn section(headings: Vec<Heading>, mut rows: Vec<Row>) -> Section {
+    for index in 1..rows.len() {
+        let [row, next] = &mut rows[index - 1..=index] else { continue };
+        // On narrow screens the story is a line of its own between the two rows.
+        if next.gap.is_some() || next.sides.iter().any(|side| !side.story.is_empty()) {
+            continue;
+        }
+        let cells = row.sides.iter_mut().flat_map(|side| &mut side.cells);
+        for (cell, below) in cells.zip(next.sides.iter().flat_map(|side| &side.cells)) {
+            cell.spills = !cell.labels.is_empty() && below.labels.is_empty() && below.fill == cell.fill;
+        }
+    }
+    Section { headings, rows: rows.into_iter().map(Arc::new).collect() }
+}
+
+/// The heading over the rows that `sources` share. It omits the settings in which they differ.
+fn heading(run: String, sources: &[Source<'_>], lanes: &[Lane], text: &Text) -> Heading {
+    let subtitle = |lane: &Lane| {
+        let each = sources.iter().map(|source| {
+            let settings = &source.run.scenario.settings;
+            match lane {
+                Lane::Broker(broker) => say!(text, TimelineBroker, broker = *broker),
+                Lane::Producer => say!(text, TimelineAckSettings, acks = settings.acks, min = settings.min_insync_replicas),
+                _ if settings.isolation == Isolation::ReadCommitted => say!(text, TimelineReadsBelow, limit = "LSO"),
+                _ => say!(text, TimelineReadsBelow, limit = "HW"),
+            }
+        });
+        each.reduce(|a, b| if a == b { a } else { String::new() }).unwrap_or_default()
+    };
+    let panels = lanes.chunk_by(|a, b| Panel::of(*a) == Panel::of(*b)).filter_map(|lanes| {
+        let panel = Panel::of(lanes[0])?;
+        Some(PanelHeading { panel, title: panel.title(text), lanes: lanes.iter().map(subtitle).collect() })
+    });
+    Heading { run, panels: panels.collect() }
+}

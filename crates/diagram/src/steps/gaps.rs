@@ -1,0 +1,44 @@
+//! Labels the long pauses between rows.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::message::Body;
+use highwater_i18n::{Text, say};
+
+use super::Gap;
+use super::labels::duration;
+use crate::pause;
+use crate::view::{Options, Source};
+
+/// A shorter pause gets no label, unless the reader has expanded it.
+const LONG: Millis = Millis(300);
+
+pub(super) fn between(from: Millis, to: Millis, sources: &[Source<'_>], options: &Options, text: &Text) -> Option<Gap> {
+    let open = options.unfolded.iter().any(|at| (from..to).contains(at));
+    if to.since(from) < LONG && !open {
+        return None;
+    }
+    let reason = sources.iter().find_map(|source| {
+        let marks = source.timeline.marks_at(to).iter();
+        marks.filter_map(|mark| mark.event).find_map(|event| pause::reason(text, source.run, event))
+    });
+    let mut label = say!(text, TimelineLater, wait = duration(to.since(from)));
+    if let Some(reason) = reason {
+        label = say!(text, TimelineDetail, a = label, b = reason);
+    }
+    if open {
+        let messages = &sources.first()?.run.messages;
+        let count = |is_kind: fn(&Body) -> bool| {
+            let inside = messages.iter().filter(|message| from < message.sent_at && message.sent_at < to);
+            inside.filter(|message| is_kind(&message.message.body)).count()
+        };
+        label = say!(
+            text,
+            TimelineMeanwhile,
+            gap = label,
+            fetches = count(|body| matches!(body, Body::FetchRequest(_))),
+            writes = count(|body| matches!(body, Body::ProduceRequest(_))),
+            heartbeats = count(|body| matches!(body, Body::HeartbeatRequest(_))),
+        );
+    }
+    Some(Gap { from, text: label, open })
+}

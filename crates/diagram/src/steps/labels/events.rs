@@ -1,0 +1,89 @@
+//! Short labels for steps, elections and errors. A rare event gets its full caption instead.
+
+use highwater_core::kafka::event::{Election, Event, EventKind, HwHold, Incident};
+use highwater_core::kafka::partition::PartitionState;
+use highwater_core::scenario::Action;
+use highwater_core::scenario::value::StepOutcome;
+use highwater_i18n::arg::{assignment, set};
+use highwater_i18n::{say, step};
+
+use super::{Label, Labeller, Tone, label, plain, strong};
+
+impl Labeller<'_> {
+    /// Labels an event. `records` names the records that it concerns, and may be empty.
+    pub(super) fn event(&self, event: &Event, records: &str) -> Label {
+        let (text, named) = (self.text, !records.is_empty());
+        plain(match event.kind {
+            EventKind::Step { step } => return self.step(step),
+            EventKind::PartitionChanged { ref before, ref after, election, .. } => return self.partition(before, after, election),
+            EventKind::BecameLeader { broker, .. } if named => {
+                return strong(Tone::Plain, say!(text, TimelineLeadsWithout, broker = broker, records = records));
+            }
+            EventKind::ConsumerFailed { error, .. } => return strong(Tone::Error, error.name().to_owned()),
+            EventKind::LsoChanged { to, .. } => return strong(Tone::Hw, format!("LSO {to}")),
+            EventKind::BrokerFenced { broker, .. } => say!(text, TimelineFenced, broker = broker),
+            EventKind::BrokerStopped { broker, .. } => say!(text, TimelineStopped, broker = broker),
+            EventKind::ProduceCompleted { broker, result: Ok(_), .. } if named => say!(text, TimelineBrokerAcks, broker = broker, records = records),
+            EventKind::AppendRefused { broker, .. } => say!(text, TimelineBrokerRejects, broker = broker),
+            EventKind::Appended { broker, .. } if named => say!(text, TimelineBrokerAppends, broker = broker, records = records),
+            EventKind::Truncated { broker, .. } if named => say!(text, TimelineBrokerDrops, broker = broker, records = records),
+            EventKind::HwHeld { why: HwHold::Replicas(ref brokers), .. } => say!(text, TimelineHwWaits, brokers = brokers.iter().collect::<Vec<_>>()),
+            EventKind::RegistrationRefused { broker, .. } => say!(text, TimelineRegistrationRefused, broker = broker),
+            EventKind::AlterPartitionRefused { error, .. } => return label(Tone::Error, error.name().to_owned(), say!(text, TimelineIsrChangeRefused)),
+            EventKind::DuplicateRecognised { .. } => say!(text, TimelineDuplicate),
+            EventKind::Incident { what: Incident::LogStartMoved(offset), .. } => say!(text, TimelineLogStart, offset = offset),
+            EventKind::ConsumerMoved { to, .. } => say!(text, TimelineSeeks, offset = to),
+            _ => self.narrator.caption(event),
+        })
+    }
+
+    fn step(&self, index: u32) -> Label {
+        let (text, run) = (self.text, self.run);
+        let as_written = || say!(text, TimelineStep, step = step::step_of_run(text, run, index));
+        let outcome = &run.steps[index as usize].outcome;
+        // Only a step that fails at once: a later failure is not known yet in this row.
+        let immediate = run.steps[index as usize].began == run.steps[index as usize].done;
+        if immediate && matches!(outcome, StepOutcome::Impossible(_) | StepOutcome::Error(_)) {
+            return label(Tone::Plain, as_written(), step::outcome(text, outcome).unwrap_or_default());
+        }
+        let phrase = match run.scenario.steps[index as usize].action {
+            Action::Stop(broker) => say!(text, TimelineShutsDown, broker = broker),
+            Action::Kill(broker) => say!(text, TimelineCrashes, broker = broker),
+            Action::PowerLoss { broker, .. } => say!(text, TimelineLosesPower, broker = broker),
+            Action::Start { broker, .. } => say!(text, TimelineRestarts, broker = broker),
+            Action::PauseFetch(broker) => say!(text, TimelineStopsFetching, broker = broker),
+            Action::ResumeFetch(broker) => say!(text, TimelineFetchesAgain, broker = broker),
+            _ => as_written(),
+        };
+        strong(Tone::Plain, phrase)
+    }
+
+    fn partition(&self, before: &PartitionState, after: &PartitionState, election: Election) -> Label {
+        let text = self.text;
+        let leader = match (after.leader, election) {
+            _ if after.leader == before.leader => String::new(),
+            (None, _) => say!(text, TimelineNobodyElected),
+            (Some(broker), Election::Unclean | Election::LastKnownLeader) => say!(text, TimelineUncleanElection, broker = broker),
+            (Some(broker), Election::FromElr) => say!(text, TimelineElrElection, broker = broker),
+            (Some(broker), _) => say!(text, TimelineElection, broker = broker),
+        };
+        let [isr, elr] = [&after.isr, &after.elr].map(|brokers| set(brokers).replace(' ', "\u{a0}"));
+        let mut changes = Vec::new();
+        if after.isr != before.isr {
+            changes.push(if !leader.is_empty() || after.isr.len() == before.isr.len() {
+                format!("ISR\u{a0}{isr}")
+            } else if after.isr.len() < before.isr.len() {
+                say!(text, TimelineIsrShrinks, isr = isr)
+            } else {
+                say!(text, TimelineIsrGrows, isr = isr)
+            });
+        }
+        if after.elr != before.elr {
+            changes.push(format!("ELR\u{a0}{elr}"));
+        }
+        if after.replicas != before.replicas {
+            changes.push(say!(text, TimelineReplicas, brokers = assignment(&after.replicas)));
+        }
+        label(Tone::Plain, leader, changes.join("; "))
+    }
+}

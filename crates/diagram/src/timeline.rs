@@ -1,0 +1,370 @@
+//! The timeline model: a run as marks (instants) and spans (intervals) in lanes.
+//!
+//! It holds neither pixels nor words. [`Steps`](crate::steps::Steps) and [`Charts`](crate::charts::Charts) read it.
+
+mod consumer;
+mod producer;
+mod replicas;
+mod story;
+#[cfg(test)]
+mod tests;
+
+use highwater_core::kafka::event::{Event, Outcome};
+use highwater_core::kafka::ids::{BrokerId, EventId, LeaderEpoch, Millis, Offset};
+use highwater_core::kafka::message::Node;
+use highwater_core::sim::impact::{Blocker, Hold, Impact, OutageKind};
+use highwater_core::sim::{Instant, Run, Verdict};
+
+use crate::clock::significant;
+
+/// The marks and spans of a run.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Timeline {
+    /// The brokers that have a lane.
+    pub brokers: Vec<BrokerId>,
+    /// In order of time.
+    pub marks: Vec<Mark>,
+    /// Spans of one lane and variant are in order of time. Only waits overlap.
+    pub spans: Vec<Span>,
+    /// The latencies of each batch, in order of sending.
+    pub sends: Vec<SendLatency>,
+    /// The end of the run, or the time at which the timeline was cut.
+    pub end: Millis,
+}
+
+/// A column of the timelines.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Lane {
+    /// Script steps, the controller's decisions and the verdict's causes.
+    Story,
+    /// Producer acks.
+    Producer,
+    /// One replica in the HW lag timeline.
+    Broker(BrokerId),
+    /// Consumer visibility.
+    Consumer,
+}
+
+/// Consecutive records, such as m1–m500.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Records {
+    /// The number of the first: m1 is 1.
+    pub first: u64,
+    /// How many there are.
+    pub count: u64,
+}
+
+impl Records {
+    /// Whether a record is among them.
+    pub fn contains(self, record: u64) -> bool {
+        (self.first..self.end()).contains(&record)
+    }
+
+    fn end(self) -> u64 {
+        self.first.saturating_add(self.count)
+    }
+
+    /// Both ranges as one, if `next` follows directly.
+    fn join(self, next: Records) -> Option<Records> {
+        let count = self.count.saturating_add(next.count);
+        (self.end() == next.first).then_some(Records { count, ..self })
+    }
+}
+
+impl From<&std::ops::Range<u64>> for Records {
+    fn from(range: &std::ops::Range<u64>) -> Records {
+        Records { first: range.start, count: range.end - range.start }
+    }
+}
+
+/// Something that happens at an instant.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Mark {
+    /// Where it is shown.
+    pub lane: Lane,
+    /// When it happens.
+    pub at: Millis,
+    /// What happens.
+    pub kind: MarkKind,
+    /// The records that it concerns.
+    pub records: Option<Records>,
+    /// The event that explains it.
+    pub event: Option<EventId>,
+    /// Its number in the verdict's chain of causes, from 1.
+    pub cause: Option<usize>,
+    /// How often it happens. Repeated failures are folded into the first.
+    pub times: u32,
+    /// The time of the last repetition.
+    pub last: Millis,
+}
+
+/// The shortest and the longest wait among the records of a mark.
+pub type Waits = (Millis, Millis);
+
+/// The kinds of [`Mark`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum MarkKind {
+    /// The mark's event says everything: a step, an election, an error.
+    Event,
+    /// An event that is shown only because it is among the verdict's causes.
+    Cause,
+    /// The application called `send`.
+    Sent,
+    /// The write waits for this reason.
+    Waiting(Blocker),
+    /// An attempt failed, and the producer tries again.
+    Retried(Outcome),
+    /// The write was acknowledged, this long after the call.
+    Acked(Waits),
+    /// The write ended without an ack. `None` is a delivery timeout.
+    NotAcked(Option<Outcome>, Waits),
+    /// Acknowledged or readable records were lost.
+    Lost,
+    /// The broker became leader.
+    Leads(LeaderEpoch),
+    /// The broker learned that it no longer leads.
+    Resigned,
+    /// The leader appended these offsets (the end is exclusive).
+    Appended(Offset, Offset),
+    /// A follower fetched up to this LEO.
+    Fetched(Offset),
+    /// The log was cut to this LEO.
+    Dropped(Offset),
+    /// The broker started with this LEO.
+    Loaded(Offset),
+    /// The leader's HW moved here.
+    LeaderHw(Offset),
+    /// A follower's HW moved here.
+    FollowerHw(Offset),
+    /// Appended records cannot be read, with the reason if it is known yet.
+    Hidden(Option<Blocker>),
+    /// The records became readable, this long after their append.
+    Readable(Waits),
+    /// The records were dropped or aborted before they became readable.
+    Discarded(Blocker),
+    /// The consumer read these offsets (the end is exclusive).
+    Read(Offset, Offset),
+}
+
+/// Something that lasts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Span {
+    /// Where it is shown.
+    pub lane: Lane,
+    /// Its first millisecond.
+    pub start: Millis,
+    /// Its end (exclusive), or `None` if it outlasts the timeline.
+    pub end: Option<Millis>,
+    /// What lasts.
+    pub kind: SpanKind,
+}
+
+/// The kinds of [`Span`]. A follower has lag spans only while it runs and there is a leader to compare it with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SpanKind {
+    /// A write waits for its result, or a record is hidden.
+    Wait,
+    /// No leader serves clients.
+    NoLeader,
+    /// The ISR is below min ISR.
+    BelowMinIsr,
+    /// The broker acts as leader. A deposed leader does so until it learns otherwise.
+    Leader,
+    /// A running follower, and whether it is in the controller's ISR.
+    Follower(bool),
+    /// The broker is impaired.
+    Fault(Fault),
+    /// The follower's HW is this many records behind the leader's, possibly none.
+    HwLag(u64),
+    /// The follower's LEO is this many records behind the leader's, possibly none.
+    LeoLag(u64),
+}
+
+/// The ways in which a broker can be impaired.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fault {
+    /// Its process is not running.
+    Down,
+    /// Its process is paused.
+    Frozen,
+    /// It reaches neither the other replicas nor the controller.
+    Isolated,
+    /// Its link to the leader or to the controller is cut.
+    CutFrom(Node),
+    /// It does not fetch.
+    Paused,
+}
+
+/// How long a batch took, from its send.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SendLatency {
+    /// Its records.
+    pub records: Records,
+    /// When the application sent it.
+    pub at: Millis,
+    /// From send to ack.
+    pub ack: Result<Millis, Missing>,
+    /// From send to readable.
+    pub readable: Result<Millis, Missing>,
+    /// Whether it was lost afterwards.
+    pub lost: bool,
+}
+
+/// Why a latency has no value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Missing {
+    /// The timeline ends first.
+    Pending,
+    /// The write was sent with `acks=0`.
+    NotRequested,
+    /// The last attempt certainly appended nothing.
+    Rejected,
+    /// The producer cannot tell whether the write was appended.
+    Unknown,
+    /// The records never become readable.
+    NeverReadable,
+}
+
+impl Missing {
+    /// Classifies the result of a write that was not acknowledged. `None` is a delivery timeout.
+    pub fn of(outcome: Option<Outcome>) -> Missing {
+        match outcome {
+            Some(Outcome::NoAnswerExpected) => Missing::NotRequested,
+            Some(Outcome::NoLeader | Outcome::LeaderDown) => Missing::Rejected,
+            Some(Outcome::Refused(error)) if error.excludes_append() => Missing::Rejected,
+            _ => Missing::Unknown,
+        }
+    }
+}
+
+/// A run, limited to the part that the reader may know.
+struct Known<'a> {
+    run: &'a Run,
+    verdict: &'a Verdict,
+    impact: &'a Impact,
+    events: &'a [Event],
+    /// The first millisecond whose changes are not all known, or `None` if the whole run is known.
+    horizon: Option<Millis>,
+}
+
+impl Known<'_> {
+    fn event(&self, id: EventId) -> Option<&Event> {
+        self.events.get(id.0 as usize)
+    }
+
+    fn covers(&self, at: Millis) -> bool {
+        self.horizon.is_none_or(|horizon| at < horizon)
+    }
+}
+
+impl Timeline {
+    /// Builds the timeline of a run. With `until` it stops there, leaves later spans open and numbers no causes, so
+    /// that it cannot give away the answer to a question.
+    pub fn new(run: &Run, verdict: &Verdict, impact: &Impact, until: Option<Instant>) -> Timeline {
+        let count = until.map_or(run.events.len(), |until| run.events_before(until));
+        let (events, later) = run.events.split_at(count);
+        let horizon = until.map(|until| {
+            let mut same_ms = later.iter().take_while(|event| event.at == until.at);
+            until.at.plus(Millis(u64::from(!same_ms.any(significant))))
+        });
+        let known = Known { run, verdict, impact, events, horizon };
+        let mut timeline = Timeline {
+            brokers: run.scenario.all_replicas(),
+            end: until.map_or(run.end, |until| until.at.min(run.end)),
+            ..Timeline::default()
+        };
+        story::add_events(&mut timeline, &known);
+        let acks = producer::add(&mut timeline, &known);
+        consumer::add(&mut timeline, &known, &acks);
+        replicas::add(&mut timeline, &known);
+        timeline.add_outages(&known);
+        if until.is_none() {
+            story::number_causes(&mut timeline, &known);
+        }
+        timeline.marks.sort_by_key(|mark| {
+            // The other lanes keep the order in which they were built.
+            (mark.at, mark.lane, mark.event.filter(|_| mark.lane == Lane::Story))
+        });
+        timeline.merge_marks();
+        timeline
+    }
+
+    /// The marks of one millisecond.
+    pub fn marks_at(&self, at: Millis) -> &[Mark] {
+        let later = &self.marks[self.marks.partition_point(|mark| mark.at < at)..];
+        &later[..later.partition_point(|mark| mark.at == at)]
+    }
+
+    /// Whether a hold lasts only a few round trips, as far as the timeline goes.
+    fn is_brief(&self, hold: &Hold) -> bool {
+        let end = hold.end.map_or(self.end, |end| end.min(self.end));
+        end.since(hold.start) <= Millis(10)
+    }
+
+    fn add_outages(&mut self, known: &Known<'_>) {
+        let outages = known.impact.outages.iter();
+        for outage in outages.filter(|outage| known.covers(outage.wait.start)) {
+            self.spans.push(Span {
+                lane: Lane::Story,
+                start: outage.wait.start,
+                end: outage.wait.end.filter(|end| known.covers(*end)),
+                kind: match outage.kind {
+                    OutageKind::BelowMinIsr => SpanKind::BelowMinIsr,
+                    _ => SpanKind::NoLeader,
+                },
+            });
+        }
+    }
+
+    /// Merges the like marks of each lane and millisecond, so that a burst of batches reads as one.
+    fn merge_marks(&mut self) {
+        for mark in std::mem::take(&mut self.marks) {
+            let earlier = self.marks.iter_mut().rev();
+            let mut same_cell = earlier.take_while(|other| (other.at, other.lane) == (mark.at, mark.lane));
+            if !same_cell.any(|other| other.absorb(&mark)) {
+                self.marks.push(mark);
+            }
+        }
+    }
+}
+
+impl Mark {
+    fn new(lane: Lane, at: Millis, kind: MarkKind, records: Option<Records>) -> Mark {
+        Mark { lane, at, kind, records, event: None, cause: None, times: 1, last: at }
+    }
+
+    fn of(lane: Lane, event: &Event, kind: MarkKind, records: Option<Records>) -> Mark {
+        Mark { event: Some(event.id), ..Mark::new(lane, event.at, kind, records) }
+    }
+
+    fn repeat(&mut self, at: Millis) {
+        self.times += 1;
+        self.last = at;
+    }
+
+    /// Extends this mark by a later one, if one label can describe both.
+    fn absorb(&mut self, next: &Mark) -> bool {
+        use MarkKind::*;
+        let records = match (self.records, next.records) {
+            (Some(a), Some(b)) if a.end() == b.first => a.join(b),
+            (None, None) => None,
+            _ => return false,
+        };
+        let both = |a: &Waits, b: &Waits| (a.0.min(b.0), a.1.max(b.1));
+        self.kind = match (&self.kind, &next.kind) {
+            _ if self.times != next.times || next.cause.is_some() => return false,
+            (Event, Event) if self.event != next.event => return false,
+            (Acked(a), Acked(b)) => Acked(both(a, b)),
+            (Readable(a), Readable(b)) => Readable(both(a, b)),
+            (NotAcked(x, a), NotAcked(y, b)) if x == y => NotAcked(*x, both(a, b)),
+            (Appended(from, end), Appended(base, to)) if end == base => Appended(*from, *to),
+            (Read(from, end), Read(base, to)) if end == base => Read(*from, *to),
+            (Fetched(_), Fetched(_)) | (LeaderHw(_), LeaderHw(_)) | (FollowerHw(_), FollowerHw(_)) => next.kind.clone(),
+            (a, b) if a == b => a.clone(),
+            _ => return false,
+        };
+        self.records = records;
+        self.event = next.event;
+        true
+    }
+}

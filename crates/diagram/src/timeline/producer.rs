@@ -1,0 +1,95 @@
+//! The producer's lane: each send, what it waits for, its retries and its result.
+
+use highwater_core::kafka::event::{Event, EventKind, Outcome};
+use highwater_core::kafka::ids::Millis;
+use highwater_core::sim::impact::{Blocker, Hold};
+
+use super::{Known, Lane, Mark, MarkKind, Missing, Records, Span, SpanKind, Timeline};
+
+/// A produce call, as far as it is known.
+pub(super) struct Call {
+    pub at: Millis,
+    pub ack: Result<Millis, Missing>,
+    records: Records,
+    span: usize,
+    /// The errors that were retried, each with the index of its mark.
+    retried: Vec<(Outcome, usize)>,
+}
+
+/// Adds the lane and returns the calls, indexed by `SendId`.
+pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) -> Vec<Call> {
+    let mut calls = Vec::new();
+    for event in known.events {
+        let (send, outcome, retry) = match event.kind {
+            EventKind::ProduceCalled { first_record: first, count, .. } => {
+                calls.push(Call::begin(timeline, event, Records { first, count }));
+                continue;
+            }
+            EventKind::ProduceAnswered { send, outcome, retry, .. } => (send, Some(outcome), retry),
+            EventKind::DeliveryTimedOut { send } => (send, None, false),
+            _ => continue,
+        };
+        let call = calls.get_mut(send.0 as usize);
+        match (call.filter(|call| call.ack == Err(Missing::Pending)), outcome) {
+            (Some(call), Some(outcome)) if retry => call.retry(timeline, event, outcome),
+            (Some(call), _) => call.finish(timeline, event, outcome),
+            (None, _) => {}
+        }
+    }
+    add_holds(timeline, known);
+    calls
+}
+
+impl Call {
+    fn begin(timeline: &mut Timeline, event: &Event, records: Records) -> Call {
+        let (lane, at, span) = (Lane::Producer, event.at, timeline.spans.len());
+        timeline.marks.push(Mark::of(lane, event, MarkKind::Sent, Some(records)));
+        timeline.spans.push(Span { lane, start: at, end: None, kind: SpanKind::Wait });
+        Call { at, ack: Err(Missing::Pending), records, span, retried: Vec::new() }
+    }
+
+    fn retry(&mut self, timeline: &mut Timeline, event: &Event, outcome: Outcome) {
+        if let Some((_, index)) = self.retried.iter().find(|(other, _)| *other == outcome) {
+            timeline.marks[*index].repeat(event.at);
+        } else {
+            self.retried.push((outcome, timeline.marks.len()));
+            timeline.marks.push(Mark::of(Lane::Producer, event, MarkKind::Retried(outcome), Some(self.records)));
+        }
+    }
+
+    fn finish(&mut self, timeline: &mut Timeline, event: &Event, outcome: Option<Outcome>) {
+        let wait = event.at.since(self.at);
+        let kind;
+        (self.ack, kind) = match outcome {
+            Some(Outcome::Ok(_)) => (Ok(wait), MarkKind::Acked((wait, wait))),
+            _ => (Err(Missing::of(outcome)), MarkKind::NotAcked(outcome, (wait, wait))),
+        };
+        timeline.spans[self.span].end = Some(event.at);
+        timeline.marks.push(Mark::of(Lane::Producer, event, kind, Some(self.records)));
+    }
+}
+
+/// Marks each change in the reason why writes wait.
+fn add_holds(timeline: &mut Timeline, known: &Known<'_>) {
+    // Writes that queue up behind one cause name it once.
+    let mut named: Option<&Hold> = None;
+    for write in &known.impact.writes {
+        let mut previous = None;
+        for hold in write.ack.iter().flat_map(|wait| &wait.holds) {
+            let matters = match hold.by {
+                Blocker::Network | Blocker::ProducerQueue => false,
+                Blocker::Followers(_) => true,
+                // A brief one is the round trip of a request that fails, and its error says the same.
+_ => !timeline.is_brief(hold),
+            };
+            if !matters || !known.covers(hold.start) || previous.replace(&hold.by) == Some(&hold.by) {
+                continue;
+            }
+            if named.is_some_and(|named| named.by == hold.by && named.start <= hold.start && named.end.is_none_or(|end| hold.start < end)) {
+                continue;
+            }
+            named = Some(hold);
+            timeline.marks.push(Mark::new(Lane::Producer, hold.start, MarkKind::Waiting(hold.by.clone()), None));
+        }
+    }
+}
