@@ -41,18 +41,29 @@ struct Incident {
 impl Charts {
     /// The charts of one run, or of A and B.
     pub fn new(sources: &[Source<'_>], options: &Options, text: &Text) -> Charts {
-        let end = sources.iter().map(|source| source.timeline.end).max().unwrap_or_default();
+        let end = sources
+            .iter()
+            .map(|source| source.timeline.end)
+            .max()
+            .unwrap_or_default();
         let (from, to) = options.range.unwrap_or((Millis(0), end));
         let range = (from, to.max(from.plus(Millis(1))));
         let side = |source: &Source<'_>| {
-            let panels = Panel::ALL.into_iter().filter(|panel| options.panels[panel.place()]);
+            let panels = Panel::ALL
+                .into_iter()
+                .filter(|panel| options.panels[panel.place()]);
             RunCharts {
                 name: source.name.clone(),
                 incidents: incidents(source.timeline, range, text),
-                charts: panels.map(|panel| Chart::new(panel, source.timeline, range, text)).collect(),
+                charts: panels
+                    .map(|panel| Chart::new(panel, source.timeline, range, text))
+                    .collect(),
             }
         };
-        Charts { range, sides: sources.iter().map(side).collect() }
+        Charts {
+            range,
+            sides: sources.iter().map(side).collect(),
+        }
     }
 
     /// The name of run A (0) or B (1). It is empty outside a comparison.
@@ -63,7 +74,10 @@ impl Charts {
     /// A text alternative for run A (0) or B (1): its incidents, peaks and failures.
     pub fn describe(&self, side: usize) -> String {
         let parts = self.sides.get(side).into_iter().flat_map(|side| {
-            let incidents = side.incidents.iter().map(|incident| incident.label.as_str());
+            let incidents = side
+                .incidents
+                .iter()
+                .map(|incident| incident.label.as_str());
             incidents.chain(side.charts.iter().map(|chart| chart.summary.as_str()))
         });
         parts.collect::<Vec<_>>().join("; ")
@@ -78,35 +92,61 @@ impl Charts {
     /// The time at a position on the axis.
     pub fn time(&self, fraction: f64) -> Millis {
         let (from, to) = self.range;
-        from.plus(Millis((fraction.clamp(0.0, 1.0) * to.since(from).0 as f64).round() as u64))
+        from.plus(Millis(
+            (fraction.clamp(0.0, 1.0) * to.since(from).0 as f64).round() as u64,
+        ))
     }
 }
 
 fn incidents(timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) -> Vec<Incident> {
     // Each with its total length, unless it outlasts the timeline.
     let mut found: Vec<(Incident, Option<Millis>)> = Vec::new();
-    for span in timeline.spans.iter().filter(|span| span.start <= to && span.end.is_none_or(|end| end > from)) {
-        let Some(name) = incident(text, span.kind) else { continue };
+    for span in timeline
+        .spans
+        .iter()
+        .filter(|span| span.start <= to && span.end.is_none_or(|end| end > from))
+    {
+        let Some(name) = incident(text, span.kind) else {
+            continue;
+        };
         let (label, class) = match (span.lane, span.kind) {
-            (Lane::Broker(broker), SpanKind::Fault(Fault::Down)) => (of_broker(text, broker, &name), "chart-down"),
+            (Lane::Broker(broker), SpanKind::Fault(Fault::Down)) => {
+                (of_broker(text, broker, &name), "chart-down")
+            }
             (Lane::Broker(broker), _) => (of_broker(text, broker, &name), "chart-stall"),
             _ => (name, "chart-outage"),
         };
         let interval = (span.start, span.end.unwrap_or(to));
         let length = span.end.map(|end| end.since(span.start));
-        match found.iter_mut().find(|(incident, _)| incident.label == label) {
+        match found
+            .iter_mut()
+            .find(|(incident, _)| incident.label == label)
+        {
             Some((incident, total)) => {
                 incident.intervals.push(interval);
                 *total = total.zip(length).map(|(a, b)| a.plus(b));
             }
-            None => found.push((Incident { label, class, intervals: vec![interval] }, length)),
+            None => found.push((
+                Incident {
+                    label,
+                    class,
+                    intervals: vec![interval],
+                },
+                length,
+            )),
         }
     }
     let with_length = |(mut incident, total): (Incident, Option<Millis>)| {
         incident.label = match (total.map(duration), incident.intervals.len()) {
             (None, _) => incident.label,
             (Some(wait), 1) => say!(text, TimelineFor, state = incident.label, wait = wait),
-            (Some(wait), n) => say!(text, ChartRepeated, state = incident.label, n = n, wait = wait),
+            (Some(wait), n) => say!(
+                text,
+                ChartRepeated,
+                state = incident.label,
+                n = n,
+                wait = wait
+            ),
         };
         incident
     };
@@ -122,22 +162,45 @@ pub fn send_at(timeline: &Timeline, at: Millis) -> Option<&SendLatency> {
 pub fn values_at(timeline: &Timeline, at: Millis, text: &Text) -> String {
     let mut parts = Vec::new();
     if let Some(send) = send_at(timeline, at) {
-        let [ack, readable] = [send.ack, send.readable].map(|value| value.map_or_else(|why| series::missing(text, why), duration));
+        let [ack, readable] = [send.ack, send.readable]
+            .map(|value| value.map_or_else(|why| series::missing(text, why), duration));
         let records = record_range(send.records.first, send.records.count);
-        parts.push(say!(text, ChartSendValues, records = records, ack = ack, readable = readable));
-        parts.extend(send.lost.then(|| say!(text, TimelineLost, records = records)));
+        parts.push(say!(
+            text,
+            ChartSendValues,
+            records = records,
+            ack = ack,
+            readable = readable
+        ));
+        parts.extend(
+            send.lost
+                .then(|| say!(text, TimelineLost, records = records)),
+        );
     }
-    let current: Vec<_> = timeline.spans.iter().filter(|span| span.start <= at && span.end.is_none_or(|end| at < end)).collect();
+    let current: Vec<_> = timeline
+        .spans
+        .iter()
+        .filter(|span| span.start <= at && span.end.is_none_or(|end| at < end))
+        .collect();
     for &broker in &timeline.brokers {
         let (mut hw, mut leo) = (None, None);
-        for span in current.iter().filter(|span| span.lane == Lane::Broker(broker)) {
+        for span in current
+            .iter()
+            .filter(|span| span.lane == Lane::Broker(broker))
+        {
             match span.kind {
                 SpanKind::HwLag(n) => hw = Some(n),
                 SpanKind::LeoLag(n) => leo = Some(n),
                 _ => {}
             }
         }
-        parts.extend(hw.zip(leo).map(|(hw, leo)| of_broker(text, broker, &say!(text, ChartLagValues, hw = hw, leo = leo))));
+        parts.extend(hw.zip(leo).map(|(hw, leo)| {
+            of_broker(
+                text,
+                broker,
+                &say!(text, ChartLagValues, hw = hw, leo = leo),
+            )
+        }));
     }
     parts.join(" · ")
 }

@@ -21,17 +21,31 @@ pub fn reason(text: &Text, run: &Run, event: EventId) -> Option<String> {
 fn timer(text: &Text, event: &Event) -> Option<String> {
     Some(match (&event.kind, event.cause.rule) {
         (
-            EventKind::BrokerFenced { broker, session_expired: true }
-            | EventKind::PartitionChanged { reason: ChangeReason::SessionExpired(broker), .. },
+            EventKind::BrokerFenced {
+                broker,
+                session_expired: true,
+            }
+            | EventKind::PartitionChanged {
+                reason: ChangeReason::SessionExpired(broker),
+                ..
+            },
             _,
         ) => say!(text, PauseSession, broker = *broker),
-        (EventKind::PartitionChanged { reason: ChangeReason::UncleanElectionTimer | ChangeReason::LeaderRebalance, .. }, _) => {
+        (
+            EventKind::PartitionChanged {
+                reason: ChangeReason::UncleanElectionTimer | ChangeReason::LeaderRebalance,
+                ..
+            },
+            _,
+        ) => {
             say!(text, PauseElection)
         }
         (EventKind::BrokerUnfenced { broker }, _) => say!(text, PauseUnfenced, broker = *broker),
         (EventKind::IsrProposed { .. }, Rule::IsrShrink) => say!(text, PauseLagCheck),
         (_, Rule::DelayedFetchExpired) => say!(text, PauseFetchWait),
-        (_, Rule::DelayedProduceExpired | Rule::ProducerRequestTimeout) => say!(text, PauseRequestTimeout),
+        (_, Rule::DelayedProduceExpired | Rule::ProducerRequestTimeout) => {
+            say!(text, PauseRequestTimeout)
+        }
         (_, Rule::ProducerDeliveryTimeout) => say!(text, PauseDeliveryTimeout),
         (EventKind::ProduceSent { attempt: 2.., .. }, _) => say!(text, PauseRetry),
         (_, Rule::FetchBackoff) => say!(text, PauseBackoff),

@@ -73,7 +73,10 @@ impl Records {
 
 impl From<&std::ops::Range<u64>> for Records {
     fn from(range: &std::ops::Range<u64>) -> Records {
-        Records { first: range.start, count: range.end - range.start }
+        Records {
+            first: range.start,
+            count: range.end - range.start,
+        }
     }
 }
 
@@ -267,7 +270,13 @@ impl Timeline {
             let mut same_ms = later.iter().take_while(|event| event.at == until.at);
             until.at.plus(Millis(u64::from(!same_ms.any(significant))))
         });
-        let known = Known { run, verdict, impact, events, horizon };
+        let known = Known {
+            run,
+            verdict,
+            impact,
+            events,
+            horizon,
+        };
         let mut timeline = Timeline {
             brokers: run.scenario.all_replicas(),
             end: until.map_or(run.end, |until| until.at.min(run.end)),
@@ -283,7 +292,11 @@ impl Timeline {
         }
         timeline.marks.sort_by_key(|mark| {
             // The other lanes keep the order in which they were built.
-            (mark.at, mark.lane, mark.event.filter(|_| mark.lane == Lane::Story))
+            (
+                mark.at,
+                mark.lane,
+                mark.event.filter(|_| mark.lane == Lane::Story),
+            )
         });
         timeline.merge_marks();
         timeline
@@ -320,7 +333,8 @@ impl Timeline {
     fn merge_marks(&mut self) {
         for mark in std::mem::take(&mut self.marks) {
             let earlier = self.marks.iter_mut().rev();
-            let mut same_cell = earlier.take_while(|other| (other.at, other.lane) == (mark.at, mark.lane));
+            let mut same_cell =
+                earlier.take_while(|other| (other.at, other.lane) == (mark.at, mark.lane));
             if !same_cell.any(|other| other.absorb(&mark)) {
                 self.marks.push(mark);
             }
@@ -330,11 +344,23 @@ impl Timeline {
 
 impl Mark {
     fn new(lane: Lane, at: Millis, kind: MarkKind, records: Option<Records>) -> Mark {
-        Mark { lane, at, kind, records, event: None, cause: None, times: 1, last: at }
+        Mark {
+            lane,
+            at,
+            kind,
+            records,
+            event: None,
+            cause: None,
+            times: 1,
+            last: at,
+        }
     }
 
     fn of(lane: Lane, event: &Event, kind: MarkKind, records: Option<Records>) -> Mark {
-        Mark { event: Some(event.id), ..Mark::new(lane, event.at, kind, records) }
+        Mark {
+            event: Some(event.id),
+            ..Mark::new(lane, event.at, kind, records)
+        }
     }
 
     fn repeat(&mut self, at: Millis) {
@@ -359,7 +385,9 @@ impl Mark {
             (NotAcked(x, a), NotAcked(y, b)) if x == y => NotAcked(*x, both(a, b)),
             (Appended(from, end), Appended(base, to)) if end == base => Appended(*from, *to),
             (Read(from, end), Read(base, to)) if end == base => Read(*from, *to),
-            (Fetched(_), Fetched(_)) | (LeaderHw(_), LeaderHw(_)) | (FollowerHw(_), FollowerHw(_)) => next.kind.clone(),
+            (Fetched(_), Fetched(_))
+            | (LeaderHw(_), LeaderHw(_))
+            | (FollowerHw(_), FollowerHw(_)) => next.kind.clone(),
             (a, b) if a == b => a.clone(),
             _ => return false,
         };

@@ -79,7 +79,11 @@ pub struct Options {
 
 impl Default for Options {
     fn default() -> Options {
-        Options { panels: [true; 3], range: None, unfolded: Set::new() }
+        Options {
+            panels: [true; 3],
+            range: None,
+            unfolded: Set::new(),
+        }
     }
 }
 

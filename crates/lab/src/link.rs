@@ -15,6 +15,7 @@ pub mod widget;
 pub use v1::{read, write};
 
 use highwater_core::scenario::Expected;
+use highwater_diagram::view::Style;
 use highwater_i18n::mistake::expected;
 use highwater_i18n::{Text, say};
 
@@ -120,6 +121,8 @@ pub struct View {
     pub open: Vec<u64>,
     /// Whether the messages view replaces the timelines.
     pub messages: bool,
+    /// The view of the timelines, or `None` for the one that suits the run.
+    pub style: Option<Style>,
     /// A language tag, or `None` for the user's language.
     pub language: Option<String>,
 }

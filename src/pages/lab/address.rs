@@ -106,6 +106,7 @@ fn track_history(page: Page) {
         (
             session.revision(),
             session.messages,
+            session.style,
             paused_at,
             session.selected(),
             session.unfolded().clone(),

@@ -28,10 +28,22 @@ struct Canvas<'a> {
 impl Charts {
     /// The markup inside the `<svg>` of run A (0) or B (1), and its height. Both runs line up and share their scales.
     pub fn svg(&self, side: usize, width: u32) -> (String, u32) {
-        let Some(own) = self.sides.get(side) else { return (String::new(), 0) };
-        let mut canvas = Canvas { charts: self, width: width.clamp(200, 10_000) as i32, out: String::new() };
+        let Some(own) = self.sides.get(side) else {
+            return (String::new(), 0);
+        };
+        let mut canvas = Canvas {
+            charts: self,
+            width: width.clamp(200, 10_000) as i32,
+            out: String::new(),
+        };
         let mut y = 2;
-        for row in 0..self.sides.iter().map(|side| side.incidents.len()).max().unwrap_or(0) {
+        for row in 0..self
+            .sides
+            .iter()
+            .map(|side| side.incidents.len())
+            .max()
+            .unwrap_or(0)
+        {
             if let Some(incident) = own.incidents.get(row) {
                 canvas.incident(incident, y);
             }
@@ -52,7 +64,9 @@ fn text_width(text: &str) -> i32 {
 /// The smallest of 1, 2, 5, 10, 20 … that divides `range` into at most `count` parts.
 fn tick_step(range: u64, count: u64) -> u64 {
     let mut steps = (0..19).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
-    steps.find(|step| range.div_ceil(*step) <= count).unwrap_or(range)
+    steps
+        .find(|step| range.div_ceil(*step) <= count)
+        .unwrap_or(range)
 }
 
 fn time_tick(ms: u64) -> String {
@@ -77,7 +91,10 @@ impl Canvas<'_> {
     }
 
     fn text(&mut self, class: &str, x: i32, y: i32, text: &str) {
-        let _ = write!(self.out, r#"<text class="chart-text {class}" x="{x}" y="{y}">"#);
+        let _ = write!(
+            self.out,
+            r#"<text class="chart-text {class}" x="{x}" y="{y}">"#
+        );
         escape(&mut self.out, text);
         self.out.push_str("</text>");
     }
@@ -96,7 +113,10 @@ impl Canvas<'_> {
     }
 
     fn incident(&mut self, incident: &Incident, top: i32) {
-        let start = incident.intervals.first().map_or(LEFT, |(from, _)| self.x(*from));
+        let start = incident
+            .intervals
+            .first()
+            .map_or(LEFT, |(from, _)| self.x(*from));
         let x = start.min(self.width - text_width(&incident.label)).max(0);
         self.text("", x, top + 12, &incident.label);
         self.bands("chart-bar", incident, top + LINE, 4);
@@ -109,12 +129,28 @@ impl Canvas<'_> {
             let y = top + line * LINE + 13;
             self.text("", x + series.map_or(0, |_| SWATCH), y, name);
             if let Some(series) = series {
-                let shape = if let Form::Symbol(symbol) = series.form { symbol } else { "m-8 0h14" };
-                self.path("chart-line", &series.class, &format!("M{} {}{shape}", x + 10, y - 4));
+                let shape = if let Form::Symbol(symbol) = series.form {
+                    symbol
+                } else {
+                    "m-8 0h14"
+                };
+                self.path(
+                    "chart-line",
+                    &series.class,
+                    &format!("M{} {}{shape}", x + 10, y - 4),
+                );
             }
         }
-        let last_line = peers.iter().filter_map(|peer| Some(self.key(peer).last()?.1)).max().unwrap_or(0);
-        let strips = peers.iter().map(|peer| peer.symbols().count()).max().unwrap_or(0) as i32;
+        let last_line = peers
+            .iter()
+            .filter_map(|peer| Some(self.key(peer).last()?.1))
+            .max()
+            .unwrap_or(0);
+        let strips = peers
+            .iter()
+            .map(|peer| peer.symbols().count())
+            .max()
+            .unwrap_or(0) as i32;
         let top = top + (last_line + 1) * LINE + 4;
         // One line above the plot stays free for the label of the highest peak.
         let bottom = top + strips * SYMBOL_STRIP + LINE + 2 + PLOT;
@@ -122,12 +158,27 @@ impl Canvas<'_> {
             self.bands("chart-band", incident, top, bottom - top);
         }
 
-        let maximum = peers.iter().map(|peer| peer.maximum()).max().unwrap_or(0).max(1);
-        let y = move |value: u64| bottom - (value as f64 / maximum as f64 * f64::from(PLOT)).round() as i32;
+        let maximum = peers
+            .iter()
+            .map(|peer| peer.maximum())
+            .max()
+            .unwrap_or(0)
+            .max(1);
+        let y = move |value: u64| {
+            bottom - (value as f64 / maximum as f64 * f64::from(PLOT)).round() as i32
+        };
         let step = tick_step(maximum, 4);
         for value in (0..=maximum / step).map(|index| index * step) {
-            self.path("chart-grid", "", &format!("M{LEFT} {}H{}", y(value), self.width - RIGHT));
-            let label = if chart.panel == Panel::Lag { count_tick(value) } else { time_tick(value) };
+            self.path(
+                "chart-grid",
+                "",
+                &format!("M{LEFT} {}H{}", y(value), self.width - RIGHT),
+            );
+            let label = if chart.panel == Panel::Lag {
+                count_tick(value)
+            } else {
+                time_tick(value)
+            };
             self.text("chart-value", LEFT - 6, y(value) + 3, &label);
         }
         self.time_axis(bottom);
@@ -145,7 +196,8 @@ impl Canvas<'_> {
     /// Flows the unit and the names of the series after the title. Each has its x and its line.
     fn key<'c>(&self, chart: &'c Chart) -> Vec<(i32, i32, &'c str, Option<&'c Series>)> {
         let named = chart.series.iter().filter(|series| !series.name.is_empty());
-        let entries = std::iter::once((&chart.unit, None)).chain(named.map(|series| (&series.name, Some(series))));
+        let entries = std::iter::once((&chart.unit, None))
+            .chain(named.map(|series| (&series.name, Some(series))));
         let (mut x, mut line) = (text_width(&chart.title) + 14, 0);
         let mut placed = Vec::new();
         for (name, series) in entries {
@@ -166,7 +218,12 @@ impl Canvas<'_> {
         for at in (from.0.div_ceil(step)..=to.0 / step).map(|index| index * step) {
             let (x, label) = (self.x(Millis(at)), time_tick(at));
             let _ = write!(path, "M{x} {y}v4");
-            self.text("chart-time", x.min(self.width - text_width(&label) / 2), y + LINE + 1, &label);
+            self.text(
+                "chart-time",
+                x.min(self.width - text_width(&label) / 2),
+                y + LINE + 1,
+                &label,
+            );
         }
         self.path("chart-axis", "", &path);
     }
@@ -178,8 +235,12 @@ impl Canvas<'_> {
             let (x, top) = (self.x(point.from), y(point.value));
             let _ = match series.form {
                 Form::Symbol(symbol) => write!(path, "M{x} {strip}{symbol}"),
-                Form::Stems => write!(path, "M{x} {}V{top}", y(0)).and(write!(dots, "M{x} {top}h.1")),
-                Form::Line if reached == Some(point.from) => write!(path, "V{top}H{}", self.x(point.to)),
+                Form::Stems => {
+                    write!(path, "M{x} {}V{top}", y(0)).and(write!(dots, "M{x} {top}h.1"))
+                }
+                Form::Line if reached == Some(point.from) => {
+                    write!(path, "V{top}H{}", self.x(point.to))
+                }
                 Form::Line => write!(path, "M{x} {top}H{}", self.x(point.to)),
             };
             reached = Some(point.to);
@@ -199,11 +260,21 @@ impl Canvas<'_> {
             let middle = self.x(point.from).min(self.width - half).max(LEFT + half);
             (middle - half, middle + half)
         };
-        let mut candidates: Vec<_> = chart.peaks.iter().map(|(point, label)| (point.value, label, extent(point, label))).collect();
+        let mut candidates: Vec<_> = chart
+            .peaks
+            .iter()
+            .map(|(point, label)| (point.value, label, extent(point, label)))
+            .collect();
         for _ in 0..MAX_PEAK_LABELS {
-            let Some(&(value, label, (left, right))) = candidates.iter().rev().max_by_key(|(value, ..)| *value) else { break };
+            let Some(&(value, label, (left, right))) =
+                candidates.iter().rev().max_by_key(|(value, ..)| *value)
+            else {
+                break;
+            };
             self.text("chart-peak", (left + right) / 2, y(value) - 6, label);
-            candidates.retain(|(other, name, (from, to))| *other > value / 10 && *name != label && (*to < left || *from > right));
+            candidates.retain(|(other, name, (from, to))| {
+                *other > value / 10 && *name != label && (*to < left || *from > right)
+            });
         }
     }
 }

@@ -71,15 +71,31 @@ impl Chart {
             Panel::Lag => say!(text, ChartLagUnit),
             Panel::Visibility => say!(text, ChartReadUnit),
         };
-        let mut chart = Chart { panel, title: panel.title(text), unit, series: Vec::new(), peaks: Vec::new(), summary: String::new() };
-        let sends: Vec<_> = timeline.sends.iter().filter(|send| (range.0..=range.1).contains(&send.at)).collect();
+        let mut chart = Chart {
+            panel,
+            title: panel.title(text),
+            unit,
+            series: Vec::new(),
+            peaks: Vec::new(),
+            summary: String::new(),
+        };
+        let sends: Vec<_> = timeline
+            .sends
+            .iter()
+            .filter(|send| (range.0..=range.1).contains(&send.at))
+            .collect();
         match panel {
             Panel::Acks => chart.add_latencies(&sends, |send| send.ack, "chart-ack", text),
             Panel::Lag => chart.add_lags(timeline, range, text),
-            Panel::Visibility => chart.add_latencies(&sends, |send| send.readable, "chart-read", text),
+            Panel::Visibility => {
+                chart.add_latencies(&sends, |send| send.readable, "chart-read", text)
+            }
         }
         let highest = chart.peaks.iter().max_by_key(|(point, _)| point.value);
-        let mut facts = vec![highest.map_or_else(|| say!(text, ChartNoPeak), |(_, label)| say!(text, ChartPeak, value = *label))];
+        let mut facts = vec![highest.map_or_else(
+            || say!(text, ChartNoPeak),
+            |(_, label)| say!(text, ChartPeak, value = *label),
+        )];
         facts.extend(chart.symbols().map(|series| series.name.clone()));
         chart.summary = say!(text, TimelineDetail, a = chart.title, b = facts.join(", "));
         chart
@@ -87,7 +103,9 @@ impl Chart {
 
     /// The series of records without a value.
     pub fn symbols(&self) -> impl Iterator<Item = &Series> {
-        self.series.iter().filter(|series| matches!(series.form, Form::Symbol(_)))
+        self.series
+            .iter()
+            .filter(|series| matches!(series.form, Form::Symbol(_)))
     }
 
     pub fn maximum(&self) -> u64 {
@@ -95,11 +113,31 @@ impl Chart {
         points.map(|point| point.value).max().unwrap_or(0)
     }
 
-    fn add_latencies(&mut self, sends: &[&SendLatency], latency: fn(&SendLatency) -> Result<Millis, Missing>, class: &str, text: &Text) {
-        let point = |send: &SendLatency, value| Point { from: send.at, to: send.at, value };
-        let points: Vec<Point> = sends.iter().filter_map(|send| Some(point(send, latency(send).ok()?.0))).collect();
-        self.peaks = peaks(&points).map(|peak| (peak, duration(Millis(peak.value)))).collect();
-        self.series.push(Series { form: Form::Stems, class: class.to_owned(), name: String::new(), points });
+    fn add_latencies(
+        &mut self,
+        sends: &[&SendLatency],
+        latency: fn(&SendLatency) -> Result<Millis, Missing>,
+        class: &str,
+        text: &Text,
+    ) {
+        let point = |send: &SendLatency, value| Point {
+            from: send.at,
+            to: send.at,
+            value,
+        };
+        let points: Vec<Point> = sends
+            .iter()
+            .filter_map(|send| Some(point(send, latency(send).ok()?.0)))
+            .collect();
+        self.peaks = peaks(&points)
+            .map(|peak| (peak, duration(Millis(peak.value))))
+            .collect();
+        self.series.push(Series {
+            form: Form::Stems,
+            class: class.to_owned(),
+            name: String::new(),
+            points,
+        });
 
         let failures = [
             (None, CROSS, "chart-lost"),
@@ -110,7 +148,9 @@ impl Chart {
             (Some(Missing::NotRequested), TICK, "chart-pending"),
         ];
         for (why, symbol, class) in failures {
-            let failed = sends.iter().filter(|send| latency(send).err() == why && (why.is_some() || send.lost));
+            let failed = sends
+                .iter()
+                .filter(|send| latency(send).err() == why && (why.is_some() || send.lost));
             let count = failed.clone().map(|send| send.records.count).sum();
             if count > 0 {
                 let name = why.map_or_else(|| say!(text, ChartLost), |why| missing(text, why));
@@ -125,12 +165,26 @@ impl Chart {
     }
 
     fn add_lags(&mut self, timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) {
-        let line = |class, name, points| Series { form: Form::Line, class, name, points };
+        let line = |class, name, points| Series {
+            form: Form::Line,
+            class,
+            name,
+            points,
+        };
         for (index, &broker) in timeline.brokers.iter().enumerate() {
             let (mut hw, mut leo) = (Vec::new(), Vec::new());
-            let spans = timeline.spans.iter().filter(|span| span.lane == Lane::Broker(broker));
-            for span in spans.filter(|span| span.start <= to && span.end.is_none_or(|end| end > from)) {
-                let point = |value| Point { from: span.start, to: span.end.unwrap_or(timeline.end), value };
+            let spans = timeline
+                .spans
+                .iter()
+                .filter(|span| span.lane == Lane::Broker(broker));
+            for span in
+                spans.filter(|span| span.start <= to && span.end.is_none_or(|end| end > from))
+            {
+                let point = |value| Point {
+                    from: span.start,
+                    to: span.end.unwrap_or(timeline.end),
+                    value,
+                };
                 match span.kind {
                     SpanKind::HwLag(n) => hw.push(point(n)),
                     SpanKind::LeoLag(n) => leo.push(point(n)),
@@ -140,12 +194,26 @@ impl Chart {
             if hw.is_empty() {
                 continue;
             }
-            self.peaks.extend(peaks(&hw).map(|peak| (peak, of_broker(text, broker, &say!(text, SomeRecords, n = peak.value)))));
+            self.peaks.extend(peaks(&hw).map(|peak| {
+                (
+                    peak,
+                    of_broker(text, broker, &say!(text, SomeRecords, n = peak.value)),
+                )
+            }));
             let colour = format!("chart-broker-{}", index % COLOURS + 1);
-            self.series.push(line(format!("chart-thin {colour}"), String::new(), leo));
-            self.series.push(line(colour, say!(text, TimelineBroker, broker = broker), hw));
+            self.series
+                .push(line(format!("chart-thin {colour}"), String::new(), leo));
+            self.series.push(line(
+                colour,
+                say!(text, TimelineBroker, broker = broker),
+                hw,
+            ));
         }
-        self.series.push(line("chart-thin chart-pending".to_owned(), say!(text, ChartLeoLag), Vec::new()));
+        self.series.push(line(
+            "chart-thin chart-pending".to_owned(),
+            say!(text, ChartLeoLag),
+            Vec::new(),
+        ));
     }
 }
 
@@ -153,5 +221,11 @@ impl Chart {
 fn peaks(points: &[Point]) -> impl Iterator<Item = Point> {
     let floor = points.iter().map(|point| point.value).max().unwrap_or(0) / 10;
     let stretches = points.split(move |point| point.value <= floor);
-    stretches.filter_map(|stretch| stretch.iter().rev().max_by_key(|point| point.value).copied())
+    stretches.filter_map(|stretch| {
+        stretch
+            .iter()
+            .rev()
+            .max_by_key(|point| point.value)
+            .copied()
+    })
 }

@@ -17,24 +17,43 @@ impl Steps {
     pub fn new(sources: &[Source<'_>], options: &Options, text: &Text) -> Steps {
         let lanes = lanes(sources, options);
         let times = times(sources, options, &lanes);
-        let mut rows: Vec<Row> = times.iter().map(|&at| Row { at, gap: None, sides: Vec::new(), steps: Vec::new() }).collect();
+        let mut rows: Vec<Row> = times
+            .iter()
+            .map(|&at| Row {
+                at,
+                gap: None,
+                sides: Vec::new(),
+                steps: Vec::new(),
+            })
+            .collect();
         for source in sources {
             // Two chains of causes would share their numbers.
             let labeller = Labeller::new(text, source.run, sources.len() == 1);
-            for (row, side) in rows.iter_mut().zip(sides(source, &labeller, &lanes, &times)) {
+            for (row, side) in rows
+                .iter_mut()
+                .zip(sides(source, &labeller, &lanes, &times))
+            {
                 row.sides.push(side);
             }
         }
         for (row, previous) in rows.iter_mut().skip(1).zip(&times) {
             row.gap = gaps::between(*previous, row.at, sources, options, text);
         }
-        for (index, step) in sources.iter().take(1).flat_map(|a| &a.run.steps).enumerate() {
+        for (index, step) in sources
+            .iter()
+            .take(1)
+            .flat_map(|a| &a.run.steps)
+            .enumerate()
+        {
             if let Some(row) = step.began.and_then(|at| times.binary_search(&at).ok()) {
                 rows[row].steps.push(index);
             }
         }
 
-        let common = rows.iter().take_while(|row| row.sides.first() == row.sides.last()).count();
+        let common = rows
+            .iter()
+            .take_while(|row| row.sides.first() == row.sides.last())
+            .count();
         let apart = rows.split_off(common);
         rows.iter_mut().for_each(|row| row.sides.truncate(1));
         let shared_name = match (sources.len(), apart.is_empty()) {
@@ -43,7 +62,9 @@ impl Steps {
             (_, false) => say!(text, TimelineCommon),
         };
         let shared = vec![heading(shared_name, sources, &lanes, text)];
-        let own = sources.chunks(1).map(|one| heading(one[0].name.clone(), one, &lanes, text));
+        let own = sources
+            .chunks(1)
+            .map(|one| heading(one[0].name.clone(), one, &lanes, text));
         let mut sections = vec![section(shared, rows), section(own.collect(), apart)];
         sections.retain(|section| !section.rows.is_empty());
         Steps { sections }
@@ -68,8 +89,18 @@ fn times(sources: &[Source<'_>], options: &Options, lanes: &[Lane]) -> Vec<Milli
     let shown = |lane| lane == Lane::Story || lanes.contains(&lane);
     let mut times = BTreeSet::new();
     for Source { timeline, .. } in sources {
-        times.extend(timeline.marks.iter().filter(|mark| shown(mark.lane)).map(|mark| mark.at));
-        for span in timeline.spans.iter().filter(|span| shown(span.lane) && fill_of(span).is_some()) {
+        times.extend(
+            timeline
+                .marks
+                .iter()
+                .filter(|mark| shown(mark.lane))
+                .map(|mark| mark.at),
+        );
+        for span in timeline
+            .spans
+            .iter()
+            .filter(|span| shown(span.lane) && fill_of(span).is_some())
+        {
             times.insert(span.start);
             times.extend(span.end);
         }
@@ -91,17 +122,33 @@ fn fill_of(span: &Span) -> Option<Fill> {
 }
 
 /// One run's side of every row.
-fn sides(source: &Source<'_>, labeller: &Labeller<'_>, lanes: &[Lane], times: &[Millis]) -> Vec<Side> {
+fn sides(
+    source: &Source<'_>,
+    labeller: &Labeller<'_>,
+    lanes: &[Lane],
+    times: &[Millis],
+) -> Vec<Side> {
     let side = |at: &Millis| {
-        let empty = |&lane| Cell { lane, line: None, fill: None, labels: Vec::new(), spills: false };
-        let mut side = Side { story: Vec::new(), cells: lanes.iter().map(empty).collect() };
+        let empty = |&lane| Cell {
+            lane,
+            line: None,
+            fill: None,
+            labels: Vec::new(),
+            spills: false,
+        };
+        let mut side = Side {
+            story: Vec::new(),
+            cells: lanes.iter().map(empty).collect(),
+        };
         for mark in source.timeline.marks_at(*at) {
             if mark.lane == Lane::Story {
                 side.story.extend(labeller.mark(mark));
             } else if let Some(cell) = side.cells.iter_mut().find(|cell| cell.lane == mark.lane) {
                 cell.labels.extend(labeller.mark(mark));
                 // Error names are too long for a lane.
-                let error = labeller.error(mark).filter(|error| !side.story.contains(error));
+                let error = labeller
+                    .error(mark)
+                    .filter(|error| !side.story.contains(error));
                 side.story.extend(error);
             }
         }
@@ -111,15 +158,24 @@ fn sides(source: &Source<'_>, labeller: &Labeller<'_>, lanes: &[Lane], times: &[
     for (column, lane) in lanes.iter().enumerate() {
         let is_client = !matches!(lane, Lane::Broker(_));
         let spans = source.timeline.spans.iter();
-        let spans = spans.filter(|span| span.lane == *lane || (is_client && span.kind == SpanKind::NoLeader));
-        let mut cells: Vec<&mut Cell> = sides.iter_mut().map(|side| &mut side.cells[column]).collect();
+        let spans = spans
+            .filter(|span| span.lane == *lane || (is_client && span.kind == SpanKind::NoLeader));
+        let mut cells: Vec<&mut Cell> = sides
+            .iter_mut()
+            .map(|side| &mut side.cells[column])
+            .collect();
         paint(&mut cells, times, spans, labeller);
     }
     sides
 }
 
 /// Draws a lane's spans into its cells.
-fn paint<'a>(cells: &mut [&mut Cell], times: &[Millis], spans: impl Iterator<Item = &'a Span>, labeller: &Labeller<'_>) {
+fn paint<'a>(
+    cells: &mut [&mut Cell],
+    times: &[Millis],
+    spans: impl Iterator<Item = &'a Span>,
+    labeller: &Labeller<'_>,
+) {
     // Thousands of waits can overlap, so they are counted rather than drawn one by one.
     let mut wait_changes = vec![0_i64; times.len() + 1];
     for span in spans {
@@ -161,17 +217,23 @@ fn paint<'a>(cells: &mut [&mut Cell], times: &[Millis], spans: impl Iterator<Ite
 
 fn section(headings: Vec<Heading>, mut rows: Vec<Row>) -> Section {
     for index in 1..rows.len() {
-        let [row, next] = &mut rows[index - 1..=index] else { continue };
+        let [row, next] = &mut rows[index - 1..=index] else {
+            continue;
+        };
         // On narrow screens the story is a line of its own between the two rows.
         if next.gap.is_some() || next.sides.iter().any(|side| !side.story.is_empty()) {
             continue;
         }
         let cells = row.sides.iter_mut().flat_map(|side| &mut side.cells);
         for (cell, below) in cells.zip(next.sides.iter().flat_map(|side| &side.cells)) {
-            cell.spills = !cell.labels.is_empty() && below.labels.is_empty() && below.fill == cell.fill;
+            cell.spills =
+                !cell.labels.is_empty() && below.labels.is_empty() && below.fill == cell.fill;
         }
     }
-    Section { headings, rows: rows.into_iter().map(Arc::new).collect() }
+    Section {
+        headings,
+        rows: rows.into_iter().map(Arc::new).collect(),
+    }
 }
 
 /// The heading over the rows that `sources` share. It omits the settings in which they differ.
@@ -181,16 +243,33 @@ fn heading(run: String, sources: &[Source<'_>], lanes: &[Lane], text: &Text) -> 
             let settings = &source.run.scenario.settings;
             match lane {
                 Lane::Broker(broker) => say!(text, TimelineBroker, broker = *broker),
-                Lane::Producer => say!(text, TimelineAckSettings, acks = settings.acks, min = settings.min_insync_replicas),
-                _ if settings.isolation == Isolation::ReadCommitted => say!(text, TimelineReadsBelow, limit = "LSO"),
+                Lane::Producer => say!(
+                    text,
+                    TimelineAckSettings,
+                    acks = settings.acks,
+                    min = settings.min_insync_replicas
+                ),
+                _ if settings.isolation == Isolation::ReadCommitted => {
+                    say!(text, TimelineReadsBelow, limit = "LSO")
+                }
                 _ => say!(text, TimelineReadsBelow, limit = "HW"),
             }
         });
-        each.reduce(|a, b| if a == b { a } else { String::new() }).unwrap_or_default()
+        each.reduce(|a, b| if a == b { a } else { String::new() })
+            .unwrap_or_default()
     };
-    let panels = lanes.chunk_by(|a, b| Panel::of(*a) == Panel::of(*b)).filter_map(|lanes| {
-        let panel = Panel::of(lanes[0])?;
-        Some(PanelHeading { panel, title: panel.title(text), lanes: lanes.iter().map(subtitle).collect() })
-    });
-    Heading { run, panels: panels.collect() }
+    let panels = lanes
+        .chunk_by(|a, b| Panel::of(*a) == Panel::of(*b))
+        .filter_map(|lanes| {
+            let panel = Panel::of(lanes[0])?;
+            Some(PanelHeading {
+                panel,
+                title: panel.title(text),
+                lanes: lanes.iter().map(subtitle).collect(),
+            })
+        });
+    Heading {
+        run,
+        panels: panels.collect(),
+    }
 }

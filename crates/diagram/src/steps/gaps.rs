@@ -12,14 +12,22 @@ use crate::view::{Options, Source};
 /// A shorter pause gets no label, unless the reader has expanded it.
 const LONG: Millis = Millis(300);
 
-pub(super) fn between(from: Millis, to: Millis, sources: &[Source<'_>], options: &Options, text: &Text) -> Option<Gap> {
+pub(super) fn between(
+    from: Millis,
+    to: Millis,
+    sources: &[Source<'_>],
+    options: &Options,
+    text: &Text,
+) -> Option<Gap> {
     let open = options.unfolded.iter().any(|at| (from..to).contains(at));
     if to.since(from) < LONG && !open {
         return None;
     }
     let reason = sources.iter().find_map(|source| {
         let marks = source.timeline.marks_at(to).iter();
-        marks.filter_map(|mark| mark.event).find_map(|event| pause::reason(text, source.run, event))
+        marks
+            .filter_map(|mark| mark.event)
+            .find_map(|event| pause::reason(text, source.run, event))
     });
     let mut label = say!(text, TimelineLater, wait = duration(to.since(from)));
     if let Some(reason) = reason {
@@ -28,8 +36,12 @@ pub(super) fn between(from: Millis, to: Millis, sources: &[Source<'_>], options:
     if open {
         let messages = &sources.first()?.run.messages;
         let count = |is_kind: fn(&Body) -> bool| {
-            let inside = messages.iter().filter(|message| from < message.sent_at && message.sent_at < to);
-            inside.filter(|message| is_kind(&message.message.body)).count()
+            let inside = messages
+                .iter()
+                .filter(|message| from < message.sent_at && message.sent_at < to);
+            inside
+                .filter(|message| is_kind(&message.message.body))
+                .count()
         };
         label = say!(
             text,
@@ -40,5 +52,9 @@ pub(super) fn between(from: Millis, to: Millis, sources: &[Source<'_>], options:
             heartbeats = count(|body| matches!(body, Body::HeartbeatRequest(_))),
         );
     }
-    Some(Gap { from, text: label, open })
+    Some(Gap {
+        from,
+        text: label,
+        open,
+    })
 }

@@ -38,7 +38,12 @@ fn waits((shortest, longest): Waits) -> String {
 
 /// Prefixes a phrase with the broker that it is about.
 pub fn of_broker(text: &Text, broker: BrokerId, phrase: &str) -> String {
-    say!(text, TimelineDetail, a = say!(text, TimelineBroker, broker = broker), b = phrase)
+    say!(
+        text,
+        TimelineDetail,
+        a = say!(text, TimelineBroker, broker = broker),
+        b = phrase
+    )
 }
 
 /// The name of a fault or an outage.
@@ -56,7 +61,12 @@ pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
 }
 
 fn label(tone: Tone, strong: String, rest: String) -> Label {
-    Label { tone, strong, rest, ..Label::default() }
+    Label {
+        tone,
+        strong,
+        rest,
+        ..Label::default()
+    }
 }
 
 fn strong(tone: Tone, strong: String) -> Label {
@@ -64,21 +74,36 @@ fn strong(tone: Tone, strong: String) -> Label {
 }
 
 fn plain(rest: String) -> Label {
-    Label { rest, ..Label::default() }
+    Label {
+        rest,
+        ..Label::default()
+    }
 }
 
 impl<'a> Labeller<'a> {
     pub fn new(text: &'a Text, run: &'a Run, numbers_causes: bool) -> Self {
-        Labeller { text, run, narrator: Narrator::new(text, run), numbers_causes }
+        Labeller {
+            text,
+            run,
+            narrator: Narrator::new(text, run),
+            numbers_causes,
+        }
     }
 
     pub fn span(&self, span: &Span) -> Option<Label> {
         let lasting = |state: String| match span.end {
-            Some(end) => say!(self.text, TimelineFor, state = state, wait = duration(end.since(span.start))),
+            Some(end) => say!(
+                self.text,
+                TimelineFor,
+                state = state,
+                wait = duration(end.since(span.start))
+            ),
             None => state,
         };
         Some(match span.kind {
-            SpanKind::HwLag(n) => strong(Tone::Lag, lasting(say!(self.text, TimelineBehind, n = n))),
+            SpanKind::HwLag(n) => {
+                strong(Tone::Lag, lasting(say!(self.text, TimelineBehind, n = n)))
+            }
             kind => plain(lasting(incident(self.text, kind)?)),
         })
     }
@@ -93,7 +118,11 @@ impl<'a> Labeller<'a> {
             let times = say!(self.text, TimelineTimes, n = mark.times, wait = wait);
             label.rest = format!("{} {times}", label.rest).trim_start().to_owned();
         }
-        Some(Label { cause: mark.cause.filter(|_| self.numbers_causes), records: mark.records, ..label })
+        Some(Label {
+            cause: mark.cause.filter(|_| self.numbers_causes),
+            records: mark.records,
+            ..label
+        })
     }
 
     fn event_of(&self, mark: &Mark) -> Option<&'a Event> {
@@ -102,7 +131,9 @@ impl<'a> Labeller<'a> {
 
     fn phrase(&self, mark: &Mark) -> Option<Label> {
         let text = self.text;
-        let names = mark.records.map(|records| record_range(records.first, records.count));
+        let names = mark
+            .records
+            .map(|records| record_range(records.first, records.count));
         let (named, records) = (names.is_some(), names.unwrap_or_default());
         let within = |wait| say!(text, TimelineIn, wait = waits(wait));
         let offsets = |from, end| say!(text, TimelineOffsets, offsets = Arg::Offsets { from, end });
@@ -111,19 +142,49 @@ impl<'a> Labeller<'a> {
             MarkKind::Sent => label(Tone::Plain, records, say!(text, TimelineSent)),
             MarkKind::Waiting(ref by) => plain(blocker(text, by)),
             MarkKind::Retried(_) => label(Tone::Plain, records, say!(text, TimelineRetried)),
-            MarkKind::Acked(wait) => label(Tone::Acked, say!(text, TimelineAcked, records = records), within(wait)),
+            MarkKind::Acked(wait) => label(
+                Tone::Acked,
+                say!(text, TimelineAcked, records = records),
+                within(wait),
+            ),
             MarkKind::NotAcked(outcome, wait) => match Missing::of(outcome) {
                 Missing::NotRequested => plain(say!(text, TimelineNoAck)),
-                Missing::Rejected => label(Tone::Rejected, say!(text, TimelineRejected, records = records), within(wait)),
-                _ => label(Tone::Unknown, say!(text, TimelineUnknown, records = records), say!(text, TimelineAfter, wait = waits(wait))),
+                Missing::Rejected => label(
+                    Tone::Rejected,
+                    say!(text, TimelineRejected, records = records),
+                    within(wait),
+                ),
+                _ => label(
+                    Tone::Unknown,
+                    say!(text, TimelineUnknown, records = records),
+                    say!(text, TimelineAfter, wait = waits(wait)),
+                ),
             },
             MarkKind::Lost => strong(Tone::Lost, say!(text, TimelineLost, records = records)),
-            MarkKind::Leads(epoch) => label(Tone::Leader, say!(text, TimelineLeader), format!("epoch\u{a0}{epoch}")),
+            MarkKind::Leads(epoch) => label(
+                Tone::Leader,
+                say!(text, TimelineLeader),
+                format!("epoch\u{a0}{epoch}"),
+            ),
             MarkKind::Resigned => plain(say!(text, TimelineResigned)),
-            MarkKind::Appended(from, end) => label(Tone::Record, self.marker(mark).unwrap_or(records), offsets(from, end)),
-            MarkKind::Fetched(leo) => label(Tone::Record, self.marker(mark).unwrap_or(records), format!("LEO\u{a0}{leo}")),
-            MarkKind::Dropped(_) if named => strong(Tone::Lost, say!(text, TimelineDrops, records = records)),
-            MarkKind::Dropped(leo) => label(Tone::Lost, say!(text, TimelineTruncates), format!("LEO\u{a0}{leo}")),
+            MarkKind::Appended(from, end) => label(
+                Tone::Record,
+                self.marker(mark).unwrap_or(records),
+                offsets(from, end),
+            ),
+            MarkKind::Fetched(leo) => label(
+                Tone::Record,
+                self.marker(mark).unwrap_or(records),
+                format!("LEO\u{a0}{leo}"),
+            ),
+            MarkKind::Dropped(_) if named => {
+                strong(Tone::Lost, say!(text, TimelineDrops, records = records))
+            }
+            MarkKind::Dropped(leo) => label(
+                Tone::Lost,
+                say!(text, TimelineTruncates),
+                format!("LEO\u{a0}{leo}"),
+            ),
             MarkKind::Loaded(_) if named => plain(say!(text, TimelineHas, records = records)),
             MarkKind::Loaded(leo) => plain(format!("LEO\u{a0}{leo}")),
             MarkKind::LeaderHw(hw) => strong(Tone::LeaderHw, format!("HW {hw}")),
@@ -132,24 +193,42 @@ impl<'a> Labeller<'a> {
                 let hidden = say!(text, TimelineHidden, records = records);
                 let reason = match by {
                     None => return Some(plain(hidden)),
-                    Some(Blocker::Followers(brokers)) => say!(text, TimelineHwWaits, brokers = brokers.iter().collect::<Vec<_>>()),
+                    Some(Blocker::Followers(brokers)) => say!(
+                        text,
+                        TimelineHwWaits,
+                        brokers = brokers.iter().collect::<Vec<_>>()
+                    ),
                     Some(by) => blocker(text, by),
                 };
                 plain(say!(text, TimelineDetail, a = hidden, b = reason))
             }
-            MarkKind::Readable(wait) => {
-                label(Tone::Hw, say!(text, TimelineReadable, records = records), say!(text, TimelineHiddenFor, wait = waits(wait)))
+            MarkKind::Readable(wait) => label(
+                Tone::Hw,
+                say!(text, TimelineReadable, records = records),
+                say!(text, TimelineHiddenFor, wait = waits(wait)),
+            ),
+            MarkKind::Discarded(Blocker::Aborted) => {
+                label(Tone::Rejected, records, say!(text, TimelineAborted))
             }
-            MarkKind::Discarded(Blocker::Aborted) => label(Tone::Rejected, records, say!(text, TimelineAborted)),
-            MarkKind::Discarded(_) => label(Tone::Rejected, records, say!(text, TimelineNeverReadable)),
-            MarkKind::Read(from, end) => plain(say!(text, TimelineReads, records = if named { records } else { offsets(from, end) })),
+            MarkKind::Discarded(_) => {
+                label(Tone::Rejected, records, say!(text, TimelineNeverReadable))
+            }
+            MarkKind::Read(from, end) => plain(say!(
+                text,
+                TimelineReads,
+                records = if named { records } else { offsets(from, end) }
+            )),
         })
     }
 
     /// The name of the transaction marker that a mark appends, if it does.
     fn marker(&self, mark: &Mark) -> Option<String> {
-        let EventKind::Appended { batch, .. } = self.event_of(mark)?.kind else { return None };
-        let Payload::Marker { commit } = batch.payload else { return None };
+        let EventKind::Appended { batch, .. } = self.event_of(mark)?.kind else {
+            return None;
+        };
+        let Payload::Marker { commit } = batch.payload else {
+            return None;
+        };
         Some(if commit { "COMMIT" } else { "ABORT" }.to_owned())
     }
 
@@ -164,9 +243,18 @@ impl<'a> Labeller<'a> {
         Some(match outcome {
             Outcome::Ok(_) | Outcome::NoAnswerExpected => return None,
             Outcome::Refused(error) => {
-                let below_min = matches!(error, KafkaError::NotEnoughReplicas | KafkaError::NotEnoughReplicasAfterAppend);
-                let reason = below_min.then(|| self.min_isr_check(self.event_of(mark)?)).flatten();
-                label(Tone::Error, error.name().to_owned(), reason.unwrap_or_default())
+                let below_min = matches!(
+                    error,
+                    KafkaError::NotEnoughReplicas | KafkaError::NotEnoughReplicasAfterAppend
+                );
+                let reason = below_min
+                    .then(|| self.min_isr_check(self.event_of(mark)?))
+                    .flatten();
+                label(
+                    Tone::Error,
+                    error.name().to_owned(),
+                    reason.unwrap_or_default(),
+                )
             }
             Outcome::NoAnswer | Outcome::ResponseLost => plain(say!(text, TimelineNoResponse)),
             Outcome::ConnectionClosed => plain(say!(text, TimelineDisconnected)),
@@ -176,12 +264,22 @@ impl<'a> Labeller<'a> {
 
     /// The ISR and the minimum that the leader compared before it sent this response.
     fn min_isr_check(&self, response: &Event) -> Option<String> {
-        let EventKind::ProduceAnswered { send: answered, .. } = response.kind else { return None };
+        let EventKind::ProduceAnswered { send: answered, .. } = response.kind else {
+            return None;
+        };
         let mut earlier = self.run.events[..response.id.0 as usize].iter().rev();
         earlier.find_map(|event| match event.kind {
-            EventKind::AppendRefused { broker, send, .. } | EventKind::ProduceCompleted { broker, send, .. } if send == answered => {
-                match (event.cause.value(Quantity::CommittedIsr(broker))?, event.cause.value(Quantity::MinIsr)?) {
-                    (Value::Brokers(isr), Value::Count(min)) => Some(say!(self.text, TimelineIsrTooSmall, isr = isr, min = *min)),
+            EventKind::AppendRefused { broker, send, .. }
+            | EventKind::ProduceCompleted { broker, send, .. }
+                if send == answered =>
+            {
+                match (
+                    event.cause.value(Quantity::CommittedIsr(broker))?,
+                    event.cause.value(Quantity::MinIsr)?,
+                ) {
+                    (Value::Brokers(isr), Value::Count(min)) => {
+                        Some(say!(self.text, TimelineIsrTooSmall, isr = isr, min = *min))
+                    }
                     _ => None,
                 }
             }

@@ -11,27 +11,47 @@ use super::{Known, Lane, Mark, MarkKind, Missing, Records, SendLatency, Span, Sp
 pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>, calls: &[Call]) {
     // A loss can take only a part of a batch.
     let write_of = |record: &RecordVerdict| known.impact.record(record.record);
-    let key = |record: &RecordVerdict| (write_of(record).map(|write| write.records.start), record.lost);
+    let key = |record: &RecordVerdict| {
+        (
+            write_of(record).map(|write| write.records.start),
+            record.lost,
+        )
+    };
     for group in known.verdict.records.chunk_by(|a, b| key(a) == key(b)) {
         let record = &group[0];
-        let (Some(write), Some(call)) = (write_of(record), calls.get(record.send.0 as usize)) else { continue };
-        let records = Records { first: record.record, count: group.len() as u64 };
-        let readable = add_visibility(timeline, known, write, record, records).unwrap_or(match call.ack {
-            Err(Missing::Pending) => Err(Missing::Pending),
-            Err(Missing::Rejected) => Err(Missing::NeverReadable),
-            _ if known.horizon.is_some() => Err(Missing::Pending),
-            _ => Err(Missing::NeverReadable),
-        });
+        let (Some(write), Some(call)) = (write_of(record), calls.get(record.send.0 as usize))
+        else {
+            continue;
+        };
+        let records = Records {
+            first: record.record,
+            count: group.len() as u64,
+        };
+        let readable =
+            add_visibility(timeline, known, write, record, records).unwrap_or(match call.ack {
+                Err(Missing::Pending) => Err(Missing::Pending),
+                Err(Missing::Rejected) => Err(Missing::NeverReadable),
+                _ if known.horizon.is_some() => Err(Missing::Pending),
+                _ => Err(Missing::NeverReadable),
+            });
         let loss = record.lost.and_then(|lost| known.event(lost.event));
         if let Some(event) = loss {
-            let acked = record.acknowledged.is_some_and(|ack| known.event(ack.event).is_some());
+            let acked = record
+                .acknowledged
+                .is_some_and(|ack| known.event(ack.event).is_some());
             let marks = [
-                (matches!(event.kind, EventKind::BecameLeader { .. }), Lane::Story, MarkKind::Event),
+                (
+                    matches!(event.kind, EventKind::BecameLeader { .. }),
+                    Lane::Story,
+                    MarkKind::Event,
+                ),
                 (acked, Lane::Producer, MarkKind::Lost),
                 (readable.is_ok(), Lane::Consumer, MarkKind::Lost),
             ];
             for (_, lane, kind) in marks.into_iter().filter(|(applies, ..)| *applies) {
-                timeline.marks.push(Mark::of(lane, event, kind, Some(records)));
+                timeline
+                    .marks
+                    .push(Mark::of(lane, event, kind, Some(records)));
             }
         }
         timeline.sends.push(SendLatency {
@@ -54,29 +74,47 @@ fn add_visibility(
 ) -> Option<Result<Millis, Missing>> {
     let hidden = write.hidden.as_ref()?;
     known.event(record.appended.first()?.since.event)?;
-    let exposure = record.visible.and_then(|since| known.event(since.event)).filter(|event| Some(event.at) == hidden.end);
-    let readable = hidden.end.filter(|end| exposure.is_some() || known.covers(*end));
+    let exposure = record
+        .visible
+        .and_then(|since| known.event(since.event))
+        .filter(|event| Some(event.at) == hidden.end);
+    let readable = hidden
+        .end
+        .filter(|end| exposure.is_some() || known.covers(*end));
     let discarded = write.discarded_at().filter(|at| known.covers(*at));
     let mark = |at, kind| Mark::new(Lane::Consumer, at, kind, Some(records));
 
     if !known.covers(hidden.start) && readable.is_none() {
-        timeline.marks.push(mark(hidden.start, MarkKind::Hidden(None)));
+        timeline
+            .marks
+            .push(mark(hidden.start, MarkKind::Hidden(None)));
     }
     for hold in hidden.holds.iter().filter(|hold| known.covers(hold.start)) {
         let kind = match &hold.by {
             by if Some(hold.start) == discarded => MarkKind::Discarded(by.clone()),
             // Followers that fetch one after the other would each add a label.
             Blocker::Followers(_) | Blocker::LeaderChange(_) | Blocker::NotInLog
-                if hold.start > hidden.start && timeline.is_brief(hold) => continue,
+                if hold.start > hidden.start && timeline.is_brief(hold) =>
+            {
+                continue;
+            }
             by => MarkKind::Hidden(Some(by.clone())),
         };
         timeline.marks.push(mark(hold.start, kind));
     }
     let (start, end) = (hidden.start, readable.or(discarded));
-    timeline.spans.push(Span { lane: Lane::Consumer, start, end, kind: SpanKind::Wait });
+    timeline.spans.push(Span {
+        lane: Lane::Consumer,
+        start,
+        end,
+        kind: SpanKind::Wait,
+    });
     if let Some(at) = readable {
         let kind = MarkKind::Readable((at.since(start), at.since(start)));
-        timeline.marks.push(Mark { event: exposure.map(|event| event.id), ..mark(at, kind) });
+        timeline.marks.push(Mark {
+            event: exposure.map(|event| event.id),
+            ..mark(at, kind)
+        });
     }
     Some(readable.ok_or(discarded.map_or(Missing::Pending, |_| Missing::NeverReadable)))
 }

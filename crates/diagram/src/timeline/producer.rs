@@ -21,16 +21,28 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) -> Vec<Call> {
     let mut calls = Vec::new();
     for event in known.events {
         let (send, outcome, retry) = match event.kind {
-            EventKind::ProduceCalled { first_record: first, count, .. } => {
+            EventKind::ProduceCalled {
+                first_record: first,
+                count,
+                ..
+            } => {
                 calls.push(Call::begin(timeline, event, Records { first, count }));
                 continue;
             }
-            EventKind::ProduceAnswered { send, outcome, retry, .. } => (send, Some(outcome), retry),
+            EventKind::ProduceAnswered {
+                send,
+                outcome,
+                retry,
+                ..
+            } => (send, Some(outcome), retry),
             EventKind::DeliveryTimedOut { send } => (send, None, false),
             _ => continue,
         };
         let call = calls.get_mut(send.0 as usize);
-        match (call.filter(|call| call.ack == Err(Missing::Pending)), outcome) {
+        match (
+            call.filter(|call| call.ack == Err(Missing::Pending)),
+            outcome,
+        ) {
             (Some(call), Some(outcome)) if retry => call.retry(timeline, event, outcome),
             (Some(call), _) => call.finish(timeline, event, outcome),
             (None, _) => {}
@@ -43,9 +55,22 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) -> Vec<Call> {
 impl Call {
     fn begin(timeline: &mut Timeline, event: &Event, records: Records) -> Call {
         let (lane, at, span) = (Lane::Producer, event.at, timeline.spans.len());
-        timeline.marks.push(Mark::of(lane, event, MarkKind::Sent, Some(records)));
-        timeline.spans.push(Span { lane, start: at, end: None, kind: SpanKind::Wait });
-        Call { at, ack: Err(Missing::Pending), records, span, retried: Vec::new() }
+        timeline
+            .marks
+            .push(Mark::of(lane, event, MarkKind::Sent, Some(records)));
+        timeline.spans.push(Span {
+            lane,
+            start: at,
+            end: None,
+            kind: SpanKind::Wait,
+        });
+        Call {
+            at,
+            ack: Err(Missing::Pending),
+            records,
+            span,
+            retried: Vec::new(),
+        }
     }
 
     fn retry(&mut self, timeline: &mut Timeline, event: &Event, outcome: Outcome) {
@@ -53,7 +78,12 @@ impl Call {
             timeline.marks[*index].repeat(event.at);
         } else {
             self.retried.push((outcome, timeline.marks.len()));
-            timeline.marks.push(Mark::of(Lane::Producer, event, MarkKind::Retried(outcome), Some(self.records)));
+            timeline.marks.push(Mark::of(
+                Lane::Producer,
+                event,
+                MarkKind::Retried(outcome),
+                Some(self.records),
+            ));
         }
     }
 
@@ -62,10 +92,15 @@ impl Call {
         let kind;
         (self.ack, kind) = match outcome {
             Some(Outcome::Ok(_)) => (Ok(wait), MarkKind::Acked((wait, wait))),
-            _ => (Err(Missing::of(outcome)), MarkKind::NotAcked(outcome, (wait, wait))),
+            _ => (
+                Err(Missing::of(outcome)),
+                MarkKind::NotAcked(outcome, (wait, wait)),
+            ),
         };
         timeline.spans[self.span].end = Some(event.at);
-        timeline.marks.push(Mark::of(Lane::Producer, event, kind, Some(self.records)));
+        timeline
+            .marks
+            .push(Mark::of(Lane::Producer, event, kind, Some(self.records)));
     }
 }
 
@@ -80,16 +115,26 @@ fn add_holds(timeline: &mut Timeline, known: &Known<'_>) {
                 Blocker::Network | Blocker::ProducerQueue => false,
                 Blocker::Followers(_) => true,
                 // A brief one is the round trip of a request that fails, and its error says the same.
-_ => !timeline.is_brief(hold),
+                _ => !timeline.is_brief(hold),
             };
-            if !matters || !known.covers(hold.start) || previous.replace(&hold.by) == Some(&hold.by) {
+            if !matters || !known.covers(hold.start) || previous.replace(&hold.by) == Some(&hold.by)
+            {
                 continue;
             }
-            if named.is_some_and(|named| named.by == hold.by && named.start <= hold.start && named.end.is_none_or(|end| hold.start < end)) {
+            if named.is_some_and(|named| {
+                named.by == hold.by
+                    && named.start <= hold.start
+                    && named.end.is_none_or(|end| hold.start < end)
+            }) {
                 continue;
             }
             named = Some(hold);
-            timeline.marks.push(Mark::new(Lane::Producer, hold.start, MarkKind::Waiting(hold.by.clone()), None));
+            timeline.marks.push(Mark::new(
+                Lane::Producer,
+                hold.start,
+                MarkKind::Waiting(hold.by.clone()),
+                None,
+            ));
         }
     }
 }

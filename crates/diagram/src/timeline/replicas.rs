@@ -39,7 +39,11 @@ struct Replica {
 pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) {
     let mut cluster = Cluster::initial(timeline, known);
     let mut open = vec![[None; 4]; cluster.replicas.len()];
-    if known.events.first().is_none_or(|event| event.at > Millis(0)) {
+    if known
+        .events
+        .first()
+        .is_none_or(|event| event.at > Millis(0))
+    {
         cluster.update_spans(&mut timeline.spans, &mut open, Millis(0));
     }
     for events in known.events.chunk_by(|a, b| a.at == b.at) {
@@ -54,33 +58,70 @@ impl Cluster {
     fn initial(timeline: &mut Timeline, known: &Known<'_>) -> Cluster {
         let state = known.run.at(Instant::default());
         let mut replicas = Vec::new();
-        for broker in timeline.brokers.iter().filter_map(|id| state.cluster().broker(*id)) {
+        for broker in timeline
+            .brokers
+            .iter()
+            .filter_map(|id| state.cluster().broker(*id))
+        {
             let (id, leo, hw) = (broker.id, broker.leo(), broker.hw());
             let (up, leads) = (broker.is_up(), broker.leader().is_some());
-            let replica = Replica { id, up, leads, leo, hw, ..Replica::default() };
+            let replica = Replica {
+                id,
+                up,
+                leads,
+                leo,
+                hw,
+                ..Replica::default()
+            };
             if known.run.scenario.start.is_some() {
                 let kinds = [MarkKind::Loaded(leo), replica.hw_mark()];
-                timeline.marks.extend(kinds.map(|kind| Mark::new(Lane::Broker(id), Millis(0), kind, None)));
+                timeline
+                    .marks
+                    .extend(kinds.map(|kind| Mark::new(Lane::Broker(id), Millis(0), kind, None)));
             }
             replicas.push(replica);
         }
         let partition = state.cluster().controller.partition.clone();
-        Cluster { replicas, partition, cuts: Set::new(), healing: false }
+        Cluster {
+            replicas,
+            partition,
+            cuts: Set::new(),
+            healing: false,
+        }
     }
 
     fn apply(&mut self, event: &Event, known: &Known<'_>, marks: &mut Vec<Mark>) {
         match event.kind {
             EventKind::Step { step } => {
-                let action = known.run.scenario.steps.get(step as usize).map(|step| &step.action);
-                self.healing = !matches!(action, Some(Action::Release { .. } | Action::ReleaseAlterPartition(_)));
+                let action = known
+                    .run
+                    .scenario
+                    .steps
+                    .get(step as usize)
+                    .map(|step| &step.action);
+                self.healing = !matches!(
+                    action,
+                    Some(Action::Release { .. } | Action::ReleaseAlterPartition(_))
+                );
             }
             EventKind::PartitionChanged { ref after, .. } => self.partition = (**after).clone(),
-            EventKind::LinkChanged { from, to, state: LinkState::Cut } => self.cuts.extend([(from, to), (to, from)]),
-            EventKind::LinkChanged { from, to, state: LinkState::Open } if self.healing => {
+            EventKind::LinkChanged {
+                from,
+                to,
+                state: LinkState::Cut,
+            } => self.cuts.extend([(from, to), (to, from)]),
+            EventKind::LinkChanged {
+                from,
+                to,
+                state: LinkState::Open,
+            } if self.healing => {
                 self.cuts.remove(&(from, to));
                 self.cuts.remove(&(to, from));
             }
-            EventKind::LinkChanged { from: Node::Broker(broker), .. }
+            EventKind::LinkChanged {
+                from: Node::Broker(broker),
+                ..
+            }
             | EventKind::Appended { broker, .. }
             | EventKind::Truncated { broker, .. }
             | EventKind::HwChanged { broker, .. }
@@ -89,9 +130,17 @@ impl Cluster {
             | EventKind::BrokerStopped { broker, .. }
             | EventKind::BrokerStarted { broker, .. }
             | EventKind::Incident { broker, .. }
-            | EventKind::FetchServed { broker, by: Node::Consumer, .. }
+            | EventKind::FetchServed {
+                broker,
+                by: Node::Consumer,
+                ..
+            }
             | EventKind::Consumed { broker, .. } => {
-                if let Some(replica) = self.replicas.iter_mut().find(|replica| replica.id == broker) {
+                if let Some(replica) = self
+                    .replicas
+                    .iter_mut()
+                    .find(|replica| replica.id == broker)
+                {
                     replica.apply(event, marks);
                     replica.serve(event, known, marks);
                 }
@@ -112,7 +161,12 @@ impl Cluster {
                 }
                 if let Some(kind) = kind {
                     *open = Some(spans.len());
-                    spans.push(Span { lane: Lane::Broker(replica.id), start: at, end: None, kind });
+                    spans.push(Span {
+                        lane: Lane::Broker(replica.id),
+                        start: at,
+                        end: None,
+                        kind,
+                    });
                 }
             }
         }
@@ -122,7 +176,10 @@ impl Cluster {
     fn state_of(&self, replica: &Replica) -> [Option<SpanKind>; 4] {
         let follows = replica.up && !replica.leads && self.partition.replicas.contains(&replica.id);
         let follower = follows.then(|| SpanKind::Follower(self.partition.isr.contains(replica.id)));
-        let leader = self.replicas.iter().find(|other| follows && other.leads && Some(other.id) == self.partition.leader);
+        let leader = self
+            .replicas
+            .iter()
+            .find(|other| follows && other.leads && Some(other.id) == self.partition.leader);
         [
             replica.leads.then_some(SpanKind::Leader).or(follower),
             self.fault_of(replica).map(SpanKind::Fault),
@@ -140,15 +197,24 @@ impl Cluster {
             return Some(Fault::Isolated);
         }
         // An isolated leader is marked in its own lane, not in those of all its followers.
-        let leader = self.partition.leader.filter(|leader| !self.is_isolated(*leader));
-        let mut peers = leader.map(Node::Broker).into_iter().chain([Node::Controller]);
+        let leader = self
+            .partition
+            .leader
+            .filter(|leader| !self.is_isolated(*leader));
+        let mut peers = leader
+            .map(Node::Broker)
+            .into_iter()
+            .chain([Node::Controller]);
         let cut = peers.find(|peer| self.cuts.contains(&(Node::Broker(replica.id), *peer)));
-        cut.map(Fault::CutFrom).or((replica.paused && !replica.leads).then_some(Fault::Paused))
+        cut.map(Fault::CutFrom)
+            .or((replica.paused && !replica.leads).then_some(Fault::Paused))
     }
 
     fn is_isolated(&self, broker: BrokerId) -> bool {
         let others = self.replicas.iter().filter(|other| other.id != broker);
-        let mut peers = others.map(|other| Node::Broker(other.id)).chain([Node::Controller]);
+        let mut peers = others
+            .map(|other| Node::Broker(other.id))
+            .chain([Node::Controller]);
         peers.all(|peer| self.cuts.contains(&(Node::Broker(broker), peer)))
     }
 }
@@ -161,7 +227,11 @@ impl Replica {
             EventKind::Appended { batch, leo, .. } => {
                 self.log.push(batch);
                 self.leo = leo;
-                let kind = if self.leads { MarkKind::Appended(batch.base, leo) } else { MarkKind::Fetched(leo) };
+                let kind = if self.leads {
+                    MarkKind::Appended(batch.base, leo)
+                } else {
+                    MarkKind::Fetched(leo)
+                };
                 mark(kind, records_of(batch));
             }
             EventKind::Truncated { to, hw, .. } => {
@@ -173,7 +243,11 @@ impl Replica {
                 (self.leads, self.hw) = (true, hw);
                 mark(MarkKind::Leads(epoch), None);
             }
-            EventKind::BecameFollower { .. } | EventKind::Incident { what: Incident::ReplicaDeleted, .. } if self.leads => {
+            EventKind::BecameFollower { .. }
+            | EventKind::Incident {
+                what: Incident::ReplicaDeleted,
+                ..
+            } if self.leads => {
                 self.leads = false;
                 mark(MarkKind::Resigned, None);
             }
@@ -184,20 +258,34 @@ impl Replica {
             EventKind::BrokerStarted { leo, hw, .. } => {
                 self.truncate(leo, &mut mark);
                 (self.up, self.hw) = (true, hw);
-                let whole_log = joined(self.records(Offset(0), leo)).pop().filter(|records| records.count == leo.0);
+                let whole_log = joined(self.records(Offset(0), leo))
+                    .pop()
+                    .filter(|records| records.count == leo.0);
                 mark(MarkKind::Loaded(leo), whole_log);
                 mark(self.hw_mark(), None);
             }
             EventKind::Incident { what, .. } => match what {
                 Incident::Frozen | Incident::Thawed => self.frozen = what == Incident::Frozen,
-                Incident::Blackholed | Incident::Reconnected => self.blackholed = what == Incident::Blackholed,
+                Incident::Blackholed | Incident::Reconnected => {
+                    self.blackholed = what == Incident::Blackholed
+                }
                 Incident::LogStartMoved(start) => {
-                    self.log = self.log.iter().filter_map(|batch| batch.starting_at(start)).collect();
+                    self.log = self
+                        .log
+                        .iter()
+                        .filter_map(|batch| batch.starting_at(start))
+                        .collect();
                 }
                 Incident::DiskWiped | Incident::ReplicaDeleted => {}
             },
-            EventKind::LinkChanged { state: LinkState::FetchPaused, .. } => self.paused = true,
-            EventKind::LinkChanged { state: LinkState::FetchResumed, .. } => self.paused = false,
+            EventKind::LinkChanged {
+                state: LinkState::FetchPaused,
+                ..
+            } => self.paused = true,
+            EventKind::LinkChanged {
+                state: LinkState::FetchResumed,
+                ..
+            } => self.paused = false,
             _ => {}
         }
         if self.hw != hw_before {
@@ -208,15 +296,20 @@ impl Replica {
     /// Marks the consumer's reads from this replica.
     fn serve(&mut self, event: &Event, known: &Known<'_>, marks: &mut Vec<Mark>) {
         match event.kind {
-            EventKind::FetchServed { offset, end, .. } if end > offset => self.served = self.records(offset, end),
-            EventKind::Consumed { from, to, skipped, .. } if to.since(from) > skipped => {
+            EventKind::FetchServed { offset, end, .. } if end > offset => {
+                self.served = self.records(offset, end)
+            }
+            EventKind::Consumed {
+                from, to, skipped, ..
+            } if to.since(from) > skipped => {
                 let mut batches = std::mem::take(&mut self.served);
                 // Aborted records are the only ones that are served without ever becoming readable.
                 batches.retain(|records| {
                     let write = known.impact.record(records.first);
                     !write.is_some_and(|write| write.aborted && write.discarded_at().is_some())
                 });
-                let read = |records| Mark::of(Lane::Consumer, event, MarkKind::Read(from, to), records);
+                let read =
+                    |records| Mark::of(Lane::Consumer, event, MarkKind::Read(from, to), records);
                 if batches.is_empty() {
                     marks.push(read(None));
                 }
@@ -227,7 +320,11 @@ impl Replica {
     }
 
     fn hw_mark(&self) -> MarkKind {
-        if self.leads { MarkKind::LeaderHw(self.hw) } else { MarkKind::FollowerHw(self.hw) }
+        if self.leads {
+            MarkKind::LeaderHw(self.hw)
+        } else {
+            MarkKind::FollowerHw(self.hw)
+        }
     }
 
     fn truncate(&mut self, to: Offset, mark: &mut impl FnMut(MarkKind, Option<Records>)) {
@@ -243,7 +340,11 @@ impl Replica {
             for records in dropped {
                 mark(MarkKind::Dropped(to), Some(records));
             }
-            self.log = self.log.iter().filter_map(|batch| batch.up_to(to)).collect();
+            self.log = self
+                .log
+                .iter()
+                .filter_map(|batch| batch.up_to(to))
+                .collect();
         }
         self.leo = to;
     }
@@ -251,14 +352,19 @@ impl Replica {
     /// The script's records between two offsets, batch by batch.
     fn records(&self, from: Offset, to: Offset) -> Vec<Records> {
         let later = &self.log[self.log.partition_point(|batch| batch.end() <= from)..];
-        let inside = later.iter().map_while(|batch| batch.starting_at(from)?.up_to(to));
+        let inside = later
+            .iter()
+            .map_while(|batch| batch.starting_at(from)?.up_to(to));
         inside.filter_map(records_of).collect()
     }
 }
 
 fn records_of(batch: Batch) -> Option<Records> {
     match batch.payload {
-        Payload::Records { first } => Some(Records { first, count: batch.count }),
+        Payload::Records { first } => Some(Records {
+            first,
+            count: batch.count,
+        }),
         _ => None,
     }
 }

@@ -11,7 +11,9 @@ pub(super) fn add_events(timeline: &mut Timeline, known: &Known<'_>) {
     // The errors since the last other mark, each with the index of its mark.
     let mut errors: Vec<(&EventKind, usize)> = Vec::new();
     for event in known.events.iter().filter(|event| !event.idle) {
-        let Some(lane) = lane_of(event, known) else { continue };
+        let Some(lane) = lane_of(event, known) else {
+            continue;
+        };
         if let Some((_, index)) = errors.iter().find(|(kind, _)| **kind == event.kind) {
             timeline.marks[*index].repeat(event.at);
             continue;
@@ -19,10 +21,14 @@ pub(super) fn add_events(timeline: &mut Timeline, known: &Known<'_>) {
         match event.kind {
             EventKind::ConsumerFailed { .. }
             | EventKind::AlterPartitionRefused { .. }
-            | EventKind::RegistrationRefused { .. } => errors.push((&event.kind, timeline.marks.len())),
+            | EventKind::RegistrationRefused { .. } => {
+                errors.push((&event.kind, timeline.marks.len()))
+            }
             _ => errors.clear(),
         }
-        timeline.marks.push(Mark::of(lane, event, MarkKind::Event, None));
+        timeline
+            .marks
+            .push(Mark::of(lane, event, MarkKind::Event, None));
     }
 }
 
@@ -50,11 +56,20 @@ fn lane_of(event: &Event, known: &Known<'_>) -> Option<Lane> {
             };
             shown.then_some(Lane::Story)
         }
-        EventKind::PartitionChanged { before, after, reason, .. } => {
-            let [before, after] = [before, after].map(|state| (state.leader, &state.isr, &state.elr, &state.replicas));
+        EventKind::PartitionChanged {
+            before,
+            after,
+            reason,
+            ..
+        } => {
+            let [before, after] = [before, after]
+                .map(|state| (state.leader, &state.isr, &state.elr, &state.replicas));
             (before != after && *reason != ChangeReason::Created).then_some(Lane::Story)
         }
-        EventKind::BrokerFenced { session_expired: true, .. }
+        EventKind::BrokerFenced {
+            session_expired: true,
+            ..
+        }
         | EventKind::BrokerExited { .. }
         | EventKind::AlterPartitionRefused { .. }
         | EventKind::RegistrationRefused { .. }
@@ -64,8 +79,13 @@ fn lane_of(event: &Event, known: &Known<'_>) -> Option<Lane> {
         | EventKind::ConsumerStopped { .. } => Some(Lane::Story),
         EventKind::ConsumerFailed { .. } | EventKind::ConsumerMoved { .. } => Some(Lane::Consumer),
         EventKind::DuplicateRecognised { broker, .. }
-        | EventKind::Incident { broker, what: Incident::LogStartMoved(_) } => Some(Lane::Broker(*broker)),
-        EventKind::LsoChanged { broker, .. } if scenario.settings.isolation == Isolation::ReadCommitted => {
+        | EventKind::Incident {
+            broker,
+            what: Incident::LogStartMoved(_),
+        } => Some(Lane::Broker(*broker)),
+        EventKind::LsoChanged { broker, .. }
+            if scenario.settings.isolation == Isolation::ReadCommitted =>
+        {
             Some(Lane::Broker(*broker))
         }
         _ => None,
@@ -77,20 +97,36 @@ pub(super) fn number_causes(timeline: &mut Timeline, known: &Known<'_>) {
     let causes = known.verdict.chain.iter().filter_map(|id| known.event(*id));
     for (event, number) in causes.zip(1..) {
         let id = Some(step_behind(event, known).unwrap_or(event).id);
-        let mut story = timeline.marks.iter_mut().filter(|mark| mark.lane == Lane::Story);
+        let mut story = timeline
+            .marks
+            .iter_mut()
+            .filter(|mark| mark.lane == Lane::Story);
         if let Some(mark) = story.find(|mark| mark.event == id && mark.cause.is_none()) {
             mark.cause = Some(number);
             continue;
         }
         let records = match event.kind {
             EventKind::ProduceCompleted { send, .. } => {
-                let writes = known.impact.writes.iter().filter(|write| write.send == send);
-                writes.map(|write| Records::from(&write.records)).reduce(|a, b| a.join(b).unwrap_or(a))
+                let writes = known
+                    .impact
+                    .writes
+                    .iter()
+                    .filter(|write| write.send == send);
+                writes
+                    .map(|write| Records::from(&write.records))
+                    .reduce(|a, b| a.join(b).unwrap_or(a))
             }
-            _ => timeline.marks.iter().filter(|mark| mark.event == Some(event.id)).find_map(|mark| mark.records),
+            _ => timeline
+                .marks
+                .iter()
+                .filter(|mark| mark.event == Some(event.id))
+                .find_map(|mark| mark.records),
         };
         let mark = Mark::of(Lane::Story, event, MarkKind::Cause, records);
-        timeline.marks.push(Mark { cause: Some(number), ..mark });
+        timeline.marks.push(Mark {
+            cause: Some(number),
+            ..mark
+        });
     }
 }
 

@@ -20,15 +20,27 @@ fn timeline(run: &Run, until: Option<Instant>) -> Timeline {
 }
 
 fn end_of(at: Millis) -> Instant {
-    Instant { at, position: u32::MAX }
+    Instant {
+        at,
+        position: u32::MAX,
+    }
 }
 
 fn views(runs: &[&Run], until: Option<Instant>) -> (Steps, Charts) {
     let timelines: Vec<_> = runs.iter().map(|run| timeline(run, until)).collect();
     let pairs = runs.iter().zip(&timelines);
-    let sources: Vec<_> = pairs.map(|(run, timeline)| Source { run, timeline, name: String::new() }).collect();
+    let sources: Vec<_> = pairs
+        .map(|(run, timeline)| Source {
+            run,
+            timeline,
+            name: String::new(),
+        })
+        .collect();
     let (options, text) = (Options::default(), Text::english());
-    (Steps::new(&sources, &options, &text), Charts::new(&sources, &options, &text))
+    (
+        Steps::new(&sources, &options, &text),
+        Charts::new(&sources, &options, &text),
+    )
 }
 
 /// The rows as lines such as `4 | ✓ m1 acked in 4 ms`.
@@ -43,12 +55,19 @@ fn lines(run: &Run, until: Option<Instant>) -> Vec<String> {
 
 #[track_caller]
 fn assert_says(lines: &[String], at: u64, phrase: &str) {
-    let found = lines.iter().any(|line| line.starts_with(&format!("{at} |")) && line.contains(phrase));
+    let found = lines
+        .iter()
+        .any(|line| line.starts_with(&format!("{at} |")) && line.contains(phrase));
     assert!(found, "no {phrase:?} at {at} ms in\n{}", lines.join("\n"));
 }
 
 fn random_runs() -> impl Iterator<Item = (u64, Run)> {
-    (0..120).map(|seed| (seed, sim::run_watched(&random::scenario(seed), 3_000, &mut |_, _| {})))
+    (0..120).map(|seed| {
+        (
+            seed,
+            sim::run_watched(&random::scenario(seed), 3_000, &mut |_, _| {}),
+        )
+    })
 }
 
 #[test]
@@ -56,12 +75,18 @@ fn lags_and_faults_match_the_simulators_states() {
     let mut lagging = 0;
     for (seed, run) in random_runs() {
         let timeline = timeline(&run, None);
-        let edges = timeline.spans.iter().flat_map(|span| [span.start, span.end.unwrap_or(run.end).since(Millis(1))]);
+        let edges = timeline
+            .spans
+            .iter()
+            .flat_map(|span| [span.start, span.end.unwrap_or(run.end).since(Millis(1))]);
         let times: std::collections::BTreeSet<_> = edges.filter(|at| *at < run.end).collect();
         for at in times {
             let state = run.at(end_of(at));
             let (cluster, partition) = (state.cluster(), &state.cluster().controller.partition);
-            let leader = partition.leader.and_then(|id| cluster.broker(id)).filter(|broker| broker.leader().is_some());
+            let leader = partition
+                .leader
+                .and_then(|id| cluster.broker(id))
+                .filter(|broker| broker.leader().is_some());
             for broker in timeline.brokers.iter().filter_map(|id| cluster.broker(*id)) {
                 let mut expected = Vec::new();
                 if !broker.is_up() {
@@ -80,12 +105,26 @@ fn lags_and_faults_match_the_simulators_states() {
                     expected.push(SpanKind::Fault(Fault::Frozen));
                 }
                 let found: Vec<_> = (timeline.spans.iter())
-                    .filter(|span| span.lane == Lane::Broker(broker.id) && span.start <= at && span.end.is_none_or(|end| at < end))
+                    .filter(|span| {
+                        span.lane == Lane::Broker(broker.id)
+                            && span.start <= at
+                            && span.end.is_none_or(|end| at < end)
+                    })
                     .map(|span| span.kind)
-                    .filter(|kind| !matches!(kind, SpanKind::Fault(Fault::Isolated | Fault::CutFrom(_) | Fault::Paused)))
+                    .filter(|kind| {
+                        !matches!(
+                            kind,
+                            SpanKind::Fault(Fault::Isolated | Fault::CutFrom(_) | Fault::Paused)
+                        )
+                    })
                     .collect();
-                let same = found.len() == expected.len() && expected.iter().all(|kind| found.contains(kind));
-                assert!(same, "seed {seed}, broker {} at {at}: {found:?}, expected {expected:?}", broker.id);
+                let same = found.len() == expected.len()
+                    && expected.iter().all(|kind| found.contains(kind));
+                assert!(
+                    same,
+                    "seed {seed}, broker {} at {at}: {found:?}, expected {expected:?}",
+                    broker.id
+                );
             }
         }
     }
@@ -98,31 +137,54 @@ fn durations_match_the_events() {
     for (seed, run) in random_runs() {
         let (timeline, verdict) = (timeline(&run, None), sim::verdict(&run));
         let reads_from_leader = run.scenario.settings.consumer_reads_from.is_none()
-            && !run.events.iter().any(|event| matches!(event.kind, EventKind::ConsumerSentTo { .. }));
+            && !run
+                .events
+                .iter()
+                .any(|event| matches!(event.kind, EventKind::ConsumerSentTo { .. }));
         for record in &verdict.records {
             let context = format!("seed {seed}, m{}", record.record);
             let kinds_at = |at| {
                 let marks = timeline.marks_at(at).iter();
-                marks.filter(|mark| mark.records.is_some_and(|records| records.contains(record.record))).map(|mark| &mark.kind)
+                marks
+                    .filter(|mark| {
+                        mark.records
+                            .is_some_and(|records| records.contains(record.record))
+                    })
+                    .map(|mark| &mark.kind)
             };
-            let send = timeline.sends.iter().find(|send| send.records.contains(record.record)).expect(&context);
+            let send = timeline
+                .sends
+                .iter()
+                .find(|send| send.records.contains(record.record))
+                .expect(&context);
             let ack = run.events.iter().find(
                 |event| matches!(event.kind, EventKind::ProduceAnswered { send, outcome: Outcome::Ok(_), .. } if send == record.send),
             );
-            assert_eq!(send.ack.ok(), ack.map(|ack| ack.at.since(record.sent.at)), "{context}");
+            assert_eq!(
+                send.ack.ok(),
+                ack.map(|ack| ack.at.since(record.sent.at)),
+                "{context}"
+            );
             assert_eq!(send.lost, record.lost.is_some(), "{context}");
             if let (Some(ack), Ok(wait)) = (ack, send.ack) {
                 assert!(kinds_at(ack.at).any(|kind| matches!(*kind, MarkKind::Acked((min, max)) if min <= wait && wait <= max)), "{context}");
             }
             if let Some(visible) = record.visible.filter(|_| reads_from_leader) {
                 let wait = visible.at.since(record.appended[0].since.at);
-                assert_eq!(send.readable, Ok(visible.at.since(record.sent.at)), "{context}");
+                assert_eq!(
+                    send.readable,
+                    Ok(visible.at.since(record.sent.at)),
+                    "{context}"
+                );
                 assert!(kinds_at(visible.at).any(|kind| matches!(*kind, MarkKind::Readable((min, max)) if min <= wait && wait <= max)), "{context}");
                 checked += 1;
             }
         }
         let (steps, charts) = views(&[&run], None);
-        let causes = steps.rows().flat_map(|row| &row.sides[0].story).filter(|label| label.cause.is_some());
+        let causes = steps
+            .rows()
+            .flat_map(|row| &row.sides[0].story)
+            .filter(|label| label.cause.is_some());
         assert_eq!(causes.count(), verdict.chain.len(), "seed {seed}");
         assert!(charts.svg(0, 360).0.contains("Follower HW lag"));
     }
@@ -132,13 +194,25 @@ fn durations_match_the_events() {
 #[test]
 fn a_cut_timeline_holds_nothing_from_later() {
     for (seed, run) in random_runs() {
-        for event in run.events.iter().filter(|event| significant(event)).step_by(17).take(6) {
+        for event in run
+            .events
+            .iter()
+            .filter(|event| significant(event))
+            .step_by(17)
+            .take(6)
+        {
             let cut = timeline(&run, Some(run.after(event.id)));
             for mark in &cut.marks {
-                assert!(mark.last <= event.at && mark.event <= Some(event.id) && mark.cause.is_none(), "seed {seed}: {mark:?}");
+                assert!(
+                    mark.last <= event.at && mark.event <= Some(event.id) && mark.cause.is_none(),
+                    "seed {seed}: {mark:?}"
+                );
             }
             for span in &cut.spans {
-                assert!(span.end.unwrap_or(span.start) <= event.at, "seed {seed}: {span:?}");
+                assert!(
+                    span.end.unwrap_or(span.start) <= event.at,
+                    "seed {seed}: {span:?}"
+                );
             }
         }
     }
@@ -147,7 +221,8 @@ fn a_cut_timeline_holds_nothing_from_later() {
 #[test]
 fn runs_with_different_futures_look_the_same_at_a_question() {
     let past = "at 0ms produce\nat 6ms pause-fetch 3\nat 8ms produce\nat 30ms produce\n";
-    let [a, b] = ["at 90ms resume-fetch 3", "at 70ms kill 1"].map(|future| run(&format!("{past}{future}")));
+    let [a, b] =
+        ["at 90ms resume-fetch 3", "at 70ms kill 1"].map(|future| run(&format!("{past}{future}")));
     for event in a.events.iter().take_while(|event| event.at < Millis(70)) {
         let until = Some(a.after(event.id));
         assert_eq!(views(&[&a], until), views(&[&b], until));
@@ -171,16 +246,32 @@ fn the_first_screen_prints_its_story() {
 fn batches_and_retries_are_folded() {
     assert_says(&lines(&run("at 0ms produce 500"), None), 4, "m1–m500 acked");
     let retrying = run("set retries=2147483647\nat 0ms stop 2\nat 10ms stop 3\nat 20ms produce");
-    let retries = retrying.events.iter().filter(|event| matches!(event.kind, EventKind::ProduceAnswered { retry: true, .. })).count();
+    let retries = retrying
+        .events
+        .iter()
+        .filter(|event| matches!(event.kind, EventKind::ProduceAnswered { retry: true, .. }))
+        .count();
     let lines = lines(&retrying, None);
-    assert!(retries > 100 && lines.len() < 15, "{retries} retries in {lines:#?}");
+    assert!(
+        retries > 100 && lines.len() < 15,
+        "{retries} retries in {lines:#?}"
+    );
     assert_says(&lines, 22, &format!("m1 retried {retries} times"));
 }
 
 #[test]
 fn a_comparison_shows_its_common_start_once() {
-    let (a, b) = (run(FOUR_TOGGLES), run(&FOUR_TOGGLES.replace("replicas=off", "replicas=on")));
-    let starts = |steps: Steps| steps.sections.iter().map(|section| (section.rows[0].at.0, section.rows[0].sides.len())).collect::<Vec<_>>();
+    let (a, b) = (
+        run(FOUR_TOGGLES),
+        run(&FOUR_TOGGLES.replace("replicas=off", "replicas=on")),
+    );
+    let starts = |steps: Steps| {
+        steps
+            .sections
+            .iter()
+            .map(|section| (section.rows[0].at.0, section.rows[0].sides.len()))
+            .collect::<Vec<_>>()
+    };
     assert_eq!(starts(views(&[&a, &b], None).0), [(0, 1), (20, 2)]);
     assert_eq!(starts(views(&[&a, &a], None).0), [(0, 1)]);
 }
@@ -188,8 +279,16 @@ fn a_comparison_shows_its_common_start_once() {
 #[test]
 fn charts_show_that_acks_1_spares_only_the_producer() {
     let traffic = |count| "after 250ms produce\n".repeat(count);
-    let script = format!("set replica.lag.time.max.ms=10000\n{}after 100ms pause-fetch 3\n{}", traffic(16), traffic(64));
-    let charts = views(&[&run(&script), &run(&format!("set acks=1\n{script}"))], None).1;
+    let script = format!(
+        "set replica.lag.time.max.ms=10000\n{}after 100ms pause-fetch 3\n{}",
+        traffic(16),
+        traffic(64)
+    );
+    let charts = views(
+        &[&run(&script), &run(&format!("set acks=1\n{script}"))],
+        None,
+    )
+    .1;
     let [all, one] = [0, 1].map(|side| charts.describe(side).replace('\u{a0}', " "));
     assert!(all.contains("Producer acks: peak 10.7 s"), "{all}");
     assert!(one.contains("Producer acks: peak 2 ms"), "{one}");
@@ -200,7 +299,11 @@ fn charts_show_that_acks_1_spares_only_the_producer() {
 #[test]
 fn charts_count_the_records_that_have_no_value() {
     let summary = views(&[&run(FOUR_TOGGLES)], None).1.describe(0);
-    for fact in ["lost: 1 record", "rejected: 1 record", "never readable: 1 record"] {
+    for fact in [
+        "lost: 1 record",
+        "rejected: 1 record",
+        "never readable: 1 record",
+    ] {
         assert!(summary.contains(fact), "{summary}");
     }
 }

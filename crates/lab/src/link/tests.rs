@@ -1,5 +1,6 @@
 //! Links round-trip, survive mangling and report invalid parameters.
 
+use highwater_diagram::view::Style;
 use proptest::prelude::*;
 
 use super::fuzz::Mutator;
@@ -40,19 +41,27 @@ fn any_view() -> impl Strategy<Value = View> {
         prop::option::of(playhead),
         record,
         open,
-        any::<bool>(),
+        prop::sample::select(vec![
+            (false, None),
+            (true, None),
+            (false, Some(Style::Steps)),
+            (false, Some(Style::Charts)),
+        ]),
         language,
     )
         .prop_map(
-            |(content, settings, against, playhead, record, open, messages, language)| View {
-                content,
-                settings,
-                against,
-                playhead,
-                record,
-                open,
-                messages,
-                language: language.map(str::to_owned),
+            |(content, settings, against, playhead, record, open, (messages, style), language)| {
+                View {
+                    content,
+                    settings,
+                    against,
+                    playhead,
+                    record,
+                    open,
+                    messages,
+                    style,
+                    language: language.map(str::to_owned),
+                }
             },
         )
 }

@@ -4,6 +4,7 @@
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Expected, names, nearest, time};
+use highwater_diagram::view::Style;
 
 use super::query;
 use super::tracking::is_tracking;
@@ -27,7 +28,7 @@ const NAMES: &[&str] = &[
 /// The parameters that choose the scenario.
 const CONTENT: &[&str] = &["scenario", "recording", "script"];
 /// The values of `view`, default first.
-const VIEWS: &[&str] = &["timelines", "messages"];
+const VIEWS: &[&str] = &["timelines", "messages", "steps", "charts"];
 /// The languages that a link can ask for.
 const LANGUAGES: &[&str] = &["en", "ko", "zh"];
 
@@ -124,10 +125,13 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), (Expected, Opti
                 }
             }
         }
-        "view" => match VIEWS.iter().position(|view| *view == value) {
-            Some(place) => view.messages = place > 0,
-            None => return wrong(Expected::OneOf(VIEWS)),
-        },
+        "view" => {
+            if !VIEWS.iter().any(|view| *view == value) {
+                return wrong(Expected::OneOf(VIEWS));
+            }
+            view.messages = value == "messages";
+            view.style = Style::ALL.into_iter().find(|style| style.name() == value);
+        }
         "lang" => {
             if language(value).is_none() {
                 return wrong(Expected::OneOf(LANGUAGES));
@@ -235,6 +239,8 @@ pub fn write(view: &View) -> String {
     }
     if view.messages {
         add("view", "messages");
+    } else if let Some(style) = view.style {
+        add("view", style.name());
     }
     if let Some(tag) = &view.language {
         add("lang", tag);

@@ -166,6 +166,7 @@ impl Session {
     pub(super) fn open(&mut self, text: Arc<str>) {
         self.compared = None;
         self.unfolded = Set::default();
+        self.style = None;
         self.take_text(text);
         self.clock = clock_of(&self.result, None, &self.unfolded);
         self.player.reset(false);

@@ -85,6 +85,7 @@ impl Session {
             .filter(|s| self.unfolded.contains(&s.from));
         view.open = open.map(|pause| pause.from.0).collect();
         view.messages = self.messages;
+        view.style = self.style;
         view.language = language.map(str::to_owned);
         let a = &self.scenario.settings;
         view.against = self.compared().map(|b| {
@@ -239,6 +240,7 @@ impl Session {
     /// Applies the link's view, comparison, playhead and selection.
     fn apply_link_view(&mut self, read: &mut Link) {
         self.messages = read.view.messages;
+        self.style = read.view.style;
         self.open_compared(read);
         self.player.reset(read.view.playhead.is_some());
         let end = self.end();

@@ -9,11 +9,88 @@ use highwater_core::sim::compare::Difference;
 
 use super::library;
 use super::state::{Origin, Session};
-use highwater_diagram::view::{Mode, View};
+use highwater_diagram::charts::Charts;
+use highwater_diagram::steps::Steps;
+use highwater_diagram::timeline::Timeline;
+use highwater_diagram::view::{Mode, Options, Source, Style, View};
 use highwater_i18n::Text;
 use highwater_i18n::arg::millis;
 use highwater_i18n::describe::record_line;
 use highwater_i18n::say;
+
+/// The view of the timelines: the reader's choice, or else the one that suits the run.
+pub fn style(session: &Session) -> Style {
+    session
+        .style
+        .unwrap_or_else(|| Style::for_run(&session.result().run))
+}
+
+/// The timeline of run A, and of run B during a comparison. They end at an open question.
+pub fn timelines(session: &Session) -> Vec<Timeline> {
+    let runs = session.runs();
+    runs.map(|result| {
+        Timeline::new(
+            &result.run,
+            &result.verdict,
+            &result.impact,
+            session.until(),
+        )
+    })
+    .collect()
+}
+
+/// Pairs the session's [`timelines`] with their runs and names.
+pub fn sources<'a>(session: &'a Session, timelines: &'a [Timeline]) -> Vec<Source<'a>> {
+    let sides = session.runs().zip(timelines).enumerate();
+    sides
+        .map(|(side, (result, timeline))| Source {
+            run: &result.run,
+            timeline,
+            name: run_name(session, side),
+        })
+        .collect()
+}
+
+/// The letter of run A (0) or B (1) and the settings in which it differs. It is empty outside a comparison.
+pub fn run_name(session: &Session, side: usize) -> String {
+    let Some(compared) = session.compared() else {
+        return String::new();
+    };
+    let changed = compared.changed(&session.scenario().settings);
+    let settings: Vec<_> = changed
+        .iter()
+        .map(|(name, a, b)| format!("{name}={}", [a, b][side]))
+        .collect();
+    let separator = if settings.is_empty() { "" } else { ": " };
+    format!("{}{separator}{}", ["A", "B"][side], settings.join(", "))
+}
+
+/// The session's time range and expanded pauses, for these panels.
+pub fn options(session: &Session, panels: [bool; 3]) -> Options {
+    Options {
+        panels,
+        range: session.shown(),
+        unfolded: session.unfolded().clone(),
+    }
+}
+
+/// The Steps view of the session.
+pub fn steps(text: &Text, session: &Session, panels: [bool; 3]) -> Steps {
+    Steps::new(
+        &sources(session, &timelines(session)),
+        &options(session, panels),
+        text,
+    )
+}
+
+/// The Charts view of the session.
+pub fn charts(text: &Text, session: &Session, panels: [bool; 3]) -> Charts {
+    Charts::new(
+        &sources(session, &timelines(session)),
+        &options(session, panels),
+        text,
+    )
+}
 
 /// Past so many records the columns may be so narrow that a lens follows the selection.
 const LENS_FROM: usize = 20;

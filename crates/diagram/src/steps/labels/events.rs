@@ -15,23 +15,72 @@ impl Labeller<'_> {
         let (text, named) = (self.text, !records.is_empty());
         plain(match event.kind {
             EventKind::Step { step } => return self.step(step),
-            EventKind::PartitionChanged { ref before, ref after, election, .. } => return self.partition(before, after, election),
+            EventKind::PartitionChanged {
+                ref before,
+                ref after,
+                election,
+                ..
+            } => return self.partition(before, after, election),
             EventKind::BecameLeader { broker, .. } if named => {
-                return strong(Tone::Plain, say!(text, TimelineLeadsWithout, broker = broker, records = records));
+                return strong(
+                    Tone::Plain,
+                    say!(
+                        text,
+                        TimelineLeadsWithout,
+                        broker = broker,
+                        records = records
+                    ),
+                );
             }
-            EventKind::ConsumerFailed { error, .. } => return strong(Tone::Error, error.name().to_owned()),
+            EventKind::ConsumerFailed { error, .. } => {
+                return strong(Tone::Error, error.name().to_owned());
+            }
             EventKind::LsoChanged { to, .. } => return strong(Tone::Hw, format!("LSO {to}")),
             EventKind::BrokerFenced { broker, .. } => say!(text, TimelineFenced, broker = broker),
             EventKind::BrokerStopped { broker, .. } => say!(text, TimelineStopped, broker = broker),
-            EventKind::ProduceCompleted { broker, result: Ok(_), .. } if named => say!(text, TimelineBrokerAcks, broker = broker, records = records),
-            EventKind::AppendRefused { broker, .. } => say!(text, TimelineBrokerRejects, broker = broker),
-            EventKind::Appended { broker, .. } if named => say!(text, TimelineBrokerAppends, broker = broker, records = records),
-            EventKind::Truncated { broker, .. } if named => say!(text, TimelineBrokerDrops, broker = broker, records = records),
-            EventKind::HwHeld { why: HwHold::Replicas(ref brokers), .. } => say!(text, TimelineHwWaits, brokers = brokers.iter().collect::<Vec<_>>()),
-            EventKind::RegistrationRefused { broker, .. } => say!(text, TimelineRegistrationRefused, broker = broker),
-            EventKind::AlterPartitionRefused { error, .. } => return label(Tone::Error, error.name().to_owned(), say!(text, TimelineIsrChangeRefused)),
+            EventKind::ProduceCompleted {
+                broker,
+                result: Ok(_),
+                ..
+            } if named => say!(text, TimelineBrokerAcks, broker = broker, records = records),
+            EventKind::AppendRefused { broker, .. } => {
+                say!(text, TimelineBrokerRejects, broker = broker)
+            }
+            EventKind::Appended { broker, .. } if named => say!(
+                text,
+                TimelineBrokerAppends,
+                broker = broker,
+                records = records
+            ),
+            EventKind::Truncated { broker, .. } if named => say!(
+                text,
+                TimelineBrokerDrops,
+                broker = broker,
+                records = records
+            ),
+            EventKind::HwHeld {
+                why: HwHold::Replicas(ref brokers),
+                ..
+            } => say!(
+                text,
+                TimelineHwWaits,
+                brokers = brokers.iter().collect::<Vec<_>>()
+            ),
+            EventKind::RegistrationRefused { broker, .. } => {
+                say!(text, TimelineRegistrationRefused, broker = broker)
+            }
+            EventKind::AlterPartitionRefused { error, .. } => {
+                return label(
+                    Tone::Error,
+                    error.name().to_owned(),
+                    say!(text, TimelineIsrChangeRefused),
+                );
+            }
             EventKind::DuplicateRecognised { .. } => say!(text, TimelineDuplicate),
-            EventKind::Incident { what: Incident::LogStartMoved(offset), .. } => say!(text, TimelineLogStart, offset = offset),
+            EventKind::Incident {
+                what: Incident::LogStartMoved(offset),
+                ..
+            } => say!(text, TimelineLogStart, offset = offset),
             EventKind::ConsumerMoved { to, .. } => say!(text, TimelineSeeks, offset = to),
             _ => self.narrator.caption(event),
         })
@@ -39,12 +88,22 @@ impl Labeller<'_> {
 
     fn step(&self, index: u32) -> Label {
         let (text, run) = (self.text, self.run);
-        let as_written = || say!(text, TimelineStep, step = step::step_of_run(text, run, index));
+        let as_written = || {
+            say!(
+                text,
+                TimelineStep,
+                step = step::step_of_run(text, run, index)
+            )
+        };
         let outcome = &run.steps[index as usize].outcome;
         // Only a step that fails at once: a later failure is not known yet in this row.
         let immediate = run.steps[index as usize].began == run.steps[index as usize].done;
         if immediate && matches!(outcome, StepOutcome::Impossible(_) | StepOutcome::Error(_)) {
-            return label(Tone::Plain, as_written(), step::outcome(text, outcome).unwrap_or_default());
+            return label(
+                Tone::Plain,
+                as_written(),
+                step::outcome(text, outcome).unwrap_or_default(),
+            );
         }
         let phrase = match run.scenario.steps[index as usize].action {
             Action::Stop(broker) => say!(text, TimelineShutsDown, broker = broker),
@@ -58,31 +117,45 @@ impl Labeller<'_> {
         strong(Tone::Plain, phrase)
     }
 
-    fn partition(&self, before: &PartitionState, after: &PartitionState, election: Election) -> Label {
+    fn partition(
+        &self,
+        before: &PartitionState,
+        after: &PartitionState,
+        election: Election,
+    ) -> Label {
         let text = self.text;
         let leader = match (after.leader, election) {
             _ if after.leader == before.leader => String::new(),
             (None, _) => say!(text, TimelineNobodyElected),
-            (Some(broker), Election::Unclean | Election::LastKnownLeader) => say!(text, TimelineUncleanElection, broker = broker),
+            (Some(broker), Election::Unclean | Election::LastKnownLeader) => {
+                say!(text, TimelineUncleanElection, broker = broker)
+            }
             (Some(broker), Election::FromElr) => say!(text, TimelineElrElection, broker = broker),
             (Some(broker), _) => say!(text, TimelineElection, broker = broker),
         };
-        let [isr, elr] = [&after.isr, &after.elr].map(|brokers| set(brokers).replace(' ', "\u{a0}"));
+        let [isr, elr] =
+            [&after.isr, &after.elr].map(|brokers| set(brokers).replace(' ', "\u{a0}"));
         let mut changes = Vec::new();
         if after.isr != before.isr {
-            changes.push(if !leader.is_empty() || after.isr.len() == before.isr.len() {
-                format!("ISR\u{a0}{isr}")
-            } else if after.isr.len() < before.isr.len() {
-                say!(text, TimelineIsrShrinks, isr = isr)
-            } else {
-                say!(text, TimelineIsrGrows, isr = isr)
-            });
+            changes.push(
+                if !leader.is_empty() || after.isr.len() == before.isr.len() {
+                    format!("ISR\u{a0}{isr}")
+                } else if after.isr.len() < before.isr.len() {
+                    say!(text, TimelineIsrShrinks, isr = isr)
+                } else {
+                    say!(text, TimelineIsrGrows, isr = isr)
+                },
+            );
         }
         if after.elr != before.elr {
             changes.push(format!("ELR\u{a0}{elr}"));
         }
         if after.replicas != before.replicas {
-            changes.push(say!(text, TimelineReplicas, brokers = assignment(&after.replicas)));
+            changes.push(say!(
+                text,
+                TimelineReplicas,
+                brokers = assignment(&after.replicas)
+            ));
         }
         label(Tone::Plain, leader, changes.join("; "))
     }
