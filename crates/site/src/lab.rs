@@ -2,6 +2,7 @@
 
 use anyhow::Result;
 use highwater::components::header::Header;
+use highwater::pages::lab::LabPage;
 use highwater::route::Route;
 use highwater_i18n::{Locale, say};
 use leptos::prelude::*;
@@ -40,5 +41,5 @@ pub fn write(site: &Site) -> Result<()> {
 
 #[component]
 fn FirstScreen() -> impl IntoView {
-    view! { <UntilReady>""</UntilReady> }
+    view! { <UntilReady><LabPage /></UntilReady> }
 }
