@@ -6,7 +6,7 @@ use std::fs;
 use std::hash::{DefaultHasher, Hasher};
 use std::path::Path;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use highwater::route::Route;
 use highwater_i18n::Locale;
 
@@ -37,21 +37,18 @@ impl Shell {
     /// Joins and renames the files in `output` that the repository's `index.html` lists.
     pub fn build(output: &Path) -> Result<Shell> {
         let source = fs::read_to_string("index.html").context("cannot read index.html")?;
-        let dom = tl::parse(&source, tl::ParserOptions::default())?;
         let built = String::from_utf8(take(output, &["index.html".to_owned()])?)?;
         let live_reload = built
             .split_once("<script>")
             .and_then(|(_, rest)| rest.split_once("</script>"))
             .map(|(script, _)| script.to_owned());
-        let mut policy = attributes(&dom, "meta[http-equiv]", "content")
-            .pop()
-            .context("index.html: expected a content security policy")?;
+        let mut policy = values(&source, "default-src")?.concat();
         if live_reload.is_some() {
             policy = policy.replace("script-src", "script-src 'unsafe-inline'");
         }
 
         // The boot script keeps its name, so that an outdated page can still report that its module is gone.
-        let boot = take(output, &attributes(&dom, "script", "src"))?;
+        let boot = take(output, &values(&source, "src/boot/")?)?;
         fs::write(output.join("boot.js"), &boot)?;
 
         let write = |stem: &str, extension: &str, content: &[u8]| -> Result<String> {
@@ -72,7 +69,7 @@ impl Shell {
                 highwater_i18n::bundle(locale).as_bytes(),
             )
         };
-        let styles = take(output, &attributes(&dom, "link[rel=css]", "href"))?;
+        let styles = take(output, &values(&source, "style/")?)?;
         Ok(Shell {
             policy,
             stylesheet: write("style", "css", &styles)?,
@@ -98,14 +95,15 @@ impl Shell {
     }
 }
 
-fn attributes(dom: &tl::VDom, selector: &str, name: &str) -> Vec<String> {
-    let nodes = dom.query_selector(selector).into_iter().flatten();
-    nodes
-        .filter_map(|node| {
-            let tag = node.get(dom.parser())?.as_tag()?;
-            Some(tag.attributes().get(name)??.as_utf8_str().into_owned())
-        })
-        .collect()
+/// The attribute values in `html` that start with `prefix`, in order.
+fn values(html: &str, prefix: &str) -> Result<Vec<String>> {
+    let matching = html.split('"').filter(|value| value.starts_with(prefix));
+    let values: Vec<String> = matching.map(str::to_owned).collect();
+    ensure!(
+        !values.is_empty(),
+        "index.html: expected an attribute that starts with `{prefix}`"
+    );
+    Ok(values)
 }
 
 /// Removes Trunk's copies of `sources` and returns them joined: many small requests would delay the first paint.
