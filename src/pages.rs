@@ -5,5 +5,4 @@ pub mod course;
 #[cfg(target_arch = "wasm32")]
 pub mod embed;
 pub mod import;
-#[cfg(target_arch = "wasm32")]
 pub mod lab;

@@ -77,6 +77,7 @@ pub fn Document(
                 <title>{format!("{} · Highwater", page.title)}</title>
                 {metadata}
                 <link rel="icon" type="image/svg+xml" href=format!("{root}favicon.svg") />
+                {preload}
                 <script
                     id="boot"
                     src=format!("{root}{}", shell.boot)
@@ -88,7 +89,6 @@ pub fn Document(
                     data-text-zh=shell.chinese
                 ></script>
                 <link rel="stylesheet" href=format!("{root}{}", shell.stylesheet) />
-                {preload}
             </head>
             <body>
                 {(!embedded).then(|| view! { <div id="header"><Header /></div> })}
