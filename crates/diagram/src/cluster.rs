@@ -1,6 +1,6 @@
 //! The cluster view: the producer, the replicas' logs, the consumer and the controller at one instant of a run.
 //!
-//! [`Snapshot`] holds the values and [`labels`] words them. The page's components and [`svg`] both render from these two.
+//! [`Snapshot`] holds the values and [`labels`] words them. The page's components and [`figure`] both render from these two.
 
 mod clients;
 mod drawing;
@@ -12,7 +12,7 @@ mod parts;
 mod snapshot;
 
 pub use clients::{Consumer, Records, SendState, Sent};
-pub use drawing::{Figure, SvgOptions, figure, svg};
+pub use drawing::figure;
 pub use log::{Cell, CellState};
 pub use network::{Flight, FlightState, Link, LinkState, Motion};
 pub use parts::{Parts, UnknownPart};

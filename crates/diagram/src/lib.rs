@@ -17,6 +17,7 @@ pub mod class;
 pub mod clock;
 pub mod cluster;
 pub mod columns;
+pub mod figure;
 pub mod file;
 mod fold;
 pub mod frame;

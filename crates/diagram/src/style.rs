@@ -3,20 +3,26 @@
 
 use core::fmt::Write;
 
-/// The colours and sizes by role.
+/// The definitions of the CSS variables.
 const TOKENS: &str = include_str!("../../../style/tokens.css");
-/// The look of each class.
-const LOOKS: &str = include_str!("../../../style/picture.css");
+/// The rules for everything that a picture can contain.
+const SHEETS: [&str; 5] = [
+    include_str!("../../../style/export.css"),
+    include_str!("../../../style/picture.css"),
+    include_str!("../../../style/arrows.css"),
+    include_str!("../../../style/charts.css"),
+    include_str!("../../../style/cluster-svg.css"),
+];
 
-/// On which ground a file is readable.
+/// The colour scheme of a picture.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Theme {
-    /// Light, and dark where the place asks for it.
+    /// Follows the viewer's preference, and is light if there is none.
     #[default]
     Auto,
-    /// Light everywhere.
+    /// Always light.
     Light,
-    /// Dark everywhere.
+    /// Always dark.
     Dark,
 }
 
@@ -39,30 +45,9 @@ impl Theme {
     }
 }
 
-/// The rules of the message diagram.
-const ARROWS: &str = include_str!("../../../style/arrows.css");
-
-/// The style sheet for a theme, with or without the rules for arrows. In Chinese the fonts that draw Han letters as Chinese
-/// readers know them come first.
-/// Every rule begins with the class of the picture, so that a file whose markup stands in a page changes nothing else there.
-pub fn sheet(theme: Theme, chinese: bool, with_arrows: bool) -> String {
-    let mut rules = rules(LOOKS);
-    if with_arrows {
-        rules.extend(self::rules(ARROWS));
-    }
-    themed(&rules, theme, chinese)
-}
-
-/// The additional rules for a cluster view.
-pub fn cluster_sheet(theme: Theme) -> String {
-    themed(
-        &rules(include_str!("../../../style/cluster-svg.css")),
-        theme,
-        false,
-    )
-}
-
-fn themed(rules: &[(String, String)], theme: Theme, chinese: bool) -> String {
+/// The style sheet of a picture. `chinese` prefers Chinese fonts, because Korean ones draw Han characters differently.
+pub(crate) fn style_sheet(theme: Theme, chinese: bool) -> String {
+    let rules = rules(&SHEETS.concat());
     let resolved = |dark: bool| -> Vec<(String, String)> {
         let tokens = Tokens::read(dark, chinese);
         let own = rules
@@ -90,7 +75,7 @@ fn themed(rules: &[(String, String)], theme: Theme, chinese: bool) -> String {
     out
 }
 
-/// `.guide, .pic .ti` as `.pic .guide,.pic .ti`.
+/// Prefixes each selector with `.pic`, so that an SVG pasted into a page does not restyle the page.
 fn scoped(selector: &str) -> String {
     let one = |part: &str| match part.starts_with(".pic") {
         true => part.to_owned(),
@@ -100,7 +85,7 @@ fn scoped(selector: &str) -> String {
     parts.join(",")
 }
 
-/// The tokens of one theme, by name without the dashes.
+/// The CSS variables of one theme, by name without the leading `--`.
 struct Tokens {
     values: Vec<(String, String)>,
 }
@@ -109,8 +94,8 @@ impl Tokens {
     fn read(dark: bool, chinese: bool) -> Tokens {
         let mut values: Vec<(String, String)> = Vec::new();
         for (selector, body) in rules(TOKENS) {
-            let counts = selector == ":root" || (dark && selector == ":root[data-theme=\"dark\"]");
-            for declaration in body.split(';').filter(|_| counts) {
+            let applies = selector == ":root" || (dark && selector == ":root[data-theme=\"dark\"]");
+            for declaration in body.split(';').filter(|_| applies) {
                 let Some((name, value)) = declaration.split_once(':') else {
                     continue;
                 };
@@ -121,7 +106,7 @@ impl Tokens {
                     true => chinese_first(value),
                     false => value.trim().to_owned(),
                 };
-                // The last one counts.
+                // A later definition overrides an earlier one.
                 values.retain(|(known, _)| known != name);
                 values.push((name.to_owned(), value));
             }
@@ -134,10 +119,10 @@ impl Tokens {
         found.map_or("", |(_, value)| value)
     }
 
-    /// The declarations with values for names. A token may be made of others.
+    /// Replaces each `var(--name)` with its value, which may use further variables.
     fn resolve(&self, body: &str) -> String {
         let mut out = body.to_owned();
-        for _ in 0..DEPTH {
+        for _ in 0..MAX_SUBSTITUTIONS {
             let Some((front, rest)) = out.split_once("var(--") else {
                 break;
             };
@@ -150,10 +135,10 @@ impl Tokens {
     }
 }
 
-/// More variables than one rule has.
-const DEPTH: usize = 16;
+/// Ends the substitution in a rule even if variables refer to each other in a cycle.
+const MAX_SUBSTITUTIONS: usize = 16;
 
-/// Names of fonts, those for Chinese before those for Korean.
+/// Reorders a font list so that Chinese fonts precede Korean ones.
 fn chinese_first(list: &str) -> String {
     let is_korean = |font: &&str| {
         ["KR\"", "Apple SD", "Malgun"]
@@ -172,8 +157,7 @@ fn chinese_first(list: &str) -> String {
     ordered.join(",")
 }
 
-/// The rules at the top of a style sheet: selector and declarations, without comments and needless spaces. What stands in
-/// a query is one rule whose selector begins with `@`.
+/// Splits a style sheet into minified `(selector, declarations)` pairs. A whole at-rule is one pair.
 fn rules(sheet: &str) -> Vec<(String, String)> {
     let mut plain = String::with_capacity(sheet.len());
     let mut rest = sheet;
@@ -187,13 +171,13 @@ fn rules(sheet: &str) -> Vec<(String, String)> {
     while let Some((selector, after)) = rest.split_once('{') {
         let end = end_of_block(after);
         let (body, after) = after.split_at_checked(end).unwrap_or((after, ""));
-        rules.push((close(selector), close(body)));
+        rules.push((minify(selector), minify(body)));
         rest = after.strip_prefix('}').unwrap_or("");
     }
     rules
 }
 
-/// Where the block ends whose content is given.
+/// The index of the first unmatched `}`.
 fn end_of_block(text: &str) -> usize {
     let mut depth = 0_u32;
     for (place, c) in text.char_indices() {
@@ -207,8 +191,8 @@ fn end_of_block(text: &str) -> usize {
     text.len()
 }
 
-/// One space for many, none beside signs.
-fn close(text: &str) -> String {
+/// Collapses white space and removes it after punctuation.
+fn minify(text: &str) -> String {
     let words: Vec<&str> = text.split_whitespace().collect();
     let mut out = words.join(" ");
     for sign in [":", ";", ","] {
@@ -222,10 +206,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_token_has_its_value_and_every_rule_stays_in_the_picture() {
+    fn variables_are_resolved_and_selectors_are_scoped() {
         for theme in Theme::ALL {
             for chinese in [false, true] {
-                let sheet = sheet(theme, chinese, chinese);
+                let sheet = style_sheet(theme, chinese);
                 for sign in ["var(", "/*", "\n", "--", "{}", ":;", ": "] {
                     assert!(!sheet.contains(sign), "{sign}: {sheet}");
                 }
@@ -242,52 +226,31 @@ mod tests {
 
     #[test]
     fn the_sheet_has_the_rules_of_the_page() {
-        let light = sheet(Theme::Light, false, false);
-        let dark = sheet(Theme::Dark, false, false);
+        let light = style_sheet(Theme::Light, false);
+        let dark = style_sheet(Theme::Dark, false);
         for (sheet, is_dark) in [(&light, false), (&dark, true)] {
             let tokens = Tokens::read(is_dark, false);
             let paper = tokens.value("paper");
             assert!(paper.starts_with('#'), "{paper}");
             assert!(
-                sheet.contains(&format!(".pic .cover{{fill:{paper}}}")),
+                sheet.contains(&format!(".pic .x-paper{{fill:{paper}}}")),
                 "{sheet}"
             );
         }
         assert_ne!(light, dark);
         assert!(!light.contains("@media") && !dark.contains("@media"));
-        let auto = sheet(Theme::Auto, false, false);
+        let auto = style_sheet(Theme::Auto, false);
         assert!(auto.starts_with(&light));
         assert!(auto.contains("@media(prefers-color-scheme:dark){"));
-        // What is the same on both grounds is not said twice.
-        assert_eq!(auto.matches(".pic .headrule").count(), 2);
-        assert_eq!(auto.matches(".pic .sub{").count(), 1);
-    }
-
-    #[test]
-    fn arrows_have_the_rules_of_the_page() {
-        let with = sheet(Theme::Light, false, true);
-        for class in [
-            "lane-off",
-            "lane-on",
-            "lane-leads",
-            "wire",
-            "tip",
-            "bare",
-            "msg .open",
-        ] {
-            assert!(with.contains(&format!(".pic .{class}")), "{class}");
-        }
-        assert!(
-            !with.contains(":hover") && !with.contains("pointer"),
-            "{with}"
-        );
-        assert!(!sheet(Theme::Light, false, false).contains(".wire"));
+        // Only rules with colours are repeated for the dark theme.
+        assert_eq!(auto.matches(".pic .x-panel").count(), 2);
+        assert_eq!(auto.matches(".pic .x-stalled{").count(), 1);
     }
 
     #[test]
     fn in_chinese_the_fonts_for_chinese_come_first() {
-        let korean = sheet(Theme::Light, false, false);
-        let chinese = sheet(Theme::Light, true, false);
+        let korean = style_sheet(Theme::Light, false);
+        let chinese = style_sheet(Theme::Light, true);
         let before = |sheet: &str| sheet.find("CJK SC") < sheet.find("CJK KR");
         assert!(before(&chinese) && !before(&korean));
         let fonts = |sheet: &str| {

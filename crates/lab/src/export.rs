@@ -8,15 +8,15 @@ mod options;
 pub mod png;
 
 use highwater_core::scenario::{Scenario, print};
-use highwater_diagram::class::Look;
-use highwater_diagram::file::{File, Line};
+use highwater_diagram::figure::{Figure, TextStyle};
+use highwater_diagram::file::File;
 use highwater_i18n::arg::millis;
 use highwater_i18n::because::Narrator;
 use highwater_i18n::headline::headline;
 use highwater_i18n::{Text, say};
 
 pub use self::options::{ExportOptions, WIDTH, WIDTH_OF_TWO, WIDTHS};
-use crate::session::{Command, Session, query};
+use crate::session::{Session, query};
 use crate::toggle::Toggle;
 
 /// An exported picture.
@@ -42,11 +42,9 @@ impl Export {
         let mut session = session.clone();
         // As in a widget, choosing panels or asking a question implies the timelines.
         session.messages &= !options.hidden.contains(&true) && session.question().is_none();
-        session.apply(Command::Resize(
-            options.width_for(session.compared().is_some()),
-        ));
+        let width = options.width_for(session.compared().is_some());
         let name = query::name(text, &session);
-        let (parts, legend) = figures::draw(&session, text, options);
+        let (drawing, legend) = figures::draw(&session, text, options, width);
         let (title, mut about) = describe(&session, text, &name, legend);
         if !options.caption.is_empty() {
             about = format!("{about} {}", options.caption);
@@ -56,36 +54,28 @@ impl Export {
             options.page,
             session.link(Some(text.locale().tag()))
         );
-        let mut lines = vec![(
-            Look::Subtitle,
-            format!("{name} · {}", shared_settings(&session).join(" · ")),
-        )];
-        lines.extend(
-            session
-                .question()
-                .map(|question| (Look::Title, question.wording(text))),
-        );
+        let width = drawing.width;
+        let settings = format!("{name} · {}", shared_settings(&session).join(" · "));
+        let mut blocks = vec![
+            Figure::paragraph(TextStyle::BODY, &settings, width),
+            drawing,
+        ];
+        if options.has_diagram() {
+            blocks.push(causes(&session, text, width));
+        }
+        blocks.push(Figure::paragraph(TextStyle::BODY, options.caption, width));
         let file = File {
-            lines,
-            parts,
-            notes: if options.has_diagram() {
-                causes(&session, text)
-            } else {
-                Vec::new()
-            },
-            caption: options.caption,
+            figure: Figure::column(8, blocks),
             title: &title,
             about: &about,
             link: &link,
             language: text.locale().tag(),
             theme: options.theme,
         };
-        let pixels = |tenths: i32| u32::try_from(tenths / 10).unwrap_or(0);
-        let (width, height) = file.size();
         Export {
             svg: file.svg(),
             alt: alt::alt(text, &session, &title),
-            size: (pixels(width), pixels(height)),
+            size: file.size(),
             title,
             about,
             link,
@@ -134,26 +124,28 @@ fn describe(session: &Session, text: &Text, name: &str, legend: String) -> (Stri
     )
 }
 
-/// The key to the numbered badges, which only a single, fully shown run has.
-fn causes(session: &Session, text: &Text) -> Vec<Line> {
+/// The numbered causes of the verdict. Comparisons and open questions have none.
+fn causes(session: &Session, text: &Text, width: u32) -> Figure {
     let result = session.result();
     let chain = &result.verdict.chain;
     if chain.is_empty() || session.compared().is_some() || session.until().is_some() {
-        return Vec::new();
+        return Figure::default();
     }
     let narrator = Narrator::new(text, &result.run);
-    let mut lines = vec![(Look::Title, say!(text, Chain))];
+    let mut lines = vec![Figure::paragraph(
+        TextStyle::TITLE,
+        &say!(text, Chain),
+        width,
+    )];
     for (number, event) in (1..).zip(chain.iter().filter_map(|id| result.event(*id))) {
-        lines.push((
-            Look::Subtitle,
-            format!(
-                "{number}. {}: {}",
-                millis(event.at),
-                narrator.caption(event)
-            ),
-        ));
+        let line = format!(
+            "{number}. {}: {}",
+            millis(event.at),
+            narrator.caption(event)
+        );
+        lines.push(Figure::paragraph(TextStyle::BODY, &line, width));
     }
-    lines
+    Figure::column(0, lines)
 }
 
 /// The four toggles and every other non-default setting, each as `name=value`.

@@ -5,6 +5,7 @@ mod platform;
 #[cfg(test)]
 mod tests;
 
+use highwater_diagram::file::MARGIN;
 use highwater_diagram::style::Theme;
 use highwater_i18n::{Key, Text, say};
 
@@ -98,7 +99,7 @@ impl Embed {
             hidden: options.show.map(|shown| !shown),
             cluster: options.cluster,
             caption: &options.caption,
-            width: Some(COLUMN_WIDTH - 32),
+            width: Some(COLUMN_WIDTH - 2 * MARGIN),
         };
         Export::of(&session, text, &export)
     }

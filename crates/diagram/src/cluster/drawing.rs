@@ -10,11 +10,7 @@ use highwater_i18n::{Text, say};
 use super::labels::{self, Label};
 use super::parts::Parts;
 use super::snapshot::{COLUMNS, Replica, Snapshot};
-use crate::class::Look;
-use crate::file::{File, Part};
-use crate::measure;
-use crate::shape::{Tenths, px};
-use crate::style::Theme;
+use crate::figure::{Figure, Font};
 use crate::svg::escape;
 
 const PADDING: i32 = 10;
@@ -25,57 +21,9 @@ const GUTTER: i32 = 104;
 /// The distance from the top of a card to the point where connections attach.
 const PORT: i32 = 18;
 
-/// Options for [`svg`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct SvgOptions {
-    /// The width of the drawing in pixels.
-    pub width: u32,
-    /// The parts to draw.
-    pub parts: Parts,
-    /// The colour scheme.
-    pub theme: Theme,
-}
-
-impl Default for SvgOptions {
-    fn default() -> Self {
-        SvgOptions {
-            width: 600,
-            parts: Parts::ALL,
-            theme: Theme::Auto,
-        }
-    }
-}
-
-/// The cluster at `instant` as a standalone SVG file.
-pub fn svg(text: &Text, run: &Run, instant: Instant, options: &SvgOptions) -> String {
-    let figure = figure(text, run, instant, options);
-    let mut part = Part::default();
-    part.set_cluster(figure.markup, figure.size);
-    let file = File {
-        parts: vec![part],
-        title: &say!(text, ClusterAt, time = millis(instant.at)),
-        about: &figure.description,
-        language: text.locale().tag(),
-        theme: options.theme,
-        ..File::default()
-    };
-    file.svg()
-}
-
-/// A cluster view for [`Part::set_cluster`].
-#[derive(Clone, Debug)]
-pub struct Figure {
-    /// Its SVG elements.
-    pub markup: String,
-    /// Its width and height.
-    pub size: (Tenths, Tenths),
-    /// Its text alternative.
-    pub description: String,
-}
-
-/// Draws the cluster at `instant`.
-pub fn figure(text: &Text, run: &Run, instant: Instant, options: &SvgOptions) -> Figure {
-    let (width, parts) = (options.width.clamp(280, 4000) as i32, options.parts);
+/// Draws the cluster at `instant`, and returns the figure with its text alternative.
+pub fn figure(text: &Text, run: &Run, instant: Instant, width: u32) -> (Figure, String) {
+    let (width, parts) = (width.clamp(280, 4000) as i32, Parts::ALL);
     let left = if parts.messages {
         GUTTER.min(width / 4)
     } else {
@@ -108,19 +56,20 @@ pub fn figure(text: &Text, run: &Run, instant: Instant, options: &SvgOptions) ->
     if parts.legend {
         y = canvas.legend(y);
     }
-    Figure {
+    let figure = Figure {
         markup: canvas.out,
-        size: (px(width), px(y)),
-        description: labels::describe(text, &snapshot, parts),
-    }
+        width: width.unsigned_abs(),
+        height: y.unsigned_abs(),
+    };
+    (figure, labels::describe(text, &snapshot, parts))
 }
 
-fn text_width(look: Look, words: &str) -> i32 {
-    measure::widest(look, words) / px(1)
+fn text_width(size: u32, words: &str) -> i32 {
+    Font { size, bold: true }.width(words) as i32
 }
 
 fn pill_width(label: &Label) -> i32 {
-    text_width(Look::Note, &label.text) + 14
+    text_width(11, &label.text) + 14
 }
 
 struct Canvas<'a> {
@@ -146,7 +95,7 @@ impl Canvas<'_> {
         let start = self.out.len();
         let name = labels::name(text, node);
         self.write("cl-name", left + PADDING, top + PORT + 4, &name);
-        let after_name = left + 2 * PADDING + text_width(Look::Title, &name);
+        let after_name = left + 2 * PADDING + text_width(14, &name);
         let status = labels::status(text, snapshot, node, parts);
         let replica = snapshot.replica(node);
         let bottom = 4 + match replica {
@@ -196,7 +145,7 @@ impl Canvas<'_> {
         let x = |offset| left + replica.column(offset) as i32 * pitch;
         let baseline = top + CELL_HEIGHT + 15;
         let (hw, leo) = (format!("HW {}", replica.hw), format!("LEO {}", replica.leo));
-        let leo_limit = self.width - 4 - text_width(Look::WordLeo, &leo);
+        let leo_limit = self.width - 4 - text_width(11, &leo);
         let mut hw_end = left - 10;
         if self.parts.hw {
             if replica.lso < replica.hw {
@@ -209,7 +158,7 @@ impl Canvas<'_> {
             self.rect("cl-hw", [x(replica.hw) - 1, top - 3, 3, CELL_HEIGHT + 7], 1);
             hw_end = (x(replica.hw) - 3)
                 .min(leo_limit - 8)
-                .max(left + text_width(Look::WordHw, &hw));
+                .max(left + text_width(12, &hw));
             self.write("cl-hw", hw_end, baseline, &hw);
         }
         if self.parts.leo {
@@ -273,7 +222,7 @@ impl Canvas<'_> {
         let mut x = self.left;
         for (class, meaning) in labels::legend(self.text, self.snapshot, self.parts) {
             let indent = if class.is_some() { 24 } else { 0 };
-            let width = indent + text_width(Look::Note, &meaning);
+            let width = indent + text_width(11, &meaning);
             if x > self.left && x + width > self.width {
                 (x, y) = (self.left, y + LINE);
             }

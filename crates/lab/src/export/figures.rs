@@ -1,11 +1,8 @@
-//! The drawings of an export: one per run, each under its verdict.
+//! The body of an export: the verdict or the question, the cluster view and the diagram.
 
-use highwater_core::sim::Run;
-use highwater_diagram::class::Look;
-use highwater_diagram::cluster::{self, SvgOptions};
-use highwater_diagram::file::{Line, Part, layers};
-use highwater_diagram::view::View;
-use highwater_diagram::{Picture, overlay};
+use highwater_diagram::cluster;
+use highwater_diagram::figure::{self, Figure, Highlight, TextStyle};
+use highwater_diagram::view::Style;
 use highwater_i18n::headline::headline;
 use highwater_i18n::warnings::{Severity, warnings};
 use highwater_i18n::{Text, say};
@@ -14,48 +11,95 @@ use super::messages::MessageLayer;
 use super::options::ExportOptions;
 use crate::session::{RunResult, Session, query};
 
-/// The space between A and B, in pixels.
-const GAP: u32 = 16;
+/// The space between blocks, in pixels.
+const GAP: u32 = 12;
+/// In a narrower picture, run B goes below run A.
+const SIDE_BY_SIDE_WIDTH: u32 = 900;
 
-/// Draws each run, and describes the first drawing.
-pub fn draw(session: &Session, text: &Text, options: &ExportOptions<'_>) -> (Vec<Part>, String) {
+/// Draws the body, and returns it with a description of run A's drawings.
+pub fn draw(
+    session: &Session,
+    text: &Text,
+    options: &ExportOptions<'_>,
+    width: u32,
+) -> (Figure, String) {
     let mut results: Vec<&RunResult> = vec![session.result()];
     results.extend(session.compared().map(|b| &*b.result));
-    let mut figures = if options.has_diagram() {
-        diagrams(session, &results, text, options.hidden)
+    let side_by_side = results.len() > 1 && width >= SIDE_BY_SIDE_WIDTH;
+    let run_width = if side_by_side {
+        (width - GAP) / 2
     } else {
-        vec![Default::default(); results.len()]
+        width
     };
-    let width = (session.width() + GAP) / results.len() as u32 - GAP;
-    for (side, ((part, description), result)) in figures.iter_mut().zip(&results).enumerate() {
-        part.lines.extend(run_heading(session, text, side));
-        if session.question().is_none() {
-            part.lines.extend(verdict(text, result));
+    let heading = |side| {
+        Figure::paragraph(
+            TextStyle::TITLE,
+            &run_heading(session, text, side).unwrap_or_default(),
+            run_width,
+        )
+    };
+    // One drawing for each run, under the run's name.
+    let each_run = |draw: &mut dyn FnMut(usize) -> Figure| {
+        let runs = (0..results.len()).map(|side| Figure::column(2, [heading(side), draw(side)]));
+        Figure::rows(GAP, width, runs)
+    };
+    let mut descriptions = [Vec::new(), Vec::new()];
+    let mut blocks = vec![match session.question() {
+        Some(question) => Figure::paragraph(TextStyle::TITLE, &question.wording(text), width),
+        None => each_run(&mut |side| verdict(text, results[side], run_width)),
+    }];
+    if options.cluster {
+        blocks.push(each_run(&mut |side| {
+            let (figure, description) =
+                cluster::figure(text, &results[side].run, session.playhead(), run_width);
+            descriptions[side].push(description);
+            figure
+        }));
+    }
+    let panels = options.hidden.map(|hidden| !hidden);
+    match query::style(session) {
+        _ if !options.has_diagram() => {}
+        _ if session.messages => blocks.push(each_run(&mut |side| {
+            let messages = MessageLayer::new(text, session, side, run_width);
+            descriptions[side].push(messages.in_words(text));
+            let (markup, height) = messages.svg();
+            Figure {
+                markup,
+                width: run_width,
+                height,
+            }
+        })),
+        Style::Charts => {
+            let charts = query::charts(text, session, panels);
+            blocks.push(each_run(&mut |side| {
+                descriptions[side].push(charts.describe(side));
+                let (markup, height) = charts.svg(side, run_width);
+                Figure {
+                    markup,
+                    width: run_width,
+                    height,
+                }
+            }));
         }
-        if options.cluster {
-            // The timelines of A are wider than those of B, which have no script column.
-            let width = if options.has_diagram() {
-                part.size.0.unsigned_abs() / 10
-            } else {
-                width
+        Style::Steps => {
+            let highlight = Highlight {
+                playhead: Some(session.playhead().at),
+                record: session.selected(),
             };
-            let options = SvgOptions {
+            blocks.push(figure::steps(
+                text,
+                &query::steps(text, session, panels),
+                highlight,
                 width,
-                ..SvgOptions::default()
-            };
-            let figure = cluster::figure(text, &result.run, session.playhead(), &options);
-            *description = format!("{} {description}", figure.description)
-                .trim_end()
-                .to_owned();
-            part.set_cluster(figure.markup, figure.size);
+            ));
+            descriptions[0].push(say!(text, PictureInWords));
         }
     }
-    let (parts, descriptions): (_, Vec<_>) = figures.into_iter().unzip();
-    (parts, descriptions.into_iter().next().unwrap_or_default())
+    (Figure::column(GAP, blocks), descriptions[0].join(" "))
 }
 
 /// "A" or "B", with the settings in which the two differ.
-fn run_heading(session: &Session, text: &Text, side: usize) -> Option<Line> {
+fn run_heading(session: &Session, text: &Text, side: usize) -> Option<String> {
     let changed = session.compared()?.changed(&session.scenario().settings);
     let pairs: Vec<_> = changed
         .iter()
@@ -66,10 +110,10 @@ fn run_heading(session: &Session, text: &Text, side: usize) -> Option<Line> {
     } else {
         pairs.join(" · ")
     };
-    Some((Look::Title, format!("{}  {settings}", ["A", "B"][side])))
+    Some(say!(text, InRun, run = ["A", "B"][side], text = settings))
 }
 
-fn verdict(text: &Text, result: &RunResult) -> Vec<Line> {
+fn verdict(text: &Text, result: &RunResult, width: u32) -> Figure {
     let headline = headline(text, &result.verdict);
     let mut details = [vec![headline.line], headline.also].concat();
     for warning in warnings(text, &result.run) {
@@ -77,92 +121,11 @@ fn verdict(text: &Text, result: &RunResult) -> Vec<Line> {
             details.push(warning.text);
         }
     }
-    vec![
-        (Look::Title, headline.title),
-        (Look::Subtitle, text.sentences(details)),
-    ]
-}
-
-/// The timelines or messages of each run, on a shared time axis.
-fn diagrams(
-    session: &Session,
-    results: &[&RunResult],
-    text: &Text,
-    hidden: [bool; 3],
-) -> Vec<(Part, String)> {
-    let until = session.until();
-    let [layout, current] = [query::view(session), query::view_now(session)].map(|view| {
-        let view = View {
-            hidden,
-            until,
-            ..view
-        };
-        if session.messages {
-            view.with_messages(results.len() > 1)
-        } else {
-            view
-        }
-    });
-    let [a, b] = results else {
-        let result = session.result();
-        let picture = Picture::new(&result.run, &result.verdict, text, &layout);
-        return vec![diagram(session, &[&result.run], &picture, &current, text)];
-    };
-    let pictures = Picture::pair(
-        [a, b].map(|result| (&result.run, &result.verdict)),
-        text,
-        &layout,
-    );
-    let difference = session.first_difference().filter(|_| until.is_none());
-    let sides = pictures.iter().zip([[&a.run, &b.run], [&b.run, &a.run]]);
-    sides
-        .map(|(picture, runs)| {
-            let (mut part, description) = diagram(session, &runs, picture, &current, text);
-            if let Some((first, panel, record)) = difference {
-                let label = query::mark_words(text, session, first);
-                let [.., top] = &mut part.layers;
-                top.splice(
-                    0..0,
-                    overlay::difference(
-                        picture,
-                        (first.at(), panel, record),
-                        &label,
-                        session.playhead().at,
-                    ),
-                );
-            }
-            (part, description)
-        })
-        .collect()
-}
-
-/// The diagram of the first of `runs`, cropped to the session's time range.
-fn diagram(
-    session: &Session,
-    runs: &[&Run],
-    picture: &Picture,
-    view: &View,
-    text: &Text,
-) -> (Part, String) {
-    let crop = session.shown().and_then(|range| picture.crop(range));
-    let mut part = Part {
-        size: (
-            picture.width,
-            crop.map_or(picture.height, |(_, height)| height),
-        ),
-        layers: layers(picture, view, text, true),
-        crop: crop.map(|(shift, _)| (picture.head, shift)),
-        ..Part::default()
-    };
-    if !session.messages {
-        return (part, say!(text, PictureInWords));
-    }
-    let messages = MessageLayer::new(runs, picture, text, view);
-    let range = crop.map_or((0, picture.height), |(shift, height)| {
-        (picture.head + shift, shift + height)
-    });
-    let (headings, arrows) = messages.draw(text, range);
-    part.layers[0].extend(headings);
-    part.arrows = arrows;
-    (part, messages.in_words(text))
+    Figure::column(
+        0,
+        [
+            Figure::paragraph(TextStyle::TITLE, &headline.title, width),
+            Figure::paragraph(TextStyle::BODY, &text.sentences(details), width),
+        ],
+    )
 }

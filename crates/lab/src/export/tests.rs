@@ -12,7 +12,7 @@ fn links() -> Vec<&'static str> {
         .collect()
 }
 
-fn looks_like(session: &Session) -> (String, Option<u64>, String) {
+fn view_of(session: &Session) -> (String, Option<u64>, String) {
     let beside = session.compared().map(|b| b.overrides.clone());
     let text = session.text().to_string();
     (
@@ -22,7 +22,7 @@ fn looks_like(session: &Session) -> (String, Option<u64>, String) {
     )
 }
 
-/// How a drawing program that knows the least reads it: every element is closed, every attribute quoted.
+/// Asserts that every element is closed and every attribute is quoted.
 fn well_formed(svg: &str) {
     let mut open: Vec<&str> = Vec::new();
     let mut rest = svg;
@@ -63,12 +63,12 @@ fn every_published_link_comes_back_out_of_its_picture() {
         );
         let again = Session::from_link(&export.link);
         assert_eq!(again.opened().unwrap().mistakes, [], "{}", export.link);
-        assert_eq!(looks_like(&again), looks_like(&session), "{link}");
+        assert_eq!(view_of(&again), view_of(&session), "{link}");
     }
 }
 
 #[test]
-fn an_export_asks_for_nothing_and_says_what_it_shows() {
+fn an_export_is_self_contained_and_has_a_text_alternative() {
     for text in every_language() {
         for link in [
             "?v=1",
@@ -99,7 +99,7 @@ fn an_export_asks_for_nothing_and_says_what_it_shows() {
                     };
                     assert!(!asks, "{sign}");
                 }
-                // The only address is the name of the namespace.
+                // The only URL is the SVG namespace.
                 assert_eq!(svg.matches("://").count(), 1);
                 assert_eq!(svg.matches("url(").count(), svg.matches("url(#hw-").count());
                 let answer = headline(&text, &session.result().verdict).title;
@@ -114,115 +114,109 @@ fn an_export_asks_for_nothing_and_says_what_it_shows() {
     }
 }
 
-#[test]
-fn an_export_shows_the_stretch_the_pauses_and_no_more_than_the_view() {
-    let text = Text::english();
-    let export = |query: &str| {
-        let (session, options) = Session::of_widget(query);
-        assert_eq!(options.mistakes, [], "{query}");
-        let options = ExportOptions {
-            hidden: options.show.map(|shown| !shown),
-            ..ExportOptions::default()
-        };
-        let export = Export::of(&session, &text, &options);
-        well_formed(&export.svg);
-        export
+/// Exports the view of a widget's query.
+fn export_widget(text: &Text, query: &str, width: u32) -> Export {
+    let (session, widget) = Session::of_widget(query);
+    assert_eq!(widget.mistakes, [], "{query}");
+    let options = ExportOptions {
+        width: Some(width),
+        hidden: widget.show.map(|shown| !shown),
+        cluster: widget.cluster,
+        caption: &widget.caption,
+        ..ExportOptions::default()
     };
-    let whole = export("?scenario=acknowledged-by-one&v=1");
-    let part = export("?scenario=acknowledged-by-one&start=520ms&end=560ms&v=1");
-    assert_eq!(part.size.0, whole.size.0);
-    assert!(
-        part.size.1 + 200 < whole.size.1,
-        "{:?} {:?}",
-        part.size,
-        whole.size
-    );
-    // A timeline that is left out takes no other's name with it.
-    let two = export("?scenario=state-e&show=acks,visibility&v=1");
-    assert!(two.svg.contains("Consumer visibility") && two.svg.contains("Producer acks"));
-    assert!(!two.svg.contains("Follower HW lag"));
-    assert!(part.svg.contains("<svg x=\"-16\"") && !whole.svg.contains("<svg x="));
-    let open = export("?scenario=acknowledged-by-one&open=100&v=1");
-    assert!(
-        open.size.1 > whole.size.1 + 50,
-        "{:?} {:?}",
-        open.size,
-        whole.size
-    );
-    assert!(open.link.contains("&open="), "{}", open.link);
-    // A question is asked and not answered, neither in the drawing nor in words.
-    let asked = export("?scenario=acknowledged-by-one&question=lost:Which+is+gone%3F&v=1");
-    assert!(asked.title.ends_with(" Which is gone?"), "{}", asked.title);
-    assert_eq!(asked.about, "Which is gone?");
-    // The style sheet has looks for what is lost; words are between tags.
-    let says = |export: &Export, what: &str| {
-        let (_, drawn) = export.svg.split_once("</style>").unwrap();
-        drawn.split('<').any(|tag| {
-            tag.split_once('>')
-                .is_some_and(|(_, words)| words.contains(what))
-        })
-    };
-    assert!(says(&whole, "lost") && !says(&asked, "lost"));
-    assert!(asked.size.1 < whole.size.1);
-    // Words of the first instant reach over it: they are cut only where more of the clock is.
-    let begins = export("?scenario=state-e&end=1s&v=1");
-    assert!(begins.svg.contains("<svg x=\"-16\" y=\"0\""));
-    assert!(!part.svg.contains("<svg x=\"-16\" y=\"0\""));
-    let two = export("?acks=1&b.acks=all&start=520ms&question=lost:Which+is+gone%3F&v=1");
-    assert_eq!(two.svg.matches("<svg x=").count(), 2);
-    assert!(!says(&two, "lost"));
-    assert_eq!(two.svg.matches(">Which is gone?<").count(), 2);
+    let export = Export::of(&session, text, &options);
+    well_formed(&export.svg);
+    export
+}
+
+/// Whether the picture draws `phrase`, wherever its lines break.
+fn draws(export: &Export, phrase: &str) -> bool {
+    let (_, body) = export.svg.split_once("</style>").unwrap();
+    let drawn: String = body
+        .split(['<', '>'])
+        .step_by(2)
+        .flat_map(str::split_whitespace)
+        .collect();
+    let mut escaped = String::new();
+    highwater_diagram::svg::escape(&mut escaped, phrase);
+    drawn.contains(&escaped.split_whitespace().collect::<String>())
 }
 
 #[test]
-fn a_caption_stands_under_the_drawing_and_in_the_words_for_those_who_do_not_see_it() {
-    for (link, width) in [
-        ("?scenario=state-a&v=1", 400),
-        ("?acks=1&b.acks=all&question=lost&v=1", 900),
-    ] {
-        let session = Session::of_widget(link).0;
-        let export = |caption| {
-            let options = ExportOptions {
-                width: Some(width),
-                caption,
-                ..ExportOptions::default()
-            };
-            let export = Export::of(&session, &Text::english(), &options);
-            well_formed(&export.svg);
-            export
-        };
-        let (without, short) = (export(""), export("Wait & see:\n who is told ok?"));
-        assert_eq!(
-            short.about,
-            format!("{} Wait & see:\n who is told ok?", without.about)
-        );
-        let (above, _) = short
+fn every_label_is_drawn_within_the_requested_width() {
+    for text in every_language() {
+        for link in ["?scenario=four-toggles", "?scenario=state-e&b.unclean=true"] {
+            let steps = query::steps(&text, &Session::from_link(link), [true; 3]);
+            assert!(steps.rows().count() > 10);
+            for width in [480, 668, WIDTH_OF_TWO] {
+                let export = export_widget(&text, link, width);
+                assert_eq!(export.size.0, width + 32);
+                for label in steps
+                    .rows()
+                    .flat_map(|row| &row.sides)
+                    .flat_map(|side| side.labels())
+                {
+                    assert!(
+                        draws(&export, &label.text()),
+                        "{link} at {width}: {label:?}"
+                    );
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn widget_parameters_select_what_is_drawn() {
+    let export = |query: &str| export_widget(&Text::english(), query, WIDTH);
+    let body = |query| {
+        export(query)
             .svg
-            .split_once(">Wait &amp; see: who is told ok?</text>")
-            .unwrap();
-        // The last thing that is drawn, lower than where the picture without it ends but for its margin.
-        let (_, place) = above.rsplit_once("translate(16 ").unwrap();
-        let top: f64 = place.split_once(')').unwrap().0.parse().unwrap();
+            .split_once("</style>")
+            .unwrap()
+            .1
+            .to_owned()
+    };
+    let (whole, range) = (export("?v=1"), export("?start=520ms&end=560ms"));
+    assert!(draws(&whole, "m1 sent") && !draws(&range, "m1 sent") && draws(&range, "m3 sent"));
+    for view in ["steps", "charts"] {
+        let two = export(&format!("?view={view}&show=acks,visibility"));
+        assert!(draws(&two, "Producer acks") && draws(&two, "Consumer visibility"));
+        assert!(!draws(&two, "Follower HW lag"));
+    }
+    for query in ["?open=5000", "?at=10", "?record=1", "?view=charts"] {
+        assert!(body(query) != body("?v=1"), "{query} has no effect");
+    }
+}
+
+#[test]
+fn a_question_is_asked_but_not_answered() {
+    for view in ["view=steps", "view=charts", "b.acks=all"] {
+        let query = format!("?{view}&question=lost:Which+is+gone%3F&v=1");
+        let asked = export_widget(&Text::english(), &query, WIDTH);
+        assert!(asked.title.ends_with(" Which is gone?"), "{}", asked.title);
+        assert_eq!(asked.about, "Which is gone?");
         assert!(
-            top >= f64::from(without.size.1) - 16.0,
-            "{top} {:?}",
-            without.size
-        );
-        assert_eq!(short.size.0, without.size.0);
-        // A long one takes more lines and no more width.
-        let long = export(
-            "기다릴 것인가, 잃을 것인가. 스위치 하나로 비교해 보자. "
-                .repeat(8)
-                .leak(),
-        );
-        assert_eq!(long.size.0, short.size.0);
-        assert!(
-            long.size.1 > short.size.1 + 17,
-            "{:?} {:?}",
-            long.size,
-            short.size
+            draws(&asked, "Which is gone?") && !draws(&asked, "lost"),
+            "{view}"
         );
     }
+}
+
+#[test]
+fn a_caption_wraps_and_is_part_of_the_text_alternative() {
+    let export =
+        |caption: &str| export_widget(&Text::english(), &format!("?caption={caption}&v=1"), 480);
+    let (without, short, long) = (
+        export(""),
+        export("Wait+%26+see"),
+        export(&"기다릴+것인가+".repeat(30)),
+    );
+    assert_eq!(short.about, format!("{} Wait & see", without.about));
+    assert!(draws(&short, "Wait & see"));
+    assert_eq!(long.size.0, without.size.0);
+    assert!(without.size.1 < short.size.1 && short.size.1 < long.size.1);
 }
 
 #[test]
@@ -244,14 +238,14 @@ fn every_width_that_can_be_asked_for_is_drawn() {
 }
 
 #[test]
-fn an_alt_has_the_answer_and_the_turns_of_the_run_and_is_short() {
-    let told = |text: &Text, link: &str| {
+fn the_alt_text_is_a_short_summary() {
+    let alt_of = |text: &Text, link: &str| {
         let session = Session::from_link(link);
         Export::of(&session, text, &ExportOptions::default()).alt
     };
     let english = Text::english();
     assert_eq!(
-        told(&english, "?acks=1&v=1"),
+        alt_of(&english, "?acks=1&v=1"),
         "Can acks=1 lose a record? 1 acknowledged record was lost: m3. \
          530 ms: Broker 1 crashes, but its log is intact (LEO 3, last saved HW 0). \
          10.125 s: Broker 2 is elected leader (epoch 1, ISR {2, 3}): \
@@ -262,14 +256,14 @@ fn an_alt_has_the_answer_and_the_turns_of_the_run_and_is_short() {
     );
     for text in every_language() {
         for link in links() {
-            let alt = told(&text, link);
+            let alt = alt_of(&text, link);
             assert!(
                 (20..=super::alt::LONGEST).contains(&alt.chars().count()),
                 "{alt}"
             );
         }
     }
-    // A question is not answered by it.
+    // It does not give away the answer to a question.
     let asks = Session::of_widget("?acks=1&question=lost&v=1").0;
     let alt = Export::of(&asks, &english, &ExportOptions::default()).alt;
     assert!(
@@ -279,7 +273,7 @@ fn an_alt_has_the_answer_and_the_turns_of_the_run_and_is_short() {
 }
 
 #[test]
-fn the_messages_are_a_picture_as_the_page_shows_them() {
+fn the_messages_view_exports() {
     for text in every_language() {
         let of = |link: &str| {
             let session = Session::from_link(link);
@@ -292,15 +286,15 @@ fn the_messages_are_a_picture_as_the_page_shows_them() {
         for words in ["Fetch 1", &names.producer, &names.controller, ">1</text>"] {
             assert!(lost.svg.contains(words), "{words}");
         }
-        // One arrow for each that the description counts, and nothing that only a hand needs.
+        // The description counts the arrows, and interactive elements are left out.
         let arrows = lost.svg.matches("<g class=\"msg").count();
         assert!(arrows > 5, "{arrows}");
         let mut numbers = lost.about.split(|c: char| !c.is_ascii_digit());
         assert!(numbers.any(|n| n == arrows.to_string()), "{}", lost.about);
         assert!(!lost.svg.contains("data-") && !lost.svg.contains("class=\"hit\""));
-        // A record that is chosen is followed; B has arrows of its own.
+        // Messages that carry the selected record are emphasized.
         let chosen = of("?scenario=state-b&record=1&view=messages&v=1");
-        assert!(chosen.svg.contains(" carries") && !chosen.svg.contains("class=\"hwstair"));
+        assert!(chosen.svg.contains(" carries"));
         let two = of("?acks=1&b.acks=all&view=messages&v=1");
         well_formed(&two.svg);
         assert_eq!(two.svg.matches("<g class=\"arrows\">").count(), 2);
@@ -308,7 +302,7 @@ fn the_messages_are_a_picture_as_the_page_shows_them() {
 }
 
 #[test]
-fn what_a_widget_leaves_out_or_asks_is_about_timelines() {
+fn hiding_a_panel_or_asking_a_question_selects_the_timelines() {
     let text = Text::english();
     for (query, arrows) in [
         ("?view=messages&caption=Why&v=1", true),
@@ -345,14 +339,14 @@ fn the_cluster_exports_alone_or_above_the_timelines() {
                     };
                     Export::of(&session, &text, &options)
                 });
-            for (export, cards, has_strip) in [
+            for (export, cards, has_steps) in [
                 (&timelines, 0, true),
                 (&cluster, 6 * runs, false),
                 (&both, 6 * runs, true),
             ] {
                 well_formed(&export.svg);
                 assert_eq!(export.svg.matches("class=\"cl-card").count(), cards);
-                assert_eq!(export.svg.contains("class=\"leadbar"), has_strip);
+                assert_eq!(export.svg.contains("class=\"x-panel"), has_steps);
                 assert!(!export.svg.contains("var("));
             }
             assert!(both.size.1 > timelines.size.1 && both.size.0 == timelines.size.0);

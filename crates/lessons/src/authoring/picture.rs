@@ -1,10 +1,13 @@
 //! The timelines of a step as a standalone SVG file.
 
 use highwater_core::sim::Instant;
-use highwater_diagram::file::{File, Part, layers};
-use highwater_diagram::view::{Mode, View};
-use highwater_diagram::{Picture, table};
+use highwater_diagram::figure::{self, Highlight};
+use highwater_diagram::file::File;
+use highwater_diagram::steps::Steps;
+use highwater_diagram::timeline::Timeline;
+use highwater_diagram::view::{Options, Source};
 use highwater_i18n::Text;
+use highwater_i18n::arg::millis;
 use highwater_lab::link::{self, Content, Playhead};
 
 use super::lesson::Lesson;
@@ -19,19 +22,20 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
     let step = &lesson.steps[index];
     let result = &lesson.runs[&step.show[0]];
     let until = Some(Instant::from(step.scene.pause)).filter(|pause| *pause < result.end());
-    let view = View {
-        width: WIDTH,
-        mode: Mode::Wide,
-        until,
-        playhead: until,
-        selected: step.scene.record,
-        ..View::default()
+    let timeline = Timeline::new(&result.run, &result.verdict, until);
+    let source = Source {
+        run: &result.run,
+        timeline: &timeline,
+        name: String::new(),
     };
-    let picture = Picture::new(&result.run, &result.verdict, text, &view);
-    let rows = table::rows(&picture, text);
-    let description: Vec<String> = rows
-        .iter()
-        .map(|row| format!("{}: {}.", row.time, row.what))
+    let steps = Steps::new(&[source], &Options::default(), text);
+    let highlight = Highlight {
+        playhead: until.map(|until| until.at),
+        record: step.scene.record,
+    };
+    let description: Vec<String> = steps
+        .rows()
+        .map(|row| format!("{}: {}.", millis(row.at), row.sides[0].describe(text)))
         .collect();
     let query = link::write(&link::View {
         content: Content::Script(step.scene.scripts[0].clone()),
@@ -41,11 +45,7 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
         ..link::View::default()
     });
     File {
-        parts: vec![Part {
-            size: (picture.width, picture.height),
-            layers: layers(&picture, &view, text, true),
-            ..Part::default()
-        }],
+        figure: figure::steps(text, &steps, highlight, WIDTH),
         title: &lesson.prose[&text.locale()].sections[index]
             .heading
             .replace('`', ""),

@@ -2,6 +2,7 @@
 
 use std::fmt::Write;
 
+use highwater_diagram::figure::{Font, wrap};
 use highwater_i18n::{Locale, Text, say};
 
 use super::lesson::Lesson;
@@ -35,8 +36,7 @@ pub fn card(lesson: &Lesson, text: &Text) -> Option<String> {
         "<text x=\"{MARGIN}\" y=\"62\" font-size=\"24\" fill=\"#5a6068\">{}</text>",
         escaped(&small)
     );
-    let most = f64::from(width - 2 * MARGIN) / f64::from(FONT_SIZE);
-    let lines = wrapped(&prose.title.replace('`', ""), most);
+    let lines = title_lines(&prose.title.replace('`', ""));
     let mut y = 122;
     for line in &lines {
         let _ = write!(
@@ -65,52 +65,22 @@ fn below(picture: &str, top: u32) -> Option<String> {
     ))
 }
 
-/// Wraps the title at `most` ems. Korean and English break between words, Chinese anywhere.
-fn wrapped(title: &str, most: f64) -> Vec<String> {
-    let wide = |c: char| if c.is_ascii() { 0.56 } else { 1.0 };
-    let width = |text: &str| text.chars().map(wide).sum::<f64>();
-    let mut lines = vec![String::new()];
-    for piece in pieces(title) {
-        let full = lines
-            .last()
-            .is_some_and(|line| !line.is_empty() && width(line) + width(piece.trim_end()) > most);
-        if full {
-            lines.push(String::new());
-        }
-        if let Some(line) = lines.last_mut() {
-            line.push_str(piece);
-        }
-    }
+/// Wraps the title, and ends it with an ellipsis if it needs more than [`LINES`] lines.
+fn title_lines(title: &str) -> Vec<String> {
+    let font = Font {
+        size: FONT_SIZE,
+        bold: true,
+    };
+    let lines = wrap(title, font, 0, SIZE.0 - 2 * MARGIN);
+    let mut shown: Vec<String> = lines
+        .iter()
+        .take(LINES)
+        .map(|line| line.to_string())
+        .collect();
     if lines.len() > LINES {
-        lines.truncate(LINES);
-        if let Some(line) = lines.last_mut() {
-            *line = format!("{}…", line.trim_end());
-        }
+        shown[LINES - 1].push('…');
     }
-    lines
-}
-
-/// Splits the title at every possible line break.
-fn pieces(title: &str) -> Vec<&str> {
-    let han =
-        |c: char| ('\u{2e80}'..='\u{9fff}').contains(&c) || ('\u{ff00}'..='\u{ffef}').contains(&c);
-    let mut list = Vec::new();
-    let mut start = 0;
-    let mut letters = title.char_indices().peekable();
-    while let Some((place, c)) = letters.next() {
-        let end = place + c.len_utf8();
-        let next = letters.peek().map(|(_, next)| *next);
-        // Punctuation never begins a line.
-        let mark = next.is_some_and(|next| "，。：？！、；）".contains(next));
-        let breaks = c == ' ' || ((han(c) || next.is_some_and(han)) && !mark);
-        if (breaks || next.is_none())
-            && let Some(piece) = title.get(start..end)
-        {
-            list.push(piece);
-            start = end;
-        }
-    }
-    list
+    shown
 }
 
 fn escaped(text: &str) -> String {
@@ -131,16 +101,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn titles_break_where_readers_expect_it() {
-        assert_eq!(
-            wrapped("How far behind may a follower be?", 12.0),
-            ["How far behind may a ", "follower be?"]
-        );
-        assert_eq!(
-            wrapped("一条记录，丢了吗？", 5.0),
-            ["一条记录，", "丢了吗？"]
-        );
-        let long = wrapped(&"word ".repeat(60), 12.0);
+    fn a_long_title_ends_with_an_ellipsis() {
+        let long = title_lines(&"word ".repeat(60));
         assert!(long.len() == LINES && long[1].ends_with('…'));
     }
 }

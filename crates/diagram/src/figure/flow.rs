@@ -1,0 +1,131 @@
+//! Lays out styled text in lines, as a browser does with inline content.
+
+use std::fmt::Write;
+
+use super::Figure;
+use super::wrap::{Font, wrap};
+use crate::svg::escape;
+
+pub(super) const LINE_HEIGHT: u32 = 18;
+const BASELINE: u32 = 13;
+const SPACE: u32 = 4;
+/// The padding on both sides of a chip together.
+const CHIP_PADDING: u32 = 6;
+
+/// The appearance of a piece of text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TextStyle {
+    class: &'static str,
+    pub(super) font: Font,
+    /// Whether the text is drawn in a rounded box.
+    chip: bool,
+}
+
+impl TextStyle {
+    /// A heading.
+    pub const TITLE: TextStyle = TextStyle::new("x-ink", 14, true);
+    /// Ordinary text.
+    pub const BODY: TextStyle = TextStyle::new("x-text", 12, false);
+
+    pub(super) const fn new(class: &'static str, size: u32, bold: bool) -> TextStyle {
+        TextStyle {
+            class,
+            font: Font { size, bold },
+            chip: false,
+        }
+    }
+
+    pub(super) const fn chip(class: &'static str) -> TextStyle {
+        TextStyle {
+            chip: true,
+            ..TextStyle::new(class, 11, true)
+        }
+    }
+}
+
+/// A block of text under construction.
+pub(super) struct Flow {
+    figure: Figure,
+    /// Where the next piece starts in the last line. Zero starts a new line.
+    x: u32,
+}
+
+impl Flow {
+    pub fn new(width: u32) -> Flow {
+        Flow {
+            figure: Figure {
+                width,
+                ..Figure::default()
+            },
+            x: 0,
+        }
+    }
+
+    /// Appends text after a space. A chip is split only if it is wider than a whole line.
+    pub fn push(&mut self, style: TextStyle, text: &str) {
+        let padding = if style.chip { CHIP_PADDING } else { 0 };
+        let width = self.figure.width.saturating_sub(padding);
+        if style.chip && self.x + style.font.width(text) > width {
+            self.x = 0;
+        }
+        for (index, line) in wrap(text, style.font, self.x, width)
+            .into_iter()
+            .enumerate()
+        {
+            if index > 0 || self.x == 0 {
+                self.x = 0;
+                self.figure.height += LINE_HEIGHT;
+            }
+            let width = style.font.width(line) + padding;
+            if style.chip {
+                self.write_chip(style, line, width);
+            } else if !line.is_empty() {
+                self.write_text(style, line);
+            }
+            self.x += width + SPACE;
+        }
+    }
+
+    pub fn finish(self) -> Figure {
+        self.figure
+    }
+
+    fn write_chip(&mut self, style: TextStyle, text: &str, width: u32) {
+        let top = self.figure.height - LINE_HEIGHT;
+        self.figure
+            .rect(style.class, [self.x, top + 1, width, LINE_HEIGHT - 2], 4);
+        let (out, x, y) = (&mut self.figure.markup, self.x + width / 2, top + BASELINE);
+        let _ = write!(out, r#"<g text-anchor="middle"><text x="{x}" y="{y}">"#);
+        write_span(out, style, text);
+        out.push_str("</text></g>");
+    }
+
+    fn write_text(&mut self, style: TextStyle, text: &str) {
+        let (x, y) = (self.x, self.figure.height - LINE_HEIGHT + BASELINE);
+        let out = &mut self.figure.markup;
+        // Continuing the previous element leaves no gap when the font is narrower than estimated.
+        if x > 0 && out.ends_with("</text>") {
+            out.truncate(out.len() - "</text>".len());
+            out.push(' ');
+        } else {
+            let _ = write!(out, r#"<text x="{x}" y="{y}">"#);
+        }
+        write_span(out, style, text);
+        out.push_str("</text>");
+    }
+}
+
+fn write_span(out: &mut String, TextStyle { class, font, .. }: TextStyle, text: &str) {
+    let weight = if font.bold {
+        r#" font-weight="700""#
+    } else {
+        ""
+    };
+    let _ = write!(
+        out,
+        r#"<tspan class="{class}" font-size="{}"{weight}>"#,
+        font.size
+    );
+    escape(out, text);
+    out.push_str("</tspan>");
+}

@@ -1,0 +1,365 @@
+//! Draws the rows of the Steps view.
+
+use std::fmt::Write;
+
+use highwater_core::kafka::ids::Millis;
+use highwater_i18n::arg::millis;
+use highwater_i18n::{Text, say};
+
+use super::Figure;
+use super::flow::{Flow, LINE_HEIGHT, TextStyle};
+use crate::steps::{Fill, Heading, KEY, Label, Line, Row, Section, Side, Steps, Tone};
+use crate::view::Panel;
+
+const TIME_WIDTH: u32 = 68;
+/// A broker's lane is never narrower than this; the picture grows instead.
+const MIN_LANE: u32 = 64;
+/// "What happens" gets its own column, and B goes beside A, only if a broker's lane keeps this width.
+const COMFORTABLE_LANE: u32 = 96;
+/// The relative widths of the columns.
+const BROKER_SHARE: u32 = 4;
+const CLIENT_SHARE: u32 = 5;
+const STORY_SHARE: u32 = 6;
+/// The space for the vertical line at the left of a lane.
+const INDENT: u32 = 12;
+const GAP: u32 = 4;
+
+const STRONG: TextStyle = TextStyle::new("x-ink", 12, true);
+const QUIET: TextStyle = TextStyle::new("x-quiet", 11, false);
+const HATCH: &str = r#"<defs><pattern id="hw-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="x-hatch" d="M3 0V6"/></pattern></defs>"#;
+
+/// The parts of a picture to emphasize.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Highlight {
+    /// The time of the playhead.
+    pub playhead: Option<Millis>,
+    /// The selected record.
+    pub record: Option<u64>,
+}
+
+/// Draws `steps` with its key. The figure is wider than `width` only if the lanes cannot fit.
+pub fn steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) -> Figure {
+    let current = highlight.playhead.and_then(|at| steps.row_at(at));
+    let highlight = Highlight {
+        playhead: current.map(|row| row.at),
+        ..highlight
+    };
+    let available = width.saturating_sub(TIME_WIDTH);
+    let mut tables = Vec::new();
+    for section in &steps.sections {
+        let sides: Vec<usize> = (0..section.headings.len()).collect();
+        let shares: u32 = section.headings.iter().flat_map(lane_shares).sum();
+        let side_by_side = available * BROKER_SHARE >= shares * COMFORTABLE_LANE;
+        for sides in sides.chunks(if side_by_side { 2 } else { 1 }) {
+            tables.push(Table::new(section, sides, available, highlight).draw(text));
+        }
+    }
+    tables.push(key(text, width));
+    let mut figure = Figure::column(3 * GAP, tables);
+    figure.markup.push_str(HATCH);
+    figure.width = figure.width.max(width);
+    figure
+}
+
+fn lane_shares(heading: &Heading) -> impl Iterator<Item = u32> {
+    heading.panels.iter().flat_map(|panel| {
+        let share = if panel.panel == Panel::Lag {
+            BROKER_SHARE
+        } else {
+            CLIENT_SHARE
+        };
+        std::iter::repeat_n(share, panel.lanes.len())
+    })
+}
+
+/// The horizontal layout of one run.
+struct Columns {
+    side: usize,
+    left: u32,
+    /// The left edge of each lane, then the right edge of the last.
+    edges: Vec<u32>,
+}
+
+impl Columns {
+    fn new(heading: &Heading, side: usize, left: u32, width: u32) -> Columns {
+        let lanes: u32 = lane_shares(heading).sum();
+        let has_story = width * BROKER_SHARE >= (lanes + STORY_SHARE) * COMFORTABLE_LANE;
+        let story = if has_story { STORY_SHARE } else { 0 };
+        let width = width.max(lanes * MIN_LANE / BROKER_SHARE);
+        let mut used = 0;
+        let edges = [story]
+            .into_iter()
+            .chain(lane_shares(heading))
+            .map(|share| {
+                used += share;
+                left + width * used / (lanes + story).max(1)
+            });
+        Columns {
+            side,
+            left,
+            edges: edges.collect(),
+        }
+    }
+
+    fn right(&self) -> u32 {
+        self.edges.last().copied().unwrap_or(self.left)
+    }
+
+    /// The text width of the "What happens" column, if there is one.
+    fn story_width(&self) -> Option<u32> {
+        (self.edges[0] - self.left).checked_sub(GAP)
+    }
+
+    /// The left edge and the width of each lane.
+    fn lanes(&self) -> impl Iterator<Item = (u32, u32)> {
+        self.edges
+            .windows(2)
+            .map(|edges| (edges[0], edges[1] - edges[0] - GAP))
+    }
+}
+
+/// The rows of one run, or of two side by side.
+struct Table<'a> {
+    section: &'a Section,
+    runs: Vec<Columns>,
+    width: u32,
+    highlight: Highlight,
+}
+
+impl<'a> Table<'a> {
+    fn new(section: &'a Section, sides: &[usize], available: u32, highlight: Highlight) -> Self {
+        let (mut runs, mut width) = (Vec::new(), TIME_WIDTH);
+        for &side in sides {
+            let columns = Columns::new(
+                &section.headings[side],
+                side,
+                width,
+                available / sides.len() as u32,
+            );
+            width = columns.right();
+            runs.push(columns);
+        }
+        Table {
+            section,
+            runs,
+            width,
+            highlight,
+        }
+    }
+
+    fn draw(&self, text: &Text) -> Figure {
+        let (mut names, mut titles, mut subtitles) = <(Figure, Figure, Figure)>::default();
+        let mut panels = Vec::new();
+        for columns in &self.runs {
+            let (heading, left) = (&self.section.headings[columns.side], columns.left);
+            names.place(
+                &Figure::paragraph(TextStyle::TITLE, &heading.run, columns.right() - left),
+                left,
+                0,
+            );
+            if let Some(width) = columns.story_width() {
+                titles.place(
+                    &Figure::paragraph(STRONG, &say!(text, TimelineStory), width),
+                    left,
+                    GAP,
+                );
+            }
+            let mut first = 0;
+            for panel in &heading.panels {
+                let x = columns.edges[first];
+                first += panel.lanes.len();
+                let width = columns.edges[first] - x - GAP;
+                titles.place(
+                    &Figure::paragraph(STRONG, &panel.title, width - GAP),
+                    x + GAP,
+                    GAP,
+                );
+                panels.push((x, width));
+            }
+            let lanes = heading.panels.iter().flat_map(|panel| &panel.lanes);
+            for (name, (x, width)) in lanes.zip(columns.lanes()) {
+                subtitles.place(&Figure::paragraph(QUIET, name, width - GAP), x + GAP, 0);
+            }
+        }
+        subtitles.height += GAP;
+        let rows = self
+            .section
+            .rows
+            .iter()
+            .flat_map(|row| [self.gap(row), self.row(row)]);
+        let content = Figure::column(0, [titles, subtitles].into_iter().chain(rows));
+        let mut table = Figure {
+            width: self.width,
+            height: content.height + GAP,
+            ..Figure::default()
+        };
+        for (x, width) in panels {
+            table.rect("x-panel", [x, 0, width, table.height], 6);
+        }
+        table.place(&content, 0, 0);
+        Figure::column(GAP, [names, table])
+    }
+
+    /// The band that names a long pause before `row`. It is empty if there is none.
+    fn gap(&self, row: &Row) -> Figure {
+        let mut figure = Figure::default();
+        if let Some(gap) = &row.gap {
+            let label = Figure::paragraph(QUIET, &gap.text, self.width - TIME_WIDTH - GAP);
+            figure.rect("x-gap", [0, 1, self.width - GAP, label.height], 4);
+            figure.place(&label, TIME_WIDTH, 1);
+            figure.height += 2;
+        }
+        figure
+    }
+
+    fn row(&self, row: &Row) -> Figure {
+        // Without a column of its own, "What happens" goes above the lanes.
+        let (mut above, mut content) = <(Figure, Figure)>::default();
+        for columns in &self.runs {
+            let Side { story, cells } = &row.sides[columns.side];
+            match columns.story_width() {
+                Some(width) => content.place(&self.labels(story, width), columns.left, 0),
+                None => above.place(
+                    &self.labels(story, columns.right() - columns.left - GAP),
+                    columns.left,
+                    0,
+                ),
+            }
+            for (cell, (x, width)) in cells.iter().zip(columns.lanes()) {
+                content.place(&self.labels(&cell.labels, width - INDENT), x + INDENT, 0);
+            }
+        }
+        let (top, bottom) = (
+            above.height,
+            (above.height + content.height).max(LINE_HEIGHT) + 2,
+        );
+        let mut figure = Figure {
+            height: bottom,
+            ..Figure::default()
+        };
+        if top > 0 {
+            figure.rect("x-paper", [0, 0, self.width, top], 0);
+        }
+        for columns in &self.runs {
+            for (cell, (x, width)) in row.sides[columns.side].cells.iter().zip(columns.lanes()) {
+                background(
+                    &mut figure,
+                    cell.line,
+                    cell.fill,
+                    [x, top, width, bottom - top],
+                );
+            }
+        }
+        let is_current = self.highlight.playhead == Some(row.at);
+        let style = if is_current {
+            TextStyle::chip("x-playhead")
+        } else {
+            QUIET
+        };
+        figure.place(
+            &Figure::paragraph(style, &millis(row.at), TIME_WIDTH - 2),
+            0,
+            0,
+        );
+        figure.place(&above, 0, 0);
+        figure.place(&content, 0, top);
+        figure
+    }
+
+    fn labels(&self, labels: &[Label], width: u32) -> Figure {
+        let draw = |label: &Label| {
+            let mut flow = Flow::new(width);
+            if let Some(number) = label.cause {
+                flow.push(TextStyle::chip("x-lost"), &number.to_string());
+            }
+            flow.push(style(label.tone), &label.strong);
+            flow.push(TextStyle::BODY, &label.rest);
+            let (content, mut figure) = (flow.finish(), Figure::default());
+            if let (Some(records), Some(selected)) = (label.records, self.highlight.record)
+                && records.contains(selected)
+            {
+                figure.rect("x-selected", [0, 0, width, content.height], 4);
+            }
+            figure.place(&content, 0, 0);
+            figure
+        };
+        Figure::column(0, labels.iter().map(draw))
+    }
+}
+
+fn style(tone: Tone) -> TextStyle {
+    match tone {
+        Tone::Plain => STRONG,
+        Tone::Lag => TextStyle::new("x-behind", 11, true),
+        Tone::Error => TextStyle::new("x-rejected", 10, false),
+        Tone::Record => TextStyle::chip("x-record"),
+        Tone::Leader => TextStyle::chip("x-leader"),
+        Tone::LeaderHw => TextStyle::chip("x-leader-hw"),
+        Tone::Hw => TextStyle::chip("x-hw"),
+        Tone::Acked => TextStyle::chip("x-acked"),
+        Tone::Rejected => TextStyle::chip("x-rejected"),
+        Tone::Unknown => TextStyle::chip("x-unknown"),
+        Tone::Lost => TextStyle::chip("x-lost"),
+    }
+}
+
+/// Draws the fill and the vertical line of a cell.
+fn background(
+    figure: &mut Figure,
+    line: Option<Line>,
+    fill: Option<Fill>,
+    [x, y, width, height]: [u32; 4],
+) {
+    let fills: &[&str] = match fill {
+        None => &[],
+        Some(Fill::Lag) => &["x-lag"],
+        Some(Fill::Down) => &["x-down"],
+        Some(Fill::Stalled) => &["x-stalled"],
+        Some(Fill::StalledLag) => &["x-lag", "x-stalled"],
+    };
+    for class in fills {
+        figure.rect(class, [x + GAP, y, width - GAP, height], 0);
+    }
+    let (class, top, bottom) = match line {
+        None => return,
+        Some(Line::Leader) => ("x-leads", 0, height),
+        Some(Line::InSync) => ("x-in-sync", 0, height),
+        Some(Line::OutOfSync) => ("x-out-of-sync", 0, height),
+        Some(Line::WaitStart) => ("x-wait", GAP.min(height), height),
+        Some(Line::Wait) => ("x-wait", 0, height),
+        Some(Line::WaitEnd) => ("x-wait", 0, (LINE_HEIGHT - GAP).min(height)),
+    };
+    let _ = write!(
+        figure.markup,
+        r#"<path class="{class}" d="M{} {}V{}"/>"#,
+        x + GAP + 1,
+        y + top,
+        y + bottom
+    );
+}
+
+fn key(text: &Text, width: u32) -> Figure {
+    let label = |words: &str| {
+        Figure::paragraph(
+            QUIET,
+            words,
+            QUIET
+                .font
+                .width(words)
+                .min(width.saturating_sub(2 * INDENT)),
+        )
+    };
+    let entries = KEY.map(|(line, fill, meaning)| {
+        let mut entry = Figure::default();
+        background(&mut entry, line, fill, [0, 2, INDENT, LINE_HEIGHT - 4]);
+        entry.place(&label(&text.fill(meaning, &[])), INDENT + GAP, 0);
+        entry
+    });
+    Figure::rows(
+        GAP,
+        width,
+        entries
+            .into_iter()
+            .chain([label(&say!(text, TimelineNotToScale))]),
+    )
+}
