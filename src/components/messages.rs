@@ -2,6 +2,7 @@
 
 mod arrows;
 mod details;
+mod diagram;
 mod list;
 mod state;
 
@@ -10,21 +11,16 @@ use highwater_lab::messages;
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 
-use super::timelines::{Layer, Timelines};
 use crate::i18n::use_text;
-use arrows::{Arrows, Heading};
 use details::MessageDetails;
+use diagram::Diagrams;
 use list::MessageList;
 use state::MessagesState;
 
-/// Draws every request and response on the clock of the timelines.
+/// Draws every request and response as a sequence diagram.
 #[component]
 pub fn MessagesView() -> impl IntoView {
     let (text, state) = (use_text(), MessagesState::new());
-    let beside_strip =
-        Callback::new(move |layer: Layer| view! { <Arrows layer state /> }.into_any());
-    let beside_heads =
-        Callback::new(move |layer: Layer| view! { <Heading layer state /> }.into_any());
     let announcement = move || {
         let result = state.active().result.get();
         let record = messages::find(&result.run, state.selected.get()?)?;
@@ -42,10 +38,10 @@ pub fn MessagesView() -> impl IntoView {
                 <p>{say!(text, MessagesHint)}</p>
                 <label>
                     <input type="checkbox" on:change=move |event| state.show_idle.set(event_target_checked(&event)) />
-                    {move || say!(text, IdleShow, n = state.active().reading.get().idle())}
+                    {move || say!(text, IdleShow, n = state.active().index.get().idle())}
                 </label>
             </div>
-            <Timelines editable=true beside_strip beside_heads />
+            <Diagrams state />
             <MessageList state />
             <Show when=move || state.selected.get().is_some()>
                 <MessageDetails state />

@@ -1,92 +1,72 @@
-//! Maps time to y and back, with linear spans around events and folded idle time between them.
+//! The time axis of the Messages view and the scrubber: linear around events, with the pauses between them folded.
 //!
-//! All spans share one scale, normally 7.4 px per ms. A run taller than `TALL` uses the first smaller scale in `RATES`
-//! that fits. Idle time folds when it exceeds both 20 ms and twice the height of a fold. An expanded fold has its own
-//! linear scale.
+//! All spans share one scale. A pause is folded if it is longer than 20 ms and would be twice as tall as a fold.
 
-use highwater_core::kafka::map::Set;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeSet;
 
 use highwater_core::kafka::event::{Event, EventKind};
-use highwater_core::kafka::ids::{EventId, Millis};
+use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::map::Set;
 use highwater_core::sim::{Instant, Run};
 
-use super::fold::Reasons;
-use super::shape::{Tenths, px};
-use super::words::FoldReason;
+use crate::svg::{Tenths, px};
 
-/// Scales in tenths of a px a ms, largest first.
-pub const RATES: [Tenths; 8] = [74, 52, 37, 24, 15, 10, 6, 3];
-/// A clock taller than this takes the next smaller scale.
-pub const TALL: Tenths = px(12_000);
-/// The longest pause that is drawn linearly at any scale, in ms.
-pub const LONGEST_PAUSE: u64 = 20;
-/// Drawn before the first event of a span, in ms.
+/// The heights of a millisecond. A clock uses the first that keeps it within [`MAX_HEIGHT`].
+const RATES: [Tenths; 8] = [74, 52, 37, 24, 15, 10, 6, 3];
+const MAX_HEIGHT: Tenths = px(12_000);
+/// A pause up to this many ms is never folded.
+const LONGEST_PAUSE: u64 = 20;
+/// A span begins this many ms before its first event.
 const LEAD: u64 = 2;
-/// Drawn after its last event, in ms.
-pub const REST: u64 = 3;
-/// Height of a fold that was opened.
+/// A span ends this many ms after its last event.
+const REST: u64 = 3;
+/// The height of a folded pause.
+const FOLDED: Tenths = px(30);
+/// The height of an expanded pause.
 const OPENED: Tenths = px(240);
-/// No y is larger: leaves room for the arithmetic of everybody who uses it.
-const LOWEST: i64 = (Tenths::MAX / 4) as i64;
+/// The largest y, which keeps callers' arithmetic from overflowing.
+const MAX_Y: i64 = (Tenths::MAX / 4) as i64;
 
-/// What a segment of the clock is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+/// The kinds of [`Segment`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SegmentKind {
-    /// Linear, at the clock's own scale.
+    /// Time with events, at the clock's scale.
     Span,
     /// A folded pause.
-    Folded(FoldReason),
-    /// A pause that was opened: linear, at a scale of its own.
-    Opened(FoldReason),
+    Folded,
+    /// An expanded pause, at a scale of its own.
+    Opened,
 }
 
-/// A stretch of time and the stretch of the picture that shows it.
+/// A time range that maps linearly to a vertical range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Segment {
-    /// Its first instant.
+    /// Its start.
     pub from: Millis,
-    /// Its last instant, also the first of the next segment.
+    /// Its end, which is the start of the next segment.
     pub to: Millis,
-    /// y of the first.
+    /// The y of its start.
     pub top: Tenths,
-    /// y of the last.
+    /// The y of its end.
     pub bottom: Tenths,
-    /// What it is.
+    /// Whether it is a pause.
     pub kind: SegmentKind,
-    /// For a pause: the true duration between the two events around it.
+    /// For a pause, the time between the two events around it.
     pub pause: Millis,
 }
 
-/// A moment to stop at when stepping from event to event.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Stop {
-    /// Just after the event.
-    pub instant: Instant,
-    /// The event, of the first run that has one there.
-    pub event: EventId,
-}
-
-/// What the clock is laid out with.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Scale {
-    /// y of instant 0.
-    pub top: Tenths,
-    /// Height of a folded pause.
-    pub fold: Tenths,
-}
-
-/// The clock that every panel (and both runs of a comparison) shares.
+/// Maps time to y and back. Time 0 is at y 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Clock {
     segments: Vec<Segment>,
-    stops: Vec<Stop>,
-    /// Every millisecond with events, and how many there are.
+    /// Every millisecond with events, and their number.
     counts: Vec<(Millis, u32)>,
-    rate: Tenths,
 }
 
-/// Whether the picture shows the event, so that time around it is not folded. Idle polling, messages on their way and
-/// bookkeeping that draws nothing are not significant.
+/// Whether an event changes something that a reader can see. Polling, messages in transit and bookkeeping do not.
 pub fn significant(event: &Event) -> bool {
     !event.idle
         && !matches!(
@@ -106,40 +86,29 @@ pub fn significant(event: &Event) -> bool {
 
 impl Clock {
     /// The clock of one run, or of two that are compared: time folds only where all of them are idle.
-    pub fn new(runs: &[&Run], scale: Scale, unfolded: &Set<Millis>) -> Clock {
-        let stops = stops(runs);
-        let mut times: Vec<u64> = stops.iter().map(|s| s.instant.at.0).collect();
-        times.push(0);
-        times.extend(runs.iter().map(|r| r.end.0));
-        times.sort();
-        times.dedup();
+    pub fn new(runs: &[&Run], unfolded: &Set<Millis>) -> Clock {
+        let mut times = BTreeSet::new();
+        for run in runs {
+            times.extend(
+                run.events
+                    .iter()
+                    .filter(|event| significant(event))
+                    .map(|event| event.at),
+            );
+            times.extend([Millis(0), run.end]);
+        }
+        let times: Vec<u64> = times.into_iter().map(|at| at.0).collect();
         let mut clock = Clock {
-            stops,
+            segments: Vec::new(),
             counts: counts(runs),
-            ..Clock::default()
         };
-        // The reasons of the pauses take a look at the runs: once, when the scale is found.
         for rate in RATES {
-            clock.rate = rate;
-            clock.segments = segments(&times, scale, rate, unfolded, |_, _| FoldReason::Quiet);
-            if clock.bottom().saturating_sub(scale.top) <= TALL {
+            clock.segments = segments(&times, rate, unfolded);
+            if clock.bottom() <= MAX_HEIGHT {
                 break;
             }
         }
-        let reasons = Reasons::new(runs);
-        let of = |from, to| reasons.of(from, to);
-        clock.segments = segments(&times, scale, clock.rate, unfolded, of);
         clock
-    }
-
-    /// Tenths of a px a ms inside the spans.
-    pub fn rate(&self) -> Tenths {
-        self.rate
-    }
-
-    /// The segments from top to bottom, without gaps.
-    pub fn segments(&self) -> &[Segment] {
-        &self.segments
     }
 
     /// The pauses, folded or opened, from top to bottom.
@@ -147,12 +116,7 @@ impl Clock {
         self.segments.iter().filter(|s| s.kind != SegmentKind::Span)
     }
 
-    /// y of instant 0.
-    pub fn top(&self) -> Tenths {
-        self.segments.first().map_or(0, |s| s.top)
-    }
-
-    /// y of the last instant.
+    /// The y of the last instant.
     pub fn bottom(&self) -> Tenths {
         self.segments.last().map_or(0, |s| s.bottom)
     }
@@ -164,72 +128,52 @@ impl Clock {
 
     /// The y of an instant; instants after the end are at the bottom.
     pub fn y(&self, t: Millis) -> Tenths {
-        let place = self.segments.partition_point(|s| s.to < t);
-        self.segments.get(place).map_or(self.bottom(), |s| s.y(t))
+        let index = self.segments.partition_point(|s| s.to < t);
+        self.segments.get(index).map_or(self.bottom(), |s| s.y(t))
     }
 
     /// The instant at y: the nearest ms, after all of its events. Outside of the clock it is the first or the last.
     pub fn instant(&self, y: Tenths) -> Instant {
-        let place = self.segments.partition_point(|s| s.bottom < y);
-        let at = self.segments.get(place).map_or(self.end(), |s| s.at(y));
+        let index = self.segments.partition_point(|s| s.bottom < y);
+        let at = self.segments.get(index).map_or(self.end(), |s| s.at(y));
         self.after_all(at)
     }
 
     /// The instant after all events of that millisecond.
     pub fn after_all(&self, at: Millis) -> Instant {
         let position = match self.counts.binary_search_by_key(&at, |(t, _)| *t) {
-            Ok(place) => self.counts.get(place).map_or(0, |(_, count)| *count),
+            Ok(index) => self.counts.get(index).map_or(0, |(_, count)| *count),
             Err(_) => 0,
         };
         Instant { at, position }
     }
 
-    /// The pause that holds the instant strictly inside, if there is one.
-    pub fn fold_at(&self, t: Millis) -> Option<&Segment> {
-        self.folds().find(|s| s.from < t && t < s.to)
-    }
-
-    /// Moments to stop at, in order.
-    pub fn stops(&self) -> &[Stop] {
-        &self.stops
-    }
-
-    /// The first stop after the instant.
-    pub fn next(&self, instant: Instant) -> Option<Stop> {
-        let place = self.stops.partition_point(|s| s.instant <= instant);
-        self.stops.get(place).copied()
-    }
-
-    /// The last stop before the instant.
-    pub fn previous(&self, instant: Instant) -> Option<Stop> {
-        let place = self.stops.partition_point(|s| s.instant < instant);
-        place
-            .checked_sub(1)
-            .and_then(|p| self.stops.get(p))
-            .copied()
-    }
-
-    /// Where an instant stands on a scrubber of that length, which has the same folds.
+    /// The position of a time on a scrubber of that length.
     pub fn scrub(&self, t: Millis, length: Tenths) -> Tenths {
-        let height = i64::from(self.bottom().saturating_sub(self.top())).max(1);
-        let y = i64::from(self.y(t).saturating_sub(self.top()));
+        let height = i64::from(self.bottom()).max(1);
+        let y = i64::from(self.y(t));
         narrow(y.saturating_mul(i64::from(length)) / height)
     }
 
-    /// The instant at a place of a scrubber of that length.
+    /// The instant at a position on a scrubber of that length.
     pub fn unscrub(&self, place: Tenths, length: Tenths) -> Instant {
-        let height = i64::from(self.bottom().saturating_sub(self.top()));
+        let height = i64::from(self.bottom());
         let y = i64::from(place).saturating_mul(height) / i64::from(length.max(1));
-        self.instant(self.top().saturating_add(narrow(y)))
+        self.instant(narrow(y))
     }
 }
 
 impl Segment {
+    /// The time of the event that ends this pause.
+    pub fn next_event(&self) -> Millis {
+        self.to.plus(Millis(LEAD))
+    }
+
     fn y(&self, t: Millis) -> Tenths {
         let span = wide(self.to.since(self.from));
         let past = wide(t.since(self.from)).min(span);
         let height = i64::from(self.bottom) - i64::from(self.top);
-        // Only a pause of years needs 128 bits, which cost most of the time spent here.
+        // Only a pause of years needs 128 bits, which are slow.
         let down = past
             .checked_mul(height)
             .map(|product| product / span.max(1));
@@ -256,27 +200,7 @@ impl Segment {
     }
 }
 
-fn stops(runs: &[&Run]) -> Vec<Stop> {
-    let mut stops: Vec<Stop> = runs
-        .iter()
-        .flat_map(|run| run.events.iter())
-        .filter(|e| significant(e))
-        .map(|e| Stop {
-            instant: Instant {
-                at: e.at,
-                position: e.sequence.saturating_add(1),
-            },
-            event: e.id,
-        })
-        .collect();
-    // A stable sort: of two runs at one instant the first run's event stays first, and the other is dropped.
-    stops.sort_by_key(|stop| stop.instant);
-    stops.dedup_by_key(|s| s.instant);
-    stops
-}
-
-/// How many events there are in each millisecond with events, of the run that has more of them. The events of a run are in
-/// order already.
+/// The number of events in each millisecond, in the run that has more of them there.
 fn counts(runs: &[&Run]) -> Vec<(Millis, u32)> {
     let mut counts: Vec<(Millis, u32)> = Vec::new();
     let mut rest: Vec<&[Event]> = runs.iter().map(|run| run.events.as_slice()).collect();
@@ -294,19 +218,13 @@ fn counts(runs: &[&Run]) -> Vec<(Millis, u32)> {
     counts
 }
 
-fn segments(
-    times: &[u64],
-    scale: Scale,
-    rate: Tenths,
-    unfolded: &Set<Millis>,
-    reason_of: impl Fn(Millis, Millis) -> FoldReason,
-) -> Vec<Segment> {
-    let longest = LONGEST_PAUSE.max(u64::from((2 * scale.fold / rate.max(1)).unsigned_abs()));
+fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment> {
+    let longest = LONGEST_PAUSE.max(u64::from((2 * FOLDED / rate.max(1)).unsigned_abs()));
     let mut list: Vec<Segment> = Vec::new();
-    let mut y = i64::from(scale.top);
+    let mut y = 0_i64;
     let mut add = |list: &mut Vec<Segment>, from: u64, to: u64, height: i64, kind, pause| {
         let top = narrow(y);
-        y = y.saturating_add(height).min(LOWEST);
+        y = y.saturating_add(height).min(MAX_Y);
         list.push(Segment {
             from: Millis(from),
             to: Millis(to),
@@ -326,12 +244,11 @@ fn segments(
         let (rest, lead) = (before.saturating_add(REST), after.saturating_sub(LEAD));
         let span = i64::from(rate).saturating_mul(wide(Millis(rest.saturating_sub(start))));
         add(&mut list, start, rest, span, SegmentKind::Span, 0);
-        let reason = reason_of(Millis(*before), Millis(*after));
         let open = unfolded.contains(&Millis(rest));
         let (height, kind) = if open {
-            (OPENED, SegmentKind::Opened(reason))
+            (OPENED, SegmentKind::Opened)
         } else {
-            (scale.fold, SegmentKind::Folded(reason))
+            (FOLDED, SegmentKind::Folded)
         };
         add(&mut list, rest, lead, i64::from(height), kind, pause);
         start = lead;
@@ -347,5 +264,5 @@ fn wide(t: Millis) -> i64 {
 }
 
 fn narrow(y: i64) -> Tenths {
-    Tenths::try_from(y.clamp(-LOWEST, LOWEST)).unwrap_or(0)
+    Tenths::try_from(y.clamp(-MAX_Y, MAX_Y)).unwrap_or(0)
 }

@@ -1,126 +1,183 @@
-//! The messages view: a sequence diagram on the same time axis as the timelines.
+//! The Messages view: a sequence diagram of requests and responses, styled by `style/arrows.css`.
 //!
 //! Idle polling and heartbeats (see [`idle`]) are hidden by default. A run is laid out once, and [`Diagram::markup`]
-//! serializes only the visible range.
+//! writes only the visible range.
 
 pub mod arrow;
-mod fold;
 pub mod idle;
-pub mod lanes;
-mod names;
-pub mod says;
+mod labels;
+mod lanes;
+mod margin;
+pub mod summary;
 #[cfg(test)]
 mod tests;
 mod write;
 
 use highwater_core::kafka::ids::{MessageId, Millis};
-use highwater_core::kafka::map::Set;
-use highwater_core::sim::Run;
+use highwater_core::sim::Instant;
+use highwater_i18n::{Arg, Text, arg, say};
 
-use super::clock::{Clock, Scale};
-use super::history::History;
-use super::shape::{Shape, Tenths};
+use crate::clock::{Clock, Segment, SegmentKind};
+use crate::pause;
+use crate::steps::labels::duration;
+use crate::svg::{Tenths, px};
+use crate::view::Source;
 use arrow::Arrow;
-use idle::Reading;
+use idle::MessageIndex;
+use labels::Label;
 use lanes::Lanes;
 
-pub use fold::Folded;
-pub use names::title;
-pub use write::Marks;
+/// The height of [`Diagram::heading`].
+pub const HEADING_HEIGHT: Tenths = px(32);
+/// The space above the first and below the last millisecond.
+const PADDING: Tenths = px(20);
 
-/// Where the diagram stands: beside the script and the partition strip of the timelines' picture.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Room {
-    /// Left edge of the lanes.
-    pub left: Tenths,
-    /// Right edge.
-    pub right: Tenths,
-    /// y of instant 0.
-    pub top: Tenths,
-    /// Height of a folded pause.
-    pub fold: Tenths,
-    /// Folded pauses that are open, each named by the instant at which it begins.
-    pub unfolded: Set<Millis>,
+/// The display options of a diagram.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Layout {
+    /// The width in px.
+    pub width: u32,
     /// Whether idle polling and heartbeats are drawn too.
     pub idle: bool,
-    /// The selected record: messages that carry it stand out.
+    /// The selected record. Messages that carry it are emphasized.
     pub record: Option<u64>,
+    /// The first and the last millisecond, or `None` for the whole run.
+    pub range: Option<(Millis, Millis)>,
+    /// Messages that end after this instant are left out.
+    pub until: Option<Instant>,
 }
 
-/// The names over the lanes of those that are no brokers, in the reader's language.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Names {
-    /// Of the producer.
-    pub producer: String,
-    /// Of the consumer.
-    pub consumer: String,
-    /// Of the controller.
-    pub controller: String,
+/// A pause on the time axis.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Pause {
+    /// Its time and position.
+    pub segment: Segment,
+    /// Its length and reason.
+    pub label: String,
+    /// How many messages are counted here instead of drawn.
+    messages: usize,
 }
 
 /// The messages of a run, laid out.
 #[derive(Clone, Debug)]
 pub struct Diagram {
-    /// Time to y: the picture's own.
-    pub clock: Clock,
-    /// The lanes.
-    pub lanes: Lanes,
-    /// The arrows, by the instant at which they leave.
+    /// The arrows, in order of departure.
     pub arrows: Vec<Arrow>,
-    /// What lies in folded time.
-    pub folded: Vec<Folded>,
-    /// How many messages are idle polling or heartbeats.
-    pub idle: usize,
-    /// The words beside arrows, by y.
-    labels: Vec<Shape>,
-    names: Vec<Shape>,
+    /// The pauses, from top to bottom.
+    pub pauses: Vec<Pause>,
+    /// The top and bottom edge, in the clock's coordinates.
+    pub extent: (Tenths, Tenths),
+    lanes: Lanes,
+    names: Vec<Label>,
+    labels: Vec<Label>,
 }
 
 impl Diagram {
-    /// Lays out the messages of the first run on the clock of all of them (two when A and B are compared).
-    pub fn new(runs: &[&Run], reading: &Reading, room: &Room, names: &Names) -> Diagram {
-        let scale = Scale {
-            top: room.top,
-            fold: room.fold,
-        };
-        let clock = Clock::new(runs, scale, &room.unfolded);
-        let mut diagram = Diagram {
-            clock,
-            lanes: Lanes::default(),
-            arrows: Vec::new(),
-            folded: Vec::new(),
-            idle: reading.idle(),
-            labels: Vec::new(),
-            names: Vec::new(),
-        };
-        let Some(run) = runs.first() else {
-            return diagram;
-        };
-        diagram.lanes = Lanes::new(run, &History::new(run, None), room);
-        diagram.names = names::over(&diagram.lanes, room, names);
-        let shown = |id: MessageId| room.idle || !reading.is_idle(id);
-        let drawn = run.messages.iter().filter(|m| shown(m.id));
-        for message in drawn {
-            match fold::holding(&diagram.clock, run, message) {
-                Some(segment) => fold::count(&mut diagram.folded, segment, message.id),
-                None => {
-                    let arrow = Arrow::new(run, message, &diagram.clock, &diagram.lanes);
-                    if let Some(mut arrow) = arrow {
-                        arrow.idle = reading.is_idle(message.id);
-                        arrow.carries = room.record.is_some_and(|r| reading.carries(message.id, r));
-                        diagram.arrows.push(arrow);
-                    }
-                }
+    /// Lays out a run on a clock, which two compared runs share.
+    pub fn new(
+        text: &Text,
+        source: &Source<'_>,
+        index: &MessageIndex,
+        clock: &Clock,
+        layout: Layout,
+    ) -> Diagram {
+        let run = source.run;
+        let width = px(layout.width.clamp(200, 10_000) as i32);
+        let margin = (width / 4).min(px(220));
+        let lanes = Lanes::new(source, clock, margin, width);
+        let (from, to) = layout.range.unwrap_or((Millis(0), clock.end()));
+        let shown = clock
+            .folds()
+            .filter(|segment| from <= segment.from && segment.to <= to);
+        let mut pauses: Vec<Pause> = shown
+            .map(|segment| Pause::new(text, source, *segment))
+            .collect();
+
+        let known = layout
+            .until
+            .map_or(usize::MAX, |until| run.events_before(until));
+        let mut arrows = Vec::new();
+        for message in run
+            .messages
+            .iter()
+            .filter(|message| layout.idle || !index.is_idle(message.id))
+        {
+            let (sent, ended) = (message.sent_at, arrow::ended(run, message));
+            let earlier = pauses.partition_point(|pause| pause.segment.from < sent);
+            let around = pauses[..earlier]
+                .last_mut()
+                .filter(|pause| ended < pause.segment.to);
+            if let Some(pause) = around.filter(|pause| pause.segment.kind == SegmentKind::Folded) {
+                pause.messages += 1;
+            } else if let Some(mut arrow) = Arrow::new(run, message, clock, &lanes)
+                && (from..=to).contains(&sent)
+                && (arrow.event.0 as usize) < known
+            {
+                arrow.idle = index.is_idle(message.id);
+                arrow.carries = layout
+                    .record
+                    .is_some_and(|record| index.carries(message.id, record));
+                arrows.push(arrow);
             }
         }
-        arrow::bundle(&mut diagram.arrows);
-        diagram.labels = says::labels(run, &diagram.arrows, &diagram.lanes, &diagram.names);
-        diagram
+        arrow::bundle(&mut arrows);
+
+        let mut labels = margin::story(text, source, clock, (from, to), margin);
+        let bottom = labels
+            .last()
+            .map_or(0, |label| label.start.y)
+            .max(clock.y(to));
+        labels.extend(
+            pauses
+                .iter()
+                .flat_map(|pause| margin::pause(text, pause, &lanes)),
+        );
+        labels::add_for_arrows(&mut labels, run, &arrows, &lanes);
+        let extent = (clock.y(from) - PADDING, bottom + PADDING);
+        Diagram {
+            arrows,
+            pauses,
+            extent,
+            names: lanes.names(text),
+            lanes,
+            labels,
+        }
     }
 
-    /// The arrow of a message; one of a bundle is the bundle's.
+    /// The arrow that draws a message, alone or in a bundle.
     pub fn arrow(&self, id: MessageId) -> Option<&Arrow> {
-        let alone = self.arrows.iter().find(|a| a.message == id);
-        alone.or_else(|| self.arrows.iter().find(|a| a.others.contains(&id)))
+        self.arrows
+            .iter()
+            .find(|arrow| arrow.message == id || arrow.others.contains(&id))
+    }
+
+    /// The nodes that have a lane, as a list in words.
+    pub fn nodes(&self, text: &Text) -> String {
+        arg::list(
+            text,
+            self.lanes
+                .list
+                .iter()
+                .map(|lane| Arg::from(&lane.node).write(text))
+                .collect(),
+        )
+    }
+}
+
+impl Pause {
+    fn new(text: &Text, source: &Source<'_>, segment: Segment) -> Pause {
+        let marks = source.timeline.marks_at(segment.next_event()).iter();
+        let reason = marks
+            .filter_map(|mark| mark.event)
+            .find_map(|event| pause::reason(text, source.run, event));
+        let later = say!(text, TimelineLater, wait = duration(segment.pause));
+        let label = reason.map_or(later.clone(), |reason| {
+            say!(text, TimelineDetail, a = later, b = reason)
+        });
+        Pause {
+            segment,
+            label,
+            messages: 0,
+        }
     }
 }

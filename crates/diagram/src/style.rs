@@ -6,9 +6,8 @@ use core::fmt::Write;
 /// The definitions of the CSS variables.
 const TOKENS: &str = include_str!("../../../style/tokens.css");
 /// The rules for everything that a picture can contain.
-const SHEETS: [&str; 5] = [
+const SHEETS: [&str; 4] = [
     include_str!("../../../style/export.css"),
-    include_str!("../../../style/picture.css"),
     include_str!("../../../style/arrows.css"),
     include_str!("../../../style/charts.css"),
     include_str!("../../../style/cluster-svg.css"),

@@ -2,7 +2,7 @@
 
 pub mod alt;
 mod figures;
-pub mod messages;
+mod messages;
 pub mod metadata;
 mod options;
 pub mod png;

@@ -8,7 +8,7 @@ use highwater_core::kafka::message::{Body, FetchRequest, FetchResponse, Node};
 use highwater_core::kafka::record::Batch;
 use highwater_core::kafka::settings::{Acks, Isolation};
 
-use highwater_diagram::messages::says::records;
+use highwater_diagram::messages::summary::records;
 use highwater_i18n::Key;
 
 /// A field, its value, and what it means.

@@ -6,7 +6,7 @@ use highwater_core::sim::{MessageRecord, Run};
 use highwater_diagram::clock::significant;
 use highwater_diagram::messages::Diagram;
 use highwater_diagram::messages::idle::loss;
-use highwater_diagram::messages::says::says;
+use highwater_diagram::messages::summary;
 use highwater_i18n::{Text, say};
 
 use crate::message_fields;
@@ -32,7 +32,7 @@ pub fn counterpart(run: &Run, id: MessageId) -> Option<&MessageRecord> {
 
 /// One line with the route, content and delivery of a message.
 pub fn summary(text: &Text, run: &Run, record: &MessageRecord) -> String {
-    let (label, _) = says(&record.message.body);
+    let (label, _) = summary::summary(&record.message.body);
     let name = message_fields::name(&record.message.body);
     let content = if name.starts_with(&label) || label.starts_with(name) {
         name.to_owned()

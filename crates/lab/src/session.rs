@@ -8,7 +8,6 @@ pub mod command;
 pub mod comparison;
 mod free_play;
 pub mod history;
-mod lanes;
 pub mod library;
 mod lines;
 pub mod link;

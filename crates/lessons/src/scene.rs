@@ -6,7 +6,6 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::parse;
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::Parts;
-use highwater_diagram::view::Panel;
 use highwater_lab::session::widget::Window;
 use highwater_lab::session::{Command, Session};
 use serde::{Deserialize, Serialize};
@@ -101,9 +100,6 @@ impl Scene {
             self.scripts.first().cloned().unwrap_or_default(),
         ));
         session.apply(Command::Select(self.record));
-        session.apply(Command::OpenPanel(
-            Panel::ALL.get(self.panel).copied().unwrap_or_default(),
-        ));
         session.apply(Command::Seek(self.pause.into()));
         session
     }

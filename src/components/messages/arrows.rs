@@ -1,59 +1,41 @@
-//! The arrows of one run: a static SVG layer under the click targets and the highlights.
+//! The click targets, highlights and keyboard control over the arrows of one run.
 
 use std::sync::Arc;
 
 use highwater_core::kafka::ids::MessageId;
+use highwater_diagram::messages::Diagram;
 use highwater_diagram::messages::arrow::Arrow;
-use highwater_diagram::messages::{Diagram, Marks, Room};
-use highwater_diagram::svg;
+use highwater_diagram::svg::Tenths;
 use highwater_i18n::say;
-use highwater_lab::export::messages::{lanes, names};
 use highwater_lab::messages::{Move, counterpart};
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 
 use super::state::MessagesState;
-use crate::components::timelines::Layer;
 use crate::i18n::use_text;
-use crate::store::{shared_memo, use_lab};
+use crate::store::use_lab;
 
 #[component]
-pub fn Arrows(layer: Layer, state: MessagesState) -> impl IntoView {
-    let (lab, text, side) = (use_lab(), use_text(), state.side(layer.is_b));
-    let diagram = use_diagram(layer, state);
-    let drawing = Memo::new(move |_| {
-        let window = layer.window.get();
-        let holds = |n: usize| say!(text, FoldHolds, n = n);
-        diagram.get().markup(
-            window.top,
-            window.bottom,
-            &Marks {
-                holds: Some(&holds),
-                still: false,
-            },
-        )
-    });
-    Effect::new(move || side.lane_names.set(svg::markup(diagram.get().heads())));
-    Effect::new(move || side.omitted.set(drawing.read().1));
-
+pub fn Arrows(
+    is_b: bool,
+    state: MessagesState,
+    diagram: Memo<Arc<Diagram>>,
+    window: Memo<(Tenths, Tenths)>,
+) -> impl IntoView {
+    let (lab, text, side) = (use_lab(), use_text(), state.side(is_b));
     let targets = move || {
-        let (diagram, window) = (diagram.get(), layer.window.get());
-        let (arrows, _) = diagram.visible_arrows(window.top, window.bottom);
+        let (diagram, window) = (diagram.get(), window.get());
+        let (arrows, _) = diagram.visible_arrows(window.0, window.1);
         arrows
             .into_iter()
             .map(|arrow| (arrow.message, path(arrow)))
             .collect::<Vec<_>>()
     };
-    let selected = move || {
-        state
-            .selected
-            .get()
-            .filter(|_| state.in_b.get() == layer.is_b)
-    };
+    let selected = move || state.selected.get().filter(|_| state.in_b.get() == is_b);
     let paired = move || counterpart(&side.result.get().run, selected()?).map(|other| other.id);
     let highlight = move |id: Option<MessageId>| diagram.get().arrow(id?).map(path);
     let select = move |id| {
-        state.in_b.set(layer.is_b);
+        state.in_b.set(is_b);
         state.select(id);
     };
     let navigate = move |event: KeyboardEvent| {
@@ -75,12 +57,11 @@ pub fn Arrows(layer: Layer, state: MessagesState) -> impl IntoView {
             text,
             MessagesLabel,
             n = diagram.arrows.len(),
-            lanes = lanes(text, &diagram)
+            lanes = diagram.nodes(text)
         )
     };
     view! {
         <g id=side.id class="arrows" tabindex="0" role="group" aria-label=label on:keydown=navigate>
-            <g aria-hidden="true" inner_html=move || drawing.read().0.clone() />
             <g transform="scale(0.1)">
                 <path class="arrow-paired" d=move || highlight(paired()) />
                 <path class="arrow-selected" d=move || highlight(selected()) />
@@ -90,48 +71,6 @@ pub fn Arrows(layer: Layer, state: MessagesState) -> impl IntoView {
             </g>
         </g>
     }
-}
-
-/// The lane names above the arrows, and a note if some arrows are left out.
-#[component]
-pub fn Heading(layer: Layer, state: MessagesState) -> impl IntoView {
-    let (text, side) = (use_text(), state.side(layer.is_b));
-    let note = move || {
-        Some(side.omitted.get())
-            .filter(|n| *n > 0)
-            .map(|n| say!(text, NotDrawn, n = n))
-    };
-    view! {
-        <g inner_html=move || side.lane_names.get() />
-        <text class="notelost" x=move || layer.picture.read().beside_strip().0 / 10 y="14">{note}</text>
-    }
-}
-
-fn use_diagram(layer: Layer, state: MessagesState) -> Memo<Arc<Diagram>> {
-    let (lab, text, side) = (use_lab(), use_text(), state.side(layer.is_b));
-    shared_memo(move || {
-        let picture = layer.picture.get();
-        let (left, right) = picture.beside_strip();
-        let room = Room {
-            left,
-            right,
-            top: picture.head,
-            fold: picture.fold,
-            // The picture changes whenever the folds do.
-            unfolded: lab.peek(|session| session.unfolded().clone()),
-            idle: state.show_idle.get(),
-            record: lab.selected.get(),
-        };
-        let (own, other) = (side.result.get(), state.side(!layer.is_b).result.get());
-        let mut runs = vec![&own.run];
-        runs.extend(lab.run_b.get().map(|_| &other.run));
-        Arc::new(Diagram::new(
-            &runs,
-            &side.reading.get(),
-            &room,
-            &names(text),
-        ))
-    })
 }
 
 /// The line of an arrow, in tenths of a px.

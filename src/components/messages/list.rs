@@ -30,12 +30,12 @@ fn Pages(state: MessagesState) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let listed = Memo::new(move |_| {
         let (side, idle) = (state.active(), state.show_idle.get());
-        let (result, reading) = (side.result.get(), side.reading.get());
+        let (result, index) = (side.result.get(), side.index.get());
         let shown = result
             .run
             .messages
             .iter()
-            .filter(|record| idle || !reading.is_idle(record.id));
+            .filter(|record| idle || !index.is_idle(record.id));
         shown
             .map(|record| (record.id, record.sent_at))
             .collect::<Vec<_>>()

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use highwater_core::kafka::ids::{EventId, MessageId};
-use highwater_diagram::messages::idle::Reading;
+use highwater_diagram::messages::idle::MessageIndex;
 use highwater_lab::messages;
 use highwater_lab::session::{Command, RunResult};
 use leptos::prelude::*;
@@ -17,11 +17,7 @@ pub struct Side {
     /// The element id of its diagram.
     pub id: &'static str,
     pub result: Memo<Arc<RunResult>>,
-    pub reading: Memo<Arc<Reading>>,
-    /// The SVG of the lane names. The diagram lays them out, and its sticky heading shows them.
-    pub lane_names: RwSignal<String>,
-    /// How many nearby arrows are too dense to draw.
-    pub omitted: RwSignal<usize>,
+    pub index: Memo<Arc<MessageIndex>>,
 }
 
 #[derive(Clone, Copy)]
@@ -45,9 +41,7 @@ impl MessagesState {
         let sides = [("messages-a", lab.run), ("messages-b", run_b)].map(|(id, result)| Side {
             id,
             result,
-            reading: shared_memo(move || Arc::new(Reading::new(&result.get().run))),
-            lane_names: RwSignal::default(),
-            omitted: RwSignal::default(),
+            index: shared_memo(move || Arc::new(MessageIndex::new(&result.get().run))),
         });
         let (in_b, selected) = (RwSignal::new(false), RwSignal::new(None));
         // Message ids mean nothing in another run.

@@ -17,7 +17,7 @@ use crate::components::cluster::ClusterView;
 use crate::components::inspector::Inspector;
 use crate::components::messages::MessagesView;
 use crate::components::records::RecordsTable;
-use crate::components::timelines::Timelines;
+use crate::components::timelines::{StepEditor, Timelines};
 use crate::i18n::use_text;
 
 const TABS: [(Tab, Key); 9] = [
@@ -61,7 +61,7 @@ fn TabPanel(tab: Tab) -> impl IntoView {
     });
     let content = match tab {
         Tab::Cluster => view! { <Cluster /> }.into_any(),
-        Tab::Timelines => view! { <Timelines editable=true on_edit_step /> }.into_any(),
+        Tab::Timelines => view! { <Timelines editor=StepEditor::new(on_edit_step) /> }.into_any(),
         Tab::Messages => view! { <MessagesView /> }.into_any(),
         Tab::Records => view! { <WhyNot /><RecordsTable /> }.into_any(),
         Tab::Events => view! { <EventsView /> }.into_any(),

@@ -6,6 +6,7 @@ use highwater_core::kafka::ids::Millis;
 
 use super::series::{Chart, Form, Point, Series};
 use super::{Charts, Incident};
+use crate::figure::Font;
 use crate::svg::escape;
 use crate::view::Panel;
 
@@ -58,7 +59,19 @@ impl Charts {
 }
 
 fn text_width(text: &str) -> i32 {
-    crate::measure::widest(crate::class::Look::Badge, text) / 10
+    Font {
+        size: 12,
+        bold: false,
+    }
+    .width(text) as i32
+}
+
+fn bold_width(text: &str) -> i32 {
+    Font {
+        size: 13,
+        bold: true,
+    }
+    .width(text) as i32
 }
 
 /// The smallest of 1, 2, 5, 10, 20 … that divides `range` into at most `count` parts.
@@ -198,7 +211,7 @@ impl Canvas<'_> {
         let named = chart.series.iter().filter(|series| !series.name.is_empty());
         let entries = std::iter::once((&chart.unit, None))
             .chain(named.map(|series| (&series.name, Some(series))));
-        let (mut x, mut line) = (text_width(&chart.title) + 14, 0);
+        let (mut x, mut line) = (bold_width(&chart.title) + 8, 0);
         let mut placed = Vec::new();
         for (name, series) in entries {
             let width = text_width(name) + series.map_or(0, |_| SWATCH);
@@ -256,7 +269,7 @@ impl Canvas<'_> {
     /// Labels the highest peaks. It skips those that are small, repeat a label or would touch one.
     fn peaks(&mut self, chart: &Chart, y: &dyn Fn(u64) -> i32) {
         let extent = |point: &Point, label: &str| {
-            let half = text_width(label) / 2;
+            let half = bold_width(label) / 2;
             let middle = self.x(point.from).min(self.width - half).max(LEFT + half);
             (middle - half, middle + half)
         };

@@ -6,11 +6,10 @@ use highwater_core::kafka::message::Body;
 use highwater_core::sim::{MessageRecord, Run};
 use std::collections::BTreeMap;
 
-use super::super::class::Hue;
-use super::super::clock::Clock;
-use super::super::shape::{Point, Tenths, at, px};
 use super::idle::loss;
 use super::lanes::Lanes;
+use crate::clock::Clock;
+use crate::svg::{Point, Tenths, at, px};
 
 /// How an arrow ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -19,7 +18,7 @@ pub enum End {
     Arrived,
     /// It was lost.
     Lost,
-    /// It is on its way when the run ends.
+    /// It is in transit when the run ends.
     Open,
 }
 
@@ -28,9 +27,9 @@ pub enum End {
 pub struct Arrow {
     /// The message.
     pub message: MessageId,
-    /// Others that take the very same way at the same time.
+    /// Other messages with the same path and timing.
     pub others: Vec<MessageId>,
-    /// The event to go to: its end, or its leaving when it has none.
+    /// The event of its arrival or loss, or else of its departure.
     pub event: EventId,
     /// Where it begins.
     pub from: Point,
@@ -38,24 +37,29 @@ pub struct Arrow {
     pub to: Point,
     /// How it ends.
     pub end: End,
-    /// The sender's hue.
-    pub hue: Hue,
+    /// The CSS class of the sender's colour.
+    pub colour: &'static str,
     /// Whether it answers a request.
-    pub answer: bool,
+    pub is_response: bool,
     /// Whether it is idle polling or a heartbeat.
     pub idle: bool,
     /// Whether it carries the selected record.
     pub carries: bool,
 }
 
-/// Least fall of an arrow, so that it is seen to run down also where time is drawn small.
+/// The smallest vertical extent, so that an arrow slopes down at any scale.
 const FALL: Tenths = px(3);
 
 impl Arrow {
-    /// The arrow of a message; none when an end of it has no lane.
-    pub fn new(run: &Run, message: &MessageRecord, clock: &Clock, lanes: &Lanes) -> Option<Arrow> {
+    /// Returns `None` if the sender or the receiver has no lane.
+    pub(super) fn new(
+        run: &Run,
+        message: &MessageRecord,
+        clock: &Clock,
+        lanes: &Lanes,
+    ) -> Option<Arrow> {
         let (sent, towards) = (&message.message.from, &message.message.to);
-        let (from_x, to_x) = (lanes.x(*sent)?, lanes.x(*towards)?);
+        let (from_x, to_x) = (lanes.lane(*sent)?.x, lanes.lane(*towards)?.x);
         let why = loss(run, message);
         let end = match (message.arrived_at, why) {
             (Some(_), _) => End::Arrived,
@@ -64,7 +68,7 @@ impl Arrow {
         };
         let until = ended(run, message);
         let from = at(from_x, clock.y(message.sent_at));
-        // A receiver that is down is reached; what a link loses is lost on the way.
+        // The arrow reaches a receiver that is down, but stops short on a broken link.
         let tenths = match (end, why) {
             (End::Arrived, _) | (End::Lost, Some(Loss::ReceiverDown)) => 10,
             (End::Lost, _) => 6,
@@ -76,7 +80,7 @@ impl Arrow {
         );
         let short = if tenths == 10 { px(3) } else { 0 };
         let to = at(to.x - (to_x - from_x).signum() * short, to.y);
-        let answers = message.message.reply_to.is_some()
+        let is_response = message.message.reply_to.is_some()
             || matches!(message.message.body, Body::Disconnected);
         Some(Arrow {
             message: message.id,
@@ -85,20 +89,15 @@ impl Arrow {
             from,
             to,
             end,
-            hue: lanes.lane(*sent).map_or(Hue::Plain, |lane| lane.hue),
-            answer: answers,
+            colour: lanes.lane(*sent)?.colour,
+            is_response,
             idle: false,
             carries: false,
         })
     }
-
-    /// Whether it touches the stretch from `top` to `bottom`.
-    pub fn within(&self, top: Tenths, bottom: Tenths) -> bool {
-        self.from.y <= bottom && self.to.y >= top
-    }
 }
 
-/// When a message arrived or was lost; the end of the run when neither.
+/// When a message arrived or was lost, or else the end of the run.
 pub fn ended(run: &Run, message: &MessageRecord) -> Millis {
     let end = message
         .end_event
@@ -107,14 +106,14 @@ pub fn ended(run: &Run, message: &MessageRecord) -> Millis {
     end.unwrap_or(run.end)
 }
 
-/// Messages that take the same way at the same time are one arrow.
+/// Merges the arrows that have the same path and timing.
 pub fn bundle(arrows: &mut Vec<Arrow>) {
     let mut places: BTreeMap<(Point, Point, End), usize> = BTreeMap::new();
     let mut list: Vec<Arrow> = Vec::with_capacity(arrows.len());
     for arrow in arrows.drain(..) {
         let way = (arrow.from, arrow.to, arrow.end);
         match places.get(&way).and_then(|place| list.get_mut(*place)) {
-            // One that matters stands for those that are idle.
+            // A significant message represents the bundle.
             Some(first) if first.idle && !arrow.idle => {
                 let mut others = std::mem::take(&mut first.others);
                 others.insert(0, first.message);

@@ -10,24 +10,24 @@ use highwater_core::kafka::message::{Body, Message, Node};
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::sim::{MessageRecord, Run};
 
-use super::super::clock::significant;
+use crate::clock::significant;
 
-/// A run's messages, read once.
+/// The significance, response and records of each message of a run.
 #[derive(Clone, Debug, Default)]
-pub struct Reading {
+pub struct MessageIndex {
     /// By message: whether it matters.
     matters: Vec<bool>,
-    /// By message: its answer, if one was sent.
+    /// By message: its response, if one was sent.
     answers: Vec<Option<MessageId>>,
     /// By message: the first record that it carries, and how many.
     carried: Vec<Vec<(u64, u64)>>,
 }
 
-impl Reading {
-    /// Reads a run.
-    pub fn new(run: &Run) -> Reading {
+impl MessageIndex {
+    /// Indexes a run.
+    pub fn new(run: &Run) -> MessageIndex {
         let count = run.messages.len();
-        let mut reading = Reading {
+        let mut reading = MessageIndex {
             matters: run
                 .messages
                 .iter()
@@ -52,12 +52,12 @@ impl Reading {
         self.matters.get(id.0 as usize) == Some(&false)
     }
 
-    /// How many are.
+    /// The number of idle messages.
     pub fn idle(&self) -> usize {
         self.matters.iter().filter(|matters| !**matters).count()
     }
 
-    /// The answer to a request.
+    /// The response to a request.
     pub fn answer(&self, id: MessageId) -> Option<MessageId> {
         self.answers.get(id.0 as usize).copied().flatten()
     }
@@ -79,7 +79,7 @@ impl Reading {
         }
     }
 
-    /// Every significant event makes the arrival that it follows from matter. An event's trigger lies before it, so one pass
+    /// Marks the arrivals that lead to a significant event. A trigger precedes its event, so one pass
     /// finds for each event the arrival at the root of its chain.
     fn find_effects(&mut self, run: &Run) {
         let mut roots: Vec<Option<MessageId>> = Vec::with_capacity(run.events.len());
@@ -93,7 +93,7 @@ impl Reading {
             };
             roots.push(root);
             let counts = match &event.kind {
-                // A position that is noted again is idle polling; one that moves is what the HW waits for.
+                // A fetch matters only if it reports a new position.
                 EventKind::FollowerStateUpdated {
                     leader,
                     follower,
@@ -111,7 +111,7 @@ impl Reading {
         }
     }
 
-    /// Of losses in a row on one way only the first matters, and every one that the script asked for.
+    /// Marks scripted losses, and the first of consecutive losses on a link.
     fn find_losses(&mut self, run: &Run) {
         let mut last: Map<(Node, Node, &'static str), Option<Loss>> = Map::default();
         for message in &run.messages {
@@ -152,7 +152,7 @@ impl Reading {
     }
 }
 
-/// Events that the timelines do not draw and that still tell what a message did.
+/// Whether an event that the timelines omit still shows an effect of a message.
 fn opens(event: &Event) -> bool {
     matches!(event.kind, EventKind::FetchServed { error: Some(_), .. })
         || matches!(
@@ -164,7 +164,7 @@ fn opens(event: &Event) -> bool {
         )
 }
 
-/// Whether a message of this kind is only sent for a reason.
+/// Whether a message of this kind is never sent routinely.
 fn has_a_reason(body: &Body) -> bool {
     !matches!(
         body,
@@ -177,7 +177,7 @@ fn has_a_reason(body: &Body) -> bool {
     )
 }
 
-/// Kinds that are tried again and again.
+/// Classifies the messages that are retried indefinitely.
 fn kind(body: &Body) -> &'static str {
     match body {
         Body::FetchRequest(_) | Body::FetchResponse(_) => "fetch",

@@ -1,104 +1,111 @@
-//! One lane per node. A broker's lane is thick while it leads and dotted while it is down.
+//! One lane for each node. A broker's lane is thick while it leads and dotted while it is down.
 
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::map::Set;
 use highwater_core::kafka::message::Node;
-use highwater_core::sim::Run;
-use std::collections::BTreeSet;
+use highwater_i18n::{Text, say};
 
-use super::super::class::Hue;
-use super::super::history::History;
-use super::super::series::Interval;
-use super::super::shape::Tenths;
-use super::super::sheet::replica_hue;
-use super::Room;
+use super::HEADING_HEIGHT;
+use super::labels::{LINE, Label};
+use crate::clock::Clock;
+use crate::svg::{Tenths, at, px};
+use crate::timeline::{self, Fault, SpanKind};
+use crate::view::Source;
 
-/// One lane.
+const REPLICA_COLOURS: [&str; 5] = ["r1", "r2", "r3", "r4", "r5"];
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lane {
-    /// Who.
     pub node: Node,
-    /// Its middle.
     pub x: Tenths,
-    /// Whose hue.
-    pub hue: Hue,
-    /// While its process runs.
-    pub alive: Vec<(Millis, Millis)>,
-    /// While it leads.
-    pub leads: Vec<(Millis, Millis)>,
+    /// The CSS class of its colour.
+    pub colour: &'static str,
+    /// The vertical ranges in which the broker is down.
+    pub down: Vec<(Tenths, Tenths)>,
+    /// Those in which it leads.
+    pub leads: Vec<(Tenths, Tenths)>,
 }
 
-/// All lanes, from left to right.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lanes {
-    /// The lanes.
+    /// From left to right.
     pub list: Vec<Lane>,
-    /// How wide each is.
-    pub width: Tenths,
+    pub left: Tenths,
+    pub right: Tenths,
 }
 
 impl Lanes {
-    /// The lanes of everybody who sends or receives anything in the run, and of every replica.
-    pub fn new(run: &Run, history: &History, room: &Room) -> Lanes {
-        let ends = run
+    /// The lanes of all replicas, and of every other node that sends or receives a message.
+    pub fn new(source: &Source<'_>, clock: &Clock, left: Tenths, right: Tenths) -> Lanes {
+        let ends = source
+            .run
             .messages
             .iter()
-            .flat_map(|m| [m.message.from, m.message.to]);
-        let speaks: BTreeSet<Node> = ends.collect();
-        let mut list: Vec<Lane> = Vec::new();
-        let whole = vec![(Millis(0), history.end)];
-        let plain = |node| Lane {
-            node,
-            x: 0,
-            hue: Hue::Plain,
-            alive: whole.clone(),
-            leads: Vec::new(),
+            .flat_map(|record| [record.message.from, record.message.to]);
+        let mut active = Set::new();
+        active.extend(ends);
+        let replicas: Vec<Node> = source
+            .timeline
+            .brokers
+            .iter()
+            .copied()
+            .map(Node::Broker)
+            .collect();
+        let mut nodes = vec![Node::Producer];
+        nodes.extend(&replicas);
+        nodes.extend(
+            active
+                .iter()
+                .filter(|node| matches!(node, Node::Broker(_)) && !replicas.contains(node)),
+        );
+        nodes.extend([Node::Consumer, Node::Controller]);
+        nodes.retain(|node| active.contains(node) || replicas.contains(node));
+
+        let width = (right - left) / nodes.len().max(1) as i32;
+        let lane = |(node, index): (Node, i32)| {
+            let ranges = |kind| {
+                let spans = source.timeline.spans.iter();
+                spans
+                    .filter(|span| span.kind == kind && matches!(span.lane, timeline::Lane::Broker(id) if Node::Broker(id) == node))
+                    .map(|span| (clock.y(span.start), span.end.map_or(Tenths::MAX, |end| clock.y(end))))
+                    .collect()
+            };
+            let replica = replicas.iter().position(|replica| *replica == node);
+            Lane {
+                node,
+                x: left + width * index + width / 2,
+                colour: replica.map_or("bare", |index| {
+                    REPLICA_COLOURS[index % REPLICA_COLOURS.len()]
+                }),
+                down: ranges(SpanKind::Fault(Fault::Down)),
+                leads: ranges(SpanKind::Leader),
+            }
         };
-        if speaks.contains(&Node::Producer) {
-            list.push(plain(Node::Producer));
+        Lanes {
+            list: nodes.into_iter().zip(0..).map(lane).collect(),
+            left,
+            right,
         }
-        let pairs = |spans: &[Interval]| spans.iter().map(|i| (i.from, i.to)).collect();
-        for replica in &history.replicas {
-            let leads: Vec<Interval> = replica.leads.iter().map(|(span, _)| *span).collect();
-            list.push(Lane {
-                hue: replica_hue(replica.place),
-                alive: pairs(&replica.alive),
-                leads: pairs(&leads),
-                ..plain(Node::Broker(replica.broker))
-            });
-        }
-        for node in &speaks {
-            let known = list.iter().any(|lane| lane.node == *node);
-            if matches!(node, Node::Broker(_)) && !known {
-                list.push(plain(*node));
-            }
-        }
-        for node in [Node::Consumer, Node::Controller] {
-            if speaks.contains(&node) {
-                list.push(plain(node));
-            }
-        }
-        let count = i32::try_from(list.len()).unwrap_or(1).max(1);
-        let width = room.right.saturating_sub(room.left) / count;
-        for (lane, place) in list.iter_mut().zip(0_i32..) {
-            lane.x = room.left + width * place + width / 2;
-        }
-        Lanes { list, width }
     }
 
-    /// Left edge of the first lane, right edge of the last.
-    pub fn edges(&self) -> (Tenths, Tenths) {
-        let x = |lane: Option<&Lane>| lane.map_or(0, |lane| lane.x);
-        let half = self.width / 2;
-        (x(self.list.first()) - half, x(self.list.last()) + half)
-    }
-
-    /// The middle of somebody's lane.
-    pub fn x(&self, node: Node) -> Option<Tenths> {
-        self.lane(node).map(|lane| lane.x)
-    }
-
-    /// Somebody's lane.
     pub fn lane(&self, node: Node) -> Option<&Lane> {
         self.list.iter().find(|lane| lane.node == node)
+    }
+
+    /// The names above the lanes. Narrow lanes shorten a broker to its number and raise the clients by a line.
+    pub fn names(&self, text: &Text) -> Vec<Label> {
+        let narrow = self.right - self.left < px(70) * self.list.len() as i32;
+        let name = |lane: &Lane| {
+            let name = match lane.node {
+                Node::Broker(broker) if narrow => broker.to_string(),
+                Node::Broker(broker) => say!(text, TimelineBroker, broker = broker),
+                Node::Producer => say!(text, NameProducer),
+                Node::Consumer => say!(text, NameConsumer),
+                Node::Controller => say!(text, NameController),
+            };
+            let raised = narrow && matches!(lane.node, Node::Producer | Node::Consumer);
+            let y = HEADING_HEIGHT - px(5) - if raised { LINE } else { 0 };
+            Label::new("msg-strong", name).centred(at(lane.x, y), self)
+        };
+        self.list.iter().map(name).collect()
     }
 }

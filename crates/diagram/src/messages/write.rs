@@ -1,215 +1,164 @@
-//! Serializes the visible part of the message diagram to SVG.
+//! Writes the visible part of the message diagram as SVG.
 
 use core::fmt::Write;
-use std::collections::BTreeSet;
 
-use super::super::class::{Hue, Look};
-use super::super::shape::{Anchor, Glyph, Point, Shape, Tenths, at, glyph, px};
-use super::super::sheet::{id, text};
-use super::super::svg::{decimal, write_shape};
+use highwater_core::kafka::map::Set;
+
 use super::Diagram;
 use super::arrow::{Arrow, End};
+use super::labels::Label;
+use crate::svg::{Px, Tenths, at, escape, px};
 
-/// About so many arrows are written at once: past that none could be told from another, so every second, fourth … is.
-const MOST: usize = 320;
-
-/// What is drawn apart from the run.
-#[derive(Clone, Copy, Default)]
-pub struct Marks<'a> {
-    /// What a folded pause says of the messages in it.
-    pub holds: Option<&'a dyn Fn(usize) -> String>,
-    /// Leaves out labels that the edges would cut, as an exported picture needs.
-    pub still: bool,
-}
+/// Denser arrows cannot be told apart, so only every second, fourth … one is written.
+const MAX_ARROWS: usize = 320;
+const CROSS: &str = "m-4-4l8 8m0-8l-8 8";
 
 impl Diagram {
-    /// The names over the lanes.
-    pub fn heads(&self) -> &[Shape] {
-        &self.names
+    /// The names of the lanes, with the origin at their top left corner.
+    pub fn heading(&self) -> String {
+        let mut out = String::new();
+        self.names
+            .iter()
+            .for_each(|name| write_label(&mut out, name));
+        out
     }
 
     /// The arrows drawn between `top` and `bottom`, and the number left out because they are too dense.
     pub fn visible_arrows(&self, top: Tenths, bottom: Tenths) -> (Vec<&Arrow>, usize) {
-        let inside: Vec<(usize, &Arrow)> = self
+        let begun = self
             .arrows
             .iter()
             .enumerate()
-            .take_while(|(_, arrow)| arrow.from.y <= bottom)
-            .filter(|(_, arrow)| arrow.within(top, bottom))
-            .collect();
-        // A power of two, and by the place among all arrows: so scrolling leaves the same ones out.
-        let every = inside.len().div_ceil(MOST).next_power_of_two();
-        let drawn: Vec<&Arrow> = inside
-            .iter()
-            .filter(|(index, arrow)| {
-                index % every == 0 || arrow.carries || arrow.end != End::Arrived
-            })
-            .map(|(_, arrow)| *arrow)
-            .collect();
+            .take_while(|(_, arrow)| arrow.from.y <= bottom);
+        let inside: Vec<_> = begun.filter(|(_, arrow)| arrow.to.y >= top).collect();
+        // A power of two, applied to the index among all arrows, omits the same ones while scrolling.
+        let every = inside.len().div_ceil(MAX_ARROWS).next_power_of_two();
+        let drawn = inside.iter().filter(|(index, arrow)| {
+            index % every == 0 || arrow.carries || arrow.end != End::Arrived
+        });
+        let drawn: Vec<&Arrow> = drawn.map(|(_, arrow)| *arrow).collect();
         let omitted = inside.len() - drawn.len();
         (drawn, omitted)
     }
 
-    /// The lanes, [`Diagram::visible_arrows`] and their labels as SVG, and the number of arrows left out.
-    pub fn markup(&self, top: Tenths, bottom: Tenths, marks: &Marks<'_>) -> (String, usize) {
+    /// The lanes, [`Diagram::visible_arrows`] and labels as SVG, and the number of arrows left out.
+    pub fn markup(&self, top: Tenths, bottom: Tenths) -> (String, usize) {
         let mut out = String::new();
-        self.lanes(&mut out);
+        let segments = self.pauses.iter().map(|pause| pause.segment);
+        for segment in segments.filter(|segment| segment.top <= bottom && segment.bottom >= top) {
+            let (corner, right, bottom) =
+                (at(0, segment.top), Px(self.lanes.right), Px(segment.bottom));
+            let _ = write!(
+                out,
+                r#"<path class="msg-pause" d="M{corner}H{right}V{bottom}H0z"/>"#
+            );
+        }
+        self.write_lanes(&mut out);
         let (arrows, omitted) = self.visible_arrows(top, bottom);
-        let mut written = BTreeSet::new();
+        let mut written = Set::new();
         for arrow in arrows {
             write_arrow(&mut out, arrow);
-            written.insert(u64::from(arrow.message.0));
+            written.insert(arrow.message);
         }
-        // In a file nothing is cut in two.
-        let whole = |shape: &&Shape| shape.extent.0 >= top && shape.extent.1 <= bottom;
-        let near = self.labels.iter().filter(|shape| shape.within(top, bottom));
-        let near = near.filter(|shape| !marks.still || whole(shape));
-        for shape in near.filter(|shape| written.contains(&shape.id.of)) {
-            write_shape(&mut out, shape);
-        }
-        if let Some(holds) = marks.holds {
-            self.folds(&mut out, (top, bottom), holds);
+        for label in self
+            .labels
+            .iter()
+            .filter(|label| (top..=bottom).contains(&label.start.y))
+        {
+            if label
+                .message
+                .is_none_or(|message| written.contains(&message))
+            {
+                write_label(&mut out, label);
+            }
         }
         (out, omitted)
     }
 
-    fn lanes(&self, out: &mut String) {
-        let clock = &self.clock;
-        for (place, lane) in self.lanes.list.iter().enumerate() {
-            line(
-                out,
-                "lane-off",
-                Hue::Plain,
-                at(lane.x, clock.top()),
-                at(lane.x, clock.bottom()),
-            );
-            let end = clock.end();
-            let y = |t| if t >= end { clock.bottom() } else { clock.y(t) };
-            for (from, to) in &lane.alive {
-                line(
-                    out,
-                    "lane-on",
-                    lane.hue,
-                    at(lane.x, y(*from)),
-                    at(lane.x, y(*to)),
-                );
-                if *to < end {
-                    let spot = at(lane.x, y(*to));
-                    let name = id("lanedead", place as u64, 0);
-                    write_shape(out, &glyph(name, Look::Dead, Glyph::Dead, spot, px(6)));
+    fn write_lanes(&self, out: &mut String) {
+        let (top, bottom) = self.extent;
+        for lane in &self.lanes.list {
+            let mut line = |class: &str, colour: &str, from: Tenths, to: Tenths| {
+                let (from, to) = (from.max(top), to.min(bottom));
+                if from < to {
+                    let _ = write!(
+                        out,
+                        r#"<path class="{class} {colour}" d="M{}V{}"/>"#,
+                        at(lane.x, from),
+                        Px(to)
+                    );
                 }
+            };
+            let mut up_since = top;
+            for &(from, to) in &lane.down {
+                line("lane-on", lane.colour, up_since, from);
+                line("lane-off", "bare", from, to);
+                up_since = to;
             }
-            for (from, to) in &lane.leads {
-                line(
+            line("lane-on", lane.colour, up_since, bottom);
+            for &(from, to) in &lane.leads {
+                line("lane-leads", "", from, to);
+            }
+            for (from, _) in lane
+                .down
+                .iter()
+                .filter(|(from, _)| (top..bottom).contains(from))
+            {
+                let _ = write!(
                     out,
-                    "lane-leads",
-                    Hue::Leader,
-                    at(lane.x, y(*from)),
-                    at(lane.x, y(*to)),
+                    r#"<path class="lane-stop" d="M{}{CROSS}"/>"#,
+                    at(lane.x, *from)
                 );
             }
         }
     }
-
-    fn folds(
-        &self,
-        out: &mut String,
-        (top, bottom): (Tenths, Tenths),
-        holds: &dyn Fn(usize) -> String,
-    ) {
-        let Some((first, last)) = self.lanes.list.first().zip(self.lanes.list.last()) else {
-            return;
-        };
-        for fold in self.folded.iter().filter(|f| f.y >= top && f.y <= bottom) {
-            let words = holds(fold.messages.len());
-            let spot = (first.x + (last.x - first.x) / 2, fold.y + px(4));
-            let name = id("foldholds", fold.from.0, 0);
-            write_shape(out, &text(name, Look::Key, spot, Anchor::Middle, &words));
-        }
-    }
 }
 
-fn line(out: &mut String, class: &str, hue: Hue, from: Point, to: Point) {
-    let _ = write!(out, "<path class=\"{class} {}\" d=\"", stroke(hue));
-    path(out, from, to);
-    out.push_str("\"/>");
-}
-
-fn path(out: &mut String, from: Point, to: Point) {
-    for (letter, point) in [('M', from), ('L', to)] {
-        out.push(letter);
-        decimal(out, point.x);
-        out.push(' ');
-        decimal(out, point.y);
-    }
-}
-
-/// What has no hue of its own has a name as well: few programs that draw know `:not`.
-fn stroke(hue: Hue) -> &'static str {
-    match hue {
-        Hue::Plain => "bare",
-        hue => hue.css(),
-    }
+fn write_label(out: &mut String, label: &Label) {
+    let (class, x, y) = (label.class, Px(label.start.x), Px(label.start.y));
+    let _ = write!(out, r#"<text class="msg-text {class}" x="{x}" y="{y}">"#);
+    escape(out, &label.text);
+    out.push_str("</text>");
 }
 
 fn write_arrow(out: &mut String, arrow: &Arrow) {
+    let Arrow {
+        from, to, colour, ..
+    } = *arrow;
+    let classes = [
+        (arrow.is_response, " answer"),
+        (arrow.idle, " idle"),
+        (arrow.end == End::Lost, " lost"),
+        (arrow.carries, " carries"),
+    ];
+    let classes: String = classes
+        .into_iter()
+        .filter_map(|(applies, class)| applies.then_some(class))
+        .collect();
     let _ = write!(
         out,
-        "<g class=\"msg{}{}{}{}\">",
-        word(arrow.answer, " answer"),
-        word(arrow.idle, " idle"),
-        word(arrow.end == End::Lost, " lost"),
-        word(arrow.carries, " carries"),
+        r#"<g class="msg{classes}"><path class="wire {colour}" d="M{from}L{to}"/>"#
     );
-    let hue = stroke(arrow.hue);
-    let _ = write!(out, "<path class=\"wire {hue}\" d=\"");
-    path(out, arrow.from, arrow.to);
-    out.push_str("\"/>");
-    if arrow.end == End::Arrived {
-        let _ = write!(out, "<path class=\"tip {hue}\" d=\"");
-        tip(out, arrow);
-        out.push_str("\"/>");
-    }
-    if arrow.end == End::Lost {
-        let name = id("msglost", u64::from(arrow.message.0), 0);
-        write_shape(out, &glyph(name, Look::Lost, Glyph::Lost, arrow.to, px(6)));
-    }
-    if arrow.end == End::Open {
-        out.push_str("<circle class=\"open\"");
-        for (name, value) in [("cx", arrow.to.x), ("cy", arrow.to.y), ("r", px(3))] {
-            let _ = write!(out, " {name}=\"");
-            decimal(out, value);
-            out.push('"');
+    let _ = match arrow.end {
+        End::Arrived => {
+            let (dx, dy) = (i64::from(to.x - from.x), i64::from(to.y - from.y));
+            let (length, back) = ((dx * dx + dy * dy).isqrt().max(1), i64::from(px(7)));
+            let [a, b] = [back / 2, -back / 2].map(|aside| {
+                let (x, y) = (
+                    (dx * back + dy * aside) / length,
+                    (dy * back - dx * aside) / length,
+                );
+                at(to.x - x as Tenths, to.y - y as Tenths)
+            });
+            write!(out, r#"<path class="tip {colour}" d="M{a}L{to}L{b}"/>"#)
         }
-        out.push_str("/>");
-    }
-    out.push_str("</g>");
-}
-
-fn word(is_so: bool, word: &'static str) -> &'static str {
-    if is_so { word } else { "" }
-}
-
-/// A chevron at the end, along the arrow.
-fn tip(out: &mut String, arrow: &Arrow) {
-    let (dx, dy) = (
-        i64::from(arrow.to.x - arrow.from.x),
-        i64::from(arrow.to.y - arrow.from.y),
-    );
-    let length = (dx * dx + dy * dy).isqrt().max(1);
-    let (back, aside) = (i64::from(px(7)), i64::from(px(3)) + 5);
-    let corner = |side: i64| {
-        let x = -dx * back / length - dy * aside * side / length;
-        let y = -dy * back / length + dx * aside * side / length;
-        at(
-            arrow.to.x + i32::try_from(x).unwrap_or(0),
-            arrow.to.y + i32::try_from(y).unwrap_or(0),
-        )
+        End::Lost => write!(out, r#"<path class="msg-cross" d="M{to}{CROSS}"/>"#),
+        End::Open => write!(
+            out,
+            r#"<circle class="open" cx="{}" cy="{}" r="3"/>"#,
+            Px(to.x),
+            Px(to.y)
+        ),
     };
-    path(out, corner(1), arrow.to);
-    out.push('L');
-    let last = corner(-1);
-    decimal(out, last.x);
-    out.push(' ');
-    decimal(out, last.y);
+    out.push_str("</g>");
 }

@@ -7,7 +7,7 @@ use highwater_i18n::headline::headline;
 use highwater_i18n::warnings::{Severity, warnings};
 use highwater_i18n::{Text, say};
 
-use super::messages::MessageLayer;
+use super::messages;
 use super::options::ExportOptions;
 use crate::session::{RunResult, Session, query};
 
@@ -60,14 +60,9 @@ pub fn draw(
     match query::style(session) {
         _ if !options.has_diagram() => {}
         _ if session.messages => blocks.push(each_run(&mut |side| {
-            let messages = MessageLayer::new(text, session, side, run_width);
-            descriptions[side].push(messages.in_words(text));
-            let (markup, height) = messages.svg();
-            Figure {
-                markup,
-                width: run_width,
-                height,
-            }
+            let (figure, description) = messages::figure(text, session, side, run_width);
+            descriptions[side].push(description);
+            figure
         })),
         Style::Charts => {
             let charts = query::charts(text, session, panels);

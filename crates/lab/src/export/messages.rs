@@ -1,85 +1,56 @@
-//! The messages view in a picture: the arrows beside the script, the clock and the partition strip.
+//! The Messages view in a picture.
 
-use highwater_core::sim::Run;
+use highwater_diagram::figure::{Figure, TextStyle};
+use highwater_diagram::messages::idle::MessageIndex;
+use highwater_diagram::messages::{Diagram, HEADING_HEIGHT};
+use highwater_diagram::svg::Px;
+use highwater_i18n::{Text, say};
 
-use highwater_diagram::Picture;
-use highwater_diagram::messages::idle::Reading;
-use highwater_diagram::messages::{Diagram, Marks, Names, Room, title};
-use highwater_diagram::shape::{Shape, Tenths};
-use highwater_diagram::view::View;
-use highwater_i18n::say;
-use highwater_i18n::{Arg, Text, arg};
+use crate::session::{Session, query};
 
-/// The lane headings.
-pub fn names(text: &Text) -> Names {
-    Names {
-        producer: say!(text, NameProducer),
-        consumer: say!(text, NameConsumer),
-        controller: say!(text, NameController),
-    }
-}
-
-/// The nodes that have a lane, as a list.
-pub fn lanes(text: &Text, diagram: &Diagram) -> String {
-    let lanes = diagram.lanes.list.iter();
-    arg::list(
+/// Draws the messages of run A (0) or B (1), and describes them.
+pub fn figure(text: &Text, session: &Session, side: usize, width: u32) -> (Figure, String) {
+    let timelines = query::timelines(session);
+    let source = &query::sources(session, &timelines)[side];
+    let index = MessageIndex::new(source.run);
+    let diagram = Diagram::new(
         text,
-        lanes
-            .map(|lane| Arg::from(&lane.node).write(text))
-            .collect(),
+        source,
+        &index,
+        session.clock(),
+        query::message_layout(session, width),
+    );
+    let (top, bottom) = diagram.extent;
+    let (arrows, omitted) = diagram.markup(top, bottom);
+    let note = match (omitted, index.idle()) {
+        (0, 0) => say!(text, MessagesAbout),
+        (0, idle) => say!(text, MessagesBusy, n = idle),
+        (n, _) => say!(text, NotInPicture, n = n),
+    };
+    let (heading, y, height) = (diagram.heading(), Px(HEADING_HEIGHT), Px(bottom - top));
+    let drawing = Figure {
+        markup: format!(
+            r#"{heading}<svg y="{y}" width="{width}" height="{height}" viewBox="0 {} {width} {height}"><g class="arrows">{arrows}</g></svg>"#,
+            Px(top)
+        ),
+        width,
+        height: (HEADING_HEIGHT + bottom - top).unsigned_abs().div_ceil(10),
+    };
+    let title = Figure::paragraph(TextStyle::TITLE, &say!(text, MessagesTitle), width);
+    (
+        Figure::column(
+            0,
+            [
+                title,
+                Figure::paragraph(TextStyle::BODY, &note, width),
+                drawing,
+            ],
+        ),
+        say!(
+            text,
+            MessagesInWords,
+            n = diagram.arrows.len(),
+            lanes = diagram.nodes(text)
+        ),
     )
-}
-
-/// The messages of a run beside the strip of its picture.
-pub struct MessageLayer {
-    room: Room,
-    diagram: Diagram,
-}
-
-impl MessageLayer {
-    /// Lays out the first run's messages on the time axis that all runs share.
-    pub fn new(runs: &[&Run], picture: &Picture, text: &Text, view: &View) -> MessageLayer {
-        let (left, right) = picture.beside_strip();
-        let room = Room {
-            left,
-            right,
-            top: picture.head,
-            fold: picture.fold,
-            unfolded: view.unfolded.clone(),
-            idle: false,
-            record: view.selected,
-        };
-        let reading = runs
-            .first()
-            .map(|run| Reading::new(run))
-            .unwrap_or_default();
-        MessageLayer {
-            diagram: Diagram::new(runs, &reading, &room, &names(text)),
-            room,
-        }
-    }
-
-    /// The text alternative.
-    pub fn in_words(&self, text: &Text) -> String {
-        let (n, lanes) = (self.diagram.arrows.len(), lanes(text, &self.diagram));
-        say!(text, MessagesInWords, n = n, lanes = lanes)
-    }
-
-    /// The headings, and the markup of the arrows in a vertical range.
-    pub fn draw(&self, text: &Text, stretch: (Tenths, Tenths)) -> (Vec<Shape>, String) {
-        let holds = |n: usize| say!(text, FoldHolds, n = n);
-        let marks = Marks {
-            holds: Some(&holds),
-            still: true,
-        };
-        let (markup, left_out) = self.diagram.markup(stretch.0, stretch.1, &marks);
-        let about = match (left_out, self.diagram.idle) {
-            (0, 0) => say!(text, MessagesAbout),
-            (0, idle) => say!(text, MessagesBusy, n = idle),
-            (n, _) => say!(text, NotInPicture, n = n),
-        };
-        let mut heads = title(&self.room, &say!(text, MessagesTitle), &about);
-        heads.extend(self.diagram.heads().iter().cloned());
-        (heads, markup)
-    }
 }

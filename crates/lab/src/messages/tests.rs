@@ -3,10 +3,10 @@ use std::iter::successors;
 
 use highwater_core::kafka::message::Body;
 use highwater_core::{scenario, sim};
-use highwater_diagram::messages::idle::Reading;
-use highwater_diagram::messages::{Names, Room};
+use highwater_diagram::messages::idle::MessageIndex;
 
 use super::*;
+use crate::session::{Session, query};
 
 fn failover() -> Run {
     let script = include_str!("../../../../scenarios/acknowledged-by-one.hw");
@@ -81,15 +81,16 @@ fn a_produce_request_has_a_response_and_effects() {
 
 #[test]
 fn moves_visit_every_drawn_message_in_both_directions() {
-    let run = failover();
-    let room = Room {
-        left: 3_780,
-        right: 10_720,
-        top: 1_040,
-        fold: 300,
-        ..Room::default()
-    };
-    let diagram = Diagram::new(&[&run], &Reading::new(&run), &room, &Names::default());
+    let (run, session) = (failover(), Session::new("acknowledged-by-one"));
+    let timelines = query::timelines(&session);
+    let source = &query::sources(&session, &timelines)[0];
+    let diagram = Diagram::new(
+        &Text::english(),
+        source,
+        &MessageIndex::new(&run),
+        session.clock(),
+        query::message_layout(&session, 1072),
+    );
     let go = |step: Move, from| step.target(&run, &diagram, from, Millis(522));
     let walk =
         |start, step| successors(go(start, None), |id| go(step, Some(*id))).collect::<Vec<_>>();

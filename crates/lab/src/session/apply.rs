@@ -35,8 +35,6 @@ impl Session {
             Command::AddStep(action) => self.add_step(action),
             Command::New => self.new_cluster(),
             Command::Act(action) => self.act(action),
-            Command::KillOrStart(broker) => self.kill_or_start(broker),
-            Command::PauseFetch { broker, from, to } => self.pause_fetch(broker, from, to),
             Command::MoveStep { step, at } => self.move_step(step, at),
             Command::DropStep => self.history.close_group(),
             Command::EditStep { step, action } => self.edit_step(step, action),
@@ -107,8 +105,6 @@ impl Session {
                     matrix.step();
                 }
             }
-            Command::OpenPanel(panel) => self.panel = panel,
-            Command::Resize(width) => self.width = width,
             // The commands that edit are handled above.
             _ => {}
         }
@@ -129,6 +125,26 @@ impl Session {
         let moved = instant != self.playhead;
         self.player.reset(self.player.positioned || moved);
         self.playhead = instant.min(self.last()).max(self.begin());
+    }
+
+    /// Expands or folds the pause in a time range.
+    pub fn expand_pause(&mut self, range: std::ops::Range<Millis>, expanded: bool) {
+        let first = self
+            .clock
+            .folds()
+            .map(|pause| pause.from)
+            .find(|at| range.contains(at));
+        // Retries can fill a gap between two rows, and leave the clock no pause there.
+        let start = first.unwrap_or(range.start);
+        let others = self
+            .unfolded
+            .iter()
+            .copied()
+            .filter(|at| !range.contains(at));
+        let mut unfolded = Set::new();
+        unfolded.extend(others.chain(expanded.then_some(start)));
+        self.unfolded = unfolded;
+        self.remake_clock();
     }
 
     pub(super) fn has_record(&self, record: u64) -> bool {

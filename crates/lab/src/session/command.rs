@@ -1,11 +1,9 @@
 //! User actions.
 
 use highwater_core::clients::Client;
-use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
+use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::value::Action;
 use highwater_core::sim::Instant;
-
-use highwater_diagram::view::Panel;
 
 /// A user action.
 #[derive(Clone, Debug, PartialEq)]
@@ -43,17 +41,6 @@ pub enum Command {
     New,
     /// Adds a step after the playhead and plays its consequences.
     Act(Action),
-    /// Kills a broker at the playhead when its process runs, and starts it when it does not.
-    KillOrStart(BrokerId),
-    /// Adds a pause and a resume step as one edit. Ignored for the leader.
-    PauseFetch {
-        /// The follower.
-        broker: BrokerId,
-        /// From then on,
-        from: Millis,
-        /// until then.
-        to: Millis,
-    },
     /// Moves a step to another time. Consecutive moves are undone together, until [`Command::DropStep`].
     MoveStep {
         /// The step's index.
@@ -136,8 +123,4 @@ pub enum Command {
     Select(Option<u64>),
     /// Expands or collapses the folded period that starts at this time.
     ToggleFold(Millis),
-    /// Chooses the timeline to show where there is room for only one.
-    OpenPanel(Panel),
-    /// Sets the width for an exported diagram, in px.
-    Resize(u32),
 }

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use highwater_core::kafka::event::{Event, EventKind};
-use highwater_core::kafka::ids::SendId;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names;
 use highwater_core::scenario::value::Scenario;
@@ -19,8 +18,6 @@ use super::run_result::RunResult;
 use super::state::{CommandError, Session, clock_of};
 use crate::explain::{NoEffect, no_effect};
 use crate::toggle::Toggle;
-use highwater_diagram::view::Panel;
-use highwater_i18n::difference::records;
 
 /// The names of the four toggles, in display order. Run B always overrides all four.
 pub const TOGGLES: [&str; 4] = [
@@ -81,17 +78,6 @@ impl ComparedRun {
         }
     }
 
-    /// Responses that differ only in timing: the send, its attempt, and the delay in B in ms.
-    pub fn late(&self) -> Vec<(SendId, u32, i64)> {
-        let differences = self.comparison.differences.iter();
-        differences
-            .filter_map(|difference| match (difference.subject, difference.kind) {
-                (Subject::Answer { send, attempt }, Kind::Timing(by)) => Some((send, attempt, by)),
-                _ => None,
-            })
-            .collect()
-    }
-
     /// The overrides that differ from A's settings: name, A's value, B's value.
     pub fn changed(&self, a: &Settings) -> Vec<(&str, String, String)> {
         let get = |settings, name| names::get(settings, name).unwrap_or_default();
@@ -135,15 +121,6 @@ pub fn reason<'a>(
     decided.or_else(|| result.event(moment?.event?))
 }
 
-/// The timeline that shows a kind of difference.
-pub fn panel_of(subject: Subject) -> Panel {
-    match subject {
-        Subject::Committed(_) => Panel::Lag,
-        Subject::Visible(_) => Panel::Visibility,
-        _ => Panel::Acks,
-    }
-}
-
 fn values(settings: &Settings, which: impl Iterator<Item = impl AsRef<str>>) -> Overrides {
     which
         .filter_map(|name| {
@@ -180,13 +157,6 @@ impl Session {
     /// Run B, during a comparison.
     pub fn compared(&self) -> Option<&Arc<ComparedRun>> {
         self.compared.as_ref()
-    }
-
-    /// The first difference, its timeline and its record. A difference in the partition's state has no record.
-    pub fn first_difference(&self) -> Option<(&Difference, Panel, Option<u64>)> {
-        let first = self.compared()?.comparison.first()?;
-        let record = records(first.subject, &self.result.run).map(|(record, _)| record);
-        Some((first, panel_of(first.subject), record))
     }
 
     pub(super) fn first_difference_instant(&self) -> Option<Instant> {
@@ -283,11 +253,6 @@ impl Session {
             if let Some(instant) = self.first_difference_instant() {
                 self.seek(instant);
                 self.player.reset(false);
-            }
-            // On a narrow screen, switch to the timeline that shows the difference.
-            let first = self.compared.as_ref().and_then(|b| b.comparison.first());
-            if let Some(subject) = first.map(|first| first.subject) {
-                self.panel = panel_of(subject);
             }
         }
     }

@@ -55,6 +55,15 @@ impl Session {
         session
     }
 
+    /// Whether the session shows the scenario of a first visit, at its initial playhead.
+    pub fn is_landing(&self) -> bool {
+        !self.player.positioned
+            && self.compared.is_none()
+            && self
+                .opened()
+                .is_some_and(|opened| opened.original == link::or_landing(""))
+    }
+
     /// The last opened link, until it is dismissed.
     pub fn opened(&self) -> Option<&Opened> {
         self.opened.as_deref()

@@ -1,20 +1,19 @@
 //! Values derived from a session for display.
 
 use highwater_core::kafka::event::EventKind;
-use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::ids::{EventId, Millis};
+use highwater_core::kafka::map::Set;
 use highwater_core::scenario::{Scenario, parse};
-use highwater_core::sim::Instant;
-
-use highwater_core::sim::compare::Difference;
 
 use super::library;
 use super::state::{Origin, Session};
 use highwater_diagram::charts::Charts;
+use highwater_diagram::messages::Layout;
 use highwater_diagram::steps::Steps;
 use highwater_diagram::timeline::Timeline;
-use highwater_diagram::view::{Mode, Options, Source, Style, View};
+use highwater_diagram::view::{Options, Source, Style};
 use highwater_i18n::Text;
-use highwater_i18n::arg::millis;
+use highwater_i18n::because::Narrator;
 use highwater_i18n::describe::record_line;
 use highwater_i18n::say;
 
@@ -92,38 +91,58 @@ pub fn charts(text: &Text, session: &Session, panels: [bool; 3]) -> Charts {
     )
 }
 
-/// Past so many records the columns may be so narrow that a lens follows the selection.
-const LENS_FROM: usize = 20;
-
-/// The record whose column is magnified. In short runs the selection does not affect the layout.
-pub fn lens(session: &Session) -> Option<u64> {
-    session
-        .selected()
-        .filter(|_| session.result().verdict.records.len() > LENS_FROM)
-}
-
-/// The layout options of the diagram.
-pub fn view(session: &Session) -> View {
-    View {
-        width: session.width(),
-        mode: match session.compared() {
-            Some(_) => Mode::for_halves(session.width(), session.panel()),
-            None => Mode::for_width(session.width(), session.panel()),
-        },
-        late: session.compared().map_or_else(Vec::new, |b| b.late()),
-        unfolded: session.unfolded().clone(),
-        selected: lens(session),
-        ..View::default()
+/// The options of the Messages view at a width in px.
+pub fn message_layout(session: &Session, width: u32) -> Layout {
+    Layout {
+        width,
+        idle: false,
+        record: session.selected(),
+        range: session.shown(),
+        until: session.until(),
     }
 }
 
-/// [`view`] with the playhead and the selection.
-pub fn view_now(session: &Session) -> View {
-    View {
-        playhead: Some(session.playhead()),
-        selected: session.selected(),
-        ..view(session)
+/// The most events of one run that the explanation of a row covers.
+const MAX_EXPLAINED: usize = 6;
+
+/// Explains the changes of one millisecond, in each run that has a timeline here.
+pub fn explain_row(
+    text: &Text,
+    session: &Session,
+    timelines: &[Timeline],
+    at: Millis,
+) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for ((result, timeline), letter) in session.runs().zip(timelines).zip(["A", "B"]) {
+        let mut ids = Set::new();
+        ids.extend(timeline.marks_at(at).iter().filter_map(|mark| mark.event));
+        let is_step = |id: &EventId| {
+            result
+                .event(*id)
+                .is_some_and(|event| matches!(event.kind, EventKind::Step { .. }))
+        };
+        // A step's effects, and the start or end of a span, have no mark of their own.
+        if ids.iter().all(is_step) {
+            let moments = result.moments.iter().filter(|(instant, _)| {
+                instant.at == at && session.until().is_none_or(|until| *instant <= until)
+            });
+            ids.extend(moments.map(|(_, id)| id));
+        }
+        let narrator = Narrator::new(text, &result.run);
+        for event in ids
+            .iter()
+            .take(MAX_EXPLAINED)
+            .filter_map(|id| result.event(*id))
+        {
+            let sentence = narrator.because(event).text;
+            sentences.push(if timelines.len() > 1 {
+                say!(text, InRun, run = letter, text = sentence)
+            } else {
+                sentence
+            });
+        }
     }
+    sentences
 }
 
 /// The library entry with the open scenario's title, start and steps. Its settings may differ.
@@ -190,33 +209,6 @@ pub fn file_name(text: &Text, session: &Session, extension: &str) -> String {
     format!("{stem}.{extension}")
 }
 
-/// The label of the first difference.
-pub fn mark_words(text: &Text, session: &Session, difference: &Difference) -> String {
-    match view(session).mode {
-        Mode::Wide => say!(text, FirstDifference),
-        _ => format!("≠ {}", millis(difference.at())),
-    }
-}
-
-/// The controller's leader at the start of a millisecond.
-pub fn leader_at(session: &Session, at: Millis) -> Option<BrokerId> {
-    let instant = Instant { at, position: 0 };
-    let run = &session.result().run;
-    let happened = run
-        .events
-        .partition_point(|event| super::moments::after(event) <= instant);
-    let changed = run.events.get(..happened).unwrap_or_default().iter().rev();
-    let last = changed.filter_map(|event| match &event.kind {
-        EventKind::PartitionChanged { after, .. } => Some(after.leader),
-        _ => None,
-    });
-    let at_start = || match &run.scenario.start {
-        Some(start) => start.leader,
-        None => run.scenario.settings.replicas.first().copied(),
-    };
-    last.take(1).next().unwrap_or_else(at_start)
-}
-
 /// The step that was carried out last at the playhead.
 pub fn step_at(session: &Session) -> Option<usize> {
     let at = session.playhead().at;
@@ -224,7 +216,7 @@ pub fn step_at(session: &Session) -> Option<usize> {
     count.checked_sub(1)
 }
 
-/// Records that a description names one by one; of more it says how many.
+/// A description names this many records and counts the rest.
 const NAMED: usize = 12;
 
 /// A text alternative for the diagram, starting with the sentence `how`.

@@ -21,9 +21,8 @@ use super::run_result::RunResult;
 use super::widget::{Prompt, Window};
 use crate::explain::NoEffect;
 use crate::recording::Recording;
-use highwater_diagram::clock::{Clock, Scale};
-use highwater_diagram::shape::px;
-use highwater_diagram::view::{Panel, Style};
+use highwater_diagram::clock::Clock;
+use highwater_diagram::view::Style;
 use highwater_i18n::mistake::{expected, mistake, with_instead};
 use highwater_i18n::{Text, say};
 
@@ -108,8 +107,6 @@ pub struct Session {
     pub(super) selected: Option<u64>,
     pub(super) unfolded: Set<Millis>,
     pub(super) clock: Arc<Clock>,
-    pub(super) panel: Panel,
-    pub(super) width: u32,
     pub(super) touched: Option<usize>,
     pub(super) opened: Option<Arc<Opened>>,
     pub(super) window: Window,
@@ -127,15 +124,11 @@ pub(super) fn clock_of(
     other: Option<&RunResult>,
     unfolded: &Set<Millis>,
 ) -> Arc<Clock> {
-    let scale = Scale {
-        top: 0,
-        fold: px(30),
-    };
     let runs: Vec<&Run> = std::iter::once(result)
         .chain(other)
         .map(|r| &r.run)
         .collect();
-    Arc::new(Clock::new(&runs, scale, unfolded))
+    Arc::new(Clock::new(&runs, unfolded))
 }
 
 impl Default for Session {
@@ -177,8 +170,6 @@ impl Session {
             playhead: Instant::default(),
             selected: None,
             unfolded,
-            panel: Panel::default(),
-            width: 0,
             touched: None,
             opened: None,
             window: Window::default(),
@@ -272,16 +263,6 @@ impl Session {
     /// The clock of the player and the scrubber.
     pub fn clock(&self) -> &Arc<Clock> {
         &self.clock
-    }
-
-    /// The timeline to show where there is room for only one.
-    pub fn panel(&self) -> Panel {
-        self.panel
-    }
-
-    /// The width for an exported diagram, in px.
-    pub fn width(&self) -> u32 {
-        self.width
     }
 
     /// The index of the step that the last edit added or changed.

@@ -18,7 +18,6 @@ use highwater_core::sim::Instant;
 use super::history::Snapshot;
 use super::state::{CommandError, Origin};
 use super::{Command, Session, library};
-use highwater_diagram::view::Panel;
 
 fn set(name: &str, value: &str) -> Command {
     Command::SetSetting {
@@ -304,8 +303,6 @@ fn looking_is_not_an_edit() {
     let mut session = Session::default();
     let before = session.snapshot();
     for command in [
-        Command::OpenPanel(Panel::Acks),
-        Command::Resize(800),
         Command::Select(None),
         Command::ToggleFold(Millis(9)),
         Command::First,
@@ -321,7 +318,6 @@ fn looking_is_not_an_edit() {
     }
     assert_eq!(session.snapshot(), before);
     assert!(!session.can_undo());
-    assert_eq!((session.panel(), session.width()), (Panel::Acks, 800));
 }
 
 #[test]

@@ -9,8 +9,7 @@ use super::state::Session;
 use crate::link::message::Request;
 use crate::link::{self, LinkError, Playhead, widget};
 use crate::question;
-use highwater_diagram::shape::Tenths;
-use highwater_diagram::view::Panel;
+use highwater_diagram::svg::Tenths;
 use highwater_i18n::Text;
 
 pub use crate::link::widget::Options;
@@ -47,7 +46,6 @@ impl Session {
     pub fn of_widget(query: &str) -> (Session, Options) {
         let mut options = widget::read(query);
         let mut session = Session::from_link(&options.link);
-        session.panel = shown_panel(options.show, session.panel);
         if session.wanted_recording().is_none() {
             session.finish_widget(&mut options);
         }
@@ -194,13 +192,6 @@ impl Session {
             None => (0, length),
         }
     }
-}
-
-/// Returns `open` if that timeline is shown, or else the first one that is.
-pub fn shown_panel(show: [bool; 3], open: Panel) -> Panel {
-    let is_shown = |panel: &Panel| show.get(panel.place()).copied().unwrap_or(true);
-    let first = Panel::ALL.into_iter().find(is_shown);
-    Some(open).filter(is_shown).or(first).unwrap_or(open)
 }
 
 /// An unknown setting name may be a misspelled widget attribute.

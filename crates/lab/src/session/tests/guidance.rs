@@ -178,7 +178,7 @@ fn a_comparison_opens_at_its_first_difference() {
     for session in [clicked, Session::from_link("?b.acks=all&v=1")] {
         assert_eq!(
             session.playhead().at,
-            session.first_difference().unwrap().0.at()
+            session.compared().unwrap().comparison.first().unwrap().at()
         );
     }
 }

@@ -73,14 +73,6 @@ fn a_range_outside_the_run_is_reported() {
 }
 
 #[test]
-fn a_panel_that_is_not_shown_is_not_the_open_one() {
-    let (session, _) = open("?show=visibility");
-    assert_eq!(session.panel(), Panel::Visibility);
-    assert_eq!(shown_panel([true, false, true], Panel::Lag), Panel::Acks);
-    assert_eq!(shown_panel([false; 3], Panel::Lag), Panel::Lag);
-}
-
-#[test]
 fn a_question_hides_what_comes_after_it_until_it_is_answered() {
     let (mut session, errors) = open("?scenario=acknowledged-by-one&question=lost");
     assert_eq!(errors, []);

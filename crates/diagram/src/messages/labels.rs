@@ -1,0 +1,149 @@
+//! Places a label on each arrow that has room for one. The message list names the others.
+
+use std::collections::BTreeSet;
+
+use highwater_core::kafka::ids::MessageId;
+use highwater_core::kafka::message::Body;
+use highwater_core::sim::Run;
+
+use super::arrow::{Arrow, End};
+use super::lanes::Lanes;
+use super::summary::summary;
+use crate::figure::Font;
+use crate::svg::{Point, Tenths, at, px};
+
+pub const FONT: Font = Font {
+    size: 11,
+    bold: false,
+};
+pub const LINE: Tenths = px(13);
+
+/// One line of text.
+#[derive(Clone, Debug)]
+pub struct Label {
+    pub class: &'static str,
+    pub text: String,
+    /// The left end of the baseline.
+    pub start: Point,
+    pub width: Tenths,
+    /// The message whose arrow it labels.
+    pub message: Option<MessageId>,
+}
+
+impl Label {
+    pub fn new(class: &'static str, text: String) -> Label {
+        Label {
+            class,
+            width: px(FONT.width(&text) as i32),
+            text,
+            start: at(0, 0),
+            message: None,
+        }
+    }
+
+    /// Centres the label on a point, as far as it stays within the lanes.
+    pub fn centred(self, middle: Point, lanes: &Lanes) -> Label {
+        let x = (middle.x - self.width / 2)
+            .max(lanes.left)
+            .min(lanes.right - self.width);
+        Label {
+            start: at(x, middle.y),
+            ..self
+        }
+    }
+}
+
+/// The order in which labels claim space.
+#[derive(Clone, Copy, PartialEq)]
+enum Priority {
+    Failure,
+    Write,
+    Other,
+    Poll,
+}
+
+fn style(arrow: &Arrow, body: &Body) -> (Priority, &'static str) {
+    let refused = match body {
+        Body::ProduceResponse(response) => response.result.is_err(),
+        Body::FetchResponse(response) => response.error.is_some() || response.diverging.is_some(),
+        Body::AlterPartitionResponse(response) => response.error.is_some(),
+        _ => false,
+    };
+    match body {
+        _ if arrow.end == End::Lost => (Priority::Failure, "msg-lost"),
+        _ if refused => (Priority::Failure, "msg-refused"),
+        Body::ProduceResponse(_) => (Priority::Write, "msg-ok"),
+        Body::ProduceRequest(_) => (Priority::Write, "msg-strong"),
+        _ if arrow.carries => (Priority::Write, "msg-strong"),
+        Body::FetchRequest(_) => (Priority::Poll, "msg-note"),
+        _ => (Priority::Other, "msg-note"),
+    }
+}
+
+/// Adds the arrows' labels where they cover no other label.
+pub fn add_for_arrows(labels: &mut Vec<Label>, run: &Run, arrows: &[Arrow], lanes: &Lanes) {
+    let area = |label: &Label| (label.start.y, label.start.x, label.start.x + label.width);
+    let mut taken = BTreeSet::new();
+    taken.extend(labels.iter().map(area));
+    for turn in [
+        Priority::Failure,
+        Priority::Write,
+        Priority::Other,
+        Priority::Poll,
+    ] {
+        for arrow in arrows.iter().filter(|arrow| !arrow.idle) {
+            let body = &run.messages[arrow.message.0 as usize].message.body;
+            let (priority, class) = style(arrow, body);
+            if priority != turn {
+                continue;
+            }
+            let (long, short) = summary(body);
+            let room = (arrow.to.x - arrow.from.x).abs() - px(4);
+            let label = match [long, short].map(|text| Label::new(class, text)) {
+                [long, _] if long.width <= room => long,
+                [_, short] if short.width <= room || priority == Priority::Failure => short,
+                _ => continue,
+            };
+            let mut candidates = positions(arrow, lanes, label.width)
+                .map(|middle| label.clone().centred(middle, lanes));
+            let free = candidates.find(|candidate| {
+                let (y, left, right) = area(candidate);
+                let mut nearby =
+                    taken.range((y - LINE + 1, Tenths::MIN, 0)..(y + LINE, Tenths::MIN, 0));
+                nearby.all(|(_, from, to)| *to < left || *from > right)
+            });
+            if let Some(label) = free {
+                taken.insert(area(&label));
+                labels.push(Label {
+                    message: Some(arrow.message),
+                    ..label
+                });
+            }
+        }
+    }
+}
+
+/// The positions above and then below an arrow: between the lanes that it passes, or else at its middle.
+fn positions(arrow: &Arrow, lanes: &Lanes, width: Tenths) -> impl Iterator<Item = Point> {
+    let (from, to) = (arrow.from, arrow.to);
+    let wide_enough = lanes
+        .list
+        .windows(2)
+        .filter(|pair| pair[1].x - pair[0].x >= width + px(6));
+    let middles = wide_enough.map(|pair| (pair[0].x + pair[1].x) / 2);
+    let mut xs: Vec<Tenths> = middles
+        .filter(|x| (from.x.min(to.x)..from.x.max(to.x)).contains(x))
+        .collect();
+    if from.x > to.x {
+        xs.reverse();
+    }
+    xs.push((from.x + to.x) / 2);
+    let y = move |x: Tenths| {
+        let fall = (i64::from(to.y - from.y) * i64::from(x - from.x))
+            .checked_div(i64::from(to.x - from.x));
+        from.y + fall.unwrap_or(0) as Tenths
+    };
+    [-px(4), px(12)]
+        .into_iter()
+        .flat_map(move |offset| xs.clone().into_iter().map(move |x| at(x, y(x) + offset)))
+}

@@ -1,0 +1,77 @@
+//! The text around the arrows: times, script steps, elections and pauses.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_i18n::arg::millis;
+use highwater_i18n::{Text, say};
+
+use super::Pause;
+use super::labels::{FONT, LINE, Label};
+use super::lanes::Lanes;
+use crate::clock::Clock;
+use crate::figure::wrap;
+use crate::steps::labels::{Labeller, duration};
+use crate::svg::{Tenths, at, px};
+use crate::timeline::Lane;
+use crate::view::Source;
+
+/// The left margin. A label that lacks room moves down, so each one begins with its time.
+pub fn story(
+    text: &Text,
+    source: &Source<'_>,
+    clock: &Clock,
+    (from, to): (Millis, Millis),
+    width: Tenths,
+) -> Vec<Label> {
+    let labeller = Labeller::new(text, source.run, false);
+    let (mut labels, mut free) = (Vec::new(), Tenths::MIN);
+    let instants = source.timeline.marks.chunk_by(|a, b| a.at == b.at);
+    for marks in instants.filter(|marks| (from..=to).contains(&marks[0].at)) {
+        let story = marks.iter().filter(|mark| mark.lane == Lane::Story);
+        let story: Vec<String> = story
+            .filter_map(|mark| Some(labeller.mark(mark)?.text()))
+            .collect();
+        let y = clock.y(marks[0].at) + px(4);
+        if story.is_empty() && y < free {
+            continue;
+        }
+        free = free.max(y);
+        let class = if story.is_empty() {
+            "msg-note"
+        } else {
+            "msg-strong"
+        };
+        let entry = format!("{} {}", millis(marks[0].at), story.join("; "));
+        for line in wrap(&entry, FONT, 0, width.unsigned_abs() / 10) {
+            labels.push(Label {
+                start: at(0, free),
+                ..Label::new(class, line.to_owned())
+            });
+            free += LINE;
+        }
+    }
+    labels
+}
+
+/// The label of a pause, without its reason if that does not fit, and the number of messages in it.
+pub fn pause(text: &Text, pause: &Pause, lanes: &Lanes) -> Vec<Label> {
+    let mut lines = vec![Label::new("msg-note", pause.label.clone())];
+    if lines[0].width > lanes.right - lanes.left {
+        lines[0] = Label::new(
+            "msg-note",
+            say!(text, TimelineLater, wait = duration(pause.segment.pause)),
+        );
+    }
+    lines.extend(
+        (pause.messages > 0)
+            .then(|| Label::new("msg-note", say!(text, FoldHolds, n = pause.messages))),
+    );
+    let (x, y) = (
+        (lanes.left + lanes.right) / 2,
+        pause.segment.top + if lines.len() == 1 { px(19) } else { px(12) },
+    );
+    lines
+        .into_iter()
+        .zip([y, y + LINE])
+        .map(|(line, y)| line.centred(at(x, y), lanes))
+        .collect()
+}

@@ -1,0 +1,170 @@
+//! The Charts view. The playhead and the pointer's line lie over the SVG, so moving them redraws nothing.
+
+use std::sync::Arc;
+
+use highwater_core::kafka::ids::Millis;
+use highwater_diagram::charts::{self, Charts, LEFT, RIGHT};
+use highwater_diagram::view::Options;
+use highwater_i18n::arg::millis;
+use highwater_i18n::say;
+use highwater_lab::session::{Command, query};
+use leptos::ev::{KeyboardEvent, MouseEvent};
+use leptos::html::Div;
+use leptos::prelude::*;
+
+use super::Models;
+use crate::browser::observe::use_width;
+use crate::i18n::use_text;
+use crate::store::{shared_memo, use_lab};
+
+/// The width of the drawing in a static page, which scales it to fit.
+const STATIC_WIDTH: u32 = 480;
+
+#[component]
+pub fn ChartsView(models: Models, options: Memo<Options>) -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let charts = shared_memo(move || {
+        let (models, options) = (models.get(), options.get());
+        Arc::new(lab.peek(|session| Charts::new(&query::sources(session, &models), &options, text)))
+    });
+    let pointer = RwSignal::new(None);
+    view! {
+        <div class="timelines-scroll tl-charts" role="group" aria-label=say!(text, TabTimelines)>
+            <For each={move || 0..models.read().len()} key=|side| *side let:side>
+                <RunCharts side charts models pointer />
+            </For>
+        </div>
+    }
+}
+
+#[component]
+fn RunCharts(
+    side: usize,
+    charts: Memo<Arc<Charts>>,
+    models: Models,
+    /// The time under the pointer, in either run.
+    pointer: RwSignal<Option<Millis>>,
+) -> impl IntoView {
+    let (lab, text, node) = (use_lab(), use_text(), NodeRef::<Div>::new());
+    let measured = use_width(node);
+    let width = move || {
+        if measured.get() == 0 {
+            STATIC_WIDTH
+        } else {
+            measured.get()
+        }
+    };
+    let drawing = Memo::new(move |_| charts.get().svg(side, width()));
+    let playhead = move || lab.playhead.get().at;
+    let values = Memo::new(move |_| {
+        let at = pointer.get().unwrap_or_else(playhead);
+        let values = models
+            .get()
+            .get(side)
+            .map(|model| charts::values_at(model, at, text));
+        format!("{} · {}", millis(at), values.unwrap_or_default())
+    });
+
+    let time_of = move |event: &MouseEvent| {
+        let area = node.get_untracked()?.get_bounding_client_rect();
+        let x = f64::from(event.client_x() - LEFT) - area.left();
+        Some(
+            charts
+                .get_untracked()
+                .time(x / (area.width() - f64::from(LEFT + RIGHT))),
+        )
+    };
+    let highlight = move |at: Option<Millis>| {
+        let record = at.and_then(|at| {
+            Some(
+                charts::send_at(models.get_untracked().get(side)?, at)?
+                    .records
+                    .first,
+            )
+        });
+        if lab.hovered.get_untracked() != record {
+            lab.hovered.set(record);
+        }
+    };
+    let point = move |at| {
+        pointer.set(at);
+        highlight(at);
+    };
+    let seek = move |at: Option<Millis>| {
+        if let Some(at) = at {
+            lab.dispatch(Command::Seek(
+                lab.peek(|session| session.clock().after_all(at)),
+            ));
+        }
+    };
+    let keydown = move |event: KeyboardEvent| {
+        let (models, (from, to), now) = (models.get(), charts.get().range, playhead());
+        let mut sends = models
+            .iter()
+            .skip(side)
+            .take(1)
+            .flat_map(|model| &model.sends)
+            .map(|send| send.at);
+        let at = match event.key().as_str() {
+            _ if event.alt_key() || event.ctrl_key() || event.meta_key() => return,
+            "ArrowRight" | "ArrowUp" => sends.find(|at| *at > now).unwrap_or(to),
+            "ArrowLeft" | "ArrowDown" => sends.rfind(|at| *at < now).unwrap_or(from),
+            "Home" => from,
+            "End" => to,
+            _ => return,
+        };
+        event.prevent_default();
+        pointer.set(None);
+        highlight(Some(at));
+        seek(Some(at));
+    };
+    let record_sent = move || {
+        let (record, models) = (lab.hovered.get().or(lab.selected.get())?, models.get());
+        Some(
+            models
+                .get(side)?
+                .sends
+                .iter()
+                .find(|send| send.records.contains(record))?
+                .at,
+        )
+    };
+    let position = move |at: Option<Millis>| match at {
+        Some(at) => {
+            let x = f64::from(LEFT)
+                + charts.get().fraction(at) * (f64::from(width()) - f64::from(LEFT + RIGHT));
+            format!("translate:{}px", x as i32)
+        }
+        None => "display:none".to_owned(),
+    };
+    view! {
+        <div class="tl-chart">
+            <p class="tl-values"><b>{move || charts.read().name(side).to_owned()}</b><span>{values}</span></p>
+            <div
+                class="tl-plot"
+                node_ref=node
+                role="slider"
+                tabindex="0"
+                aria-label=move || say!(text, TimelineDetail, a = say!(text, TimelineCharts), b = charts.get().describe(side))
+                aria-valuemin=move || charts.read().range.0.0
+                aria-valuemax=move || charts.read().range.1.0
+                aria-valuenow=move || playhead().0
+                aria-valuetext=move || values.get()
+                on:pointermove=move |event| point(time_of(&event))
+                on:pointerleave=move |_| point(None)
+                on:blur=move |_| highlight(None)
+                on:click=move |event| seek(time_of(&event))
+                on:keydown=keydown
+            >
+                <svg
+                    aria-hidden="true"
+                    width=width
+                    viewBox=move || format!("0 0 {} {}", width(), drawing.read().1)
+                    inner_html=move || drawing.read().0.clone()
+                />
+                <i class="tl-pointer" style=move || position(pointer.get().or_else(record_sent)) />
+                <i style=move || position((measured.get() != 0).then(playhead)) />
+            </div>
+        </div>
+    }
+}

@@ -1,0 +1,158 @@
+//! One row of the Steps view. Its content never changes: a row that differs has another key.
+
+use std::sync::Arc;
+
+use highwater_core::kafka::ids::Millis;
+use highwater_diagram::steps::{Cell, Fill, Gap, Label, Line, Row, Side, Tone};
+use highwater_diagram::view::Panel;
+use highwater_i18n::arg::millis;
+use highwater_i18n::say;
+use highwater_lab::session::Command;
+use leptos::ev::MouseEvent;
+use leptos::prelude::*;
+
+use super::explanation::Explanation;
+use super::steps::Table;
+use crate::i18n::use_text;
+
+#[component]
+pub fn RowView(table: Table, row: Arc<Row>) -> impl IntoView {
+    let at = row.at;
+    let toggle = move |_| {
+        if table.explained.get_untracked() == Some(at) {
+            table.close()
+        } else {
+            table.explain(at)
+        }
+    };
+    // The keyboard reaches the same controls with Enter on the row, which saves a tab stop for every step.
+    let edit_button = (table.editor.is_some() && !row.steps.is_empty()).then(|| {
+        let label = say!(use_text(), TimelineEditStep, at = at);
+        view! { <button type="button" class="tl-edit" tabindex="-1" title=label.clone() aria-label=label /> }
+    });
+    let gap = row
+        .gap
+        .clone()
+        .map(|gap| view! { <GapRow table gap to=at /> });
+    let sides = row
+        .sides
+        .iter()
+        .map(|side| side_view(table, side))
+        .collect_view();
+    view! {
+        {gap}
+        <div class="tl-row" class:tl-current=move || table.current.get() == Some(at) role="row" on:click=toggle>
+            <div class="tl-time" role="rowheader">{edit_button}{millis(at)}</div>
+            {sides}
+        </div>
+        {move || (table.explained.get() == Some(at)).then(|| view! { <Explanation table row=row.clone() /> }.into_any())}
+    }
+}
+
+#[component]
+fn GapRow(table: Table, gap: Gap, to: Millis) -> impl IntoView {
+    let Gap { from, text, open } = gap;
+    let toggle = move |_| {
+        // The row is about to be replaced, together with this button.
+        table.close();
+        table
+            .lab
+            .update(|session| session.expand_pause(from..to, !open));
+    };
+    view! {
+        <div class="tl-gap" role="row">
+            <div role="cell"><button type="button" aria-expanded=open.to_string() on:click=toggle>{text}</button></div>
+        </div>
+    }
+}
+
+fn side_view(table: Table, side: &Side) -> impl IntoView + use<> {
+    let labels = |labels: &[Label]| {
+        labels
+            .iter()
+            .map(|label| label_view(table, label.clone()))
+            .collect_view()
+    };
+    let cell = |cell: &Cell| {
+        let panel = Panel::of(cell.lane).map_or("", panel_class);
+        let spills = if cell.spills { "tl-spills" } else { "" };
+        let class = format!("{} {panel} {spills}", cell_class(cell.line, cell.fill));
+        let content = (!cell.labels.is_empty()).then(|| view! { <p>{labels(&cell.labels)}</p> });
+        view! { <div class=class role="cell">{content}</div> }
+    };
+    view! {
+        <div class="tl-side">
+            <div class="tl-story" role="cell">{labels(&side.story)}</div>
+            <div class="tl-lanes">{side.cells.iter().map(cell).collect_view()}</div>
+        </div>
+    }
+}
+
+fn label_view(table: Table, label: Label) -> AnyView {
+    let lab = table.lab;
+    let content = (
+        label
+            .cause
+            .map(|number| view! { <span class="tl-cause">{number}</span> }),
+        (!label.strong.is_empty())
+            .then(|| view! { <b class=tone_class(label.tone)>{label.strong}</b> }),
+        format!(" {} ", label.rest),
+    );
+    let Some(records) = label.records else {
+        return view! { <span class="tl-label">{content}</span> }.into_any();
+    };
+    view! {
+        <span
+            class="tl-label"
+            class:tl-highlighted=move || table.highlighted.get().is_some_and(|record| records.contains(record))
+            on:pointerenter=move |_| lab.hovered.set(Some(records.first))
+            on:pointerleave=move |_| lab.hovered.set(None)
+            on:click=move |_: MouseEvent| lab.dispatch(Command::Select(Some(records.first)))
+        >
+            {content}
+        </span>
+    }
+    .into_any()
+}
+
+pub fn panel_class(panel: Panel) -> &'static str {
+    match panel {
+        Panel::Acks => "tl-producer",
+        Panel::Lag => "tl-broker",
+        Panel::Visibility => "tl-consumer",
+    }
+}
+
+pub fn cell_class(line: Option<Line>, fill: Option<Fill>) -> String {
+    let line = line.map_or("", |line| match line {
+        Line::Leader => "tl-line tl-leads",
+        Line::InSync => "tl-line",
+        Line::OutOfSync => "tl-line tl-out",
+        Line::WaitStart => "tl-wait tl-wait-start",
+        Line::Wait => "tl-wait",
+        Line::WaitEnd => "tl-wait tl-wait-end",
+    });
+    let fill = fill.map_or("", |fill| match fill {
+        Fill::Lag => "tl-lag",
+        Fill::Down => "tl-down",
+        Fill::Stalled => "tl-stalled",
+        Fill::StalledLag => "tl-stalled tl-lag",
+    });
+    format!("tl-cell {line} {fill}")
+}
+
+fn tone_class(tone: Tone) -> &'static str {
+    match tone {
+        Tone::Plain => "",
+        Tone::Lag => "tl-behind",
+        Tone::Error => "tl-error",
+        Tone::Record => "tl-chip tl-record",
+        Tone::Leader => "tl-chip tl-leader",
+        Tone::LeaderHw => "tl-chip tl-leader-hw",
+        Tone::Hw => "tl-chip tl-hw",
+        Tone::Acked => "tl-chip tl-acked",
+        Tone::Rejected => "tl-chip tl-rejected",
+        Tone::Unknown => "tl-chip tl-unknown",
+        Tone::Lost => "tl-chip tl-lost",
+    }
+}

@@ -1,0 +1,349 @@
+//! The Steps view: headings, keyboard control, and which rows of a long run are rendered.
+
+use std::sync::Arc;
+
+use highwater_core::kafka::ids::Millis;
+use highwater_diagram::steps::{Heading, Row, Section, Steps};
+use highwater_diagram::view::Options;
+use highwater_i18n::arg::millis;
+use highwater_i18n::say;
+use highwater_lab::session::{Command, Session, query};
+use leptos::ev::KeyboardEvent;
+use leptos::html::Div;
+use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+
+use super::row::RowView;
+use super::{Models, StepEditor, scroll};
+use crate::components::segmented::Segmented;
+use crate::i18n::use_text;
+use crate::store::{Lab, shared_memo, use_lab};
+
+/// Up to this many rows are all rendered, so that Find and screen readers reach them.
+const MAX_SHORT_RUN: usize = 200;
+/// The smallest height of a row in px, which a row that is not rendered is assumed to have.
+const ROW_HEIGHT: usize = 18;
+/// How many rows are rendered beyond each edge of the viewport.
+const OVERSCAN: usize = 6;
+
+/// The state that the rows share.
+#[derive(Clone, Copy)]
+pub struct Table {
+    pub lab: Lab,
+    pub models: Models,
+    pub editor: Option<StepEditor>,
+    pub scroller: NodeRef<Div>,
+    /// The time of the row at the playhead.
+    pub current: Memo<Option<Millis>>,
+    /// The time of the row whose explanation is open.
+    pub explained: RwSignal<Option<Millis>>,
+    /// The hovered record, or else the selected one.
+    pub highlighted: Memo<Option<u64>>,
+    steps: Memo<Arc<Steps>>,
+    /// The times of all rows.
+    times: Memo<Vec<Millis>>,
+    /// The indexes of the first rendered row of a long run and of the row after the last.
+    window: RwSignal<(usize, usize)>,
+}
+
+impl Table {
+    fn new(models: Models, options: Memo<Options>, editor: Option<StepEditor>) -> Table {
+        let (lab, text) = (use_lab(), use_text());
+        let steps = shared_memo(move || {
+            let (models, options) = (models.get(), options.get());
+            Arc::new(
+                lab.peek(|session| Steps::new(&query::sources(session, &models), &options, text)),
+            )
+        });
+        Table {
+            lab,
+            models,
+            editor,
+            scroller: NodeRef::new(),
+            current: Memo::new(move |_| {
+                steps.get().row_at(lab.playhead.get().at).map(|row| row.at)
+            }),
+            explained: RwSignal::new(None),
+            highlighted: Memo::new(move |_| lab.hovered.get().or(lab.selected.get())),
+            steps,
+            times: Memo::new(move |_| steps.get().rows().map(|row| row.at).collect()),
+            window: RwSignal::new((0, 50)),
+        }
+    }
+
+    /// Moves the playhead to the end of a row.
+    pub fn seek(self, at: Millis) {
+        self.lab.dispatch(Command::Seek(
+            self.lab.peek(|session| session.clock().after_all(at)),
+        ));
+    }
+
+    /// Moves the playhead to a row and opens its explanation.
+    pub fn explain(self, at: Millis) {
+        self.seek(at);
+        self.explained.set(Some(at));
+        scroll::reveal(self.scroller, ".tl-explanation");
+    }
+
+    /// Closes the explanation, which may hold the focus.
+    pub fn close(self) {
+        self.explained.set(None);
+        if let Some(scroller) = self.scroller.get_untracked() {
+            let options = web_sys::FocusOptions::new();
+            options.set_prevent_scroll(true);
+            let _ = scroller.focus_with_options(&options);
+        }
+    }
+
+    fn is_long(self) -> bool {
+        self.times.read().len() > MAX_SHORT_RUN
+    }
+
+    fn index_of(self, at: Millis) -> usize {
+        self.times
+            .read_untracked()
+            .partition_point(|time| *time < at)
+    }
+
+    /// Renders the rows for a viewport that begins at row `first`.
+    fn render_from(self, first: usize) {
+        let window = (
+            first.saturating_sub(OVERSCAN),
+            first + self.capacity() + OVERSCAN,
+        );
+        if self.window.get_untracked() != window {
+            self.window.set(window);
+        }
+    }
+
+    /// The most rows that the viewport can show.
+    fn capacity(self) -> usize {
+        let height = self
+            .scroller
+            .get_untracked()
+            .map_or(0, |scroller| scroller.client_height());
+        height.max(300) as usize / ROW_HEIGHT
+    }
+
+    /// Renders other rows once a spacer has scrolled into view.
+    fn on_scroll(self) -> Option<()> {
+        let scroller = self.scroller.get_untracked().filter(|_| self.is_long())?;
+        let (view, rows) = (
+            scroller.get_bounding_client_rect(),
+            scroller.query_selector_all(".tl-row").ok()?,
+        );
+        let area = |index| {
+            Some(
+                rows.get(index)?
+                    .unchecked_into::<Element>()
+                    .get_bounding_client_rect(),
+            )
+        };
+        let ((from, to), count) = (
+            self.window.get_untracked(),
+            self.times.read_untracked().len(),
+        );
+        let (top, bottom) = (area(0)?.top(), area(rows.length() - 1)?.bottom());
+        let rows_in = |height: f64| height as usize / ROW_HEIGHT;
+        if top > view.top() && from > 0 {
+            self.render_from(from.saturating_sub(rows_in(top - view.top())));
+        } else if bottom < view.bottom() && to < count {
+            let passed = (0..rows.length())
+                .filter_map(area)
+                .take_while(|row| row.bottom() < view.top());
+            self.render_from((from + passed.count() + rows_in(view.top() - bottom)).min(count - 1));
+        }
+        Some(())
+    }
+
+    fn follow_playhead(self) {
+        Effect::new(move |previous: Option<()>| {
+            let index = self.index_of(self.current.get().unwrap_or_default());
+            let (from, to) = self.window.get_untracked();
+            if self.is_long() && !(from..to).contains(&index) {
+                self.render_from(index.saturating_sub(self.capacity() * 2 / 3));
+            }
+            if previous.is_some() || !self.lab.peek(Session::is_landing) {
+                scroll::reveal(self.scroller, ".tl-current");
+            }
+        });
+    }
+
+    /// Handles a key, and returns the row that it moved to.
+    fn on_key(self, event: &KeyboardEvent) -> Option<Arc<Row>> {
+        let (key, is_open) = (event.key(), self.explained.get_untracked().is_some());
+        if key == "Escape" && is_open {
+            self.close();
+        }
+        let scroller: Element = self.scroller.get_untracked()?.into();
+        if event_target::<Element>(event) != scroller
+            || event.alt_key()
+            || event.ctrl_key()
+            || event.meta_key()
+        {
+            return None;
+        }
+        let steps = self.steps.get_untracked();
+        let index = self.current.get_untracked().map(|at| self.index_of(at));
+        let row = match key.as_str() {
+            "ArrowDown" => steps.rows().nth(index.map_or(0, |index| index + 1)),
+            "ArrowUp" => steps.rows().nth(index?.checked_sub(1)?),
+            "Home" => steps.rows().next(),
+            "End" => steps.rows().next_back(),
+            "Enter" => steps.rows().nth(index?),
+            _ => None,
+        }?;
+        event.prevent_default();
+        if is_open || key == "Enter" {
+            self.explain(row.at)
+        } else {
+            self.seek(row.at)
+        }
+        let records = row
+            .sides
+            .iter()
+            .flat_map(|side| side.labels())
+            .find_map(|label| label.records);
+        self.lab.hovered.set(records.map(|records| records.first));
+        Some(row.clone())
+    }
+}
+
+#[component]
+pub fn StepsView(
+    models: Models,
+    options: Memo<Options>,
+    editor: Option<StepEditor>,
+) -> impl IntoView {
+    let (text, table) = (use_text(), Table::new(models, options, editor));
+    table.follow_playhead();
+    let announcement = RwSignal::new(String::new());
+    let keydown = move |event| {
+        if let Some(row) = table.on_key(&event) {
+            let sides: Vec<_> = row.sides.iter().map(|side| side.describe(text)).collect();
+            announcement.set(say!(
+                text,
+                TimelineDetail,
+                a = millis(row.at),
+                b = sides.join(" / B: ")
+            ));
+        }
+    };
+    let lanes = Memo::new(move |_| {
+        table
+            .steps
+            .get()
+            .rows()
+            .next()
+            .map_or(0, |row| row.sides[0].cells.len())
+    });
+    let sections = move || {
+        table
+            .steps
+            .get()
+            .sections
+            .iter()
+            .map(|section| section.headings.len())
+            .collect::<Vec<_>>()
+    };
+    view! {
+        <div
+            class="timelines-scroll tl-steps"
+            class:tl-long=move || table.is_long()
+            class:tl-many={move || lanes.get() > 5}
+            class:tl-single=move || lanes.get() == 1
+            style=move || format!("--lanes:{}", lanes.get())
+            node_ref=table.scroller
+            tabindex="0"
+            role="group"
+            aria-label=say!(text, TabTimelines)
+            on:keydown=keydown
+            on:blur=move |_| table.lab.hovered.set(None)
+            on:scroll=move |_| { table.on_scroll(); }
+        >
+            <p class="unseen">{say!(text, TimelineKeys)}</p>
+            <For each=sections key=|sides| *sides let:sides><SectionView table sides /></For>
+            <Show when=move || models.read().iter().all(|model| model.sends.is_empty())>
+                <p class="tl-note">{say!(text, TimelineNoSends)}</p>
+            </Show>
+        </div>
+        <p class="unseen" aria-live="polite">{announcement}</p>
+    }
+}
+
+/// The section with this number of sides.
+#[component]
+fn SectionView(table: Table, sides: usize) -> impl IntoView {
+    let text = use_text();
+    let is_own = move |section: &&Section| section.headings.len() == sides;
+    let headings = Memo::new(move |_| {
+        table
+            .steps
+            .get()
+            .sections
+            .iter()
+            .find(is_own)
+            .map(|section| section.headings.clone())
+            .unwrap_or_default()
+    });
+    // The rendered rows, between the numbers of rows that are left out.
+    let parts = Memo::new(move |_| {
+        let steps = table.steps.get();
+        let rows = steps
+            .sections
+            .iter()
+            .find(is_own)
+            .map_or(&[][..], |section| &section.rows);
+        let offset = rows.first().map_or(0, |row| table.index_of(row.at));
+        let (from, to) = if table.is_long() {
+            table.window.get()
+        } else {
+            (0, usize::MAX)
+        };
+        let [from, to] = [from, to].map(|index| index.saturating_sub(offset).min(rows.len()));
+        (from, rows[from..to].to_vec(), rows.len() - to)
+    });
+    let height = |rows: usize| format!("{}px", rows * ROW_HEIGHT);
+    let shows_b = RwSignal::new(false);
+    let run_choice = (sides > 1).then(|| {
+        let options = Signal::stored(vec![(false, "A".to_owned()), (true, "B".to_owned())]);
+        let on_change = Callback::new(move |is_b| shows_b.set(is_b));
+        view! { <Segmented label=say!(text, TimelineRun) options value=shows_b.into() on_change /> }
+    });
+    view! {
+        <div class="tl-section" class:tl-pair={sides > 1} class:tl-shows-b=shows_b role="table" aria-label=say!(text, TimelineSteps)>
+            <div class="tl-head" role="row">
+                <div class="tl-time" role="columnheader"><span class="unseen">{say!(text, TimelineTime)}</span>{run_choice}</div>
+                {move || headings.get().into_iter().map(|heading| view! { <Headings heading /> }).collect_view()}
+            </div>
+            <div class="tl-spacer" style:height=move || height(parts.read().0) />
+            <For each=move || parts.read().1.clone() key=Arc::clone let:row><RowView table row /></For>
+            <div class="tl-spacer" style:height=move || height(parts.read().2) />
+        </div>
+    }
+}
+
+#[component]
+fn Headings(heading: Heading) -> impl IntoView {
+    let mut columns = Vec::new();
+    for panel in heading.panels {
+        let count = panel.lanes.len();
+        for (index, lane) in panel.lanes.into_iter().enumerate() {
+            columns.push(view! {
+                <div class=super::row::panel_class(panel.panel) role="columnheader">
+                    <b class:unseen={index > 0} style=format!("--span:{count}")>{panel.title.clone()}</b>" "
+                    <span>{lane}</span>
+                </div>
+            });
+        }
+    }
+    view! {
+        <div class="tl-side">
+            <div class="tl-story" role="columnheader">
+                <b class="tl-run">{heading.run}</b>" "<b class="tl-title">{say!(use_text(), TimelineStory)}</b>
+            </div>
+            <div class="tl-lanes">{columns}</div>
+        </div>
+    }
+}
