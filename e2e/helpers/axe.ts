@@ -14,10 +14,6 @@ export const expectAccessible = (page: Page, without: string[] = []): Promise<vo
 
 type Rules = Parameters<AxeBuilder["options"]>[0]["runOnly"];
 
-/** Steps of one instant stand a line apart. What they do, the list of the script does with large targets: the exception that
- *  WCAG 2.5.8 calls "equivalent". */
-const isStep = (target: string): boolean => /^#step-handle-\d+$/.test(target);
-
 async function expectNone(page: Page, runOnly: Rules, without: string[] = []): Promise<void> {
   // The bar at the foot of the window covers what is scrolled under it; at the end of the page it covers nothing.
   const from = await page.evaluate(() => {
@@ -40,7 +36,6 @@ async function expectNone(page: Page, runOnly: Rules, without: string[] = []): P
   const faults = violations.flatMap(({ id, help, nodes }) =>
     nodes
       .map(({ target }) => target.join(" "))
-      .filter((target) => id !== "target-size" || !isStep(target))
       .map((target) => `${id}: ${target}: ${help}`),
   );
   expect(faults, "axe").toEqual([]);

@@ -2,10 +2,10 @@
 import type { Locator, Page } from "@playwright/test";
 
 export const verdict = (page: Page) => page.getByRole("status", { name: "Verdict" });
-export const playhead = (page: Page) => page.getByRole("slider");
+export const playhead = (page: Page) => page.getByRole("slider").and(page.locator("input"));
 export const editor = (page: Page) => page.getByRole("textbox", { name: "Script text" });
 export const title = (page: Page) => page.getByRole("heading", { level: 1 });
-export const timelines = (page: Page) => page.getByRole("img", { name: /^Replication timelines/ });
+export const timelines = (page: Page) => page.getByRole("group", { name: "Timelines", exact: true });
 export const button = (scope: Page | Locator, name: string | RegExp) => scope.getByRole("button", { name, exact: true });
 export const showTab = (page: Page, name: string) => page.getByRole("tab", { name }).click();
 

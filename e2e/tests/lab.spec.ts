@@ -8,13 +8,10 @@ test("the first screen has the verdict, toggles, cluster and playback @phone", a
   for (const part of [verdict(page), toggle(page, "acks", "0"), toggle(page, "ELR", "on"), button(page, "Play")]) {
     await expect(part).toBeInViewport({ ratio: 0.9 });
   }
-  await expect(page.getByText("Broker 3", { exact: true })).toBeInViewport();
+  await expect(page.getByText("Broker 3", { exact: true }).first()).toBeInViewport();
   await fits(page);
   await expectAccessible(page);
-  if (isMobile) {
-    await showTab(page, "Timelines");
-    await page.getByRole("radio", { name: "Visible" }).check();
-  }
+  if (isMobile) await timelines(page).scrollIntoViewIfNeeded();
   await expect(timelines(page)).toBeInViewport();
   await expect(page.getByRole("tabpanel").getByText(/visibility$/)).toBeInViewport();
 });
@@ -145,53 +142,6 @@ test("steps are edited in the list", async ({ page }) => {
   await expect(editor(page)).toHaveValue(/stop 2/);
 });
 
-test("a step moves by dragging and by keys, and Escape puts it back", async ({ page }) => {
-  await open(page, "?v=1");
-  const step = button(page, /^kill broker 1, at/);
-  const { x, y } = await box(step);
-  for (const cancel of [true, false]) {
-    await page.mouse.move(x + 20, y + 8);
-    await page.mouse.down();
-    await page.mouse.move(x + 20, y - 20, { steps: 3 });
-    if (cancel) await page.keyboard.press("Escape");
-    await page.mouse.up();
-    await expect(step).toHaveAccessibleName(cancel ? /at 530 ms/ : /at 52\d ms/);
-  }
-  await button(page, "Undo").click();
-  await expect(button(page, "Undo")).toBeDisabled();
-  await step.press("Shift+ArrowDown");
-  await expect(step).toHaveAccessibleName(/at 540 ms/);
-  await step.press("Delete");
-  await expect(step).toHaveCount(0);
-});
-
-test("a broker's lane crashes it or pauses its fetches", async ({ page }) => {
-  await open(page, "?script=0_produce~10_produce~20_produce&v=1");
-  const lanes = button(page, /^Lane of broker/);
-  const { x, y, width } = await box(lanes);
-  await page.mouse.move(x + width / 2, y + 70);
-  await page.mouse.down();
-  await page.mouse.move(x + width / 2, y + 130, { steps: 3 });
-  await page.mouse.up();
-  await expect(page).toHaveURL(/pause-fetch_2.*resume-fetch_2/);
-  await page.mouse.click(x + width - 8, y + 90);
-  await expect(page).toHaveURL(/kill_3/);
-  await lanes.press("ArrowRight");
-  await lanes.press("Enter");
-  await expect(page).toHaveURL(/kill_2/);
-});
-
-test("a long diagram follows the playhead and draws only its surroundings @phone", async ({ page }) => {
-  await open(page, `?script=${"-10_produce~".repeat(120)}-10_kill_3&at=0&v=1`);
-  await showTab(page, "Timelines");
-  await expect(timelines(page)).toContainText("m1");
-  await expect(timelines(page)).not.toContainText("kill");
-  await playhead(page).press("End");
-  await expect(timelines(page)).toContainText("kill");
-  await expect(page.locator(".playtime")).toBeInViewport();
-  await expect(verdict(page)).toBeInViewport();
-});
-
 test("records and events explain the run", async ({ page }) => {
   await open(page, "?v=1");
   await showTab(page, "Records");
@@ -211,9 +161,8 @@ test("A/B opens at the first difference @phone", async ({ page, isMobile }) => {
   await button(page.getByRole("group", { name: "ELR" }), "vs on").click();
   const time = await playhead(page).getAttribute("aria-valuetext");
   await expect(page.getByText(`First difference at ${time}`)).toBeInViewport();
-  await expect(timelines(page).nth(1)).toBeInViewport();
-  if (isMobile) await expect(page.getByText("ISR {1} ELR {3}", { exact: true })).toBeInViewport();
-  else await expect(timelines(page).nth(1)).toContainText("ELR 3");
+  if (isMobile) await timelines(page).getByRole("radio", { name: "B" }).check();
+  await expect(timelines(page).getByText("ELR {3}").first()).toBeVisible();
   await fits(page);
   await expectAccessible(page);
   await button(page, "Swap").click();
@@ -221,7 +170,7 @@ test("A/B opens at the first difference @phone", async ({ page, isMobile }) => {
   await toggle(page, "B: ELR", "on").check();
   await expect(page.getByText("A and B have the same outcome")).toBeInViewport();
   await button(page, "Close B").click();
-  await expect(timelines(page)).toHaveCount(1);
+  await expect(timelines(page).getByRole("table")).toHaveCount(1);
 });
 
 test("the matrix covers every combination and opens a cell as B", async ({ page }) => {
@@ -232,7 +181,7 @@ test("the matrix covers every combination and opens a cell as B", async ({ page 
   await expectAccessible(page);
   await page.getByRole("row", { name: /^acks=all min ISR 2/ }).getByRole("button").first().click();
   await expect(toggle(page, "B: acks", "all")).toBeChecked();
-  await expect(timelines(page).nth(1)).toBeInViewport();
+  await expect(timelines(page).getByText("B: acks=all")).toBeInViewport();
 });
 
 test("a change of language keeps the work, and the lesson pointer stays dismissed", async ({ page }) => {

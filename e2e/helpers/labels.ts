@@ -1,0 +1,38 @@
+// Finds text in the timelines that is clipped, covered or outside its lane.
+import type { Page } from "@playwright/test";
+
+export const labelFaults = (page: Page): Promise<string[]> =>
+  page.locator(".timelines-scroll").evaluate((root) => {
+    root.scrollTo(0, 0);
+    const faults: string[] = [];
+    // With many brokers the lanes scroll under the clients' lanes by design.
+    const scrolls = root.scrollWidth > root.clientWidth + 1;
+    if (scrolls && !root.matches(".tl-many")) faults.push("the timelines scroll sideways");
+
+    const lines: { text: string; box: DOMRect; node: Node }[] = [];
+    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+      const [text, parent] = [node.textContent?.trim(), node.parentElement];
+      if (!text || !parent || getComputedStyle(parent).clipPath !== "none") continue;
+      if (parent.closest(".tl-pair .tl-side, .seg")?.checkVisibility() === false) continue;
+      const range = document.createRange();
+      range.selectNode(node);
+      const boxes = [...range.getClientRects()].filter((box) => box.width > 0);
+      if (boxes.length === 0) faults.push(`not shown: ${text}`);
+      const frame = (parent.closest("svg, [role=cell], [role=rowheader], .tl-side") ?? root).getBoundingClientRect();
+      for (const box of boxes) {
+        if (box.left < frame.left - 1 || box.right > frame.right + 1) faults.push(`clipped: ${text}`);
+        if (!(scrolls && parent.closest(".tl-consumer"))) lines.push({ text, box, node });
+      }
+    }
+    for (const [index, a] of lines.entries()) {
+      for (const b of lines.slice(0, index)) {
+        const across = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
+        const down = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);
+        // A line's box is a little taller than its letters.
+        if (a.node !== b.node && across > 1 && down > 3) faults.push(`overlap: ${a.text} / ${b.text}`);
+      }
+    }
+    if (lines.length < 5) faults.push("almost nothing is drawn");
+    return faults;
+  });

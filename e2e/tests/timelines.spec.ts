@@ -1,0 +1,146 @@
+import { readdirSync } from "node:fs";
+import type { Page } from "@playwright/test";
+import { expectAccessible, expectContrast } from "../helpers/axe";
+import { box, button, playhead, timelines, verdict } from "../helpers/lab";
+import { labelFaults } from "../helpers/labels";
+import { expect, fits, open, ready, test } from "../helpers/page";
+
+const row = (page: Page, time: string) =>
+  timelines(page).getByRole("row").filter({ has: page.getByRole("rowheader").getByText(time, { exact: true }) });
+
+/** Checks both views at three widths, and returns the number of labels in Steps. */
+async function expectReadable(page: Page, query: string): Promise<number> {
+  await open(page, `?${query}&at=0&v=1`);
+  let labels = 0;
+  for (const [index, view] of ["steps", "charts"].entries()) {
+    await page.locator(".timelines-bar").getByRole("radio").nth(index).check();
+    await expect(page.locator(`.tl-${view}`)).toBeVisible();
+    labels ||= await page.locator(".tl-label").count();
+    for (const width of [390, 700, 1440]) {
+      await page.setViewportSize({ width, height: 900 });
+      // The charts are redrawn a frame after their width changes.
+      await page.waitForFunction(() => [...document.querySelectorAll(".tl-plot")].every((plot) => plot.querySelector("svg")?.width.baseVal.value === plot.clientWidth));
+      expect.soft(await labelFaults(page), `${query}, ${view} at ${width} px`).toEqual([]);
+    }
+  }
+  return labels;
+}
+
+async function expectReadableInEveryLanguage(page: Page, query: string) {
+  const english = await expectReadable(page, `${query}&lang=en`);
+  for (const lang of ["ko", "zh"]) {
+    expect(await expectReadable(page, `${query}&lang=${lang}`), `labels of ${query} in ${lang}`).toBe(english);
+  }
+}
+
+test("the first screen prints the whole story", async ({ page }) => {
+  await open(page);
+  for (const [time, fact] of [
+    ["0 ms", "m1 sent"],
+    ["3 ms", "1 record behind for 11 ms"],
+    ["4 ms", "m1 acked in 4 ms"],
+    ["15 ms", "m2 readable"],
+    ["26 ms", "ISR {1} is below min ISR 2"],
+    ["10.125 s", "Unclean election: broker 2"],
+    ["10.126 s", "Broker 2 leads without m2"],
+    ["10.128 s", "drops m2"],
+  ] as const) {
+    await expect(row(page, time)).toContainText(fact);
+    await expect(row(page, time)).toBeInViewport({ ratio: 0.99 });
+  }
+  await row(page, "4 ms").getByText("m1 acked").hover();
+  await expect(page.locator(".tl-consumer .tl-highlighted").first()).toContainText("m1");
+  await page.emulateMedia({ colorScheme: "dark" });
+  await expectContrast(page);
+});
+
+test("a row explains itself, and only its controls edit the script @phone", async ({ page }) => {
+  await open(page);
+  const explanation = page.getByRole("note", { name: "Explanation" });
+  await row(page, "30 ms").getByText("Broker 1 crashes").click();
+  await expect(playhead(page)).toHaveAttribute("aria-valuetext", "30 ms");
+  await expect(explanation).toContainText(/broker 1/i);
+  await expect(verdict(page)).toContainText("lost");
+  await expectAccessible(page);
+  await fits(page);
+
+  const time = timelines(page).getByRole("textbox");
+  await time.fill("soon");
+  await time.press("Enter");
+  await expect(timelines(page).getByRole("alert")).toContainText("soon");
+  await time.fill("31ms");
+  await time.press("Enter");
+  await expect(row(page, "31 ms")).toContainText("Broker 1 crashes");
+  await button(page, "Move or remove the step at 31 ms").click();
+  await button(timelines(page), "Remove").click();
+  await expect(timelines(page)).not.toContainText("crashes");
+  await expect(timelines(page)).toBeFocused();
+
+  for (const key of ["Home", "ArrowDown", "Enter"]) await page.keyboard.press(key);
+  await expect(playhead(page)).toHaveAttribute("aria-valuetext", "1 ms");
+  await expect(explanation).toContainText("m1");
+  await page.keyboard.press("Escape");
+  await expect(explanation).toHaveCount(0);
+});
+
+test("traffic opens in Charts, and a link keeps the choice of view", async ({ page }) => {
+  await open(page, "?scenario=stalled-follower&b.acks=1&v=1");
+  const [a, b] = [timelines(page).getByRole("slider").first(), timelines(page).getByRole("slider").last()];
+  await expect(a).toHaveAccessibleName(/Producer acks: peak [\d.]+\ss/);
+  await expect(b).toHaveAccessibleName(/Producer acks: peak 2\sms.*Consumer visibility: peak [\d.]+\ss/);
+  await b.press("Home");
+  await b.press("ArrowRight");
+  await expect(b).toHaveAttribute("aria-valuetext", /m\d: ack 2\sms/);
+  await a.click({ position: { x: (await box(a)).width / 2, y: 100 } });
+  await expect(playhead(page)).toHaveAttribute("aria-valuetext", /^\d\d[\d.]* s$/);
+  await expectAccessible(page);
+  await page.getByRole("radio", { name: "Steps" }).check();
+  await expect(page).toHaveURL(/view=steps/);
+  await page.reload();
+  await ready(page);
+  await expect(timelines(page).getByRole("table").first()).toBeVisible();
+});
+
+test("a long run renders the rows near the viewport and follows the playhead", async ({ page }) => {
+  await open(page, `?script=${"-10_produce~".repeat(120)}-10_kill_3&view=steps&at=0&v=1`);
+  await expect(timelines(page)).toContainText("m1 sent");
+  expect(await timelines(page).getByRole("row").count()).toBeLessThan(80);
+  await timelines(page).evaluate((element) => element.scrollTo(0, element.scrollHeight / 2));
+  await expect(timelines(page).getByText(/m6\d acked/).nth(3)).toBeInViewport();
+  await playhead(page).press("End");
+  await expect(timelines(page).getByText("Broker 3 crashes")).toBeInViewport();
+  await expect(timelines(page)).not.toContainText("m1 sent");
+});
+
+test("a link keeps an expanded pause", async ({ page }) => {
+  await open(page, "?scenario=four-toggles&open=5000&v=1");
+  const pause = button(timelines(page), /session expires/);
+  await expect(pause).toContainText(/\d+ heartbeat/);
+  await pause.click();
+  await expect(pause).toHaveAttribute("aria-expanded", "false");
+  await expect(page).not.toHaveURL(/open=/);
+});
+
+test("no label is clipped, covered or missing in a sample", async ({ page }) => {
+  await expectReadableInEveryLanguage(page, "scenario=acknowledged-by-one");
+  await expectReadable(page, "scenario=four-toggles&b.eligible.leader.replicas=on");
+});
+
+for (const [name, query] of [
+  ["six replicas", "scenario=four-toggles&replication.factor=6"],
+  ["a batch of 500 records", "script=0_produce_500"],
+  ["500 sends @full", "script=repeat_500_after_20ms_produce"],
+  ["thousands of retries @full", "script=0_stop_2~10_stop_3~20_produce~300000_start_2&retries=2147483647&delivery.timeout.ms=300000"],
+  ["an empty run", "script=title_Empty"],
+] as const) {
+  test(`the timelines stay readable with ${name}`, async ({ page }) => {
+    await expectReadable(page, query);
+    await expect(page.getByRole("alert").filter({ hasText: /\S/ })).toHaveCount(0);
+  });
+}
+
+for (const file of readdirSync(new URL("../../scenarios", import.meta.url))) {
+  test(`no label is clipped, covered or missing in ${file} @full`, async ({ page }) => {
+    await expectReadableInEveryLanguage(page, `scenario=${file.replace(".hw", "")}`);
+  });
+}
