@@ -126,7 +126,7 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), (Expected, Opti
             }
         }
         "view" => {
-            if !VIEWS.iter().any(|view| *view == value) {
+            if !VIEWS.contains(&value) {
                 return wrong(Expected::OneOf(VIEWS));
             }
             view.messages = value == "messages";
