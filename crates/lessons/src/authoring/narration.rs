@@ -1,10 +1,8 @@
 //! Puts events, choices and feedback into words.
 
-use highwater_core::kafka::event::Outcome;
-use highwater_core::kafka::ids::{EventId, Offset};
+use highwater_core::kafka::ids::EventId;
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::waits::waits;
-use highwater_diagram::words::{Word, Words as _};
 use highwater_i18n::arg::millis;
 use highwater_i18n::because::Narrator;
 use highwater_i18n::describe::record_line;
@@ -143,15 +141,15 @@ fn label(text: &Text, result: &RunResult, kind: &Kind, pick: &Pick) -> String {
 }
 
 fn response_label(text: &Text, word: &str) -> String {
-    text.say(Word::Outcome(match word {
-        "ok" => Outcome::Ok(Offset(0)),
-        "no answer" => Outcome::NoAnswer,
-        "connection closed" => Outcome::ConnectionClosed,
-        "leader down" => Outcome::LeaderDown,
-        "no leader" => Outcome::NoLeader,
-        "no answer expected" => Outcome::NoAnswerExpected,
-        fetch::RECORDS => return say!(text, ChoiceRecords),
-        fetch::NO_RECORDS => return say!(text, ChoiceNoRecords),
-        _ => return word.to_owned(),
-    }))
+    match word {
+        "ok" => say!(text, CellOk),
+        "no answer" => say!(text, MarkNoAnswer),
+        "connection closed" => say!(text, MarkClosed),
+        "leader down" => say!(text, MarkLeaderDown),
+        "no leader" => say!(text, StripNoLeader),
+        "no answer expected" => say!(text, CellNoPromise),
+        fetch::RECORDS => say!(text, ChoiceRecords),
+        fetch::NO_RECORDS => say!(text, ChoiceNoRecords),
+        _ => word.to_owned(),
+    }
 }

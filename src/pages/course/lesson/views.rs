@@ -29,17 +29,16 @@ pub struct Figure {
 pub fn SceneView(figure: Figure, kind: View) -> impl IntoView {
     let content = match kind {
         View::Cluster => return view! { <Cluster figure /> }.into_any(),
-        // The other views measure the page, which static HTML cannot do.
+        View::Timelines if figure.scene.read_value().views.first() == Some(&kind) => {
+            let panels = [0, 1, 2].map(|panel| panel == figure.scene.read_value().panel);
+            view! { <Timelines panels=Signal::stored(panels) /> }.into_any()
+        }
+        // Static pages load folded timelines as a picture, which also replaces the views that need the app.
         _ if !LIVE => {
             let alt = say!(use_text(), LessonViewTimelines);
             view! { <img src=format!("step-{}.svg", figure.number) alt=alt loading="lazy" tabindex="0" /> }.into_any()
         }
-        View::Timelines => {
-            let scene = figure.scene.read_value();
-            let main = scene.views.first() == Some(&kind);
-            let panels = [0, 1, 2].map(|panel| !main || panel == scene.panel);
-            view! { <Timelines panels=Signal::stored(panels) /> }.into_any()
-        }
+        View::Timelines => view! { <Timelines /> }.into_any(),
         View::Messages => return view! { <MessagesView /> }.into_any(),
         View::Inspector => return view! { <Inspector /> }.into_any(),
     };
