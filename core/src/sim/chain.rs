@@ -69,10 +69,12 @@ fn add_disruptions(run: &Run, chain: &mut Set<EventId>) {
     let (Some(&first), Some(&last)) = (chain.first(), chain.iter().next_back()) else {
         return;
     };
-    let recovery = run.events[..first.0 as usize]
+    // A run made for the matrix keeps only some events, so an id is not an index.
+    let [first, last] = [first, last].map(|id| run.events.partition_point(|event| event.id < id));
+    let recovery = run.events[..first]
         .iter()
         .rposition(|event| restores_isr(&event.kind));
-    let incident = &run.events[recovery.map_or(0, |index| index + 1)..last.0 as usize];
+    let incident = &run.events[recovery.map_or(0, |index| index + 1)..last];
     let mut last_cut = None;
     let disruptions = incident.iter().filter(|event| match &event.kind {
         // Isolating a broker cuts several links at once.

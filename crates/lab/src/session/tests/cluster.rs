@@ -80,7 +80,7 @@ fn checked(run: &Run, instant: Instant) -> Snapshot {
         };
         assert_eq!(
             count(CellState::Committed),
-            broker.hw().since(broker.log.log_start()),
+            broker.hw().min(broker.leo()).since(broker.log.log_start()),
             "{place}"
         );
         assert_eq!(

@@ -2,8 +2,8 @@
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
+use highwater_core::scenario::print_action;
 use highwater_core::scenario::value::StepOutcome;
-use highwater_core::scenario::{Action, print_action};
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::{COLUMNS, Parts, Snapshot};
 use highwater_i18n::Text;
