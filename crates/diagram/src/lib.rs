@@ -7,7 +7,6 @@
 pub mod charts;
 pub mod clock;
 pub mod cluster;
-pub mod columns;
 pub mod figure;
 pub mod file;
 pub mod messages;
