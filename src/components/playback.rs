@@ -3,7 +3,6 @@
 use highwater_core::sim::Instant;
 use highwater_i18n::arg::millis;
 use highwater_i18n::because::Narrator;
-use highwater_i18n::headline::headline;
 use highwater_i18n::say;
 use highwater_lab::session::player::SPEEDS;
 use highwater_lab::session::{Command, RunResult, Session};
@@ -58,8 +57,7 @@ pub fn Playback(
             .walk_step()
             .is_some_and(|step| step + 1 == session.walk_steps().len())
     });
-    let conclusion =
-        move || view! { " " <strong>{headline(text, &lab.run.read().verdict).title}</strong> };
+    let conclusion = move || view! { " " <strong>{lab.run.read().headline(text).title}</strong> };
     // Announcing every scene of a running playback would queue up faster than it can be spoken.
     let live = move || if lab.playing.get() { "off" } else { "polite" };
     view! {

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use highwater_core::sim::RecordVerdict;
 use highwater_i18n::arg::{millis, record_range};
 use highwater_i18n::say;
 use highwater_lab::record_table::{COLUMNS, cells, remarks};
@@ -68,20 +67,8 @@ fn Table(
         ),
         None => say!(text, Verdict),
     };
-    let rows = result
-        .verdict
-        .records
-        .iter()
-        .take(limit)
-        .enumerate()
-        .map(|(index, record)| {
-            // Both runs send the same records in the same order.
-            let other = other
-                .as_ref()
-                .and_then(|other| other.verdict.records.get(index))
-                .cloned();
-            view! { <Row record=record.clone() other is_b /> }
-        });
+    let rows = (0..result.verdict.records.len().min(limit))
+        .map(|index| view! { <Row result=result.clone() other=other.clone() index is_b /> });
     view! {
         <div class="data-table" tabindex="0" role="region" aria-label=title.clone()>
             <table>
@@ -100,12 +87,23 @@ fn Table(
 }
 
 #[component]
-fn Row(record: RecordVerdict, other: Option<RecordVerdict>, is_b: bool) -> impl IntoView {
+fn Row(
+    result: Arc<RunResult>,
+    other: Option<Arc<RunResult>>,
+    index: usize,
+    is_b: bool,
+) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
+    let record = result.verdict.records[index].clone();
+    // Both runs send the same records in the same order.
+    let other = other
+        .as_ref()
+        .and_then(|other| Some((other.verdict.records.get(index)?, &other.impact)));
+    let baseline = other.filter(|_| is_b).map(|(record, _)| record);
     let number = record.record;
     let selected = move || lab.selected.get() == Some(number);
-    let other_cells = other.as_ref().map(|other| cells(text, other, None));
-    let cells = cells(text, &record, other.as_ref().filter(|_| is_b)).into_iter().enumerate().map(|(column, cell)| {
+    let other_cells = other.map(|(record, impact)| cells(text, record, impact, None));
+    let cells = cells(text, &record, &result.impact, baseline).into_iter().enumerate().map(|(column, cell)| {
         let differs = other_cells.as_ref().is_some_and(|other| other[column].value != cell.value);
         view! {
             <td>

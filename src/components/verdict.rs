@@ -4,9 +4,10 @@ use std::sync::Arc;
 
 use highwater_i18n::arg::millis;
 use highwater_i18n::because::Narrator;
-use highwater_i18n::headline::{Worst, headline};
+use highwater_i18n::headline::Severity;
 use highwater_i18n::say;
-use highwater_lab::explain::{NoEffect, setting_effects};
+use highwater_lab::difference::trade_off;
+use highwater_lab::explain::NoEffect;
 use highwater_lab::link::{self, Content};
 use highwater_lab::session::{Command, RunResult, Session};
 use leptos::prelude::*;
@@ -14,6 +15,9 @@ use leptos::prelude::*;
 use crate::i18n::use_text;
 use crate::route::{Route, use_route};
 use crate::store::use_lab;
+
+/// How many sentences follow the title before the rest is folded away.
+const DETAILS_SHOWN: usize = 2;
 
 /// The verdict of run A, and of run B during a comparison. It is hidden while a question is open.
 #[component]
@@ -25,13 +29,16 @@ pub fn Verdict(
     let (lab, text) = (use_lab(), use_text());
     let revealed = lab.select(|session| session.until().is_none());
     let no_effect = lab.select(Session::no_effect);
-    let headlines = move || match lab.run_b.get() {
+    let headlines = move || {
+        match lab.run_b.get() {
         None => view! { <Headline result=lab.run.get() /> }.into_any(),
         Some(b) => view! {
             <Headline result=lab.run.get() letter="A" />
             <Headline result=b.result.clone() letter="B" />
+            {trade_off(text, &lab.run.read(), &b.result).map(|words| view! { <p class="verdict-trade">{words}</p> })}
         }
         .into_any(),
+    }
     };
     view! {
         <div class="verdict" class:verdict-pair=move || lab.run_b.read().is_some() hidden=move || !revealed.get()>
@@ -52,21 +59,45 @@ fn Headline(
     #[prop(optional)] letter: Option<&'static str>,
 ) -> impl IntoView {
     let text = use_text();
-    let headline = headline(text, &result.verdict);
-    let effects = setting_effects(text, &result);
-    // For these outcomes the effect of the settings says more than the generic line does.
-    let replaced = !effects.is_empty() && matches!(headline.worst, Worst::Lost | Worst::Safe);
-    let line = (!replaced).then_some(headline.line);
-    let details = text.sentences(line.into_iter().chain(effects).chain(headline.also));
+    let headline = result.headline(text);
+    let tone = match headline.severity {
+        Severity::Loss => "bad",
+        Severity::Warning => "warning",
+        Severity::Good => "good",
+        Severity::Neutral => "",
+    };
+    let mut details = headline.details.into_iter();
+    let shown = if letter.is_some() { 1 } else { DETAILS_SHOWN };
+    let first = text.sentences(details.by_ref().take(shown));
+    let rest = Some(text.sentences(details)).filter(|rest| !rest.is_empty());
     view! {
         <p class="verdict-run">
             {letter.map(|letter| view! { <b class="run-letter">{letter}</b>" " })}
-            <strong class:bad={headline.worst == Worst::Lost} class:good={headline.worst == Worst::Safe}>
+            <strong class=tone>
+                // The playhead is usually earlier. A label that came and went with it would move the layout.
+                <small class="verdict-label">{say!(text, EndResult)}</small>" "
                 {headline.title}
             </strong>
             " "
-            <span>{details}</span>
+            <span>{first}" "{rest.map(|rest| view! { <MoreDetails rest /> })}</span>
         </p>
+    }
+}
+
+#[component]
+fn MoreDetails(rest: String) -> impl IntoView {
+    let text = use_text();
+    let open = RwSignal::new(false);
+    view! {
+        {move || open.get().then(|| format!("{rest} "))}
+        <button
+            type="button"
+            class="link"
+            aria-expanded=move || open.get().to_string()
+            on:click=move |_| open.update(|open| *open = !*open)
+        >
+            {move || if open.get() { say!(text, VerdictCollapse) } else { say!(text, VerdictExpand) }}
+        </button>
     }
 }
 

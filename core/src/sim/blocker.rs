@@ -106,7 +106,8 @@ pub struct Hold {
 }
 
 impl Hold {
-    pub(super) fn length(&self) -> Millis {
+    /// The duration for comparisons: `u64::MAX` ms if it outlasts the run.
+    pub fn length(&self) -> Millis {
         self.end.map_or(FOREVER, |end| end.since(self.start))
     }
 }
@@ -142,7 +143,8 @@ impl Wait {
         self.main_hold().map(|hold| &hold.by)
     }
 
-    pub(super) fn length(&self) -> Millis {
+    /// The duration for comparisons: `u64::MAX` ms if it outlasts the run.
+    pub fn length(&self) -> Millis {
         self.duration().unwrap_or(FOREVER)
     }
 

@@ -2,8 +2,9 @@
 
 use super::blocker::{Blocker, FOREVER};
 use super::simulation::Simulation;
-use super::transaction_state::Transactions;
+use super::transaction_state::{Transaction, Transactions};
 use crate::kafka::broker::{Broker, Process};
+use crate::kafka::cluster::Cluster;
 use crate::kafka::context::Context;
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use crate::kafka::leader::Leader;
@@ -106,7 +107,13 @@ impl Conditions {
             }
         }
         if cluster.settings.isolation == Isolation::ReadCommitted {
-            self.lso.set(now, open_transaction(simulation, broker));
+            let blocker = open_transaction(simulation, broker).map(|(open, offset)| {
+                Blocker::OpenTransaction {
+                    transaction: open.number,
+                    offset,
+                }
+            });
+            self.lso.set(now, blocker);
         }
         let reachable = cluster.producer.reachability.responds(broker.id);
         self.service.set(
@@ -120,11 +127,23 @@ impl Conditions {
     }
 }
 
+/// The leader that clients are told of. ZooKeeper can keep the id of one whose session has ended (KAFKA-3143).
+pub(super) fn advertised_leader(cluster: &Cluster) -> Option<&Broker> {
+    let broker = cluster.broker(cluster.controller.partition.leader?)?;
+    let is_gone = broker.leader().is_none()
+        && cluster
+            .controller
+            .brokers
+            .get(&broker.id)
+            .is_none_or(|known| known.fenced);
+    (!is_gone).then_some(broker)
+}
+
 /// The controller's leader, if it can serve clients. Its epoch may lag: an epoch bump alone interrupts nothing.
 fn serving_leader(simulation: &Simulation) -> Result<(&Broker, &Leader), Blocker> {
     let cluster = &simulation.cluster;
     let partition = &cluster.controller.partition;
-    let Some(broker) = partition.leader.and_then(|id| cluster.broker(id)) else {
+    let Some(broker) = advertised_leader(cluster) else {
         let mut eligible: BrokerSet = partition.isr.union(&partition.elr);
         if eligible.is_empty() {
             eligible = partition.last_known_elr.iter().copied().collect();
@@ -141,7 +160,11 @@ fn serving_leader(simulation: &Simulation) -> Result<(&Broker, &Leader), Blocker
     Ok((broker, broker.leader().ok_or(Blocker::LeaderChange(id))?))
 }
 
-fn open_transaction(simulation: &Simulation, leader: &Broker) -> Option<Blocker> {
+/// The transaction that holds a leader's LSO, and its first offset.
+pub(super) fn open_transaction<'a>(
+    simulation: &'a Simulation,
+    leader: &Broker,
+) -> Option<(&'a Transaction, Offset)> {
     let offset = leader.log.first_unstable()?;
     let producer = leader.log.batch_at(offset).and_then(|batch| batch.producer);
     let identities = &simulation.cluster.producer.identities;
@@ -152,11 +175,7 @@ fn open_transaction(simulation: &Simulation, leader: &Broker) -> Option<Blocker>
         .iter()
         .rfind(|t| producer.is_some_and(|stamp| stamp.id == identities[t.identity].id));
     // Retention may have deleted the transaction's first batch.
-    let transaction = owner.or(all.get(*active_from)).or(all.last())?.number;
-    Some(Blocker::OpenTransaction {
-        transaction,
-        offset,
-    })
+    Some((owner.or(all.get(*active_from)).or(all.last())?, offset))
 }
 
 fn read_replica(simulation: &Simulation) -> Option<(BrokerId, Offset)> {

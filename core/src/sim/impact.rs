@@ -10,9 +10,11 @@ pub use super::blocker::{Blocker, Hold, Wait};
 pub use outages::{Outage, OutageKind};
 pub use writes::{Delivery, Write};
 
+use super::conditions;
 use super::run::Run;
+use super::transaction_state::Phase;
 use super::verdict::Verdict;
-use crate::kafka::ids::Millis;
+use crate::kafka::ids::{Millis, Offset};
 
 /// The outages and waits of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -22,6 +24,35 @@ pub struct Impact {
     pub outages: Vec<Outage>,
     /// Every record that the script sent, in order.
     pub writes: Vec<Write>,
+    /// The transaction that holds the leader's LSO when the run ends.
+    pub open_transaction: Option<OpenTransaction>,
+}
+
+/// A transaction that `read_committed` consumers cannot read past.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct OpenTransaction {
+    /// Its number in the script.
+    pub number: u32,
+    /// Its first offset.
+    pub offset: Offset,
+    /// When the coordinator will abort it. `None` if it is already decided and only lacks a committed marker.
+    pub expires: Option<Millis>,
+}
+
+fn open_transaction(run: &Run) -> Option<OpenTransaction> {
+    let simulation = &run.last().simulation;
+    let (transaction, offset) =
+        conditions::open_transaction(simulation, simulation.cluster.acting_leader()?)?;
+    let expires = match transaction.phase {
+        Phase::Ongoing { expires } => Some(expires),
+        _ => None,
+    };
+    Some(OpenTransaction {
+        number: transaction.number,
+        offset,
+        expires,
+    })
 }
 
 /// Measures a run's outages and waits.
@@ -47,6 +78,7 @@ impl Impact {
         Impact {
             outages: outages::outages(run),
             writes: writes::writes(run, verdict),
+            open_transaction: open_transaction(run),
         }
     }
 

@@ -2,10 +2,12 @@
 //!
 //! The model's types derive `Serialize`, so their field names and order are part of the format.
 
+mod impact;
 mod schema;
 pub(crate) mod shape;
 mod value;
 
+use super::impact::Impact;
 use super::judge;
 use super::replay::StepComparison;
 use super::run::{MessageRecord, Run, StepRecord};
@@ -19,6 +21,7 @@ use crate::scenario::names;
 use crate::scenario::notices::{self, InvalidConfig, MissingFeature};
 use crate::scenario::printer::{print, print_step};
 use crate::scenario::trace::Trace;
+use impact::ImpactJson;
 use serde::{Serialize, Serializer};
 
 pub use schema::{EVENTS, MESSAGES};
@@ -41,6 +44,7 @@ struct RunJson<'a> {
     events: Vec<EventJson<'a>>,
     messages: Vec<MessageJson<'a>>,
     verdict: Verdict,
+    impact: ImpactJson,
     #[serde(skip_serializing_if = "Option::is_none")]
     recording: Option<RecordingJson<'a>>,
 }
@@ -110,6 +114,7 @@ fn text(document: &RunJson<'_>) -> String {
 fn document(run: &Run) -> RunJson<'_> {
     let scenario = &run.scenario;
     let steps = scenario.steps.iter().zip(&run.steps);
+    let verdict = judge::verdict(run);
     RunJson {
         form: FORM,
         title: &scenario.title,
@@ -127,7 +132,8 @@ fn document(run: &Run) -> RunJson<'_> {
             .collect(),
         events: run.events.iter().map(event_of).collect(),
         messages: run.messages.iter().map(message_of).collect(),
-        verdict: judge::verdict(run),
+        impact: ImpactJson::new(&Impact::new(run, &verdict)),
+        verdict,
         recording: None,
     }
 }

@@ -1,5 +1,6 @@
 //! Computes each record's outcome in one pass over a run's events.
 
+use super::conditions::advertised_leader;
 use super::run::Run;
 use super::simulation::Simulation;
 use super::verdict::{AppendFact, RecordVerdict, Since, Unavailable, Verdict};
@@ -38,6 +39,8 @@ struct Judge<'a> {
     aborted: Set<u64>,
     /// Attempts that may have appended: per call whether any was ambiguous.
     ambiguous: Set<SendId>,
+    /// The sends with a request that has no response yet.
+    in_flight: Set<SendId>,
     /// When a record was gone, per record: from every log, or from the one that counts when its leader was elected. Taken back
     /// when that one has it again.
     left: Map<u64, Since>,
@@ -58,6 +61,7 @@ impl<'a> Judge<'a> {
             open: Map::new(),
             aborted: Set::new(),
             ambiguous: Set::new(),
+            in_flight: Set::new(),
             left: Map::new(),
             served: Map::new(),
             consumed: Set::new(),
@@ -77,9 +81,10 @@ impl<'a> Judge<'a> {
             .acks
             .get(&send)
             .map_or((0, 0), |(first, count, _)| (*first, *count));
-        self.records
+        let start = self.records.partition_point(|r| r.record < first);
+        self.records[start..]
             .iter_mut()
-            .filter(move |r| r.record >= first && r.record - first < count)
+            .take_while(move |r| r.record - first < count)
     }
 
     fn take(&mut self, event: &Event) {
@@ -99,8 +104,8 @@ impl<'a> Judge<'a> {
             EventKind::ProduceAnswered { send, outcome, .. } => {
                 self.answered(*send, *outcome, since)
             }
-            EventKind::DeliveryTimedOut { send } => {
-                self.ambiguous.insert(*send);
+            EventKind::ProduceSent { send, .. } => {
+                self.in_flight.insert(*send);
             }
             EventKind::Appended {
                 broker,
@@ -183,7 +188,7 @@ impl<'a> Judge<'a> {
             Outcome::Refused(error) => error.excludes_append(),
             _ => false,
         };
-        if !excludes_append {
+        if self.in_flight.remove(&send) && !excludes_append {
             self.ambiguous.insert(send);
         }
         for record in self.of_send(send) {
@@ -259,14 +264,19 @@ impl<'a> Judge<'a> {
 
     /// Notes which records the log that counts does not have (any more).
     fn look(&mut self, since: Since) {
-        let Some(log) = self.leader.and_then(|id| self.logs.get(&id)) else {
-            for record in self.records.iter().filter(|r| !r.appended.is_empty()) {
-                self.left.entry(record.record).or_insert(since);
-            }
-            return;
-        };
-        for record in self.records.iter().filter(|r| !r.appended.is_empty()) {
-            if holds(log, record.record) > 0 {
+        let log = self.leader.and_then(|id| self.logs.get(&id));
+        let copies = count_copies(
+            &self.records,
+            log.map(Vec::as_slice).unwrap_or_default(),
+            Offset(0),
+        );
+        for (record, copies) in self
+            .records
+            .iter()
+            .zip(copies)
+            .filter(|(r, _)| !r.appended.is_empty())
+        {
+            if copies > 0 {
                 self.left.remove(&record.record);
             } else {
                 self.left.entry(record.record).or_insert(since);
@@ -372,11 +382,12 @@ impl<'a> Judge<'a> {
             at: e.at,
             event: e.id,
         });
-        for record in &mut self.records {
-            let copies = logs
-                .iter()
-                .map(|b| b.log.offsets_of_record(record.record).count());
-            let most = copies.max().unwrap_or(0);
+        let copies: Vec<Vec<u32>> = logs
+            .iter()
+            .map(|b| count_copies(&self.records, b.log.batches(), b.log.log_start()))
+            .collect();
+        for (index, record) in self.records.iter_mut().enumerate() {
+            let most = copies.iter().map(|counts| counts[index]).max().unwrap_or(0);
             record.in_final_log = most > 0;
             record.duplicated = most > 1;
             let promised = record.acknowledged.is_some() || record.visible.is_some();
@@ -407,7 +418,7 @@ impl<'a> Judge<'a> {
                     record.last_outcome,
                     Some((Outcome::NoLeader | Outcome::LeaderDown, _))
                 )
-                && (self.ambiguous.contains(&record.send) || record.last_outcome.is_none());
+                && (self.ambiguous.contains(&record.send) || self.in_flight.contains(&record.send));
         }
         if let Some(longest) = logs.iter().max_by_key(|b| b.leo()) {
             self.mark_reordered(longest.log.batches());
@@ -426,6 +437,21 @@ impl<'a> Judge<'a> {
         verdict.chain = super::chain::chain(run, &verdict);
         verdict
     }
+}
+
+/// Counts the copies of each record in a log from `start` on, in one pass over the log.
+fn count_copies(records: &[RecordVerdict], log: &[Batch], start: Offset) -> Vec<u32> {
+    let mut counts = vec![0; records.len()];
+    let index = |number| records.partition_point(|r| r.record < number);
+    for batch in log {
+        if let Payload::Records { first } = batch.payload {
+            let deleted = start.since(batch.base).min(batch.count);
+            let kept =
+                index(first.saturating_add(deleted))..index(first.saturating_add(batch.count));
+            counts[kept].iter_mut().for_each(|count| *count += 1);
+        }
+    }
+    counts
 }
 
 /// How often a log holds a record.
@@ -460,7 +486,7 @@ fn electable(cluster: &Cluster) -> BrokerSet {
 fn unavailable(simulation: &Simulation) -> Option<Unavailable> {
     let cluster = &simulation.cluster;
     let partition = &cluster.controller.partition;
-    let Some(leader) = partition.leader else {
+    let Some(leader) = advertised_leader(cluster).map(|broker| broker.id) else {
         return Some(Unavailable::NoLeader {
             isr: partition.isr.clone(),
             elr: partition.elr.clone(),

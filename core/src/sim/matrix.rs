@@ -1,8 +1,11 @@
 //! The outcome matrix: runs the script under every combination of the four toggles, and labels each cell with its worst
 //! outcome. Each cell is one run, so the UI can compute the matrix incrementally.
 
+use super::impact::Impact;
 use super::run::{Run, run_for_verdict};
+use super::verdict::Verdict;
 use crate::kafka::event::EventKind;
+use crate::kafka::ids::Millis;
 use crate::kafka::rules::ControllerKind;
 use crate::kafka::settings::{Acks, Settings};
 use crate::scenario::value::Scenario;
@@ -122,16 +125,59 @@ pub fn combinations(settings: &Settings) -> Vec<Toggles> {
     all
 }
 
-/// Runs the script under these toggles.
-pub fn cell(scenario: &Scenario, toggles: Toggles) -> Cell {
-    let mut scenario = scenario.clone();
-    toggles.apply(&mut scenario.settings);
-    judge(toggles, &run_for_verdict(&scenario))
+/// A [`Cell`] with the impact of its run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct MeasuredCell {
+    /// The records' outcomes.
+    pub cell: Cell,
+    /// See [`Impact::downtime`].
+    pub downtime: Option<Millis>,
+    /// Records that were certainly not written: rejected, or expired in the producer.
+    pub failed: u32,
 }
 
-/// Names the worst of a run.
+impl MeasuredCell {
+    /// See [`Cell::with_unclean`].
+    pub fn with_unclean(&self) -> Option<MeasuredCell> {
+        self.cell
+            .with_unclean()
+            .map(|cell| MeasuredCell { cell, ..*self })
+    }
+}
+
+fn run_with(scenario: &Scenario, toggles: Toggles) -> Run {
+    let mut scenario = scenario.clone();
+    toggles.apply(&mut scenario.settings);
+    run_for_verdict(&scenario)
+}
+
+/// Runs the script under these toggles.
+pub fn cell(scenario: &Scenario, toggles: Toggles) -> Cell {
+    judge(toggles, &run_with(scenario, toggles))
+}
+
+/// Runs the script under these toggles, and also measures its downtime.
+pub fn measure(scenario: &Scenario, toggles: Toggles) -> MeasuredCell {
+    let run = run_with(scenario, toggles);
+    let verdict = super::verdict(&run);
+    let failed = verdict
+        .records
+        .iter()
+        .filter(|r| r.acknowledged.is_none() && !r.unknown);
+    MeasuredCell {
+        cell: classify(toggles, &run, &verdict),
+        downtime: Impact::new(&run, &verdict).downtime(),
+        failed: u32::try_from(failed.count()).unwrap_or(u32::MAX),
+    }
+}
+
+/// Builds the cell for a run that used these toggles.
 pub fn judge(toggles: Toggles, run: &Run) -> Cell {
-    let verdict = super::verdict(run);
+    classify(toggles, run, &super::verdict(run))
+}
+
+fn classify(toggles: Toggles, run: &Run, verdict: &Verdict) -> Cell {
     let count = |is: fn(&super::RecordVerdict) -> bool| {
         u32::try_from(verdict.records.iter().filter(|r| is(r)).count()).unwrap_or(u32::MAX)
     };

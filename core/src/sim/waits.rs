@@ -1,5 +1,6 @@
 //! Explains why a record is not yet acknowledged, committed or visible at an instant.
 
+use super::conditions::advertised_leader;
 use super::run::{Instant, Run, State};
 use super::verdict::{RecordVerdict, Since};
 use crate::kafka::broker::Broker;
@@ -192,6 +193,7 @@ impl<'a> Look<'a> {
             CallState::InFlight(request) => self.in_flight(request),
             CallState::Done(Outcome::Refused(error)) => Wait::Refused(error),
             CallState::Done(Outcome::NoLeader | Outcome::LeaderDown) => Wait::NothingSent,
+            CallState::Done(_) if call.attempt == 0 => Wait::NothingSent,
             CallState::Done(_) => Wait::NoAnswer,
         }
     }
@@ -230,7 +232,7 @@ impl<'a> Look<'a> {
     fn committed(&self) -> Wait {
         let cluster = self.state.cluster();
         let partition = &cluster.controller.partition;
-        let Some(named) = partition.leader else {
+        let Some(named) = advertised_leader(cluster).map(|broker| broker.id) else {
             return Wait::NoLeader {
                 isr: partition.isr.clone(),
                 elr: partition.elr.clone(),

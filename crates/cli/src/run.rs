@@ -24,7 +24,7 @@ pub struct Args {
     file: Input,
     #[command(flatten)]
     overrides: Overrides,
-    /// Include messages and idle events
+    /// Include messages, idle events and every repeated retry
     #[arg(long)]
     all: bool,
     /// Print JSON
@@ -103,7 +103,7 @@ impl Args {
             },
         ));
         out.push('\n');
-        out.push_str(&verdict_text(&text, &sim::verdict(run)));
+        out.push_str(&verdict_text(&text, run));
         for warning in warnings(&text, run) {
             let label = if warning.severity == Severity::Warning {
                 "Warning"

@@ -29,6 +29,8 @@ pub enum Arg<'a> {
         /// How many.
         count: u64,
     },
+    /// Any records, formatted by [`record_names`].
+    RecordList(&'a [u64]),
     /// Offsets, as `2` or `2–4`.
     Offsets {
         /// The first.
@@ -111,6 +113,46 @@ fn range(prefix: &str, first: u64, last: u64) -> String {
     }
 }
 
+/// Lists ascending record numbers briefly: `m3 and m4`, `m3–m9`, or `m1, m3 and 5 more`.
+pub fn record_names(text: &Text, numbers: &[u64]) -> String {
+    let mut runs: Vec<(u64, u64)> = Vec::new();
+    for number in numbers {
+        match runs.last_mut() {
+            Some((first, count)) if first.saturating_add(*count) == *number => *count += 1,
+            _ => runs.push((*number, 1)),
+        }
+    }
+    let mut pieces: Vec<(String, u64)> = Vec::new();
+    for (first, count) in runs {
+        if count == 2 {
+            pieces.push((record_range(first, 1), 1));
+            pieces.push((record_range(first.saturating_add(1), 1), 1));
+        } else {
+            pieces.push((record_range(first, count), count));
+        }
+    }
+    if pieces.len() <= 3 {
+        return list(text, pieces.into_iter().map(|(name, _)| name).collect());
+    }
+    let rest: u64 = pieces.iter().skip(2).map(|(_, count)| count).sum();
+    let mut front = pieces.into_iter().take(2).map(|(name, _)| name);
+    let (a, b) = (
+        front.next().unwrap_or_default(),
+        front.next().unwrap_or_default(),
+    );
+    say!(
+        text,
+        ListOthers,
+        list = say!(text, ListMore, a = a, b = b),
+        n = rest
+    )
+}
+
+/// Converts a set so that a message lists it as `2 and 3` instead of `{2, 3}`.
+pub fn broker_list(brokers: &BrokerSet) -> Vec<BrokerId> {
+    brokers.iter().collect()
+}
+
 /// A replica list in its own order, as `4,5,1`.
 pub fn assignment(replicas: &[BrokerId]) -> String {
     replicas
@@ -142,6 +184,7 @@ impl Arg<'_> {
             Arg::Set(brokers) => set(brokers),
             Arg::Brokers(brokers) => list(text, brokers.iter().map(|b| b.to_string()).collect()),
             Arg::Records { first, count } => record_range(*first, *count),
+            Arg::RecordList(numbers) => record_names(text, numbers),
             Arg::Offsets { from, end } => range("", from.0, end.0.saturating_sub(1)),
             Arg::Node(node) => match node {
                 Node::Broker(broker) => say!(text, NodeBroker, broker = *broker),
@@ -164,6 +207,7 @@ impl Arg<'_> {
             Arg::Brokers(brokers) => brokers.len() as u64,
             Arg::Records { count, .. } => *count,
             Arg::Offsets { from, end } => end.since(*from),
+            Arg::RecordList(numbers) => numbers.len() as u64,
             _ => 1,
         }
     }
@@ -249,6 +293,20 @@ mod tests {
             offsets(1_239_742_830, u64::MAX),
             "1239742830–18446744073709551614"
         );
+    }
+
+    #[test]
+    fn record_names_are_shortened() {
+        for (numbers, expected) in [
+            (vec![3], "m3"),
+            (vec![3, 4], "m3 and m4"),
+            (vec![3, 4, 5], "m3–m5"),
+            (vec![1, 3, 5], "m1, m3 and m5"),
+            (vec![1, 3, 5, 7], "m1, m3 and 2 more"),
+            (vec![], ""),
+        ] {
+            assert_eq!(record_names(&Text::english(), &numbers), expected);
+        }
     }
 
     #[test]

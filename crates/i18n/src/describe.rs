@@ -1,7 +1,9 @@
 //! Text alternatives: a one-line summary of a record, and the labels of the script list (from [`super::step`]).
 
 use highwater_core::kafka::cause::Value;
-use highwater_core::sim::RecordVerdict;
+use highwater_core::kafka::event::Outcome;
+use highwater_core::sim::impact::Delivery;
+use highwater_core::sim::{Impact, RecordVerdict};
 
 use super::Text;
 use super::arg::record_range;
@@ -18,8 +20,8 @@ pub fn config_value(text: &Text, of: &Value) -> String {
 }
 
 /// One record's facts in a line: `m3: sent at 522 ms, acknowledged at 524 ms, never committed, lost at 5.53 s`.
-pub fn record_line(text: &Text, record: &RecordVerdict) -> String {
-    let facts = record_facts(text, record);
+pub fn record_line(text: &Text, record: &RecordVerdict, impact: &Impact) -> String {
+    let facts = record_facts(text, record, impact);
     let mut joined: Option<String> = None;
     for fact in facts {
         joined = Some(match joined {
@@ -36,7 +38,7 @@ pub fn record_line(text: &Text, record: &RecordVerdict) -> String {
 }
 
 /// One record's facts, each in a few words, in the order of its life.
-pub fn record_facts(text: &Text, record: &RecordVerdict) -> Vec<String> {
+fn record_facts(text: &Text, record: &RecordVerdict, impact: &Impact) -> Vec<String> {
     let mut facts = vec![say!(text, FactSent, at = record.sent.at)];
     for append in &record.appended {
         facts.push(say!(
@@ -49,15 +51,29 @@ pub fn record_facts(text: &Text, record: &RecordVerdict) -> Vec<String> {
     if record.appended.is_empty() {
         facts.push(say!(text, FactNotAppended));
     }
-    facts.push(match (record.acknowledged, record.refused) {
-        (Some(since), _) => say!(text, FactAcknowledged, at = since.at),
-        (None, Some((error, since))) if record.unknown => {
-            say!(text, FactFailed, error = error, at = since.at)
-        }
-        (None, Some((error, since))) => say!(text, FactRefused, error = error, at = since.at),
-        (None, None) if super::headline::promised_nothing(record) => say!(text, FactNoPromise),
-        (None, None) => say!(text, FactNotAcknowledged),
-    });
+    let write = impact.record(record.record);
+    let ended = write
+        .and_then(|write| write.ack.as_ref()?.end)
+        .unwrap_or_default();
+    facts.push(
+        match (record.acknowledged, write.map(|write| write.delivery)) {
+            (Some(since), _) => say!(text, FactAcknowledged, at = since.at),
+            (_, Some(Delivery::TimedOut)) => {
+                say!(text, FactFailed, error = "TimeoutException", at = ended)
+            }
+            (_, Some(Delivery::Failed(Outcome::Refused(error))))
+                if write.is_some_and(|write| write.attempts > 0) =>
+            {
+                if record.unknown {
+                    say!(text, FactFailed, error = error, at = ended)
+                } else {
+                    say!(text, FactRefused, error = error, at = ended)
+                }
+            }
+            (_, Some(Delivery::Unconfirmed)) => say!(text, FactNoPromise),
+            _ => say!(text, FactNotAcknowledged),
+        },
+    );
     facts.push(match record.committed {
         Some(since) => say!(text, FactCommitted, at = since.at),
         None => say!(text, FactNotCommitted),
@@ -71,6 +87,9 @@ pub fn record_facts(text: &Text, record: &RecordVerdict) -> Vec<String> {
     }
     if let Some(since) = record.deleted {
         facts.push(say!(text, FactDeleted, at = since.at));
+    }
+    if write.is_some_and(|write| write.aborted) {
+        facts.push(say!(text, BlockerAborted));
     }
     if record.reordered {
         facts.push(say!(text, FactReordered));

@@ -3,7 +3,9 @@
 
 use highwater_core::kafka::cause::{Quantity, Value};
 use highwater_core::kafka::event::{Event, EventKind};
-use highwater_core::sim::{Run, Verdict};
+use highwater_core::kafka::map::Map;
+use highwater_core::sim::{self, Impact, Run};
+use highwater_summary::Summary;
 
 use super::Text;
 use super::arg::millis;
@@ -49,17 +51,87 @@ fn follows_the_hw(event: &Event) -> bool {
         && event.cause.value(Quantity::FirstUnstable) == Some(&Value::Offset(None))
 }
 
-/// A run as text: one line an event with its time and its sentence, each ended by a line feed.
+/// Fewer repeats than this are printed in full.
+const MIN_FOLDED_REPEATS: usize = 3;
+
+/// Formats a run with one line per event. [`Detail::Plain`] folds the repeats of a retry into its first line.
 pub fn transcript(text: &Text, run: &Run, detail: Detail) -> String {
     let narrator = Narrator::new(text, run);
+    if detail == Detail::Everything {
+        return run
+            .events
+            .iter()
+            .map(|event| line(&narrator, event) + "\n")
+            .collect();
+    }
+    let events: Vec<&Event> = run.events.iter().filter(|event| matters(event)).collect();
     let mut out = String::new();
-    for event in &run.events {
-        if detail == Detail::Everything || matters(event) {
-            out.push_str(&line(&narrator, event));
+    // Retries are not folded across a change in the cluster, so that its effect on them stays visible.
+    for phase in events.split_inclusive(|event| changes_cluster(&event.kind)) {
+        let keys: Vec<Option<String>> = phase
+            .iter()
+            .map(|event| retry_key(&narrator, event))
+            .collect();
+        let mut groups: Map<&str, Vec<&Event>> = Map::new();
+        for (event, key) in phase.iter().zip(&keys) {
+            if let Some(key) = key {
+                groups.entry(key).or_default().push(event);
+            }
+        }
+        for (event, key) in phase.iter().zip(&keys) {
+            let group = key.as_deref().and_then(|key| groups.get(&key));
+            let note = match group.filter(|group| group.len() > MIN_FOLDED_REPEATS) {
+                Some(group) if group[0].id != event.id => continue,
+                Some(group) => group
+                    .last()
+                    .map(|last| say!(text, TranscriptRepeats, n = group.len() - 1, at = last.at)),
+                None => None,
+            };
+            out += &text.sentences([line(&narrator, event)].into_iter().chain(note));
             out.push('\n');
         }
     }
     out
+}
+
+fn changes_cluster(kind: &EventKind) -> bool {
+    matches!(
+        kind,
+        EventKind::PartitionChanged { .. }
+            | EventKind::BrokerStopped { .. }
+            | EventKind::BrokerStarted { .. }
+            | EventKind::Incident { .. }
+            | EventKind::LinkChanged { .. }
+            | EventKind::ConfigSet { .. }
+    )
+}
+
+/// For an event that can be part of a retry loop, a key that is the same in every round.
+fn retry_key(narrator: &Narrator<'_>, event: &Event) -> Option<String> {
+    match event.kind {
+        // These two captions contain an attempt number or a deadline.
+        EventKind::ProduceSent {
+            send,
+            attempt: 2..,
+            to,
+        } => Some(format!("resent {send} {to}")),
+        EventKind::ProduceParked { broker, send, .. } => Some(format!("parked {send} {broker}")),
+        EventKind::ProduceAnswered { retry: true, .. }
+        | EventKind::ProduceQueued { .. }
+        | EventKind::ProduceCompleted { result: Err(_), .. }
+        | EventKind::AppendRefused { .. }
+        | EventKind::DuplicateRecognised { .. }
+        | EventKind::MessageLost { .. }
+        | EventKind::HwHeld { .. }
+        | EventKind::FetchServed { error: Some(_), .. }
+        | EventKind::ConsumerFailed { .. }
+        | EventKind::ClientDisconnected { .. }
+        | EventKind::IsrProposed { .. }
+        | EventKind::IsrAnswered { result: Err(_), .. }
+        | EventKind::AlterPartitionRefused { .. }
+        | EventKind::RegistrationRefused { .. } => Some(narrator.caption(event)),
+        _ => None,
+    }
 }
 
 /// One line of a transcript, without a line feed. Times stand right-aligned in ten columns.
@@ -73,18 +145,19 @@ pub fn line(narrator: &Narrator<'_>, event: &Event) -> String {
     )
 }
 
-/// The verdict as text: the headline, its line, what else happened, and one line a record.
-pub fn verdict_text(text: &Text, verdict: &Verdict) -> String {
-    let headline = headline(text, verdict);
-    let mut lines = vec![headline.title, headline.line];
-    lines.extend(headline.also);
-    lines.extend(
-        verdict
-            .records
-            .iter()
-            .map(|record| record_line(text, record)),
-    );
-    let mut out = lines.join("\n");
-    out.push('\n');
-    out
+/// Formats the verdict: its title, one line per detail, and one line per record.
+pub fn verdict_text(text: &Text, run: &Run) -> String {
+    let verdict = sim::verdict(run);
+    let impact = Impact::new(run, &verdict);
+    let headline = headline(text, &Summary::new(run, &verdict, &impact));
+    let records = verdict
+        .records
+        .iter()
+        .map(|record| record_line(text, record, &impact));
+    [headline.title]
+        .into_iter()
+        .chain(headline.details)
+        .chain(records)
+        .map(|line| line + "\n")
+        .collect()
 }

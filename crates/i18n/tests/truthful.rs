@@ -1,11 +1,11 @@
 //! Verdicts, captions and warnings in situations where a generic sentence would be false.
 
 use highwater_core::scenario::parse;
-use highwater_core::sim::{run, verdict};
-use highwater_i18n::headline::{Worst, headline};
+use highwater_core::sim::run;
+
 use highwater_i18n::transcript::{Detail, transcript, verdict_text};
 use highwater_i18n::warnings::{Severity, warnings};
-use highwater_i18n::{Text, every_language};
+use highwater_i18n::{Text, every_language, say};
 
 /// Checks everything that is said about one of the core's test scripts.
 fn assert_says(name: &str, present: &[&str], absent: &[&str]) {
@@ -15,7 +15,7 @@ fn assert_says(name: &str, present: &[&str], absent: &[&str]) {
     );
     let run = run(&parse(&std::fs::read_to_string(path).expect("a file")).expect("a script"));
     let text = Text::english();
-    let mut said = transcript(&text, &run, Detail::Plain) + &verdict_text(&text, &verdict(&run));
+    let mut said = transcript(&text, &run, Detail::Plain) + &verdict_text(&text, &run);
     said.extend(
         warnings(&text, &run)
             .into_iter()

@@ -1,11 +1,12 @@
-//! Describes the first difference between run A and run B.
+//! Describes how run B differs from run A: its gains and costs, and the first difference.
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::sim::compare::{Kind, Moment, Subject};
 use highwater_i18n::because::because;
 use highwater_i18n::difference::sentence;
-use highwater_i18n::headline::unavailable;
+use highwater_i18n::impact::blocker;
 use highwater_i18n::{Text, say};
+use highwater_summary::trade_off::changes;
 
 use crate::session::RunResult;
 use crate::session::comparison::{ComparedRun, reason};
@@ -21,6 +22,15 @@ pub struct Summary {
     pub reasons: Vec<String>,
     /// The number of differences in outcome.
     pub count: usize,
+}
+
+/// Says what B gains and costs, or `None` if clients fare the same in both runs or one was cut off.
+pub fn trade_off(text: &Text, a: &RunResult, b: &RunResult) -> Option<String> {
+    if a.run.cut_off || b.run.cut_off {
+        return None;
+    }
+    let changes = changes((&a.verdict, &a.impact), (&b.verdict, &b.impact));
+    highwater_i18n::trade_off::sentences(text, &changes)
 }
 
 /// Summarizes how `b` differs from `a`.
@@ -67,7 +77,9 @@ fn cause(
     moment: Option<&Moment>,
 ) -> Option<String> {
     if subject == Subject::Unavailable {
-        return Some(unavailable(text, result.verdict.unavailable.as_ref()?).1);
+        result.verdict.unavailable.as_ref()?;
+        let cause = blocker(text, result.impact.outages.last()?.wait.held_by()?);
+        return Some(say!(text, CauseWhole, cause = cause));
     }
     let event = reason(result, subject, moment)?;
     Some(match &event.kind {

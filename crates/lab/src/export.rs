@@ -12,7 +12,6 @@ use highwater_diagram::figure::{Figure, TextStyle};
 use highwater_diagram::file::File;
 use highwater_i18n::arg::millis;
 use highwater_i18n::because::Narrator;
-use highwater_i18n::headline::headline;
 use highwater_i18n::{Text, say};
 
 pub use self::options::{ExportOptions, WIDTH, WIDTH_OF_TWO, WIDTHS};
@@ -106,15 +105,12 @@ fn describe(session: &Session, text: &Text, name: &str, legend: String) -> (Stri
         let question = question.wording(text);
         return (format!("{name}{colon} {question}"), question);
     }
-    let verdict = headline(text, &session.result().verdict).title;
+    let verdict = session.result().headline(text).title;
     let about = query::in_words(text, session, legend);
     let Some(compared) = session.compared() else {
         return (format!("{name}{colon} {verdict}"), about);
     };
-    let verdicts = [
-        ("A", verdict),
-        ("B", headline(text, &compared.result.verdict).title),
-    ];
+    let verdicts = [("A", verdict), ("B", compared.result.headline(text).title)];
     let verdicts = verdicts
         .map(|(run, verdict)| say!(text, InRun, run = run, text = verdict))
         .join(" ");

@@ -93,7 +93,7 @@ impl Question {
         let offered = 0..records.len().min(MAX_RECORDS);
         let choice = |record: &RecordVerdict| Choice {
             label: format!("m{}", record.record),
-            reason: record_line(text, record),
+            reason: record_line(text, record, &result.impact),
         };
         Question {
             mode: Mode::Many,

@@ -1,6 +1,7 @@
 //! The cells of the records table: separate facts about each record.
 
 use highwater_core::kafka::event::Outcome;
+use highwater_core::sim::impact::{Delivery, Impact};
 use highwater_core::sim::verdict::{RecordVerdict, Since};
 use highwater_i18n::arg::millis;
 use highwater_i18n::difference::outcome_words;
@@ -81,7 +82,12 @@ pub fn remarks(text: &Text, record: &RecordVerdict) -> String {
 }
 
 /// The cells of a record. With the same record of a `baseline` run, the acknowledgement also shows its delay.
-pub fn cells(text: &Text, record: &RecordVerdict, baseline: Option<&RecordVerdict>) -> [Cell; 7] {
+pub fn cells(
+    text: &Text,
+    record: &RecordVerdict,
+    impact: &Impact,
+    baseline: Option<&RecordVerdict>,
+) -> [Cell; 7] {
     let no = || Cell::new(say!(text, CellNo), Tone::Muted);
     let since = |since: Option<Since>, key, tone| {
         since.map_or_else(no, |since| Cell {
@@ -110,13 +116,24 @@ pub fn cells(text: &Text, record: &RecordVerdict, baseline: Option<&RecordVerdic
         appends
             .reduce(|a, b| format!("{a}\n{b}"))
             .map_or_else(no, |all| Cell::new(all, Tone::Plain)),
-        response(text, record, baseline),
+        timeout(text, record, impact).unwrap_or_else(|| response(text, record, baseline)),
         since(record.committed, Key::CellYes, Tone::Plain),
         since(record.visible, Key::CellYes, Tone::Plain),
         since(record.lost, Key::CellLost, Tone::Bad),
         flag(record.duplicated),
         flag(record.unknown),
     ]
+}
+
+/// An expired send shows the exception that the application receives, not the last error that was retried.
+fn timeout(text: &Text, record: &RecordVerdict, impact: &Impact) -> Option<Cell> {
+    let write = impact.record(record.record)?;
+    let wait = write.ack.as_ref()?.duration()?;
+    (write.delivery == Delivery::TimedOut && record.acknowledged.is_none()).then(|| Cell {
+        value: "TimeoutException".to_owned(),
+        timing: say!(text, CellAfter, wait = wait),
+        tone: Tone::Warning,
+    })
 }
 
 fn response(text: &Text, record: &RecordVerdict, baseline: Option<&RecordVerdict>) -> Cell {

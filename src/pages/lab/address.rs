@@ -1,7 +1,6 @@
 //! Keeps the address bar, the browser's history and the document title in step with the session.
 
 use gloo_timers::callback::Timeout;
-use highwater_i18n::headline::headline;
 use highwater_lab::link::{self, LONGEST};
 use highwater_lab::session::{Command, Session};
 use leptos::ev;
@@ -43,7 +42,7 @@ pub fn synchronize(page: Page) {
     Effect::new(move || {
         let text = language.text();
         let name = page.name.get();
-        let verdict = headline(text, &lab.run.read().verdict).title;
+        let verdict = lab.run.read().headline(text).title;
         document().set_title(&format!("{verdict} · {name} · Highwater"));
     });
     load_recordings(page);

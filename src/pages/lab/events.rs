@@ -88,7 +88,7 @@ fn Transcript(current: Memo<Option<EventId>>) -> impl IntoView {
         format!(
             "{}\n{}",
             transcript(text, &result.run, Detail::Plain),
-            verdict_text(text, &result.verdict)
+            verdict_text(text, &result.run)
         )
     });
     let lines = move || {

@@ -102,7 +102,7 @@ fn MatrixCell(toggles: Toggles) -> impl IntoView {
             .matrix()?
             .done
             .iter()
-            .find(|cell| cell.toggles == toggles)
+            .find(|done| done.cell.toggles == toggles)
             .copied()
     });
     let letters = move || {

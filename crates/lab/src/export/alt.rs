@@ -34,7 +34,7 @@ pub fn alt(text: &Text, session: &Session, title: &str) -> String {
         .filter(|event| is_turning_point(event));
     let turns = turns.map(|event| format!(" {}: {}", millis(event.at), narrator.caption(event)));
     let records = result.verdict.records.iter().take(known);
-    let records = records.map(|record| record_line(text, record));
+    let records = records.map(|record| record_line(text, record, &result.impact));
     let records = records.map(|line| format!(" {}", say!(text, FullStop, sentence = line)));
     for sentence in turns.chain(records) {
         if alt.chars().count() + sentence.chars().count() > LONGEST {

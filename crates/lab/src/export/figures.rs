@@ -3,7 +3,6 @@
 use highwater_diagram::cluster;
 use highwater_diagram::figure::{self, Figure, Highlight, TextStyle};
 use highwater_diagram::view::Style;
-use highwater_i18n::headline::headline;
 use highwater_i18n::warnings::{Severity, warnings};
 use highwater_i18n::{Text, say};
 
@@ -109,8 +108,8 @@ fn run_heading(session: &Session, text: &Text, side: usize) -> Option<String> {
 }
 
 fn verdict(text: &Text, result: &RunResult, width: u32) -> Figure {
-    let headline = headline(text, &result.verdict);
-    let mut details = [vec![headline.line], headline.also].concat();
+    let headline = result.headline(text);
+    let mut details = headline.details;
     for warning in warnings(text, &result.run) {
         if warning.severity == Severity::Warning && !details.contains(&warning.text) {
             details.push(warning.text);

@@ -102,7 +102,7 @@ fn an_export_is_self_contained_and_has_a_text_alternative() {
                 // The only URL is the SVG namespace.
                 assert_eq!(svg.matches("://").count(), 1);
                 assert_eq!(svg.matches("url(").count(), svg.matches("url(#hw-").count());
-                let answer = headline(&text, &session.result().verdict).title;
+                let answer = session.result().headline(&text).title;
                 let mut escaped = String::new();
                 highwater_diagram::svg::escape(&mut escaped, &answer);
                 let (_, title) = svg.split_once("<title>").unwrap();
@@ -359,12 +359,12 @@ fn the_cluster_exports_alone_or_above_the_timelines() {
 fn a_cut_off_run_never_exports_as_a_success() {
     let text = Text::english();
     let success = Session::from_link("?script=0_produce&acks=1&v=1");
-    let success = headline(&text, &success.result().verdict).title;
+    let success = success.result().headline(&text).title;
     let session = Session::from_link(
         "?script=0_produce~at_3h_pause-fetch_2~-0_pause-fetch_3~-600_produce~-8_kill_1&acks=1&v=1",
     );
     assert!(session.result().run.cut_off);
-    let verdict = headline(&text, &session.result().verdict).title;
+    let verdict = session.result().headline(&text).title;
     for cluster in [false, true] {
         let options = ExportOptions {
             cluster,

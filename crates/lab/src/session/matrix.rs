@@ -2,20 +2,22 @@
 
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::value::Scenario;
-use highwater_core::sim::matrix::{Cell, Toggles, Worst, cell, combinations};
+use highwater_core::sim::matrix::{MeasuredCell, Toggles, Worst, combinations, measure};
+use highwater_i18n::impact::duration;
 use highwater_i18n::{Key, Text, say};
+use highwater_summary::NOTICEABLE;
 
 use crate::record_table::Tone;
 
 /// The outcome matrix of a script, which may be incomplete.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Matrix {
-    /// The script and the settings that are the same in every cell.
+    /// The scenario with its toggles reset, so that changing a toggle does not restart the matrix.
     of: Scenario,
     /// Every combination, in the order of the table.
     pub all: Vec<Toggles>,
     /// The cells computed so far, in table order.
-    pub done: Vec<Cell>,
+    pub done: Vec<MeasuredCell>,
 }
 
 impl Matrix {
@@ -39,9 +41,9 @@ impl Matrix {
         let Some(toggles) = self.all.get(self.done.len()) else {
             return;
         };
-        let mut known = self.done.iter().filter_map(Cell::with_unclean);
-        let known = known.find(|cell| cell.toggles == *toggles);
-        let next = known.unwrap_or_else(|| cell(&self.of, *toggles));
+        let mut known = self.done.iter().filter_map(MeasuredCell::with_unclean);
+        let known = known.find(|known| known.cell.toggles == *toggles);
+        let next = known.unwrap_or_else(|| measure(&self.of, *toggles));
         self.done.push(next);
     }
 
@@ -67,14 +69,26 @@ fn without_toggles(scenario: &Scenario, all: &[Toggles]) -> Scenario {
 pub struct CellLabel {
     /// The worst outcome.
     pub worst: String,
-    /// The other counts, or empty.
+    /// The outage time and the other counts, or empty.
     pub rest: String,
     /// The emphasis.
     pub tone: Tone,
 }
 
 /// Labels a cell.
-pub fn describe(text: &Text, cell: &Cell) -> CellLabel {
+pub fn describe(text: &Text, measured: &MeasuredCell) -> CellLabel {
+    let MeasuredCell {
+        cell,
+        downtime,
+        failed,
+        ..
+    } = *measured;
+    let outage = match downtime {
+        None => Some(say!(text, MatrixUnavailable)),
+        Some(time) => {
+            (time >= NOTICEABLE).then(|| say!(text, MatrixDowntime, time = duration(time)))
+        }
+    };
     let count = |n: u32, key| {
         say!(
             text,
@@ -86,26 +100,31 @@ pub fn describe(text: &Text, cell: &Cell) -> CellLabel {
     let (worst, tone) = match cell.worst {
         Worst::Lost => (count(cell.lost, Key::ColumnLost), Tone::Bad),
         Worst::Duplicated => (count(cell.duplicated, Key::ColumnDuplicated), Tone::Warning),
-        Worst::Refused => (count(cell.refused, Key::MatrixRefused), Tone::Plain),
+
         Worst::Reordered => (say!(text, WorstReordered), Tone::Warning),
         Worst::Skipped => (say!(text, WorstSkipped), Tone::Warning),
         Worst::Incomplete => (say!(text, WorstIncomplete), Tone::Warning),
-        Worst::Unavailable => (say!(text, MatrixUnavailable), Tone::Warning),
-        Worst::Safe if cell.toggles.acks == Acks::None && cell.unknown > 0 => {
+
+        _ if cell.toggles.acks == Acks::None && cell.unknown > 0 => {
             (say!(text, MatrixNoPromise), Tone::Muted)
         }
-        Worst::Safe => (say!(text, MatrixSafe), Tone::Good),
+        _ if outage.is_some() || failed > 0 || cell.unknown > 0 => {
+            (say!(text, MatrixSafe), Tone::Warning)
+        }
+        _ => (say!(text, MatrixSafe), Tone::Good),
     };
     let counts = [
         (cell.duplicated, Key::ColumnDuplicated),
-        (cell.refused, Key::MatrixRefused),
+        (failed, Key::MatrixRefused),
         (cell.unknown, Key::ColumnUnknown),
     ];
     let rest = counts
         .into_iter()
         .filter(|(n, _)| *n > 0)
         .map(|(n, key)| count(n, key));
-    let rest = rest
+    let rest = outage
+        .into_iter()
+        .chain(rest)
         .filter(|label| *label != worst)
         .collect::<Vec<_>>()
         .join(" · ");

@@ -224,12 +224,13 @@ pub fn in_words(text: &Text, session: &Session, how: String) -> String {
     let result = session.result();
     let mut out = vec![how];
     let records = &result.verdict.records;
-    out.extend(
-        records
-            .iter()
-            .take(NAMED)
-            .map(|record| say!(text, FullStop, sentence = record_line(text, record))),
-    );
+    out.extend(records.iter().take(NAMED).map(|record| {
+        say!(
+            text,
+            FullStop,
+            sentence = record_line(text, record, &result.impact)
+        )
+    }));
     let more = records.len().saturating_sub(NAMED);
     if more > 0 {
         out.push(say!(text, RecordsMore, n = more));

@@ -9,6 +9,7 @@ use highwater_core::sim::verdict::Verdict;
 use highwater_core::sim::{Impact, Instant, Run};
 use highwater_i18n::Text;
 use highwater_i18n::headline::{Headline, headline};
+use highwater_summary::Summary;
 
 use super::moments::{Moments, after};
 use super::script;
@@ -23,6 +24,8 @@ pub struct RunResult {
     pub verdict: Verdict,
     /// The outages and waits.
     pub impact: Impact,
+    /// The findings that the headline reports.
+    pub summary: Summary,
     /// The events that the playhead stops at.
     pub moments: Moments,
     /// The scenes of playback.
@@ -36,11 +39,13 @@ impl RunResult {
     pub fn of(scenario: &Scenario) -> Arc<RunResult> {
         let run = highwater_core::sim::run(scenario);
         let verdict = highwater_core::sim::verdict(&run);
+        let impact = Impact::new(&run, &verdict);
         let moments = Moments::of(&run, &verdict.chain);
         let times = script::times(&run.scenario, &run.steps);
         Arc::new(RunResult {
             story: Story::new(&run, &verdict.chain),
-            impact: Impact::new(&run, &verdict),
+            summary: Summary::new(&run, &verdict, &impact),
+            impact,
             run,
             verdict,
             moments,
@@ -50,7 +55,7 @@ impl RunResult {
 
     /// The verdict in words.
     pub fn headline(&self, text: &Text) -> Headline {
-        headline(text, &self.verdict)
+        headline(text, &self.summary)
     }
 
     /// An event by its id.

@@ -107,7 +107,9 @@ fn reason(text: &Text, result: &RunResult, reason: &Reason) -> TraceLine {
     let sentence = match reason {
         Reason::Event(id) => return event(text, result, *id),
         Reason::Message(message) => Some(message.localized(text)),
-        Reason::Record(number) => find(number).map(|record| record_line(text, record)),
+        Reason::Record(number) => {
+            find(number).map(|record| record_line(text, record, &result.impact))
+        }
         Reason::Wait { record, fact, at } => find(record).and_then(|verdict| {
             let waits = waits(&result.run, verdict, *at);
             let (_, wait) = waits.iter().find(|(missing, _)| missing == fact)?;

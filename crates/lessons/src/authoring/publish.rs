@@ -2,7 +2,6 @@
 
 use highwater_core::kafka::ids::EventId;
 use highwater_core::scenario::names;
-use highwater_i18n::headline::headline;
 use highwater_i18n::{Text, say};
 use highwater_lab::link::{self, Content};
 use highwater_lab::session::RunResult;
@@ -176,7 +175,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
                 "{}: {} → {}",
                 SIDES[side],
                 names[side],
-                headline(text, &runs[side].verdict).title
+                runs[side].headline(text).title
             )
         };
         vec![caption(0), caption(1)]

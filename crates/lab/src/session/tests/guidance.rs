@@ -1,10 +1,9 @@
 //! The landing scenario, scenario names, and the explanations of the toggles.
 
-use highwater_i18n::headline::headline;
 use highwater_i18n::{Key, Text};
 
 use super::*;
-use crate::explain::setting_effects;
+use crate::difference::trade_off;
 use crate::session::query;
 use crate::toggle::Toggle;
 
@@ -57,15 +56,12 @@ fn every_flip_in_the_library_changes_the_verdict_or_says_why_not() {
     let text = Text::english();
     for entry in library::entries() {
         let session = Session::new(entry.id);
-        let before = headline(&text, &session.result().verdict);
+        let before = session.result().headline(&text);
         for toggle in Toggle::ALL {
             for flipped in flips(&session, toggle) {
-                let after = headline(&text, &flipped.result().verdict);
+                let after = flipped.result().headline(&text);
                 assert!(
-                    before != after
-                        || setting_effects(&text, session.result())
-                            != setting_effects(&text, flipped.result())
-                        || flipped.no_effect().is_some(),
+                    before != after || flipped.no_effect().is_some(),
                     "{} {toggle:?}",
                     entry.id
                 );
@@ -123,29 +119,25 @@ fn the_reason_for_no_effect_follows_from_the_run() {
 }
 
 #[test]
-fn the_verdict_says_what_a_setting_achieved() {
-    let effects =
-        |link| setting_effects(&Text::english(), Session::from_link(link).result()).join(" ");
-    for (link, expected) in [
-        ("?acks=1", "acknowledged m3 without waiting"),
-        ("?acks=all", "no false promise about m3"),
-        (
-            "?scenario=four-toggles",
-            "broker 2 the leader although it did not have m2",
-        ),
-        (
-            "?scenario=four-toggles&elr=on",
-            "ELR kept the partition available: broker 3",
-        ),
-        ("?scenario=state-e", "waits for a safe leader"),
-    ] {
-        assert!(
-            effects(link).contains(expected),
-            "{link}: {}",
-            effects(link)
-        );
-    }
-    assert_eq!(effects("?scenario=state-a"), "");
+fn a_comparison_states_gains_and_costs() {
+    let compared = |link| {
+        let session = Session::from_link(link);
+        trade_off(
+            &Text::english(),
+            session.result(),
+            &session.compared().unwrap().result,
+        )
+    };
+    assert_eq!(
+        compared("?scenario=state-a&b.acks=1").unwrap(),
+        "Better in B: longest ack wait 302 ms → 2 ms."
+    );
+    let unclean = compared("?scenario=state-e&b.unclean.leader.election.enable=true").unwrap();
+    assert!(
+        unclean.contains("Worse in B: records lost 0 → "),
+        "{unclean}"
+    );
+    assert_eq!(compared("?scenario=state-a&b.min.insync.replicas=1"), None);
 }
 
 #[test]

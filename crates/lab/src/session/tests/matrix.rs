@@ -1,11 +1,13 @@
-//! The outcome matrix: cells in slices, begun anew at each edit, and a cell is what its settings come to.
+//! The outcome matrix is computed in slices, restarts after an edit, and agrees with full runs.
 
 use highwater_core::kafka::settings::Acks;
-use highwater_core::sim::matrix::{Toggles, Worst, judge};
-use highwater_core::sim::run;
+use highwater_core::sim::matrix::{Toggles, judge};
+use highwater_core::sim::{impact, run};
+use highwater_i18n::Text;
 
 use super::{open, set};
 use crate::session::comparison::{TOGGLES, toggle_values};
+use crate::session::matrix::describe;
 use crate::session::{Command, Session};
 
 fn compute(session: &mut Session) {
@@ -24,18 +26,22 @@ fn each_cell_is_what_a_run_under_its_settings_comes_to() {
     compute(&mut session);
     let matrix = session.matrix().unwrap();
     assert_eq!(matrix.all.len(), 36);
-    for cell in &matrix.done {
+    for measured in &matrix.done {
+        let cell = measured.cell;
         let mut scenario = (**session.scenario()).clone();
         cell.toggles.apply(&mut scenario.settings);
-        assert_eq!(*cell, judge(cell.toggles, &run(&scenario)));
+        let run = run(&scenario);
+        assert_eq!(cell, judge(cell.toggles, &run));
+        assert_eq!(measured.downtime, impact(&run).downtime());
     }
     let here = Toggles::of(&session.scenario().settings);
     let here = matrix
         .done
         .iter()
-        .find(|cell| cell.toggles == here)
+        .find(|done| done.cell.toggles == here)
         .unwrap();
-    assert_eq!((here.worst, here.lost), (Worst::Lost, 1));
+    let label = describe(&Text::english(), here);
+    assert_eq!((&*label.worst, &*label.rest), ("1 lost", "9.6 s outage"));
 }
 
 #[test]

@@ -1,0 +1,304 @@
+//! The verdicts of the built-in scenarios, of reported incidents and of random scripts.
+#![allow(clippy::unwrap_used)] // A test that fails may panic.
+
+use highwater_core::check::random;
+use highwater_core::kafka::rules::ControllerKind;
+use highwater_core::scenario::parse;
+use highwater_core::sim::{self, Impact, Run};
+use highwater_i18n::headline::{Severity, headline};
+use highwater_i18n::transcript::{Detail, transcript};
+use highwater_i18n::{Text, every_language};
+use highwater_summary::{Finding, Summary};
+
+fn read(path: &str) -> String {
+    std::fs::read_to_string(format!("{}/../../{path}.hw", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+fn report(name: &str) -> String {
+    read(&format!("core/tests/engine/scripts/{name}"))
+}
+
+/// Runs a script in which " / " also separates lines.
+fn run(script: &str) -> Run {
+    sim::run(&parse(&script.replace(" / ", "\n")).unwrap())
+}
+
+fn summarize(run: &Run) -> Summary {
+    let verdict = sim::verdict(run);
+    Summary::new(run, &verdict, &Impact::new(run, &verdict))
+}
+
+fn words(text: &Text, summary: &Summary) -> String {
+    let headline = headline(text, summary);
+    text.sentences([headline.title].into_iter().chain(headline.details))
+}
+
+/// Checks that the verdict has these phrases, separated by " … ", in order.
+#[track_caller]
+fn assert_verdict(script: &str, severity: Severity, phrases: &str) {
+    let summary = summarize(&run(script));
+    let verdict = words(&Text::english(), &summary);
+    let rest = phrases
+        .split(" … ")
+        .try_fold(&*verdict, |rest, phrase| Some(rest.split_once(phrase)?.1));
+    assert!(rest.is_some(), "expected {phrases:?} in {verdict:?}");
+    assert_eq!(summary.severity, severity, "{verdict}");
+}
+
+#[test]
+fn a_crash_is_an_outage_and_a_clean_handover_is_not() {
+    assert_verdict(
+        "at 0 produce / at 10 kill 1",
+        Severity::Warning,
+        "Nothing was lost. Writes stopped for 10.1 s. … broker 1 was dead (broker.session.timeout.ms)",
+    );
+    assert_verdict(
+        "set version=2.2 / at 0 produce / at 10 kill 1",
+        Severity::Warning,
+        "(zookeeper.session.timeout.ms)",
+    );
+    assert_verdict(
+        "at 0 produce / at 10 stop 1",
+        Severity::Good,
+        "survived … clean handover to broker 2",
+    );
+}
+
+#[test]
+fn reported_incidents_get_their_answer() {
+    for (name, phrases) in [
+        (
+            "latest-offset-goes-back",
+            "went back from 4 to 3 … Before Kafka 2.2",
+        ),
+        (
+            "no-error-below-min-isr",
+            "m2–m4 failed with TimeoutException after 300 s (delivery.timeout.ms) … retried NOT_ENOUGH_REPLICAS",
+        ),
+        (
+            "open-transaction-hides",
+            "m2 are still hidden … Transaction 1 … LSO at 0 … times out at 70 s",
+        ),
+        (
+            "rf2-rolling-upgrade",
+            "Writes stopped for 6 … broker 2 was not in the ISR",
+        ),
+    ] {
+        assert_verdict(&report(name), Severity::Warning, phrases);
+    }
+}
+
+#[test]
+fn standing_causes_are_named() {
+    for (script, phrases) in [
+        (
+            "then produce / then kill-controller / then kill 1",
+            "no leader … quorum",
+        ),
+        (
+            "then produce / then kill-controller",
+            "The controller is down",
+        ),
+        (
+            "set version=3.6 replication.factor=1 / then produce",
+            "1 replica can never meet min.insync.replicas=2",
+        ),
+        (
+            "set acks=1 / then stop 2 / then stop 3 / then produce",
+            "m1 is still hidden … below min.insync.replicas=2",
+        ),
+        (
+            "then cut consumer 1 / then produce",
+            "cannot reach leader 1",
+        ),
+    ] {
+        assert_verdict(script, Severity::Warning, phrases);
+    }
+}
+
+#[test]
+fn only_a_record_that_may_have_been_appended_is_unknown() {
+    for script in [
+        "set replication.factor=1 / then stop 1 / then produce",
+        "set retries=1000 / then stop 2 / then stop 3 / then produce",
+    ] {
+        assert!(!sim::verdict(&run(script)).records[0].unknown, "{script}");
+        assert_verdict(script, Severity::Warning, "m1 failed with TimeoutException");
+    }
+    assert_verdict(
+        "then produce lose=response",
+        Severity::Warning,
+        "cannot tell whether m1 … It is in the log",
+    );
+}
+
+#[test]
+fn a_send_to_a_former_leader_blames_the_cache_and_retries() {
+    assert_verdict(
+        "then produce / then kill 1 / then await-fenced 1 / then start 1 / then await-isr 1,2,3 / then produce",
+        Severity::Warning,
+        "m2 failed with NOT_LEADER_OR_FOLLOWER … cached metadata … retries=0",
+    );
+}
+
+#[test]
+fn an_aborted_record_has_not_survived() {
+    assert_verdict(
+        "set defaults=kafka / then begin-transaction / then produce transactional / then abort-transaction",
+        Severity::Good,
+        "Nothing was lost. m1 was aborted",
+    );
+}
+
+#[test]
+fn a_power_loss_is_named_as_the_cause() {
+    assert_verdict(
+        "set replication.factor=1 / then produce / then power-loss 1 keep=0 / then start 1",
+        Severity::Loss,
+        "lost: m1 … power failure",
+    );
+}
+
+#[test]
+fn built_in_scenarios_answer_their_titles() {
+    use Severity::{Good, Loss, Warning};
+    for (name, severity, phrases) in [
+        (
+            "acknowledged-by-one",
+            Loss,
+            "acknowledged m3 without waiting",
+        ),
+        (
+            "crash-or-shutdown",
+            Warning,
+            "broker.session.timeout.ms … clean handover",
+        ),
+        ("empty-disk", Loss, "lost its disk"),
+        (
+            "four-toggles",
+            Loss,
+            "broker 2 the leader although it did not have m2",
+        ),
+        ("gc-pause", Loss, "had been replaced"),
+        (
+            "hw-6-4-5",
+            Warning,
+            "Broker 2, the slowest in the ISR … replica.lag.time.max.ms",
+        ),
+        ("input-elr", Warning, "ELR let broker 2"),
+        (
+            "input-isr-one",
+            Warning,
+            "min.insync.replicas=2 … NOT_ENOUGH_REPLICAS",
+        ),
+        ("input-isr-two", Good, "2 copies met"),
+        ("input-late-follower", Good, "m1 waited 302 ms … broker 3"),
+        (
+            "input-leader-crash",
+            Warning,
+            "Nothing was lost. Writes stopped",
+        ),
+        (
+            "input-lost-response",
+            Warning,
+            "duplicated … enable.idempotence",
+        ),
+        ("input-unclean", Loss, "Unclean election"),
+        ("reassignment", Good, "moved to replicas 2,3,4"),
+        ("reassignment-cancelled", Good, "cancelled … 1,2,3"),
+        ("retention", Warning, "skipped … Retention deleted"),
+        ("rolling-restart", Warning, "m3 was rejected"),
+        ("rolling-restart-traffic", Good, "clean handover"),
+        ("silent-outage", Warning, "was silent … request.timeout.ms"),
+        (
+            "stalled-follower",
+            Warning,
+            "for its ack … replica.lag.time.max.ms",
+        ),
+        (
+            "state-a",
+            Good,
+            "broker 3, because the slowest in-sync replica",
+        ),
+        ("state-b", Good, "did not wait for broker 3"),
+        ("state-c", Warning, "rejects acks=all writes"),
+        ("state-d", Warning, "cannot tell whether m2"),
+        (
+            "state-e",
+            Warning,
+            "no leader … broker 3 was not in the ISR",
+        ),
+    ] {
+        assert_verdict(&read(&format!("scenarios/{name}")), severity, phrases);
+    }
+}
+
+#[test]
+fn retries_are_folded_unless_everything_is_asked_for() {
+    let run = run(&report("no-error-below-min-isr"));
+    let plain = transcript(&Text::english(), &run, Detail::Plain);
+    assert!(plain.lines().count() < 70, "{plain}");
+    assert!(
+        plain.contains("Repeats 2941 more times") && plain.contains("gives up on m2–m4"),
+        "{plain}"
+    );
+    let all = transcript(&Text::english(), &run, Detail::Everything);
+    assert_eq!(all.matches("rejects m2–m4").count(), 2942);
+}
+
+#[test]
+fn a_wiped_log_is_not_intact() {
+    let told = |script| transcript(&Text::english(), &run(script), Detail::Plain);
+    assert!(told("then produce / then kill 1").contains("intact"));
+    assert!(!told("then produce / then wipe 1").contains("intact"));
+}
+
+#[test]
+fn random_verdicts_are_consistent_and_fit_their_release() {
+    let languages = every_language();
+    for seed in 0..120 {
+        let run = sim::run(&random::scenario(seed));
+        let (summary, verdict, impact) = (summarize(&run), sim::verdict(&run), sim::impact(&run));
+        let lost = verdict.lost().next().is_some() || !verdict.lost_initial.is_empty();
+        assert_eq!(summary.severity == Severity::Loss, lost, "seed {seed}");
+        if verdict.unavailable.is_some() || impact.downtime().is_none_or(|time| time.0 >= 1_000) {
+            assert!(summary.severity >= Severity::Warning, "seed {seed}");
+        }
+        if matches!(summary.title[0], Finding::Survived(_)) {
+            assert!(
+                verdict.records.iter().all(|r| r.in_final_log)
+                    && !impact.writes.iter().any(|w| w.aborted),
+                "seed {seed}"
+            );
+        }
+        for text in &languages {
+            let headline = headline(text, &summary);
+            for (index, sentence) in headline.details.iter().enumerate() {
+                let repeated = headline.title.contains(sentence)
+                    || headline.details[..index].contains(sentence);
+                assert!(
+                    !repeated && !sentence.contains('{') && !sentence.contains("  "),
+                    "seed {seed}: {sentence}"
+                );
+            }
+        }
+        let rules = &run.scenario.settings.rules;
+        let told = words(&languages[0], &summary) + &transcript(&languages[0], &run, Detail::Plain);
+        let kraft = rules.controller != ControllerKind::ZooKeeper;
+        for (exists, term) in [
+            (rules.elr_available, "ELR"),
+            (rules.delivery_timeout, "delivery.timeout.ms"),
+            (rules.idempotence, "idempoten"),
+            (rules.transactions, "LSO"),
+            (kraft, "broker.session.timeout.ms"),
+            (kraft, "quorum"),
+            (!kraft, "ZooKeeper"),
+        ] {
+            assert_eq!(
+                told.lines().find(|line| !exists && line.contains(term)),
+                None,
+                "seed {seed}"
+            );
+        }
+    }
+}

@@ -1,0 +1,215 @@
+//! Explains why a wait lasted as long as it did, and which setting decided that.
+
+use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::event::{ChangeReason, EventKind, Incident, IsrChange};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
+use highwater_core::kafka::rules::ControllerKind;
+use highwater_core::sim::impact::{Blocker, Hold};
+
+use crate::facts::{Facts, NOTICEABLE};
+
+/// The reason for an outage or a stall. A `setting` is the name of the timeout that ended it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(missing_docs, reason = "the variants' comments cover their fields")]
+pub enum Cause {
+    /// The leader was `dead` or silent until its session expired.
+    LeaderSession {
+        broker: BrokerId,
+        dead: bool,
+        setting: &'static str,
+    },
+    /// The leader was `dead` or silent, and no session timeout ended that.
+    LeaderAway { broker: BrokerId, dead: bool },
+    /// No controller was running. Under KRaft that means no `quorum`.
+    NoController { quorum: bool },
+    /// Only the `awaited` brokers could be elected. The `out_of_sync` ones ran, but unclean election was off.
+    NoCandidate {
+        awaited: BrokerSet,
+        out_of_sync: BrokerSet,
+    },
+    /// The only candidate returned with a new disk and was passed over (KIP-858).
+    NewDisk(BrokerId),
+    /// The election waited for the controller's periodic check.
+    UncleanTimer,
+    /// The elected leader had not received its metadata.
+    LateMetadata(BrokerId),
+    /// The ISR was below the minimum, because these replicas had left it.
+    SmallIsr { missing: BrokerSet, min: u32 },
+    /// The minimum exceeds the number of replicas.
+    ImpossibleMinIsr { replicas: usize, min: u32 },
+    /// The HW stood still below min ISR.
+    HwFrozen { min: u32 },
+    /// The HW waited for these ISR members.
+    SlowFollowers(BrokerSet),
+    /// The HW waited for replicas outside the ISR that count as caught up.
+    JoiningFollowers(BrokerSet),
+    /// The HW waited for these ISR members until a timeout removed them.
+    FollowersRemoved {
+        brokers: BrokerSet,
+        setting: &'static str,
+    },
+    /// A transaction held the LSO at `offset`.
+    Transaction {
+        number: u32,
+        offset: Offset,
+        timed_out: bool,
+    },
+    /// The consumer's read replica had not learned the HW yet.
+    FollowerHw(BrokerId),
+    /// The producer waited for a former leader.
+    WrongLeader { broker: BrokerId, timed_out: bool },
+    /// The producer could not reach this leader.
+    Unreachable(BrokerId),
+    /// Messages were slow.
+    Network,
+    /// The batch waited in the producer.
+    ProducerQueue,
+}
+
+pub(crate) fn explain(facts: Facts<'_>, hold: &Hold) -> Option<Cause> {
+    let events = facts.events_during(hold);
+    let applied = |rule| events.iter().any(|event| event.cause.rule == rule);
+    Some(match &hold.by {
+        &Blocker::LeaderDown(broker) | &Blocker::LeaderUnresponsive(broker) => {
+            let dead = matches!(hold.by, Blocker::LeaderDown(_));
+            if waited_for_session(facts, hold) {
+                Cause::LeaderSession { broker, dead, setting: session_setting(facts) }
+            } else {
+                Cause::LeaderAway { broker, dead }
+            }
+        }
+        Blocker::ControllerDown => Cause::NoController { quorum: !uses_zookeeper(facts) },
+        Blocker::NoEligibleLeader(awaited) => no_candidate(facts, hold, awaited),
+        Blocker::LeaderChange(broker) => Cause::LateMetadata(*broker),
+        Blocker::BelowMinIsr { isr, min, missing, .. } => match isr.len() + missing.len() {
+            replicas if replicas < *min as usize => Cause::ImpossibleMinIsr { replicas, min: *min },
+            _ => Cause::SmallIsr { missing: missing.clone(), min: *min },
+        },
+        Blocker::Followers(brokers) if !brokers.is_empty() => followers(facts, hold, brokers.clone()),
+        &Blocker::OpenTransaction { transaction, offset, .. } => Cause::Transaction {
+            number: transaction,
+            offset,
+            timed_out: events.iter().any(|event| {
+                event.cause.rule == Rule::TransactionTimeout
+                    && matches!(event.kind, EventKind::TransactionChanged { transaction: aborted, .. } if aborted == transaction)
+            }),
+        },
+        Blocker::FollowerHw(broker) => Cause::FollowerHw(*broker),
+        &Blocker::WrongLeader(broker) => Cause::WrongLeader { broker, timed_out: applied(Rule::ProducerRequestTimeout) },
+        Blocker::Unreachable(broker) => Cause::Unreachable(*broker),
+        Blocker::Network => Cause::Network,
+        Blocker::ProducerQueue => Cause::ProducerQueue,
+        _ => return None,
+    })
+}
+
+fn uses_zookeeper(facts: Facts<'_>) -> bool {
+    facts.settings().rules.controller == ControllerKind::ZooKeeper
+}
+
+fn session_setting(facts: Facts<'_>) -> &'static str {
+    if uses_zookeeper(facts) {
+        "zookeeper.session.timeout.ms"
+    } else {
+        "broker.session.timeout.ms"
+    }
+}
+
+/// Whether the hold lasted until its broker's session expired. A quickly restarted broker has to wait for that too.
+fn waited_for_session(facts: Facts<'_>, hold: &Hold) -> bool {
+    let brokers = hold.by.brokers();
+    hold.end.is_some()
+        && facts
+            .events_during(hold)
+            .iter()
+            .any(|event| match event.kind {
+                EventKind::BrokerFenced {
+                    broker,
+                    session_expired: true,
+                } => brokers.contains(broker) && event.cause.rule != Rule::Script,
+                EventKind::RegistrationRefused { broker, .. } => brokers.contains(broker),
+                _ => false,
+            })
+}
+
+fn no_candidate(facts: Facts<'_>, hold: &Hold, awaited: &BrokerSet) -> Cause {
+    for event in facts.events_during(hold) {
+        match event.kind {
+            EventKind::PartitionChanged {
+                reason: ChangeReason::UncleanElectionTimer,
+                ..
+            } => return Cause::UncleanTimer,
+            EventKind::BrokerUnfenced { broker }
+                if awaited.contains(broker)
+                    && hold.end.is_none_or(|end| end.since(event.at) >= NOTICEABLE) =>
+            {
+                let wipe = EventKind::Incident {
+                    broker,
+                    what: Incident::DiskWiped,
+                };
+                if facts.run.events[..event.id.0 as usize]
+                    .iter()
+                    .any(|earlier| earlier.kind == wipe)
+                {
+                    return Cause::NewDisk(broker);
+                }
+            }
+            _ => {}
+        }
+    }
+    let state = facts.state_at(hold.end.map_or(facts.run.end, |end| end.since(Millis(1))));
+    let controller = &state.cluster().controller;
+    let is_active = |id: &BrokerId| {
+        controller
+            .brokers
+            .get(id)
+            .is_some_and(|broker| !broker.fenced && !broker.in_controlled_shutdown)
+    };
+    let active: BrokerSet = controller
+        .partition
+        .replicas
+        .iter()
+        .copied()
+        .filter(is_active)
+        .collect();
+    let mut out_of_sync = active.minus(awaited);
+    if controller.config.unclean_leader_election {
+        if !out_of_sync.is_empty() && facts.settings().rules.unclean_election_timer {
+            return Cause::UncleanTimer;
+        }
+        out_of_sync = BrokerSet::new();
+    }
+    Cause::NoCandidate {
+        awaited: awaited.clone(),
+        out_of_sync,
+    }
+}
+
+fn followers(facts: Facts<'_>, hold: &Hold, brokers: BrokerSet) -> Cause {
+    let all_outside_isr =
+        |at| brokers.minus(&facts.state_at(at).cluster().controller.partition.isr) == brokers;
+    if all_outside_isr(hold.start) {
+        return Cause::JoiningFollowers(brokers);
+    }
+    let lag_setting = facts
+        .events_during(hold)
+        .iter()
+        .find_map(|event| match &event.kind {
+            EventKind::IsrProposed {
+                change: IsrChange::Shrink,
+                members,
+                ..
+            } if brokers.minus(members) != brokers => match event.cause.rule {
+                Rule::Script => None,
+                Rule::LagMessages => Some("replica.lag.max.messages"),
+                _ => Some("replica.lag.time.max.ms"),
+            },
+            _ => None,
+        });
+    let setting =
+        lag_setting.or_else(|| waited_for_session(facts, hold).then(|| session_setting(facts)));
+    match setting.filter(|_| hold.end.is_some_and(all_outside_isr)) {
+        Some(setting) => Cause::FollowersRemoved { brokers, setting },
+        None => Cause::SlowFollowers(brokers),
+    }
+}

@@ -1,0 +1,235 @@
+//! Findings about lost, duplicated, reordered and skipped records.
+
+use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::event::{Election, Event, EventKind, Incident, QueryAnswer, Stop};
+use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
+use highwater_core::kafka::settings::Acks;
+use highwater_core::sim::RecordVerdict;
+use highwater_core::sim::impact::Blocker;
+
+use crate::facts::{Facts, is_missing};
+use crate::finding::{Finding, Records};
+
+/// The opening statement of a run without losses. It claims no more than the run shows.
+pub fn no_loss(facts: Facts<'_>, uneventful: bool) -> Finding {
+    let records = &facts.verdict.records;
+    if records.is_empty() {
+        Finding::NothingSent
+    } else if records.iter().all(|record| facts.is_unconfirmed(record)) && uneventful {
+        Finding::Unconfirmed
+    } else if records
+        .iter()
+        .any(|r| !r.in_final_log && (r.unknown || !r.appended.is_empty()))
+    {
+        Finding::NoAcknowledgedLoss
+    } else if facts.final_cluster().acting_leader().is_none() {
+        Finding::NothingLostYet
+    } else if uneventful
+        && facts.impact.open_transaction.is_none()
+        && records
+            .iter()
+            .all(|r| r.acknowledged.is_some() && !facts.is_aborted(r))
+    {
+        Finding::Survived(records.len())
+    } else {
+        Finding::NothingLost
+    }
+}
+
+pub fn losses(facts: Facts<'_>) -> Option<Vec<Finding>> {
+    let lost = |acknowledged| {
+        facts.records(&|r| r.lost.is_some() && r.acknowledged.is_some() == acknowledged)
+    };
+    let initial = &facts.verdict.lost_initial;
+    let statements = [
+        lost(true).map(Finding::Lost),
+        lost(false).map(Finding::LostVisible),
+        (!initial.is_empty()).then(|| Finding::LostInitial(initial.clone())),
+    ];
+    let mut findings: Vec<Finding> = statements.into_iter().flatten().collect();
+    if findings.is_empty() {
+        return None;
+    }
+    findings.extend(premature_acks(facts));
+    findings.extend(committed_loss(facts));
+    Some(findings)
+}
+
+/// Explains the loss of records that were acknowledged but never committed.
+fn premature_acks(facts: Facts<'_>) -> impl Iterator<Item = Finding> {
+    let premature = |r: &RecordVerdict| {
+        r.lost.is_some()
+            && r.acknowledged.is_some()
+            && r.committed.is_none()
+            && facts.acks(r) == Some(Acks::Leader)
+    };
+    let deposed_leader = |record: &RecordVerdict| {
+        let holds = &facts.impact.record(record.record)?.ack.as_ref()?.holds;
+        let append = record.appended.last()?;
+        let hold = holds.iter().rfind(|hold| hold.start <= append.since.at)?;
+        (premature(record) && hold.by == Blocker::WrongLeader(append.broker))
+            .then_some(append.broker)
+    };
+    let deposed = facts
+        .verdict
+        .records
+        .iter()
+        .find_map(deposed_leader)
+        .and_then(|broker| {
+            let records = facts.records(&|r| deposed_leader(r) == Some(broker))?;
+            Some(Finding::DeposedLeaderAck { broker, records })
+        });
+    let early = facts.records(&|r| premature(r) && deposed_leader(r).is_none());
+    early.map(Finding::EarlyAck).into_iter().chain(deposed)
+}
+
+/// Explains the first loss of a committed record.
+fn committed_loss(facts: Facts<'_>) -> Option<Finding> {
+    let events = &facts.run.events;
+    if let Some(record) = facts.verdict.lost().find(|r| r.committed.is_some()) {
+        let (append, lost) = (record.appended.last()?, record.lost?.event);
+        let records = facts.records(&|r| r.committed.is_some() && r.lost == record.lost)?;
+        let life = events.get(append.since.event.0 as usize..=lost.0 as usize)?;
+        return loss_cause(life, append.offset, records);
+    }
+    let offset = facts.verdict.lost_initial.first()?.start;
+    let lacks_it = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { epoch_start, .. } if epoch_start <= offset);
+    let EventId(lost) = events.iter().find(lacks_it).or(events.last())?.id;
+    loss_cause(&events[..=lost as usize], offset, Vec::new())
+}
+
+/// Looks back from a loss, the last of `events`, for the reason why the new leader (or anyone) lacked the offset.
+fn loss_cause(events: &[Event], offset: Offset, records: Records) -> Option<Finding> {
+    let new_leader = match events.last()?.kind {
+        EventKind::BecameLeader { broker, .. } => Some(broker),
+        _ => None,
+    };
+    let matters = |broker: BrokerId| new_leader.is_none_or(|leader| leader == broker);
+    let election = elections(events).rfind(|(broker, ..)| Some(*broker) == new_leader);
+    if let Some((broker, Election::Unclean, _)) = election {
+        return Some(Finding::UncleanLoss { broker, records });
+    }
+    let damage = events.iter().rev().find_map(|event| match event.kind {
+        EventKind::Incident {
+            broker,
+            what: Incident::DiskWiped,
+        } if matters(broker) => Some(Finding::DiskWiped(broker)),
+        EventKind::BrokerStopped {
+            broker,
+            how: Stop::PowerLoss(_),
+            leo,
+            ..
+        } if matters(broker) && leo <= offset => Some(Finding::PowerLoss(broker)),
+        EventKind::Truncated {
+            broker, from, to, ..
+        } if matters(broker)
+            && (to..from).contains(&offset)
+            && event.cause.rule == Rule::TruncateToHw =>
+        {
+            Some(Finding::TruncatedToHw(broker))
+        }
+        _ => None,
+    });
+    damage.or(new_leader.map(Finding::LeaderLacked))
+}
+
+/// Each election's winner, kind and event.
+fn elections(events: &[Event]) -> impl DoubleEndedIterator<Item = (BrokerId, Election, EventId)> {
+    events.iter().filter_map(|event| match &event.kind {
+        EventKind::PartitionChanged {
+            before,
+            after,
+            election,
+            ..
+        } if before.leader != after.leader => Some((after.leader?, *election, event.id)),
+        _ => None,
+    })
+}
+
+fn lost_committed(facts: Facts<'_>) -> bool {
+    !facts.verdict.lost_initial.is_empty() || facts.verdict.lost().any(|r| r.committed.is_some())
+}
+
+/// An election from outside the ISR that cost no committed record.
+pub fn lossless_election(facts: Facts<'_>) -> Option<Finding> {
+    if lost_committed(facts) || facts.run.cut_off {
+        return None;
+    }
+    let events = &facts.run.events;
+    elections(events).find_map(|(broker, election, id)| {
+        let finding = match election {
+            Election::FromElr => Finding::ElectedFromElr(broker),
+            Election::Unclean => Finding::ElectedUncleanly(broker),
+            _ => return None,
+        };
+        let previous = events[..=id.0 as usize]
+            .iter()
+            .rev()
+            .find_map(|event| match &event.kind {
+                EventKind::PartitionChanged { before, .. } => before.leader,
+                _ => None,
+            });
+        // The previous leader could have returned without either setting.
+        (previous != Some(broker)).then_some(finding)
+    })
+}
+
+pub fn unconfirmed_losses(facts: Facts<'_>) -> Option<Vec<Finding>> {
+    let records =
+        facts.records(&|r| facts.is_unconfirmed(r) && is_missing(r) && r.lost.is_none())?;
+    Some(vec![Finding::UnconfirmedMissing(records)])
+}
+
+/// Problems that lose nothing, but that a reader of the log can observe.
+pub fn anomalies(facts: Facts<'_>) -> impl Iterator<Item = Vec<Finding>> {
+    let duplicated = facts.records(&|r| r.duplicated).map(|records| {
+        let calls = &facts.final_cluster().producer.calls;
+        let idempotence_off = facts.settings().rules.idempotence
+            && calls.iter().all(|call| call.batch.producer.is_none());
+        vec![
+            Finding::Duplicated(records),
+            Finding::UnrecognizedRetry { idempotence_off },
+        ]
+    });
+    let reordered = facts
+        .records(&|r| r.reordered)
+        .map(|records| vec![Finding::Reordered(records), Finding::Overtaken]);
+    let skipped = facts.records(&|r| r.skipped).map(|records| {
+        let by_retention = facts
+            .verdict
+            .records
+            .iter()
+            .any(|r| r.skipped && r.deleted.is_some());
+        let deleted = facts.records(&|r| by_retention && r.deleted.is_some());
+        let cause = deleted.map_or(Finding::PositionPassed(records.len()), Finding::Deleted);
+        vec![Finding::Skipped(records), cause]
+    });
+    [duplicated, reordered, skipped, falling_latest_offset(facts)]
+        .into_iter()
+        .flatten()
+}
+
+fn falling_latest_offset(facts: Facts<'_>) -> Option<Vec<Finding>> {
+    let mut answers = Vec::new();
+    for event in &facts.run.events {
+        let EventKind::QueryAnswered {
+            step,
+            answer: QueryAnswer::Latest(Ok(to)),
+        } = event.kind
+        else {
+            continue;
+        };
+        // Only equal queries are comparable: a read_committed one returns the LSO.
+        let query = &facts.run.scenario.steps.get(step as usize)?.action;
+        if let Some(&(_, from)) = answers.iter().rfind(|(earlier, _)| *earlier == query)
+            && to < from
+        {
+            let stale = !facts.settings().rules.offset_not_available && !lost_committed(facts);
+            let mut findings = vec![Finding::LatestOffsetFell { from, to }];
+            findings.extend(stale.then_some(Finding::StaleLatestOffset));
+            return Some(findings);
+        }
+        answers.push((query, to));
+    }
+    None
+}

@@ -1,0 +1,77 @@
+//! Queries over a run that several kinds of findings share.
+
+use highwater_core::kafka::cluster::Cluster;
+use highwater_core::kafka::event::Event;
+use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::settings::{Acks, Settings};
+use highwater_core::sim::impact::{Delivery, Hold};
+use highwater_core::sim::{Impact, Instant, RecordVerdict, Run, State, Verdict};
+
+/// Shorter outages and waits are normal operation, such as a clean handover or a round of replication.
+pub const NOTICEABLE: Millis = Millis(100);
+
+#[derive(Clone, Copy)]
+pub struct Facts<'a> {
+    pub run: &'a Run,
+    pub verdict: &'a Verdict,
+    pub impact: &'a Impact,
+}
+
+impl<'a> Facts<'a> {
+    pub fn settings(self) -> &'a Settings {
+        &self.run.scenario.settings
+    }
+
+    pub fn final_cluster(self) -> &'a Cluster {
+        self.run.last().cluster()
+    }
+
+    /// The state after all events of a millisecond.
+    pub fn state_at(self, at: Millis) -> State {
+        self.run.at(Instant {
+            at,
+            position: u32::MAX,
+        })
+    }
+
+    /// The events of a hold, including those that ended it.
+    pub fn events_during(self, hold: &Hold) -> &'a [Event] {
+        let events = &self.run.events;
+        let start = events.partition_point(|event| event.at < hold.start);
+        &events[start..events.partition_point(|event| hold.end.is_none_or(|end| event.at <= end))]
+    }
+
+    /// The numbers of the matching records, if there are any.
+    pub fn records(self, matches: &dyn Fn(&RecordVerdict) -> bool) -> Option<Vec<u64>> {
+        let matching = self.verdict.records.iter().filter(|record| matches(record));
+        Some(matching.map(|record| record.record).collect::<Vec<_>>()).filter(|all| !all.is_empty())
+    }
+
+    /// A produce step may override the `acks` setting.
+    pub fn acks(self, record: &RecordVerdict) -> Option<Acks> {
+        Some(
+            self.final_cluster()
+                .producer
+                .calls
+                .get(record.send.0 as usize)?
+                .acks,
+        )
+    }
+
+    pub fn is_aborted(self, record: &RecordVerdict) -> bool {
+        self.impact
+            .record(record.record)
+            .is_some_and(|write| write.aborted)
+    }
+
+    pub fn is_unconfirmed(self, record: &RecordVerdict) -> bool {
+        self.impact
+            .record(record.record)
+            .is_some_and(|write| write.delivery == Delivery::Unconfirmed)
+    }
+}
+
+/// Whether a record is absent from the final log for a reason other than retention.
+pub fn is_missing(record: &RecordVerdict) -> bool {
+    !record.in_final_log && record.deleted.is_none()
+}

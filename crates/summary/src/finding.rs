@@ -1,0 +1,240 @@
+//! The statements that a verdict can make. Each becomes one sentence.
+
+use std::ops::Range;
+
+use highwater_core::kafka::error::KafkaError;
+use highwater_core::kafka::event::Outcome;
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
+use highwater_core::sim::impact::OpenTransaction;
+use highwater_core::sim::verdict::CutOff;
+
+use crate::cause::Cause;
+
+/// Record numbers in ascending order: m1 is 1.
+pub type Records = Vec<u64>;
+
+/// A run in which a record waits this long is not shown as healthy.
+const LONG_WAIT: Millis = Millis(1_000);
+
+/// How a verdict is coloured. Later variants override earlier ones.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Severity {
+    /// Nothing was sent, or nothing was confirmed.
+    Neutral,
+    /// Nothing was lost, and clients were served without interruption.
+    Good,
+    /// Nothing acknowledged was lost, but something else went wrong.
+    Warning,
+    /// Acknowledged or readable records were lost.
+    Loss,
+}
+
+/// How to describe a run's outages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OutageScope {
+    /// Writes stopped and later resumed.
+    Writes,
+    /// There was a leader throughout, so only `acks=all` writes stopped.
+    AcksAll,
+    /// There was no leader, but "writes stopped" would mislead: none were sent, a deposed leader took them, or they
+    /// never resumed.
+    Leadership,
+}
+
+/// One statement about a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(missing_docs, reason = "the variants' comments cover their fields")]
+pub enum Finding {
+    /// The script sends no records.
+    NothingSent,
+    /// All acknowledged records are in the log; this is their count.
+    Survived(usize),
+    /// Every record that was appended is in the log.
+    NothingLost,
+    /// Nothing is lost, but the next election may change that.
+    NothingLostYet,
+    /// Records are gone, but only by retention or without having been acknowledged.
+    NoAcknowledgedLoss,
+    /// The producer used `acks=0`.
+    Unconfirmed,
+    /// All records sent with `acks=0` are in the log.
+    UnconfirmedInLog,
+    /// These were sent with `acks=0` and are not in the log.
+    UnconfirmedMissing(Records),
+    /// Acknowledged records were lost.
+    Lost(Records),
+    /// Records that were readable, but never acknowledged, were lost.
+    LostVisible(Records),
+    /// Committed records of the start section were lost.
+    LostInitial(Vec<Range<Offset>>),
+    /// The run stopped at one of the simulator's limits.
+    Incomplete,
+    /// Where the run stopped.
+    CutOff(CutOff),
+
+    /// With `acks=1`, the leader acknowledged these before they were replicated.
+    EarlyAck(Records),
+    /// A leader that had already been replaced acknowledged these.
+    DeposedLeaderAck { broker: BrokerId, records: Records },
+    /// An unclean election chose a broker without the lost records. The list is empty for initial records.
+    UncleanLoss { broker: BrokerId, records: Records },
+    /// The loss goes back to this broker's power failure.
+    PowerLoss(BrokerId),
+    /// The loss goes back to this broker's replaced disk.
+    DiskWiped(BrokerId),
+    /// The loss goes back to this broker truncating to a stale HW.
+    TruncatedToHw(BrokerId),
+    /// This broker was elected cleanly, although it lacked the lost records.
+    LeaderLacked(BrokerId),
+    /// This broker was elected from the ELR, without loss.
+    ElectedFromElr(BrokerId),
+    /// This broker was elected uncleanly, without loss.
+    ElectedUncleanly(BrokerId),
+
+    /// These are in the log more than once.
+    Duplicated(Records),
+    /// The leader took a retry for a new write. `idempotence_off` means that the release has it but it was not used.
+    UnrecognizedRetry { idempotence_off: bool },
+    /// These follow a later record in the log.
+    Reordered(Records),
+    /// Explains reordering.
+    Overtaken,
+    /// The consumer passed these without reading them.
+    Skipped(Records),
+    /// Explains the skipping of this many records.
+    PositionPassed(usize),
+    /// Retention deleted these.
+    Deleted(Records),
+    /// These belong to an aborted transaction.
+    Aborted(Records),
+    /// ListOffsets returned a lower latest offset than before.
+    LatestOffsetFell { from: Offset, to: Offset },
+    /// Before KIP-207 a new leader answers ListOffsets with its stale HW.
+    StaleLatestOffset,
+
+    /// There is no working leader from this time to the end.
+    NoLeaderSince(Millis),
+    /// The ISR is below the minimum from this time to the end.
+    BelowMinIsrSince(Millis),
+    /// The total length and the number of the interruptions that ended.
+    Outage {
+        scope: OutageScope,
+        time: Millis,
+        count: usize,
+    },
+    /// The ISR fell below the minimum, but no write used `acks=all`.
+    MinIsrUnenforced,
+    /// The longest wait for an acknowledgment that no outage explains.
+    SlowAck { record: u64, time: Millis },
+    /// The longest time from append to readable that no outage explains.
+    Hidden { record: u64, time: Millis },
+    /// These are in the log but not readable at the end.
+    StillHidden(Records),
+    /// The cause of the preceding statement. `part` is its share of the time, if it explains only some.
+    Because { cause: Cause, part: Option<Millis> },
+
+    /// A reassignment still waits for these brokers.
+    ReassignmentStuck(BrokerSet),
+    /// No controller is running at the end.
+    ControllerDown,
+    /// A transaction still holds the LSO.
+    TransactionOpen(OpenTransaction),
+    /// The consumer threw an exception and did not resume.
+    ConsumerStopped {
+        position: Offset,
+        exception: &'static str,
+    },
+    /// The consumer cannot reach this leader at the end.
+    ConsumerCutOff(BrokerId),
+
+    /// The producer cannot tell whether these were written.
+    Unknown(Records),
+    /// How many of the records of unknown outcome are in the log.
+    UnknownInLog { found: usize, total: usize },
+    /// The application received this failure for these records.
+    Failed { records: Records, outcome: Outcome },
+    /// The producer failed these without sending them, because their transaction was unusable.
+    Discarded(Records),
+    /// These expired in the producer. `setting` names the timeout.
+    TimedOut {
+        records: Records,
+        after: Millis,
+        setting: &'static str,
+    },
+    /// The client retried this error without reporting it.
+    OnlyRetried(KafkaError),
+    /// The producer used an outdated leader and had no retries left.
+    StaleMetadata { retries: u32 },
+
+    /// A reassignment to these replicas completed.
+    Reassigned(Vec<BrokerId>),
+    /// A reassignment was cancelled, which left these replicas.
+    ReassignmentCancelled(Vec<BrokerId>),
+    /// The longest planned leader change.
+    Handover { broker: BrokerId, time: Millis },
+    /// An `acks=all` write was acknowledged with `copies` copies, without waiting for these replicas.
+    AckedWithout { brokers: BrokerSet, copies: usize },
+    /// The longest waits of an uneventful run.
+    Latency { ack: Millis, hidden: Millis },
+    /// Invites the user to send a record.
+    SendHint,
+}
+
+impl Finding {
+    pub(crate) fn severity(&self) -> Severity {
+        use Finding::*;
+        match self {
+            Lost(_) | LostVisible(_) | LostInitial(_) => Severity::Loss,
+            SlowAck { time, .. } | Hidden { time, .. } if *time >= LONG_WAIT => Severity::Warning,
+            UnconfirmedMissing(_)
+            | Incomplete
+            | Duplicated(_)
+            | Reordered(_)
+            | Skipped(_)
+            | LatestOffsetFell { .. }
+            | NoLeaderSince(_)
+            | BelowMinIsrSince(_)
+            | Outage { .. }
+            | MinIsrUnenforced
+            | StillHidden(_)
+            | ReassignmentStuck(_)
+            | ControllerDown
+            | ConsumerStopped { .. }
+            | ConsumerCutOff(_)
+            | Unknown(_)
+            | Failed { .. }
+            | Discarded(_)
+            | TimedOut { .. } => Severity::Warning,
+            Survived(_) | NothingLost | NoAcknowledgedLoss => Severity::Good,
+            _ => Severity::Neutral,
+        }
+    }
+
+    pub(crate) fn repeats(&self, earlier: &Finding) -> bool {
+        match (self, earlier) {
+            (Finding::Because { cause, .. }, Finding::Because { cause: told, .. }) => cause == told,
+            (
+                Finding::ControllerDown,
+                Finding::Because {
+                    cause: Cause::NoController { .. },
+                    ..
+                },
+            )
+            | (Finding::Unconfirmed, Finding::UnconfirmedMissing(_))
+            | (
+                Finding::MinIsrUnenforced,
+                Finding::Because {
+                    cause: Cause::HwFrozen { .. },
+                    ..
+                },
+            ) => true,
+            _ => self == earlier,
+        }
+    }
+}
+
+impl From<Cause> for Finding {
+    fn from(cause: Cause) -> Finding {
+        Finding::Because { cause, part: None }
+    }
+}

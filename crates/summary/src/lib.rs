@@ -1,0 +1,88 @@
+//! Decides what the verdict says about a run, and in which order: durability, then impact, then causes.
+//!
+//! The facts come from `highwater-core`, and `highwater-i18n` puts the findings into words.
+
+mod availability;
+mod cause;
+mod delivery;
+mod durability;
+mod facts;
+mod finding;
+mod notes;
+mod stalls;
+pub mod trade_off;
+
+use highwater_core::sim::{Impact, Run, Verdict};
+
+pub use cause::Cause;
+use facts::Facts;
+pub use facts::NOTICEABLE;
+pub use finding::{Finding, OutageScope, Records, Severity};
+
+/// The findings of a run. None occurs twice.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Summary {
+    /// The severity of the worst finding.
+    pub severity: Severity,
+    /// Whether records were lost, and if none were, the worst other problem.
+    pub title: Vec<Finding>,
+    /// The causes of the title, then other problems with their causes.
+    pub details: Vec<Finding>,
+}
+
+impl Summary {
+    /// Summarizes a run, given its verdict and impact.
+    pub fn new(run: &Run, verdict: &Verdict, impact: &Impact) -> Summary {
+        let facts = Facts {
+            run,
+            verdict,
+            impact,
+        };
+        // Each problem is a statement followed by its causes. This order ranks them.
+        let mut problems = Vec::from_iter(durability::losses(facts));
+        problems.extend(
+            verdict
+                .cut_off
+                .map(|end| vec![Finding::Incomplete, Finding::CutOff(end)]),
+        );
+        problems.extend(durability::unconfirmed_losses(facts));
+        let states_durability = !problems.is_empty();
+        problems.extend(durability::anomalies(facts));
+        problems.extend(availability::final_outage(facts));
+        problems.extend(delivery::unknown_outcomes(facts));
+        problems.extend(availability::past_outages(facts));
+        problems.extend(delivery::failures(facts));
+        problems.extend(availability::standing_problems(facts));
+        problems.extend(stalls::stalls(facts));
+        problems.extend(availability::unenforced_min_isr(facts));
+
+        let uneventful = problems.is_empty();
+        let mut title = Vec::new();
+        if !states_durability {
+            title.push(durability::no_loss(facts, uneventful));
+        }
+        let mut problems = problems.into_iter();
+        let mut worst = problems.next().unwrap_or_default().into_iter();
+        title.extend(worst.next());
+        let rest = worst
+            .chain(durability::lossless_election(facts))
+            .chain(problems.flatten())
+            .chain(notes::notes(facts, uneventful));
+        let mut details = Vec::new();
+        for finding in rest {
+            if !title
+                .iter()
+                .chain(&details)
+                .any(|earlier| finding.repeats(earlier))
+            {
+                details.push(finding);
+            }
+        }
+        let severity = title.iter().chain(&details).map(Finding::severity).max();
+        Summary {
+            severity: severity.unwrap_or(Severity::Neutral),
+            title,
+            details,
+        }
+    }
+}
