@@ -61,6 +61,7 @@ fn of_producer(text: &Text, wait: &Wait) -> Option<String> {
 fn of_leader(text: &Text, wait: &Wait) -> Option<String> {
     Some(match wait {
         Wait::InNoLog => say!(text, WaitInNoLog),
+        Wait::NoLeader { isr, elr } if elr.is_empty() => say!(text, WaitNoLeaderNoElr, isr = isr),
         Wait::NoLeader { isr, elr } => say!(text, WaitNoLeader, isr = isr, elr = elr),
         Wait::LeaderDown(broker) => say!(text, WaitLeaderDown, broker = *broker),
         Wait::LeaderNotReady(broker) => say!(text, WaitLeaderNotReady, broker = *broker),

@@ -178,6 +178,12 @@ impl Narrator<'_> {
                     ),
                 }
             }
+            None if moved && after.elr.is_empty() => say!(
+                text,
+                ChangeLeaderlessNoElr,
+                epoch = after.leader_epoch,
+                isr = &after.isr
+            ),
             None if moved => {
                 say!(
                     text,
@@ -320,7 +326,9 @@ impl Narrator<'_> {
                     .iter()
                     .filter(|batch| !matches!(batch.payload, Payload::Marker { .. }))
                     .fold(0_u64, |sum, batch| sum.saturating_add(batch.count));
-                if *aborted == 0 {
+                if !self.run.scenario.settings.rules.transactions {
+                    say!(text, QueryFetchNoLso, n = n, hw = *hw)
+                } else if *aborted == 0 {
                     say!(text, QueryFetch, n = n, hw = *hw, lso = *lso)
                 } else {
                     say!(

@@ -62,6 +62,18 @@ impl Narrator<'_> {
         })
     }
 
+    /// Whether the broker's disk is replaced in the same millisecond, after `event`.
+    pub(super) fn is_wiped_next(&self, broker: BrokerId, event: &Event) -> bool {
+        let wipe = EventKind::Incident {
+            broker,
+            what: Incident::DiskWiped,
+        };
+        let later = self.run.events.iter().skip(event.id.0 as usize);
+        later
+            .take_while(|next| next.at == event.at)
+            .any(|next| next.kind == wipe)
+    }
+
     /// Whether a broker was down, frozen or blackholed when `event` happened.
     pub(super) fn was_silent(&self, of: BrokerId, event: &Event) -> bool {
         let (mut halted, mut cut_off) = (false, false);

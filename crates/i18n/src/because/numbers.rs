@@ -34,8 +34,17 @@ impl Narrator<'_> {
         cause
             .numbers
             .iter()
+            .filter(|number| {
+                self.run.scenario.settings.rules.elr_available
+                    || !matches!(number.quantity, Quantity::Elr | Quantity::LastKnownElr)
+            })
             .map(|number| NumberLine {
-                label: label(self.text, number.quantity),
+                label: match number.quantity {
+                    Quantity::SessionTimeout if self.uses_zookeeper() => {
+                        "zookeeper.session.timeout.ms".to_owned()
+                    }
+                    quantity => label(self.text, quantity),
+                },
                 value: value(self.text, &number.value),
                 set_by: number.set_by,
             })

@@ -215,7 +215,7 @@ fn a_held_hw_says_what_holds_it() {
     assert_eq!(
         said(held(HwHold::BelowMinIsr { isr: 1, min: 2 }), freeze),
         "The HW stays at 2 because ISR {1} has fewer than the required 2 replicas. \
-         Since Kafka 3.7, nothing new is committed while the ISR is below min.insync.replicas, with or without ELR."
+         Since Kafka 3.7, nothing new is committed while the ISR is below min.insync.replicas."
     );
     assert_eq!(
         said(

@@ -20,6 +20,9 @@ impl Narrator<'_> {
         let kind = &event.kind;
         match kind {
             EventKind::Incident { broker, what } => self.incident(*broker, *what),
+            EventKind::BrokerStopped { broker, .. } if self.is_wiped_next(*broker, event) => {
+                say!(text, StoppedForWipe, broker = *broker)
+            }
             EventKind::Truncated { broker, from, .. } if rule == Rule::LogDeleted => {
                 say!(text, LogDeleted, broker = *broker, from = *from)
             }

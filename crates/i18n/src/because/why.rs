@@ -6,6 +6,7 @@ use highwater_core::kafka::event::{
 };
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset, SendId};
 use highwater_core::kafka::message::Node;
+use highwater_core::kafka::settings::ProducerMetadata;
 
 use super::Narrator;
 use super::clients::decided_by_client;
@@ -40,6 +41,11 @@ impl Narrator<'_> {
                     return Some(say!(self.text, WhyElectNamed));
                 }
             }
+            EventKind::PartitionChanged {
+                reason: ChangeReason::NamedElection(_),
+                election: Election::Unclean,
+                ..
+            } => return Some(say!(self.text, WhyElectNamedUnclean)),
             EventKind::ConfigSet {
                 name: "min.insync.replicas",
                 result: Ok(()),
@@ -57,6 +63,7 @@ impl Narrator<'_> {
             Rule::TargetElr if registered_without_proof(&event.kind) => {
                 return Some(say!(self.text, WhyElrUnproven));
             }
+            Rule::Fence if is_clean_shutdown(&event.kind) => say!(self.text, WhyLeavesCleanly),
             Rule::LeaderHw => self.leader_hw(event),
             Rule::UnstableOffset => self.lso(&event.cause),
             Rule::FetchRead if !asked_by_a_broker(&event.kind) => return None,
@@ -90,7 +97,22 @@ impl Narrator<'_> {
             matches!(event.kind,
                 EventKind::ProduceCompleted { send, .. } | EventKind::AppendRefused { send, .. } if send == of)
         });
-        self.why(decided?)
+        let decided = decided?;
+        let settings = &self.run.scenario.settings;
+        if decided.cause.rule == Rule::NotLeader
+            && settings.producer_metadata == ProducerMetadata::Cached
+            && self
+                .run
+                .last()
+                .cluster()
+                .producer
+                .calls
+                .get(of.0 as usize)
+                .is_some_and(|call| call.to.is_none() && call.retries_left == 0)
+        {
+            return Some(say!(self.text, SendStaleMetadata, n = settings.retries));
+        }
+        self.why(decided)
     }
 
     fn retry(&self, cause: &Cause) -> String {
@@ -360,6 +382,9 @@ impl Narrator<'_> {
             Rule::ConsumerReset => say!(text, WhyConsumerReset),
             Rule::PreferredReadReplica => say!(text, WhyPreferredReadReplica),
             Rule::ConsumerAsksLeader => say!(text, WhyConsumerAsksLeader),
+            Rule::ListOffsets if !self.run.scenario.settings.rules.offset_not_available => {
+                say!(text, WhyStaleLatest)
+            }
             Rule::ListOffsets => say!(text, WhyListOffsets),
             Rule::EpochEnd => say!(text, WhyEpochEnd),
             Rule::Transaction => say!(text, WhyTransaction),
@@ -401,6 +426,16 @@ fn says_why_itself(event: &Event) -> bool {
         | (EventKind::ProduceAnswered { .. }, Rule::ProducerAnswer) => true,
         _ => false,
     }
+}
+
+fn is_clean_shutdown(kind: &EventKind) -> bool {
+    matches!(
+        kind,
+        EventKind::PartitionChanged {
+            reason: ChangeReason::ControlledShutdown(_),
+            ..
+        }
+    )
 }
 
 fn asked_by_a_broker(kind: &EventKind) -> bool {

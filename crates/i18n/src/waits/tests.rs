@@ -29,8 +29,8 @@ fn the_member_of_the_isr_that_lacks_it_is_named() {
     assert_eq!(
         said(LATE, 2, 530),
         [
-            "m2 is not acknowledged: broker 3 has not fetched it yet (ISR {1, 2, 3}, HW 1, needed 2).",
-            "m2 is not committed: broker 3 has not fetched it yet (ISR {1, 2, 3}, HW 1, needed 2).",
+            "m2 is not acknowledged: broker 3 has not fetched it yet (ISR {1, 2, 3}; the HW is 1 and must reach 2).",
+            "m2 is not committed: broker 3 has not fetched it yet (ISR {1, 2, 3}; the HW is 1 and must reach 2).",
             "m2 is not visible: consumers can read only records below the HW.",
         ]
     );
