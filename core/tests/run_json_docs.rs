@@ -37,6 +37,7 @@ fn every_example_is_part_of_the_run() {
         &run["events"],
         &run["messages"],
         &run["verdict"]["records"],
+        &Value::Array(vec![run["impact"].clone()]),
     ];
     assert_eq!(examples.len(), lists.len());
     for (example, list) in examples.iter().zip(lists) {

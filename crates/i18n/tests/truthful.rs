@@ -95,12 +95,9 @@ fn warnings_name_the_exception_the_release_and_the_default() {
 fn a_cut_off_run_is_incomplete_in_every_language() {
     let run = run(&parse("at 0 produce\nat 3h produce").expect("a script"));
     for text in every_language() {
-        let headline = headline(&text, &verdict(&run));
-        assert_eq!(headline.worst, Worst::Incomplete);
         let warning = &warnings(&text, &run)[0];
-        assert_eq!(
-            (warning.severity, &warning.text),
-            (Severity::Warning, &headline.line)
-        );
+        assert_eq!(warning.severity, Severity::Warning);
+        let opening = format!("{}\n{}\n", say!(text, VerdictIncomplete), warning.text);
+        assert!(verdict_text(&text, &run).starts_with(&opening));
     }
 }
