@@ -11,17 +11,17 @@ use crate::kafka::event::{Event, EventKind, Outcome};
 use crate::kafka::ids::{BrokerId, BrokerSet, EventId, Millis, SendId};
 use crate::kafka::map::Map;
 
-/// What is compared.
+/// The aspect in which two runs are compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Subject {
-    /// What the producer was told of an attempt.
+    /// The result of one produce attempt.
     Answer {
         /// The call.
         send: SendId,
-        /// From 1.
+        /// The attempt, counted from 1.
         attempt: u32,
     },
-    /// Who leads.
+    /// The partition's leader.
     Leader,
     /// The controller's ISR.
     Isr,
@@ -50,30 +50,30 @@ pub enum Subject {
 /// A value at a moment of one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// When.
+    /// The time.
     pub at: Millis,
     /// The event, where there is one.
     pub event: Option<EventId>,
-    /// What came out.
+    /// The subject's value at that time.
     pub value: Told,
 }
 
-/// What came out.
+/// The value of a [`Subject`] in one run.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Told {
-    /// An answer. The base offset of a success is not part of it.
+    /// The result of a produce attempt.
     Answer(Answer),
     /// A leader, or none.
     Leader(Option<BrokerId>),
     /// An ISR or ELR.
     Brokers(BrokerSet),
-    /// A fact that is so.
+    /// The subject, such as "m1 was committed", became true.
     So,
     /// Why the partition is unavailable.
     Unavailable(String),
 }
 
-/// An answer without its offset.
+/// The result of an attempt. Successes are equal whatever their offsets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Answer {
     /// Success.
@@ -87,20 +87,20 @@ pub enum Answer {
 pub enum Kind {
     /// The outcome differs, or only one run has it.
     Outcome,
-    /// The same came this much later in B (negative: earlier), in ms.
+    /// The outcome is the same, but this many ms later in B. Negative means earlier.
     Timing(i64),
 }
 
 /// One difference.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// In what.
+    /// The aspect that differs.
     pub subject: Subject,
-    /// How.
+    /// Whether the outcome differs, or only its timing.
     pub kind: Kind,
-    /// In A; none = it did not happen there.
+    /// The value in run A, or `None` if it only occurred in B.
     pub a: Option<Moment>,
-    /// In B.
+    /// The value in run B, or `None` if it only occurred in A.
     pub b: Option<Moment>,
 }
 
@@ -115,14 +115,14 @@ impl Difference {
 /// Two runs, compared.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Comparison {
-    /// Every difference, by its instant; outcomes before timings of the same instant.
+    /// All differences in order of time. Within a millisecond, outcomes come before timings.
     pub differences: Vec<Difference>,
     /// A run was cut off, so the absence of a difference proves nothing.
     pub cut_off: bool,
 }
 
 impl Comparison {
-    /// The first difference in outcome; a run that is merely late has none.
+    /// The first difference in outcome. Differences in timing are skipped.
     pub fn first(&self) -> Option<&Difference> {
         self.differences.iter().find(|d| d.kind == Kind::Outcome)
     }
@@ -131,11 +131,11 @@ impl Comparison {
 /// Compares two runs of one script under two settings.
 pub fn compare(a: (&Run, &Verdict), b: (&Run, &Verdict)) -> Comparison {
     let mut differences = Vec::new();
-    single(&answers(a.0), &answers(b.0), &mut differences);
-    single(&facts(a.1), &facts(b.1), &mut differences);
-    single(&ends(a), &ends(b), &mut differences);
+    compare_unique(&answers(a.0), &answers(b.0), &mut differences);
+    compare_unique(&facts(a.1), &facts(b.1), &mut differences);
+    compare_unique(&final_conditions(a), &final_conditions(b), &mut differences);
     for subject in [Subject::Leader, Subject::Isr, Subject::Elr] {
-        sequence(
+        compare_sequences(
             subject,
             &changes(a.0, subject),
             &changes(b.0, subject),
@@ -152,8 +152,8 @@ pub fn compare(a: (&Run, &Verdict), b: (&Run, &Verdict)) -> Comparison {
 
 type Moments = Map<Subject, Moment>;
 
-/// Subjects that each run has at most once.
-fn single(a: &Moments, b: &Moments, differences: &mut Vec<Difference>) {
+/// Compares the subjects that occur at most once per run.
+fn compare_unique(a: &Moments, b: &Moments, differences: &mut Vec<Difference>) {
     let mut subjects: Vec<Subject> = a.keys().chain(b.keys()).copied().collect();
     subjects.sort();
     subjects.dedup();
@@ -162,12 +162,17 @@ fn single(a: &Moments, b: &Moments, differences: &mut Vec<Difference>) {
     }
 }
 
-/// Subjects that change again and again: aligned by their values.
-fn sequence(subject: Subject, a: &[Moment], b: &[Moment], differences: &mut Vec<Difference>) {
+/// Compares a subject that changes repeatedly, by aligning the two sequences of values.
+fn compare_sequences(
+    subject: Subject,
+    a: &[Moment],
+    b: &[Moment],
+    differences: &mut Vec<Difference>,
+) {
     let same = common(a, b, |x, y| x.value == y.value);
     let (mut next_a, mut next_b) = (0, 0);
     for (in_a, in_b) in same.into_iter().chain([(a.len(), b.len())]) {
-        // What lies between two common moments stands against each other, in order.
+        // Pair up, in order, the unmatched values before the next match.
         while next_a < in_a || next_b < in_b {
             let of_a = a.get(next_a).filter(|_| next_a < in_a);
             let of_b = b.get(next_b).filter(|_| next_b < in_b);
@@ -232,7 +237,7 @@ fn answers(run: &Run) -> Moments {
 
 fn facts(verdict: &Verdict) -> Moments {
     let mut moments = Moments::new();
-    let mut tell = |subject, since: Option<Since>| {
+    let mut add = |subject, since: Option<Since>| {
         if let Some(since) = since {
             moments.insert(
                 subject,
@@ -245,16 +250,16 @@ fn facts(verdict: &Verdict) -> Moments {
         }
     };
     for record in &verdict.records {
-        tell(Subject::Committed(record.record), record.committed);
-        tell(Subject::Visible(record.record), record.visible);
-        tell(Subject::Lost(record.record), record.lost);
-        tell(Subject::Duplicated(record.record), duplicate(record));
+        add(Subject::Committed(record.record), record.committed);
+        add(Subject::Visible(record.record), record.visible);
+        add(Subject::Lost(record.record), record.lost);
+        add(Subject::Duplicated(record.record), duplicate(record));
         let appended = record.appended.last().map(|append| append.since);
-        tell(
+        add(
             Subject::Reordered(record.record),
             appended.filter(|_| record.reordered),
         );
-        tell(
+        add(
             Subject::Skipped(record.record),
             record.visible.filter(|_| record.skipped),
         );
@@ -271,7 +276,7 @@ fn duplicate(record: &RecordVerdict) -> Option<Since> {
         .map(|append| append.since)
 }
 
-fn ends((run, verdict): (&Run, &Verdict)) -> Moments {
+fn final_conditions((run, verdict): (&Run, &Verdict)) -> Moments {
     let unavailable = verdict.unavailable.as_ref().map(|why| match why {
         Unavailable::NoLeader { .. } => "no leader",
         Unavailable::LeaderDown(_) => "leader down",
@@ -300,7 +305,7 @@ fn ends((run, verdict): (&Run, &Verdict)) -> Moments {
         .collect()
 }
 
-/// The values that a subject takes one after the other, each once it changes.
+/// The successive changes of the leader, the ISR or the ELR.
 fn changes(run: &Run, subject: Subject) -> Vec<Moment> {
     run.events
         .iter()
@@ -327,7 +332,7 @@ fn moment(event: &Event, value: Told) -> Moment {
     }
 }
 
-/// The identity of an event: a word, and two numbers. Idle ones have none, and messages stand for nothing themselves.
+/// A key that identifies an event across runs: its kind and up to two numbers, such as a broker and an offset.
 type Identity = (&'static str, u64, u64);
 
 fn identity(kind: &EventKind) -> Option<Identity> {
@@ -362,8 +367,8 @@ fn identity(kind: &EventKind) -> Option<Identity> {
     })
 }
 
-/// Pairs of events that are the same event, as (A, B), ascending in A. Events with equal identity are; the second of a
-/// kind is the second.
+/// Matches corresponding events of two runs, as (A, B) pairs in A's order. If an event recurs, its nth occurrence in A
+/// matches its nth in B. Idle events and messages are not matched.
 pub fn pairs(a: &Run, b: &Run) -> Vec<(EventId, EventId)> {
     let keyed = |run: &Run| {
         let mut seen: Map<Identity, u32> = Map::new();

@@ -16,34 +16,34 @@ use crate::kafka::record::{Batch, Payload};
 use crate::kafka::settings::{Acks, Isolation};
 use crate::kafka::topic::TopicConfig;
 
-/// Judges a run at its end.
+/// Determines each record's outcome, and whether the partition is available at the end.
 pub fn verdict(run: &Run) -> Verdict {
     let mut judge = Judge::new(run);
     for event in &run.events {
-        judge.take(event);
+        judge.apply(event);
     }
     judge.finish(run)
 }
 
-/// What the judge keeps while it reads.
+/// The state of the pass over the events.
 struct Judge<'a> {
     run: &'a Run,
     records: Vec<RecordVerdict>,
     acks: Map<SendId, (u64, u64, Acks)>,
-    /// Per broker what its log holds of the script's records.
+    /// The batches that each broker appended during the run and has not truncated.
     logs: Map<BrokerId, Vec<Batch>>,
-    /// The broker whose log counts: the last that became leader.
+    /// The broker that most recently became leader.
     leader: Option<BrokerId>,
     /// Records of the transaction that each producer has open, to know what a marker aborts.
     open: Map<ProducerId, Vec<u64>>,
     aborted: Set<u64>,
-    /// Attempts that may have appended: per call whether any was ambiguous.
+    /// The sends with a failed attempt that may still have been appended.
     ambiguous: Set<SendId>,
     /// The sends with a request that has no response yet.
     in_flight: Set<SendId>,
-    /// When a record was gone, per record: from every log, or from the one that counts when its leader was elected. Taken back
-    /// when that one has it again.
-    left: Map<u64, Since>,
+    /// When each record went missing: it left the last log, or a leader without it took over. The entry is removed if
+    /// the leader gets the record again.
+    missing_since: Map<u64, Since>,
     /// The records in each broker's latest response to the consumer.
     served: Map<BrokerId, Vec<u64>>,
     /// The records that reached the consumer.
@@ -62,21 +62,21 @@ impl<'a> Judge<'a> {
             aborted: Set::new(),
             ambiguous: Set::new(),
             in_flight: Set::new(),
-            left: Map::new(),
+            missing_since: Map::new(),
             served: Map::new(),
             consumed: Set::new(),
         }
     }
 
     fn record(&mut self, number: u64) -> Option<&mut RecordVerdict> {
-        let place = self
+        let index = self
             .records
             .binary_search_by_key(&number, |r| r.record)
             .ok()?;
-        self.records.get_mut(place)
+        self.records.get_mut(index)
     }
 
-    fn of_send(&mut self, send: SendId) -> impl Iterator<Item = &mut RecordVerdict> {
+    fn records_of_send(&mut self, send: SendId) -> impl Iterator<Item = &mut RecordVerdict> {
         let (first, count) = self
             .acks
             .get(&send)
@@ -87,7 +87,7 @@ impl<'a> Judge<'a> {
             .take_while(move |r| r.record - first < count)
     }
 
-    fn take(&mut self, event: &Event) {
+    fn apply(&mut self, event: &Event) {
         let since = Since {
             at: event.at,
             event: event.id,
@@ -113,20 +113,22 @@ impl<'a> Judge<'a> {
                 send,
                 ..
             } => self.appended(*broker, *batch, *send, since),
-            EventKind::Truncated { broker, to, .. } => self.cut(*broker, *to, since),
+            EventKind::Truncated { broker, to, .. } => self.truncated(*broker, *to, since),
             EventKind::BrokerStopped {
                 broker,
                 how: Stop::PowerLoss(_),
                 leo,
                 ..
-            } => self.cut(*broker, *leo, since),
+            } => self.truncated(*broker, *leo, since),
             EventKind::HwChanged {
                 broker,
                 from,
                 to,
                 leads: true,
-            } => self.passed(*broker, *from, *to, since),
-            EventKind::LsoChanged { broker, from, to } => self.stable(*broker, *from, *to, since),
+            } => self.hw_advanced(*broker, *from, *to, since),
+            EventKind::LsoChanged { broker, from, to } => {
+                self.lso_advanced(*broker, *from, *to, since)
+            }
             EventKind::FetchServed {
                 broker,
                 by: Node::Consumer,
@@ -136,7 +138,7 @@ impl<'a> Judge<'a> {
             } if end > offset => {
                 // The log may be truncated before the response arrives.
                 self.served
-                    .insert(*broker, self.numbers(*broker, *offset, *end));
+                    .insert(*broker, self.records_between(*broker, *offset, *end));
             }
             EventKind::Consumed { broker, .. } => {
                 self.consumed
@@ -148,7 +150,7 @@ impl<'a> Judge<'a> {
             } if event.cause.rule == Rule::Retention => self.deleted(*broker, *start, since),
             EventKind::BecameLeader { broker, .. } => {
                 self.leader = Some(*broker);
-                self.look(since);
+                self.leader_changed(since);
             }
             _ => {}
         }
@@ -191,7 +193,7 @@ impl<'a> Judge<'a> {
         if self.in_flight.remove(&send) && !excludes_append {
             self.ambiguous.insert(send);
         }
-        for record in self.of_send(send) {
+        for record in self.records_of_send(send) {
             record.last_outcome = Some((outcome, since));
             match outcome {
                 Outcome::Ok(_) => {
@@ -220,14 +222,14 @@ impl<'a> Judge<'a> {
             return;
         };
         if send.is_some() {
-            for place in 0..batch.count {
+            for index in 0..batch.count {
                 let fact = AppendFact {
                     broker,
-                    offset: batch.base.plus(place),
+                    offset: batch.base.plus(index),
                     epoch: batch.epoch,
                     since,
                 };
-                if let Some(record) = self.record(first.saturating_add(place)) {
+                if let Some(record) = self.record(first.saturating_add(index)) {
                     record.appended.push(fact);
                 }
             }
@@ -240,30 +242,30 @@ impl<'a> Judge<'a> {
         }
         for number in first..first.saturating_add(batch.count) {
             if self.leader == Some(broker) {
-                self.left.remove(&number);
+                self.missing_since.remove(&number);
             } else if send.is_some() && self.leader.is_some() {
-                // There is another leader already: the log that counts never had it.
-                self.left.entry(number).or_insert(since);
+                // A deposed leader appended it, so the current leader never had it.
+                self.missing_since.entry(number).or_insert(since);
             }
         }
     }
 
-    fn cut(&mut self, broker: BrokerId, to: Offset, since: Since) {
-        let gone = self.numbers(broker, to, Offset(u64::MAX));
+    fn truncated(&mut self, broker: BrokerId, to: Offset, since: Since) {
+        let gone = self.records_between(broker, to, Offset(u64::MAX));
         if let Some(log) = self.logs.get_mut(&broker) {
             let kept: Vec<Batch> = log.iter().filter_map(|batch| batch.up_to(to)).collect();
             *log = kept;
         }
-        // A leader that lost the end of its log with its power leads no more: the others still have it, or nobody.
+        // One truncation does not lose a record while another replica, which may be elected, still has it.
         for number in gone {
-            if self.logs.values().all(|log| holds(log, number) == 0) {
-                self.left.entry(number).or_insert(since);
+            if self.logs.values().all(|log| copies_of(log, number) == 0) {
+                self.missing_since.entry(number).or_insert(since);
             }
         }
     }
 
-    /// Notes which records the log that counts does not have (any more).
-    fn look(&mut self, since: Since) {
+    /// Updates `missing_since` from the new leader's log.
+    fn leader_changed(&mut self, since: Since) {
         let log = self.leader.and_then(|id| self.logs.get(&id));
         let copies = count_copies(
             &self.records,
@@ -277,15 +279,15 @@ impl<'a> Judge<'a> {
             .filter(|(r, _)| !r.appended.is_empty())
         {
             if copies > 0 {
-                self.left.remove(&record.record);
+                self.missing_since.remove(&record.record);
             } else {
-                self.left.entry(record.record).or_insert(since);
+                self.missing_since.entry(record.record).or_insert(since);
             }
         }
     }
 
     /// The numbers of the script's records between two offsets of a broker's log.
-    fn numbers(&self, broker: BrokerId, from: Offset, to: Offset) -> Vec<u64> {
+    fn records_between(&self, broker: BrokerId, from: Offset, to: Offset) -> Vec<u64> {
         let batches = self
             .logs
             .get(&broker)
@@ -299,14 +301,14 @@ impl<'a> Judge<'a> {
             };
             let skip = from.since(batch.base);
             let end = to.since(batch.base).min(batch.count);
-            numbers.extend((skip..end).map(|place| first.saturating_add(place)));
+            numbers.extend((skip..end).map(|index| first.saturating_add(index)));
         }
         numbers
     }
 
-    fn passed(&mut self, broker: BrokerId, from: Offset, to: Offset, since: Since) {
+    fn hw_advanced(&mut self, broker: BrokerId, from: Offset, to: Offset, since: Since) {
         let visible = self.run.scenario.settings.isolation == Isolation::ReadUncommitted;
-        for number in self.numbers(broker, from, to) {
+        for number in self.records_between(broker, from, to) {
             if let Some(record) = self.record(number) {
                 record.committed = record.committed.or(Some(since));
                 if visible {
@@ -316,11 +318,11 @@ impl<'a> Judge<'a> {
         }
     }
 
-    fn stable(&mut self, broker: BrokerId, from: Offset, to: Offset, since: Since) {
+    fn lso_advanced(&mut self, broker: BrokerId, from: Offset, to: Offset, since: Since) {
         if self.run.scenario.settings.isolation == Isolation::ReadUncommitted {
             return;
         }
-        for number in self.numbers(broker, from, to) {
+        for number in self.records_between(broker, from, to) {
             if self.aborted.contains(&number) {
                 continue;
             }
@@ -331,7 +333,7 @@ impl<'a> Judge<'a> {
     }
 
     fn deleted(&mut self, broker: BrokerId, start: Offset, since: Since) {
-        for number in self.numbers(broker, Offset(0), start) {
+        for number in self.records_between(broker, Offset(0), start) {
             if let Some(record) = self.record(number) {
                 record.deleted.get_or_insert(since);
             }
@@ -364,7 +366,7 @@ impl<'a> Judge<'a> {
                 .entry((acks, batch.producer.map(|stamp| stamp.id)))
                 .or_default();
             if first < *latest {
-                self.of_send(send)
+                self.records_of_send(send)
                     .for_each(|record| record.reordered = true);
             }
             *latest = first.max(*latest);
@@ -405,10 +407,10 @@ impl<'a> Judge<'a> {
                     .is_some_and(|offset| offset < cluster.consumer.position);
             }
             if promised && !record.in_final_log && record.deleted.is_none() {
-                let left = self.left.get(&record.record).copied().or(end);
-                // What was never there is lost once it is promised.
+                let missing_since = self.missing_since.get(&record.record).copied().or(end);
+                // A record that went missing before it was acknowledged counts as lost from the acknowledgment on.
                 let promise = record.acknowledged.or(record.visible);
-                record.lost = left
+                record.lost = missing_since
                     .into_iter()
                     .chain(promise)
                     .max_by_key(|since| since.event);
@@ -454,8 +456,8 @@ fn count_copies(records: &[RecordVerdict], log: &[Batch], start: Offset) -> Vec<
     counts
 }
 
-/// How often a log holds a record.
-fn holds(log: &[Batch], number: u64) -> usize {
+/// The number of copies of a record in a log.
+fn copies_of(log: &[Batch], number: u64) -> usize {
     log.iter()
         .filter(|batch| matches!(batch.payload, Payload::Records { first } if number >= first && number - first < batch.count))
         .count()

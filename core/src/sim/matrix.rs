@@ -23,7 +23,7 @@ pub struct Toggles {
     pub elr: bool,
 }
 
-/// The worst that happened in a run, the worst first.
+/// The worst outcome of a run. Variants are ordered from worst to best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Worst {
     /// An acknowledged or visible record was lost.
@@ -44,16 +44,16 @@ pub enum Worst {
     Safe,
 }
 
-/// One cell.
+/// The outcome of a script under one combination of toggles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cell {
-    /// Under which toggles.
+    /// The combination.
     pub toggles: Toggles,
-    /// The worst that happened.
+    /// The worst outcome.
     pub worst: Worst,
     /// Records that were lost.
     pub lost: u32,
-    /// Records that are there more than once.
+    /// Records that are in the log more than once.
     pub duplicated: u32,
     /// Records that were refused and never acknowledged, by an error that excludes an append.
     pub refused: u32,
@@ -61,13 +61,13 @@ pub struct Cell {
     pub unknown: u32,
     /// Whether the partition is unavailable at the end.
     pub unavailable: bool,
-    /// Whether unclean election could have made a difference: there was no leader for a while, or the script changed the
-    /// topic's config. Yes with ZooKeeper, which keeps the name of a leader that is gone.
+    /// Whether unclean election could have made a difference: the partition was leaderless, reassigned or reconfigured.
+    /// Always true with ZooKeeper, which can keep the id of a dead leader.
     pub asks_unclean: bool,
 }
 
 impl Cell {
-    /// The cell with unclean election on, where that changes nothing: a leader is elected uncleanly only when there is no other.
+    /// Derives the cell with unclean election on, if that setting cannot affect the run. This saves running it.
     pub fn with_unclean(&self) -> Option<Cell> {
         let toggles = Toggles {
             unclean_leader_election: true,
@@ -79,7 +79,7 @@ impl Cell {
 }
 
 impl Toggles {
-    /// The toggles of settings.
+    /// Reads the toggles from settings.
     pub fn of(settings: &Settings) -> Toggles {
         Toggles {
             acks: settings.acks,
@@ -89,7 +89,7 @@ impl Toggles {
         }
     }
 
-    /// Sets them.
+    /// Writes the toggles to settings.
     pub fn apply(self, settings: &mut Settings) {
         settings.acks = self.acks;
         settings.min_insync_replicas = self.min_insync_replicas;
@@ -289,7 +289,7 @@ mod tests {
         assert_eq!(under(Acks::All, 2).worst, Worst::Safe);
         let three = under(Acks::All, 3);
         assert_eq!((three.worst, three.refused), (Worst::Unavailable, 1));
-        // A time-out excludes no append: that is unknown, not refused.
+        // A request that timed out may have been appended, so it is unknown rather than refused.
         let late = parse(
             "set min.insync.replicas=1 elr=off\nat 0ms produce\nat 10ms pause-fetch 2\nat 20ms produce\n",
         );

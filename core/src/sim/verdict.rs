@@ -9,9 +9,9 @@ use core::ops::Range;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Since {
-    /// Since when.
+    /// The time.
     pub at: Millis,
-    /// By which event.
+    /// The event that made the fact true.
     pub event: EventId,
 }
 
@@ -21,11 +21,11 @@ pub struct Since {
 pub struct AppendFact {
     /// The leader that appended it.
     pub broker: BrokerId,
-    /// Where.
+    /// The record's offset.
     pub offset: Offset,
-    /// In which epoch.
+    /// The leader epoch of the append.
     pub epoch: LeaderEpoch,
-    /// When.
+    /// The time and event of the append.
     pub since: Since,
 }
 
@@ -37,32 +37,33 @@ pub struct RecordVerdict {
     pub record: u64,
     /// The produce call it belongs to.
     pub send: SendId,
-    /// When the producer was given it.
+    /// When the application passed it to the producer.
     pub sent: Since,
     /// Each append at a leader (a retry without idempotence makes a second).
     pub appended: Vec<AppendFact>,
-    /// Answered with success (never true for acks=0, which promises nothing).
+    /// When the producer received a success response. Always `None` with acks=0.
     pub acknowledged: Option<Since>,
-    /// The last error the producer was told, if it never got a success.
+    /// The last error response, if no success followed. The client may have retried it;
+    /// [`Delivery`](super::impact::Delivery) is the result that the application receives.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::refusal"))]
     pub refused: Option<(KafkaError, Since)>,
     /// The last outcome of an attempt, as the producer saw it.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::outcome"))]
     pub last_outcome: Option<(Outcome, Since)>,
-    /// The leader's HW passed it.
+    /// When the leader's HW passed it.
     pub committed: Option<Since>,
-    /// A consumer of the chosen isolation level could read it at some time.
+    /// When a consumer with the run's isolation level could first read it from the leader.
     pub visible: Option<Since>,
-    /// It was acknowledged or visible, and at the end the leader's log (or, with no leader, the log of every replica
-    /// that may still be elected) does not have it. The event is the one by which it left (election or truncation).
+    /// Set if it was acknowledged or visible but is not in the final log. The event is the election or truncation that
+    /// removed it.
     pub lost: Option<Since>,
-    /// The same send is in that log more than once.
+    /// Whether the final log has it more than once.
     pub duplicated: bool,
-    /// Sent, and answered neither with success nor with a refusal that excludes an append.
+    /// Whether a request may have reached a broker, with no response that proves or rules out an append.
     pub unknown: bool,
-    /// Whether it is in the log of the final leader (or of an electable replica).
+    /// Whether it is in the final log: the leader's, or without a leader, that of any electable replica.
     pub in_final_log: bool,
-    /// In that log it follows a record that the same producer sent later.
+    /// Whether the final log has it after a record that the same producer sent later.
     pub reordered: bool,
     /// It was readable, but the consumer moved past it without reading it.
     pub skipped: bool,
@@ -71,7 +72,8 @@ pub struct RecordVerdict {
 }
 
 impl RecordVerdict {
-    /// Whether it was refused for good. An error that does not exclude an append leaves the outcome unknown.
+    /// Whether brokers definitely rejected it. After an error that allows for an append, the outcome is unknown
+    /// instead.
     pub fn is_refused(&self) -> bool {
         self.refused.is_some() && self.acknowledged.is_none() && !self.unknown
     }
@@ -121,7 +123,7 @@ pub struct Verdict {
     pub records: Vec<RecordVerdict>,
     /// Why the partition is unavailable at the end, if it is.
     pub unavailable: Option<Unavailable>,
-    /// The chain of events that proves the headline: from the first fault to the loss (or refusal), in order.
+    /// The events that explain the outcome, from the first fault to the loss or rejection.
     pub chain: Vec<EventId>,
     /// Offsets that were below a replica's HW in the start section and are missing from the final log.
     pub lost_initial: Vec<Range<Offset>>,
@@ -145,7 +147,7 @@ impl Verdict {
             .filter(|r| r.lost.is_some() && r.acknowledged.is_some())
     }
 
-    /// Records that are lost, acknowledged or merely seen.
+    /// All lost records, including those that were visible but never acknowledged.
     pub fn lost(&self) -> impl Iterator<Item = &RecordVerdict> {
         self.records.iter().filter(|r| r.lost.is_some())
     }

@@ -13,10 +13,10 @@ use crate::kafka::message::Node;
 use crate::kafka::producer::{Call, CallState};
 use crate::kafka::settings::{Acks, Isolation};
 
-/// A fact that a record may still lack.
+/// A stage that a record may not have reached yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Fact {
-    /// The producer was told success.
+    /// The producer received a success response.
     Acknowledged,
     /// The leader's HW passed it.
     Committed,
@@ -24,30 +24,30 @@ pub enum Fact {
     Visible,
 }
 
-/// What a fact waits for, or why it will not come.
+/// Why a record has not reached a [`Fact`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wait {
-    /// The script has not produced it yet; it does at this time.
+    /// The script sends the record later, at this time.
     NotProduced(Millis),
-    /// acks=0: no answer is awaited.
+    /// With acks=0 no response is expected.
     NoPromise,
     /// The producer knows no leader that it could reach, or has too many requests in flight.
     NothingToAsk,
-    /// The next attempt leaves then.
+    /// The producer backs off until this time.
     Backoff(Millis),
     /// The request has not reached this broker yet.
     RequestOnItsWay(BrokerId),
-    /// The broker has the request and its answer has not reached the producer yet.
+    /// The response has not reached the producer yet.
     AnswerOnItsWay,
-    /// The producer was told this error, and sends no more.
+    /// The producer received this error and will not retry.
     Refused(KafkaError),
     /// Nothing was sent: there was no leader to send it to.
     NothingSent,
-    /// No answer came, and the producer has given up.
+    /// The producer gave up without a final response.
     NoAnswer,
-    /// It is in no log.
+    /// No broker has appended the record.
     InNoLog,
-    /// Nobody leads.
+    /// The partition has no leader.
     NoLeader {
         /// The ISR.
         isr: BrokerSet,
@@ -56,13 +56,13 @@ pub enum Wait {
     },
     /// The leader's process is down, and the controller has not ended its session yet.
     LeaderDown(BrokerId),
-    /// The elected leader has not heard of it yet.
+    /// This broker was elected but has not learned of it yet.
     LeaderNotReady(BrokerId),
     /// The leader's log does not have it; these replicas' logs do.
     NotInLeadersLog {
         /// The leader.
         leader: BrokerId,
-        /// Who has it.
+        /// The replicas that have the record.
         has: BrokerSet,
     },
     /// The HW stands still below min ISR (rules 1.3).
@@ -84,10 +84,10 @@ pub enum Wait {
         follower: BrokerId,
         /// The leader epoch.
         epoch: LeaderEpoch,
-        /// Where it starts.
+        /// The epoch's start offset.
         start: Offset,
     },
-    /// The leader does not know yet how far these are: they have not fetched since its election.
+    /// Some followers have not fetched since the election, so the leader does not know their LEOs.
     PositionsUnknown {
         /// The leader.
         leader: BrokerId,
@@ -95,23 +95,23 @@ pub enum Wait {
         epoch: LeaderEpoch,
         /// Where its epoch starts.
         start: Offset,
-        /// Who has not fetched.
+        /// The followers that have not fetched.
         brokers: BrokerSet,
     },
-    /// These count and do not have it.
+    /// The HW waits for followers that do not have the record.
     Lacking {
-        /// Who lacks it.
+        /// Those followers.
         brokers: BrokerSet,
-        /// The ISR that counts.
+        /// The maximal ISR, which includes a pending addition.
         isr: BrokerSet,
         /// The HW.
         hw: Offset,
-        /// What it must reach.
+        /// The offset that the HW must reach.
         required: Offset,
     },
-    /// These have it, and the leader learns that with their next fetch.
+    /// These followers have the record, but the leader only learns that from their next fetch.
     NotTold(BrokerSet),
-    /// Nothing holds it: it comes with the leader's next look.
+    /// Nothing blocks the record; the leader's next HW check will pass it.
     NextLook,
     /// Consumers read below the HW only, and it is not committed.
     NotCommitted,
@@ -133,39 +133,43 @@ pub enum Wait {
     },
 }
 
-/// What a record lacks at an instant, fact by fact, and why. Empty when it lacks nothing.
+/// Lists the stages that a record has not reached at an instant, each with its reason.
 pub fn waits(run: &Run, record: &RecordVerdict, instant: Instant) -> Vec<(Fact, Wait)> {
     let happened = run.events_before(instant);
-    let is = |since: Option<Since>| since.is_some_and(|s| (s.event.0 as usize) < happened);
-    if !is(Some(record.sent)) {
+    let has_happened =
+        |since: Option<Since>| since.is_some_and(|s| (s.event.0 as usize) < happened);
+    if !has_happened(Some(record.sent)) {
         return vec![(Fact::Acknowledged, Wait::NotProduced(record.sent.at))];
     }
     let state = run.at(instant);
-    let look = Look {
+    let current = RecordState {
         run,
         state: &state,
         happened,
         record: record.record,
     };
-    let appended = record.appended.iter().any(|fact| is(Some(fact.since)));
+    let appended = record
+        .appended
+        .iter()
+        .any(|fact| has_happened(Some(fact.since)));
     let call = state.cluster().producer.calls.get(record.send.0 as usize);
     let mut lacking = Vec::new();
-    if !is(record.acknowledged)
+    if !has_happened(record.acknowledged)
         && let Some(call) = call
     {
-        lacking.push((Fact::Acknowledged, look.acknowledged(call)));
+        lacking.push((Fact::Acknowledged, current.acknowledged(call)));
     }
-    if !is(record.committed) {
+    if !has_happened(record.committed) {
         let why = if appended {
-            look.committed()
+            current.committed()
         } else {
             Wait::InNoLog
         };
         lacking.push((Fact::Committed, why));
     }
-    if !is(record.visible) {
-        let why = if is(record.committed) {
-            look.visible()
+    if !has_happened(record.visible) {
+        let why = if has_happened(record.committed) {
+            current.visible()
         } else {
             Wait::NotCommitted
         };
@@ -174,15 +178,15 @@ pub fn waits(run: &Run, record: &RecordVerdict, instant: Instant) -> Vec<(Fact, 
     lacking
 }
 
-/// An instant and the record that is looked for.
-struct Look<'a> {
+/// A record and the cluster's state at one instant.
+struct RecordState<'a> {
     run: &'a Run,
     state: &'a State,
     happened: usize,
     record: u64,
 }
 
-impl<'a> Look<'a> {
+impl<'a> RecordState<'a> {
     fn acknowledged(&self, call: &Call) -> Wait {
         if call.acks == Acks::None {
             return Wait::NoPromise;
@@ -198,7 +202,7 @@ impl<'a> Look<'a> {
         }
     }
 
-    /// Whether it only waits to send it again. Without a leader it waits as well, between two looks at the metadata.
+    /// Whether only the retry back-off delays the call. A missing leader takes precedence as the reason.
     fn backs_off(&self, call: &Call) -> bool {
         let cluster = self.state.cluster();
         call.attempt > 0
@@ -206,7 +210,7 @@ impl<'a> Look<'a> {
             && cluster.producer_lookup().leader_up
     }
 
-    /// The request is on its way, parked, or answered.
+    /// Locates a request: in transit, delayed at the leader, or already answered.
     fn in_flight(&self, request: MessageId) -> Wait {
         let Some(message) = self.run.messages.get(request.0 as usize) else {
             return Wait::AnswerOnItsWay;
@@ -224,7 +228,7 @@ impl<'a> Look<'a> {
         let parked = broker.and_then(|broker| {
             let leader = broker.leader()?;
             let parked = leader.parked.iter().find(|p| p.request == request)?;
-            Some(self.held(broker, leader, parked.required))
+            Some(self.hw_blocker(broker, leader, parked.required))
         });
         parked.unwrap_or(Wait::AnswerOnItsWay)
     }
@@ -245,7 +249,7 @@ impl<'a> Look<'a> {
             return Wait::LeaderNotReady(named);
         };
         match broker.log.contains_record(self.record) {
-            Some(offset) => self.held(broker, leader, offset.plus(1)),
+            Some(offset) => self.hw_blocker(broker, leader, offset.plus(1)),
             None => Wait::NotInLeadersLog {
                 leader: named,
                 has: cluster
@@ -296,8 +300,8 @@ impl<'a> Look<'a> {
         Some((broker, broker.leader()?))
     }
 
-    /// What keeps the leader's HW below `required`.
-    fn held(&self, broker: &Broker, leader: &Leader, required: Offset) -> Wait {
+    /// Finds why the leader's HW is below `required`.
+    fn hw_blocker(&self, broker: &Broker, leader: &Leader, required: Offset) -> Wait {
         let cluster = self.state.cluster();
         let context = Context {
             settings: &cluster.settings,
@@ -322,7 +326,7 @@ impl<'a> Look<'a> {
                 brokers: holders,
             };
         }
-        // Not only the last ones: everybody who counts and has not fetched it.
+        // List every follower that the record waits for, not just the slowest.
         let maximal = leader.maximal_isr(&context);
         let behind = leader.followers.iter().filter(|(id, state)| {
             let counts = maximal.contains(**id) || holders.contains(**id);

@@ -11,10 +11,10 @@ use super::keys::slot;
 use super::{Key, Text};
 use crate::say;
 
-/// A value for a slot of a message. It borrows what it can: a call with values must cost little, there are hundreds.
+/// A value for a message slot. It borrows instead of formatting, which keeps the hundreds of call sites small.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arg<'a> {
-    /// A count, an offset, an epoch, a broker: digits without separators, as Kafka writes them.
+    /// A count, offset, epoch or broker id, written without digit separators as Kafka does.
     Number(u64),
     /// An instant or a duration.
     Millis(Millis),
@@ -22,31 +22,31 @@ pub enum Arg<'a> {
     Set(&'a BrokerSet),
     /// Brokers named in a sentence, as `2 and 3`.
     Brokers(&'a [BrokerId]),
-    /// The records m*first* …, as `m3` or `m5–m9`.
+    /// Consecutive records, as `m3` or `m5–m9`.
     Records {
-        /// The number of the first.
+        /// The first record's number.
         first: u64,
-        /// How many.
+        /// The number of records.
         count: u64,
     },
     /// Any records, formatted by [`record_names`].
     RecordList(&'a [u64]),
     /// Offsets, as `2` or `2–4`.
     Offsets {
-        /// The first.
+        /// The first offset.
         from: Offset,
         /// The end (exclusive).
         end: Offset,
     },
-    /// A place that messages leave from and arrive at, in the words of the language.
+    /// A broker, the controller or a client, by its translated name.
     Node(Node),
-    /// Text as it stands: Kafka's own word (an error, a config, a value), or words that are in the language already.
+    /// Text that is inserted unchanged: a Kafka identifier, or text that is already translated.
     Text(&'a str),
     /// A message without slots.
     Said(Key),
-    /// `1 record`, `5 records`.
+    /// A record count with its noun: `1 record`, `5 records`.
     SomeRecords(u64),
-    /// Something that has only a number, as `#3`.
+    /// A bare id such as `#3`, for a send or message that the run does not contain.
     Unnamed(u64),
 }
 
@@ -77,7 +77,7 @@ arg_from! {
     Arg<'a> => |x| *x;
 }
 
-/// acks as configs write it.
+/// The config value of `acks`: `0`, `1` or `all`.
 pub fn acks_word(acks: Acks) -> &'static str {
     match acks {
         Acks::None => "0",
@@ -153,7 +153,7 @@ pub fn broker_list(brokers: &BrokerSet) -> Vec<BrokerId> {
     brokers.iter().collect()
 }
 
-/// A replica list in its own order, as `4,5,1`.
+/// Formats replicas in assignment order, as `4,5,1`.
 pub fn assignment(replicas: &[BrokerId]) -> String {
     replicas
         .iter()
@@ -176,7 +176,7 @@ pub fn set(brokers: &BrokerSet) -> String {
 }
 
 impl Arg<'_> {
-    /// The value as it is written in a language.
+    /// Formats the value in a language.
     pub fn write(&self, text: &Text) -> String {
         match self {
             Arg::Number(number) => number.to_string(),
@@ -199,7 +199,7 @@ impl Arg<'_> {
         }
     }
 
-    /// How many it stands for, for a plural.
+    /// The count that selects the singular or plural form.
     pub fn count(&self) -> u64 {
         match self {
             Arg::Number(number) | Arg::SomeRecords(number) => *number,
@@ -213,17 +213,17 @@ impl Arg<'_> {
     }
 }
 
-/// `a`, `a and b`, `a, b and c` in the words of the language.
+/// Joins items as `a, b and c`.
 pub fn list(text: &Text, items: Vec<String>) -> String {
     joined(text, items, Key::ListLast)
 }
 
-/// `a`, `a or b`, `a, b or c`: one of them.
+/// Joins alternatives as `a, b or c`.
 pub fn either(text: &Text, items: Vec<String>) -> String {
     joined(text, items, Key::ListEither)
 }
 
-/// `a`, `a or b`, `a, b or c` after a "not": none of them. Other languages say "and" there.
+/// Joins items that follow a negation. English uses "or" there; Korean and Chinese use "and".
 pub fn neither(text: &Text, items: Vec<String>) -> String {
     joined(text, items, Key::ListNeither)
 }

@@ -32,21 +32,21 @@ use highwater_core::sim::Run;
 use super::{Arg, Text};
 use crate::say;
 
-/// What is said about an event.
+/// The explanation of an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sentence {
     /// One sentence, at most two.
     pub text: String,
-    /// Where the rule stands: Kafka's method and the KIP.
+    /// Links to the Kafka method and the KIP behind the event.
     pub links: Vec<Link>,
 }
 
-/// Says one event. For many events of a run make one [`Narrator`].
+/// Explains one event. To explain many events of a run, reuse a [`Narrator`].
 pub fn because(text: &Text, run: &Run, event: &Event) -> Sentence {
     Narrator::new(text, run).because(event)
 }
 
-/// A produce call as the script made it.
+/// The records of a produce call.
 #[derive(Clone, Copy, Debug)]
 struct Call {
     first: u64,
@@ -64,12 +64,12 @@ fn calls(run: &Run) -> Vec<Option<Call>> {
             ..
         } = event.kind
         {
-            let place = send.0 as usize;
-            // Calls are numbered in the order in which they are made; a gap would be a fault of the run.
-            if place >= calls.len() && place <= run.events.len() {
-                calls.resize(place + 1, None);
+            let index = send.0 as usize;
+            // Send ids are consecutive. The upper bound keeps a corrupt id from causing a huge allocation.
+            if index >= calls.len() && index <= run.events.len() {
+                calls.resize(index + 1, None);
             }
-            if let Some(slot) = calls.get_mut(place) {
+            if let Some(slot) = calls.get_mut(index) {
                 *slot = Some(Call {
                     first: first_record,
                     count,
@@ -80,33 +80,33 @@ fn calls(run: &Run) -> Vec<Option<Call>> {
     calls
 }
 
-/// Says the events of one run; knows which records each produce call has.
+/// Writes captions and explanations for the events of one run.
 #[derive(Debug)]
 pub struct Narrator<'a> {
     text: &'a Text,
     run: &'a Run,
-    /// By [`SendId`]; read when a sentence needs one, as most do not, and a run has thousands of events.
+    /// Indexed by [`SendId`]. Built lazily, because it takes a pass over all events and most captions do not need it.
     calls: OnceCell<Vec<Option<Call>>>,
 }
 
 impl<'a> Narrator<'a> {
-    /// One for the events of a run.
+    /// Creates a narrator for a run.
     pub fn new(text: &'a Text, run: &'a Run) -> Narrator<'a> {
         let calls = OnceCell::new();
         Narrator { text, run, calls }
     }
 
-    /// The language it speaks.
+    /// The language of the captions.
     pub fn text(&self) -> &'a Text {
         self.text
     }
 
-    /// What happened, without why: a caption.
+    /// Describes an event without explaining it.
     pub fn caption(&self, event: &Event) -> String {
         self.what(event)
     }
 
-    /// What happened and why.
+    /// Describes an event and the rule that caused it.
     pub fn because(&self, event: &Event) -> Sentence {
         let what = self.what(event);
         let text = match self.why(event) {

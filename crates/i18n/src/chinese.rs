@@ -1,8 +1,8 @@
 //! Chinese spacing: a space separates a Han character from a Latin letter or digit, but not from another Han character.
 //! Literal message text already includes these spaces; this module handles the boundaries of inserted values.
 
-/// The text with a space at each place where Han meets Latin without one, and without those between Han and Han. The signs
-/// that mark a verb take no room.
+/// Inserts a space between Han and Latin characters, and removes one between two Han characters. The `*` that marks a
+/// step's verb is ignored when finding neighbours.
 pub fn spaced(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 8);
     let mut before: Option<char> = None;

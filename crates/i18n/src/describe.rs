@@ -11,7 +11,7 @@ use super::because::value;
 pub use super::step::{outcome, step_of_run, step_parts, step_short, step_words, steps};
 use crate::say;
 
-/// The value of a config: a switch is `true` or `false`, as Kafka writes it.
+/// Formats a config value. Booleans stay `true` and `false` in every language.
 pub fn config_value(text: &Text, of: &Value) -> String {
     match of {
         Value::Flag(on) => on.to_string(),
@@ -37,7 +37,7 @@ pub fn record_line(text: &Text, record: &RecordVerdict, impact: &Impact) -> Stri
     )
 }
 
-/// One record's facts, each in a few words, in the order of its life.
+/// Short phrases for a record's history, from its send to its final state.
 fn record_facts(text: &Text, record: &RecordVerdict, impact: &Impact) -> Vec<String> {
     let mut facts = vec![say!(text, FactSent, at = record.sent.at)];
     for append in &record.appended {

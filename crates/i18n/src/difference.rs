@@ -9,7 +9,7 @@ use super::Text;
 use super::arg::{Arg, millis, set};
 use crate::say;
 
-/// The records that a difference is about: the first and how many; none when it is about the partition.
+/// The first record and the record count that a difference concerns. `None` if it concerns the partition.
 pub fn records(subject: Subject, run: &Run) -> Option<(u64, u64)> {
     match subject {
         Subject::Answer { send, .. } => records_of(run, send),
@@ -35,7 +35,7 @@ fn records_of(run: &Run, of: SendId) -> Option<(u64, u64)> {
     })
 }
 
-/// A difference in one sentence, with the run of A and that of B.
+/// Describes a difference between runs A and B in one sentence.
 pub fn sentence(text: &Text, difference: &Difference, runs: [&Run; 2]) -> String {
     let subject = difference.subject;
     let [a, b] = runs;
@@ -57,13 +57,14 @@ pub fn sentence(text: &Text, difference: &Difference, runs: [&Run; 2]) -> String
         Subject::Unavailable => say!(text, DifferenceUnavailable),
     };
     let value = |moment: &Option<Moment>, run| match (subject, moment) {
-        (Subject::Answer { send, attempt }, _) => answer(text, run, send, attempt),
+        (Subject::Answer { send, attempt }, _) => attempt_result(text, run, send, attempt),
         (Subject::Reordered(_) | Subject::Skipped(_) | Subject::LostInitial, Some(_)) => {
             say!(text, CellYes)
         }
-        (_, Some(moment)) => told(text, moment),
+        (_, Some(moment)) => describe_moment(text, moment),
         (Subject::Leader | Subject::Isr | Subject::Elr, None) => {
-            instead(text, difference, run).unwrap_or_else(|| say!(text, DifferenceUnchanged))
+            unchanged_value(text, difference, run)
+                .unwrap_or_else(|| say!(text, DifferenceUnchanged))
         }
         (
             Subject::Unavailable
@@ -84,8 +85,8 @@ pub fn sentence(text: &Text, difference: &Difference, runs: [&Run; 2]) -> String
     )
 }
 
-/// What the producer was told of an attempt. A run without that attempt has an earlier one, which was the last.
-fn answer(text: &Text, run: &Run, of: SendId, up_to: u32) -> String {
+/// The result of attempt `up_to` of a send, or of its last attempt if this run needed fewer.
+fn attempt_result(text: &Text, run: &Run, of: SendId, up_to: u32) -> String {
     let last = run.events.iter().rev().find_map(|event| match event.kind {
         EventKind::ProduceAnswered {
             send,
@@ -108,8 +109,8 @@ fn answer(text: &Text, run: &Run, of: SendId, up_to: u32) -> String {
     }
 }
 
-/// What the partition had in a run while the other run changed it; none when that is the same.
-fn instead(text: &Text, difference: &Difference, run: &Run) -> Option<String> {
+/// This run's leader, ISR or ELR at the time when only the other run changed it. `None` if the two values are equal.
+fn unchanged_value(text: &Text, difference: &Difference, run: &Run) -> Option<String> {
     let mut then = None;
     for event in &run.events {
         if let EventKind::PartitionChanged { before, after, .. } = &event.kind {
@@ -130,7 +131,7 @@ fn instead(text: &Text, difference: &Difference, run: &Run) -> Option<String> {
     (value != other.value).then(|| value_words(text, &value))
 }
 
-fn told(text: &Text, moment: &Moment) -> String {
+fn describe_moment(text: &Text, moment: &Moment) -> String {
     match moment.value {
         Told::So => millis(moment.at),
         Told::Unavailable(_) => say!(text, CellYes),
@@ -151,7 +152,7 @@ fn value_words(text: &Text, value: &Told) -> String {
     }
 }
 
-/// What the producer saw, in few words.
+/// A short label for the result of an attempt.
 pub fn outcome_words(text: &Text, outcome: Outcome) -> String {
     match outcome {
         Outcome::Ok(_) => say!(text, CellOk),

@@ -5,7 +5,7 @@ use highwater_core::scenario::value::{Action, Produce, Scenario};
 use super::Text;
 use crate::say;
 
-/// One sentence for each such setting, in the order of the page.
+/// One note for each setting that is ignored or capped.
 pub fn not_in_force(text: &Text, scenario: &Scenario) -> Vec<String> {
     let settings = &scenario.settings;
     let mut sentences = Vec::new();
@@ -25,7 +25,7 @@ pub fn not_in_force(text: &Text, scenario: &Scenario) -> Vec<String> {
     sentences
 }
 
-/// Whether the script sends, and never without `acks` of its own. What is sent again goes with the acks of the first time.
+/// Whether the script has produce steps and all of them override `acks`. Resends inherit it, so they are skipped.
 fn every_call_has_acks(scenario: &Scenario) -> bool {
     let mut calls = scenario.steps.iter().filter_map(|step| match &step.action {
         Action::Produce(Produce {

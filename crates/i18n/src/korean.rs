@@ -12,7 +12,7 @@ pub enum Sound {
     Consonant,
 }
 
-/// The particle of a pair that follows `word`: `after_consonant` or `after_vowel`.
+/// Chooses the form of a particle that fits the last sound of `word`.
 pub fn particle<'a>(word: &str, after_consonant: &'a str, after_vowel: &'a str) -> &'a str {
     match last_sound(word) {
         Sound::Vowel => after_vowel,
@@ -21,7 +21,7 @@ pub fn particle<'a>(word: &str, after_consonant: &'a str, after_vowel: &'a str) 
     }
 }
 
-/// How `word` ends; closing brackets, quotes and the like are not read.
+/// The last sound of `word`, ignoring trailing punctuation.
 pub fn last_sound(word: &str) -> Sound {
     // An example in brackets is an aside: the particle belongs to the word before it.
     let aside = word.rfind("(예: ").filter(|_| word.ends_with(')'));
@@ -39,7 +39,7 @@ fn is_hangul(c: char) -> bool {
     ('가'..='힣').contains(&c)
 }
 
-/// A syllable's final consonant is its place modulo 28 (0 = none, 8 = ㄹ).
+/// A syllable's index in Unicode's Hangul block, modulo 28, gives its final consonant (0 = none, 8 = ㄹ).
 fn hangul(syllable: char) -> Sound {
     match (syllable as u32).wrapping_sub('가' as u32) % 28 {
         0 => Sound::Vowel,
@@ -69,8 +69,8 @@ fn number(word: &str) -> Sound {
     }
 }
 
-/// Words of Kafka's names and values whose Korean reading ends in ㄹ (올, 어베일러블 …) or another consonant; the others end in a
-/// vowel (리더, 에포크, 커넥터 …).
+/// English words whose Korean reading ends in ㄹ (올, 어베일러블). Words in neither this list nor `CONSONANT` are taken to end
+/// in a vowel.
 const RIEUL: [&str; 6] = ["all", "available", "enable", "interval", "null", "level"];
 const CONSONANT: [&str; 13] = [
     "out",
@@ -91,7 +91,7 @@ const CONSONANT: [&str; 13] = [
 fn latin(word: &str) -> Sound {
     let before = word.trim_end_matches(|c: char| c.is_ascii_alphabetic());
     let token = word.get(before.len()..).unwrap_or("");
-    // ISR, HW, LEO, ELR are spelled; NOT_ENOUGH_REPLICAS is read as words.
+    // Abbreviations such as ISR are read letter by letter, but NOT_ENOUGH_REPLICAS is read as words.
     if !before.ends_with('_') && token.len() <= 4 && token.chars().all(|c| c.is_ascii_uppercase()) {
         return match token.chars().next_back() {
             Some('L' | 'R') => Sound::Rieul,

@@ -42,7 +42,7 @@ pub struct Text {
 }
 
 impl Text {
-    /// English, which is always there.
+    /// English, which is compiled into every binary.
     pub fn english() -> Text {
         Text {
             locale: Locale::En,
@@ -72,13 +72,13 @@ impl Text {
         self.locale
     }
 
-    /// A message with its slots filled. Use [`say!`](crate::say), which checks the names at compile time; a slot
-    /// without a value stands as it is written.
+    /// Formats a message. Prefer [`say!`](crate::say), which checks the slot names at compile time. A slot without a
+    /// value is printed as `{name}`.
     pub fn fill(&self, key: Key, args: &[(u16, Arg<'_>)]) -> String {
         self.fill_message(self.catalogue.message(key), keys::SLOTS, args)
     }
 
-    /// A message of another table of this language, whose slots have these names, with its slots filled.
+    /// Formats a template. Each argument's number is an index into `slots`, the list of slot names.
     pub fn fill_message(&self, message: &str, slots: &[&str], args: &[(u16, Arg<'_>)]) -> String {
         let mut out = String::new();
         let mut rest = message;
@@ -89,7 +89,7 @@ impl Text {
                     .iter()
                     .find(|(slot, _)| slots.get(usize::from(*slot)) == Some(&name))
                 {
-                    Some((_, arg)) => self.put(&mut out, arg, form),
+                    Some((_, arg)) => self.write_slot(&mut out, arg, form),
                     None => {
                         out.push('{');
                         out.push_str(name);
@@ -105,13 +105,13 @@ impl Text {
         }
     }
 
-    /// Sentences one after the other, as the language sets them.
+    /// Joins sentences with the language's separator.
     pub fn sentences(&self, all: impl IntoIterator<Item = String>) -> String {
         let both = |a: String, b| crate::say!(self, Sentences, a = a, b = b);
         all.into_iter().reduce(both).unwrap_or_default()
     }
 
-    fn put(&self, out: &mut String, arg: &Arg<'_>, form: Form<'_>) {
+    fn write_slot(&self, out: &mut String, arg: &Arg<'_>, form: Form<'_>) {
         match form {
             Form::Plain => out.push_str(&arg.write(self)),
             Form::Capital => out.push_str(&capital(&arg.write(self))),
@@ -147,11 +147,11 @@ fn capital(word: &str) -> String {
     }
 }
 
-/// Says a message: `say!(text, HwMoves, hw = offset)`. Every slot of the message is named, in any order.
+/// Formats a message: `say!(text, QueryLatest, offset = offset)`. Every slot must be given, in any order.
 #[macro_export]
 macro_rules! say {
     ($text:expr, $key:ident $(, $name:ident = $value:expr)* $(,)?) => {{
-        // The names are checked against the message; nothing of this is left in the program.
+        // This zero-sized struct makes a wrong or missing slot name a compile error.
         let _ = $crate::keys::args::$key { $($name: ()),* };
         $text.fill(
             $crate::Key::$key,

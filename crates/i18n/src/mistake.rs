@@ -7,7 +7,7 @@ use super::Text;
 use super::arg::either;
 use crate::say;
 
-/// A mistake in a sentence: where, what was found, what was expected, and what to write instead.
+/// Describes a script error: its position, what was found, what was expected, and a suggested fix.
 pub fn mistake(text: &Text, error: &ScriptError) -> String {
     let expected = expected(text, &error.expected);
     let said = if let Some(setting) = error.expected.unmodelled(&error.found) {
@@ -48,18 +48,18 @@ pub fn mistake(text: &Text, error: &ScriptError) -> String {
     with_instead(text, said, error.instead.as_deref())
 }
 
-/// What is wrong, and then what to write instead, when that is known.
+/// Appends a suggested replacement, if there is one, to an error message.
 pub fn with_instead(text: &Text, said: String, word: Option<&str>) -> String {
     let instead = word.map(|word| say!(text, ScriptInstead, word = quoted(word)));
     text.sentences(std::iter::once(said).chain(instead))
 }
 
-/// What a person typed, marked off from the sentence.
+/// Quotes user input.
 fn quoted(word: &str) -> String {
     format!("`{word}`")
 }
 
-/// What should have stood there, in words that complete "expected …".
+/// The phrase that completes "expected …".
 pub fn expected(text: &Text, expected: &Expected) -> String {
     match expected {
         Expected::Statement => say!(text, ExpectStatement),
@@ -86,7 +86,7 @@ pub fn expected(text: &Text, expected: &Expected) -> String {
             Counted::Characters => say!(text, ExpectCharacters, n = *max),
             Counted::Duration => say!(text, ExpectDuration, wait = Millis(*max)),
         },
-        other => expected_broker(text, other).unwrap_or_else(|| expected_place(text, other)),
+        other => expected_broker(text, other).unwrap_or_else(|| expected_in_context(text, other)),
     }
 }
 
@@ -114,8 +114,8 @@ fn expected_broker(text: &Text, expected: &Expected) -> Option<String> {
     })
 }
 
-/// What depends on the lines before.
-fn expected_place(text: &Text, expected: &Expected) -> String {
+/// The phrases for expectations that depend on earlier lines of the script.
+fn expected_in_context(text: &Text, expected: &Expected) -> String {
     match expected {
         Expected::LogRanges => say!(text, ExpectLogRanges),
         Expected::EpochStarts => say!(text, ExpectEpochStarts),
@@ -144,7 +144,7 @@ mod tests {
     use super::*;
     use highwater_core::kafka::ids::BrokerId;
 
-    /// One of each, in every form that reads differently.
+    /// One expectation for each message variant.
     fn all() -> Vec<Expected> {
         let brokers = || vec![BrokerId(1), BrokerId(2)];
         let at_most = |what| Expected::AtMost { what, max: 12_000 };

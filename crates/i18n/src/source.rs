@@ -9,7 +9,7 @@ use super::template::{self, Form, Piece};
 /// One message of a language file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// Its key: a Rust name.
+    /// The key, which becomes a Rust identifier.
     pub key: String,
     /// The message.
     pub message: String,
@@ -17,7 +17,7 @@ pub struct Entry {
     pub line: usize,
 }
 
-/// A language file: `Key = message` a line, `#` starts a comment, empty lines count for nothing.
+/// A language file, with one `Key = message` per line. Blank lines and `#` comments are ignored.
 #[derive(Clone, Debug)]
 pub struct Source {
     /// The name of the file.
@@ -29,31 +29,31 @@ pub struct Source {
 /// Reads a file.
 ///
 /// # Errors
-/// Every line that is no message, and every message whose slots cannot be read.
+/// One error for each malformed line, duplicate key or invalid slot.
 pub fn read(tag: &str, file: &str, text: &str) -> Result<Source, Vec<String>> {
     let mut entries: Vec<Entry> = Vec::new();
-    let mut faults = Vec::new();
+    let mut errors = Vec::new();
     for (index, line) in text.lines().enumerate() {
         let line_number = index + 1;
         if line.trim().is_empty() || line.starts_with('#') {
             continue;
         }
         let Some((key, message)) = line.split_once(" = ") else {
-            faults.push(format!(
+            errors.push(format!(
                 "{file}:{line_number}: expected `Key = message`, found `{line}`"
             ));
             continue;
         };
         if !is_key(key) {
-            faults.push(format!(
-                "{file}:{line_number}: `{key}` is no key (letters and digits, a capital first)"
+            errors.push(format!(
+                "{file}:{line_number}: `{key}` is not a valid key (letters and digits, a capital first)"
             ));
         }
         if entries.iter().any(|known| known.key == key) {
-            faults.push(format!("{file}:{line_number}: `{key}` stands twice"));
+            errors.push(format!("{file}:{line_number}: `{key}` is defined twice"));
         }
-        if let Some(fault) = fault(tag, message) {
-            faults.push(format!("{file}:{line_number}: {key}: {fault}"));
+        if let Some(error) = validate(tag, message) {
+            errors.push(format!("{file}:{line_number}: {key}: {error}"));
         }
         entries.push(Entry {
             key: key.to_owned(),
@@ -61,13 +61,13 @@ pub fn read(tag: &str, file: &str, text: &str) -> Result<Source, Vec<String>> {
             line: line_number,
         });
     }
-    if faults.is_empty() {
+    if errors.is_empty() {
         Ok(Source {
             file: file.to_owned(),
             entries,
         })
     } else {
-        Err(faults)
+        Err(errors)
     }
 }
 
@@ -80,9 +80,9 @@ fn is_slot_name(name: &str) -> bool {
     !name.is_empty() && name.chars().all(|c| c.is_ascii_lowercase() || c == '_')
 }
 
-/// What is wrong with a message of that language, if anything: broken slots, a plural outside English, a particle
-/// outside Korean, a slot that Korean glues a particle to without saying which.
-fn fault(tag: &str, message: &str) -> Option<String> {
+/// Validates a message. Rejects malformed slots, plurals outside English, particles outside Korean, and a fixed Korean
+/// particle directly after a slot.
+fn validate(tag: &str, message: &str) -> Option<String> {
     if message.trim() != message || message.is_empty() {
         return Some("the message is empty or begins or ends with a space".to_owned());
     }
@@ -93,7 +93,7 @@ fn fault(tag: &str, message: &str) -> Option<String> {
         match piece {
             Piece::Literal(text) => {
                 if text.contains(['{', '}']) {
-                    return Some(format!("`{text}` has a brace without a partner"));
+                    return Some(format!("`{text}` has an unmatched brace"));
                 }
                 if tag == "ko" && after_slot && begins_with_a_particle(text) {
                     return Some(format!(
@@ -105,7 +105,7 @@ fn fault(tag: &str, message: &str) -> Option<String> {
             Piece::Slot { name, form } => {
                 if !is_slot_name(name) {
                     return Some(format!(
-                        "`{{{name}}}` is no slot (lower case letters and _)"
+                        "`{{{name}}}` is not a valid slot (lower case letters and _)"
                     ));
                 }
                 match form {
@@ -151,23 +151,23 @@ fn slots(message: &str, values_only: bool) -> BTreeSet<String> {
 
 /// Compares a translation with the English file: same keys in the same order, same slots in each.
 pub fn compare(english: &Source, other: &Source) -> Vec<String> {
-    let mut faults = Vec::new();
+    let mut errors = Vec::new();
     for entry in &english.entries {
         match other.entries.iter().find(|o| o.key == entry.key) {
-            None => faults.push(format!(
+            None => errors.push(format!(
                 "{}: `{}` is missing (\"{}\")",
                 other.file, entry.key, entry.message
             )),
             Some(translated) => {
                 let found = slots(&translated.message, false);
                 if let Some(name) = slots(&entry.message, true).difference(&found).next() {
-                    faults.push(format!(
+                    errors.push(format!(
                         "{}:{}: {}: {{{name}}} is missing",
                         other.file, translated.line, entry.key
                     ));
                 }
                 if let Some(name) = found.difference(&slots(&entry.message, false)).next() {
-                    faults.push(format!(
+                    errors.push(format!(
                         "{}:{}: {}: {{{name}}} is unknown",
                         other.file, translated.line, entry.key
                     ));
@@ -177,29 +177,29 @@ pub fn compare(english: &Source, other: &Source) -> Vec<String> {
     }
     for entry in &other.entries {
         if !english.entries.iter().any(|known| known.key == entry.key) {
-            faults.push(format!(
+            errors.push(format!(
                 "{}:{}: `{}` is not in {}",
                 other.file, entry.line, entry.key, english.file
             ));
         }
     }
-    if faults.is_empty() {
+    if errors.is_empty() {
         let moved = english
             .entries
             .iter()
             .zip(&other.entries)
             .find(|(a, b)| a.key != b.key);
         if let Some((wanted, found)) = moved {
-            faults.push(format!(
+            errors.push(format!(
                 "{}:{}: expected `{}` here as in {}, found `{}` (a loaded file is read by position)",
                 other.file, found.line, wanted.key, english.file, found.key
             ));
         }
     }
-    faults
+    errors
 }
 
-/// The English messages alone, one a line, in the order of their keys: what the page carries.
+/// The catalogue that the app embeds: one English message per line, in key order, without the keys.
 pub fn messages(english: &Source) -> String {
     let mut out = String::new();
     for entry in &english.entries {
@@ -209,8 +209,7 @@ pub fn messages(english: &Source) -> String {
     out
 }
 
-/// The Rust table of keys: `Key`, and one unit-field struct a key in `args`, so that a call which names an unknown slot
-/// or forgets one does not compile.
+/// Generates the `Key` enum, and one struct per key with a field per slot, so that the compiler checks `say!` calls.
 pub fn keys(english: &Source) -> String {
     let mut out = String::new();
     let _ = writeln!(
@@ -252,7 +251,7 @@ pub fn keys(english: &Source) -> String {
     let list: Vec<&String> = names.iter().collect();
     let _ = writeln!(
         out,
-        "/// The names of all slots; a number in [`slot`] is a place here.\npub const SLOTS: &[&str] = &{list:?};\n"
+        "/// The names of all slots; a number in [`slot`] is an index into this list.\npub const SLOTS: &[&str] = &{list:?};\n"
     );
     let _ = writeln!(
         out,
@@ -286,7 +285,7 @@ mod tests {
     fn against_english(korean: &str) -> Vec<String> {
         match read("ko", "ko.txt", korean) {
             Ok(source) => compare(&english(), &source),
-            Err(faults) => faults,
+            Err(errors) => errors,
         }
     }
 
@@ -302,7 +301,7 @@ mod tests {
 
     #[test]
     fn what_is_missing_or_unknown_is_named() {
-        for (korean, fault) in [
+        for (korean, error) in [
             (
                 "Moved = HW {hw}\n",
                 "ko.txt: `Gone` is missing (\"{n} {n|record|records}: {names}\")",
@@ -332,24 +331,24 @@ mod tests {
                 "ko.txt:1: Moved: {hw|…}: only English has plurals",
             ),
         ] {
-            assert_eq!(against_english(korean), [fault]);
+            assert_eq!(against_english(korean), [error]);
         }
     }
 
     #[test]
     fn a_line_that_cannot_be_read_is_named() {
-        for (line, fault) in [
+        for (line, error) in [
             ("Moved", "x:1: expected `Key = message`, found `Moved`"),
             (
                 "moved = a",
-                "x:1: `moved` is no key (letters and digits, a capital first)",
+                "x:1: `moved` is not a valid key (letters and digits, a capital first)",
             ),
-            ("A = b\nA = c", "x:2: `A` stands twice"),
-            ("A = {b", "x:1: A: `{b` has a brace without a partner"),
-            ("A = b}", "x:1: A: `b}` has a brace without a partner"),
+            ("A = b\nA = c", "x:2: `A` is defined twice"),
+            ("A = {b", "x:1: A: `{b` has an unmatched brace"),
+            ("A = b}", "x:1: A: `b}` has an unmatched brace"),
             (
                 "A = {B}",
-                "x:1: A: `{B}` is no slot (lower case letters and _)",
+                "x:1: A: `{B}` is not a valid slot (lower case letters and _)",
             ),
             ("A = {b:은/는}", "x:1: A: {b:…}: only Korean has particles"),
             (
@@ -357,7 +356,7 @@ mod tests {
                 "x:1: A: the message is empty or begins or ends with a space",
             ),
         ] {
-            assert_eq!(read("en", "x", line).err(), Some(vec![fault.to_owned()]));
+            assert_eq!(read("en", "x", line).err(), Some(vec![error.to_owned()]));
         }
     }
 

@@ -23,7 +23,7 @@ pub fn steps(text: &Text, scenario: &Scenario) -> Vec<String> {
         .collect()
 }
 
-/// The step of a run by its index; its number when there is no such step.
+/// Describes the step at `index`, or returns `#index` if there is none.
 pub fn step_of_run(text: &Text, run: &Run, index: u32) -> String {
     let steps = &run.scenario.steps;
     let Some(step) = steps.get(index as usize) else {
@@ -43,7 +43,7 @@ fn records_of(step: &Step, first: u64) -> Option<(u64, u64)> {
     }
 }
 
-/// How many record numbers a step uses up: a batch that is sent again keeps its own.
+/// The number of new records that a step sends. A resent batch adds none.
 fn new_records(step: &Step) -> u64 {
     match &step.action {
         Action::Produce(produce) if produce.retry_of.is_none() => produce.records,
@@ -53,13 +53,13 @@ fn new_records(step: &Step) -> u64 {
 
 /// A step in words; `records` are the numbers of the first and the last record that it produces.
 pub fn step_words(text: &Text, action: &Action, records: Option<(u64, u64)>) -> String {
-    marked(text, action, records).replace('*', "")
+    with_marked_verb(text, action, records).replace('*', "")
 }
 
-/// A step's verb, and the rest of its words. The verb is empty where it does not come first (Korean): there the rest
-/// is the whole.
+/// Splits a step's description into its leading verb and the rest. If the verb does not come first, as in Korean, the
+/// first part is empty.
 pub fn step_parts(text: &Text, action: &Action, records: Option<(u64, u64)>) -> (String, String) {
-    let words = marked(text, action, records);
+    let words = with_marked_verb(text, action, records);
     let after_star = words
         .strip_prefix('*')
         .and_then(|rest| rest.split_once('*'));
@@ -74,7 +74,7 @@ pub fn step_short(text: &Text, action: &Action, records: Option<(u64, u64)>) -> 
     if let Some((first, last)) = records {
         return record_range(first, last.saturating_sub(first).saturating_add(1));
     }
-    let words = marked(text, action, None);
+    let words = with_marked_verb(text, action, None);
     let mut parts = words.split('*');
     let (before, verb) = (
         parts.next().unwrap_or_default(),
@@ -117,8 +117,8 @@ fn broker_of(action: &Action) -> Option<BrokerId> {
     }
 }
 
-/// A step with its verb between stars.
-fn marked(text: &Text, action: &Action, records: Option<(u64, u64)>) -> String {
+/// Describes a step, with its verb marked as `*verb*`.
+fn with_marked_verb(text: &Text, action: &Action, records: Option<(u64, u64)>) -> String {
     match action {
         Action::Produce(call) => produce(text, call, records),
         Action::Freeze(broker) => say!(text, StepFreeze, broker = *broker),
@@ -365,7 +365,7 @@ fn clients(text: &Text, action: &Action) -> String {
     }
 }
 
-/// What came of a step, when it is worth a word.
+/// Describes how a step failed. Returns `None` if it succeeded.
 pub fn outcome(text: &Text, outcome: &StepOutcome) -> Option<String> {
     match outcome {
         StepOutcome::Done => None,
@@ -379,7 +379,7 @@ pub fn outcome(text: &Text, outcome: &StepOutcome) -> Option<String> {
     }
 }
 
-/// Why a step could not be carried out. A reason that has no message here is said as the model says it.
+/// Translates the simulator's reason for skipping a step. An unknown reason stays in English.
 fn impossible(text: &Text, reason: &str) -> String {
     match reason {
         "no broker is running" => say!(text, ImpossibleNoBroker),

@@ -8,32 +8,32 @@
 /// A piece of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Piece<'a> {
-    /// Text as it stands.
+    /// Literal text.
     Literal(&'a str),
-    /// A value by name.
+    /// A named placeholder.
     Slot {
         /// The name.
         name: &'a str,
-        /// What is made of the value.
+        /// How the value is rendered.
         form: Form<'a>,
     },
 }
 
-/// What a slot makes of its value.
+/// How a slot renders its value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form<'a> {
     /// The value.
     Plain,
-    /// The value, its first letter a capital.
+    /// The value with its first letter capitalized.
     Capital,
-    /// Not the value: the first word when it counts one, otherwise the second.
+    /// The singular or the plural word, chosen by the value's count.
     Count(&'a str, &'a str),
-    /// The value, and after it the first particle when it ends in a consonant, otherwise the second.
+    /// The value followed by a Korean particle: the first after a consonant, the second after a vowel.
     Particle(&'a str, &'a str),
 }
 
-/// Reads the first piece of a message and what is left; none at its end. A slot that cannot be read is literal text
-/// here; the build script refuses it by [`fault`].
+/// Splits off the first piece of a message, unless it is empty. An unclosed slot is returned as literal text, which the
+/// build script then rejects.
 pub fn next(message: &str) -> Option<(Piece<'_>, &str)> {
     if message.is_empty() {
         return None;

@@ -1,5 +1,4 @@
-//! Formats a run as text, one line per event. Used for copying, for `cargo xtask run`, and as the diagram's text
-//! alternative.
+//! Formats a run as text, for the command line and for copying from the lab.
 
 use highwater_core::kafka::cause::{Quantity, Value};
 use highwater_core::kafka::event::{Event, EventKind};
@@ -14,18 +13,18 @@ use super::describe::record_line;
 use super::headline::headline;
 use crate::say;
 
-/// How much a transcript tells.
+/// Which events a transcript includes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Detail {
-    /// The events that matter ([`matters`]).
+    /// Only those that [`matters`] selects, with repeated retries folded.
     #[default]
     Plain,
-    /// Every event, idle polling, heartbeats and each message as well.
+    /// Every event, including idle polling, heartbeats and messages.
     Everything,
 }
 
-/// Whether an event belongs into a plain transcript: it changed what somebody knows or has. Messages on their way,
-/// fetches without an error and the positions that the leader notes are left out: their effects have lines.
+/// Whether a plain transcript includes an event. It omits messages, successful fetches and follower position updates,
+/// because their effects are events of their own.
 pub fn matters(event: &Event) -> bool {
     !event.idle
         && !follows_the_hw(event)
@@ -45,7 +44,7 @@ pub fn matters(event: &Event) -> bool {
         )
 }
 
-/// Whether it is an LSO that moves with the HW because there is no transaction.
+/// Whether this is an LSO change that only mirrors the HW, because no transaction is open.
 fn follows_the_hw(event: &Event) -> bool {
     matches!(event.kind, EventKind::LsoChanged { .. })
         && event.cause.value(Quantity::FirstUnstable) == Some(&Value::Offset(None))
@@ -134,7 +133,7 @@ fn retry_key(narrator: &Narrator<'_>, event: &Event) -> Option<String> {
     }
 }
 
-/// One line of a transcript, without a line feed. Times stand right-aligned in ten columns.
+/// One transcript line without its line feed. The time is right-aligned in ten columns.
 pub fn line(narrator: &Narrator<'_>, event: &Event) -> String {
     let time = format!("{:>10}", millis(event.at));
     say!(

@@ -1,16 +1,16 @@
 //! Explains what a record is waiting for at an instant, in one sentence per unmet condition.
 
-use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 use highwater_core::sim::waits::{Fact, Wait, waits};
 use highwater_core::sim::{Instant, RecordVerdict, Run};
 
 use super::Text;
-use super::arg::record_range;
+use super::arg::{broker_list, record_range};
 use crate::say;
 
-/// The sentences: one for each fact that the record lacks, or that it lacks nothing, and whether it is lost by then.
+/// Explains why a record is not yet acknowledged, committed or visible, or says that it is all three. Also reports a
+/// loss up to that instant.
 pub fn why_not(text: &Text, run: &Run, record: &RecordVerdict, instant: Instant) -> Vec<String> {
-    let mut said: Vec<String> = waits(run, record, instant)
+    let mut sentences: Vec<String> = waits(run, record, instant)
         .iter()
         .map(|(fact, wait)| sentence(text, record.record, *fact, wait))
         .collect();
@@ -21,22 +21,22 @@ pub fn why_not(text: &Text, run: &Run, record: &RecordVerdict, instant: Instant)
     if let Some(since) = lost {
         let lost = say!(text, FactLost, at = since.at);
         let line = say!(text, RecordLine, records = name, facts = lost);
-        said.push(say!(text, FullStop, sentence = line));
-    } else if said.is_empty() {
-        said.push(say!(text, WaitNothing, record = name));
+        sentences.push(say!(text, FullStop, sentence = line));
+    } else if sentences.is_empty() {
+        sentences.push(say!(text, WaitNothing, record = name));
     }
-    said
+    sentences
 }
 
-/// One sentence.
+/// Explains why one fact does not hold yet.
 pub fn sentence(text: &Text, record: u64, fact: Fact, wait: &Wait) -> String {
     let record = record_range(record, 1);
     if let Wait::NotProduced(at) = wait {
         return say!(text, WaitNotProduced, record = record, at = *at);
     }
-    let why = of_producer(text, wait)
-        .or_else(|| of_leader(text, wait))
-        .unwrap_or_else(|| of_consumer(text, wait));
+    let why = producer_reason(text, wait)
+        .or_else(|| leader_reason(text, wait))
+        .unwrap_or_else(|| consumer_reason(text, wait));
     match fact {
         Fact::Acknowledged => say!(text, WaitAcknowledged, record = record, why = why),
         Fact::Committed => say!(text, WaitCommitted, record = record, why = why),
@@ -44,7 +44,7 @@ pub fn sentence(text: &Text, record: u64, fact: Fact, wait: &Wait) -> String {
     }
 }
 
-fn of_producer(text: &Text, wait: &Wait) -> Option<String> {
+fn producer_reason(text: &Text, wait: &Wait) -> Option<String> {
     Some(match wait {
         Wait::NoPromise => say!(text, WaitNoPromise),
         Wait::NothingToAsk => say!(text, WaitNothingToAsk),
@@ -58,7 +58,7 @@ fn of_producer(text: &Text, wait: &Wait) -> Option<String> {
     })
 }
 
-fn of_leader(text: &Text, wait: &Wait) -> Option<String> {
+fn leader_reason(text: &Text, wait: &Wait) -> Option<String> {
     Some(match wait {
         Wait::InNoLog => say!(text, WaitInNoLog),
         Wait::NoLeader { isr, elr } if elr.is_empty() => say!(text, WaitNoLeaderNoElr, isr = isr),
@@ -73,7 +73,7 @@ fn of_leader(text: &Text, wait: &Wait) -> Option<String> {
                 text,
                 WaitNotInLeadersLog,
                 leader = *leader,
-                has = named(has)
+                has = broker_list(has)
             )
         }
         Wait::BelowMinIsr { isr, min, hw } => {
@@ -105,7 +105,7 @@ fn of_leader(text: &Text, wait: &Wait) -> Option<String> {
             leader = *leader,
             epoch = *epoch,
             start = *start,
-            brokers = named(brokers)
+            brokers = broker_list(brokers)
         ),
         Wait::Lacking {
             brokers,
@@ -115,18 +115,18 @@ fn of_leader(text: &Text, wait: &Wait) -> Option<String> {
         } => say!(
             text,
             WaitLacking,
-            brokers = named(brokers),
+            brokers = broker_list(brokers),
             isr = isr,
             hw = *hw,
             required = *required
         ),
-        Wait::NotTold(brokers) => say!(text, WaitNotTold, brokers = named(brokers)),
+        Wait::NotTold(brokers) => say!(text, WaitNotTold, brokers = broker_list(brokers)),
         Wait::NextLook => say!(text, WaitNextLook),
         _ => return None,
     })
 }
 
-fn of_consumer(text: &Text, wait: &Wait) -> String {
+fn consumer_reason(text: &Text, wait: &Wait) -> String {
     match wait {
         Wait::OpenTransaction { first, lso } => {
             say!(text, WaitOpenTransaction, first = *first, lso = *lso)
@@ -137,10 +137,6 @@ fn of_consumer(text: &Text, wait: &Wait) -> String {
         }
         _ => say!(text, WaitNotCommitted),
     }
-}
-
-fn named(brokers: &BrokerSet) -> Vec<BrokerId> {
-    brokers.iter().collect()
 }
 
 #[cfg(test)]

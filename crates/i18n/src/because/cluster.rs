@@ -134,7 +134,7 @@ impl Narrator<'_> {
         }
     }
 
-    /// What a change record did, without a full stop: the reason follows.
+    /// Describes a partition change. There is no full stop, because the caller appends the reason.
     fn change(
         &self,
         before: &PartitionState,
@@ -207,7 +207,7 @@ impl Narrator<'_> {
         match reason {
             ChangeReason::Created => say!(text, ReasonCreated),
             ChangeReason::SessionExpired(broker) => {
-                // The fencing that triggered the change knows how long the broker was silent.
+                // The length of the broker's silence may be recorded on the fencing event that triggered this change.
                 let fenced = event
                     .cause
                     .trigger

@@ -25,7 +25,7 @@ impl Narrator<'_> {
         }
     }
 
-    /// A new assignment, without a full stop.
+    /// Describes a new replica assignment. The caller appends the reason and the full stop.
     pub(super) fn assignment_change(&self, after: &PartitionState) -> String {
         let (text, replicas) = (self.text, assignment(&after.replicas));
         if after.is_reassigning() {

@@ -3,19 +3,19 @@
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind, Stop};
 
-/// A link with what it is called.
+/// A labelled link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
     /// `Class.method`, a config, or `KIP-n`.
     pub label: String,
-    /// Where it leads.
+    /// The target.
     pub url: String,
 }
 
-/// The commit of apache/kafka (2026-08-23, Kafka 4.4's code) that every rule was read at: its paths do not move.
+/// The apache/kafka commit (2026-08-23, Kafka 4.4) that the rules follow. Pinning it keeps the links valid.
 const COMMIT: &str = "d79bd502ec7fa49335afa422f442af80ed0ab8f6";
 
-/// The folders of the classes that rules name.
+/// The source folder of each Kafka class that a rule cites.
 const FOLDERS: [(&str, &[&str]); 12] = [
     ("core/src/main/scala/kafka/cluster/", &["Partition.scala"]),
     (
@@ -92,7 +92,7 @@ const FOLDERS: [(&str, &[&str]); 12] = [
     ),
 ];
 
-/// The links of an event: those of its rule. Where that is the script or a link, what Kafka does there.
+/// The links for an event's rule. Scripted and network events link to the Kafka code that handles them instead.
 pub fn of(event: &Event) -> Vec<Link> {
     match (&event.kind, event.cause.rule) {
         (EventKind::ProduceCalled { .. }, _) => of_source("KafkaProducer.send", None),
@@ -109,7 +109,7 @@ fn of_rule(rule: Rule) -> Vec<Link> {
     of_source(rule.source(), rule.kip())
 }
 
-/// The link of a source, when it is Kafka's, and that of its KIP, when there is one.
+/// Links to a Kafka method or config, if `source` names one, and to the KIP, if any.
 fn of_source(source: &str, kip: Option<u32>) -> Vec<Link> {
     let mut links = Vec::new();
     if let Some(path) = source.split_once('.').and_then(|(class, _)| path(class)) {
@@ -160,7 +160,7 @@ mod tests {
             if !outside {
                 let first = links.first().expect("it is not empty");
                 assert_eq!(first.label, rule.source());
-                // Only a config has no class: a class begins with a capital.
+                // Class names begin with a capital, and config names do not.
                 let class = rule.source().starts_with(|c: char| c.is_ascii_uppercase());
                 assert_eq!(
                     first

@@ -13,20 +13,20 @@ use crate::say;
 use crate::{Arg, Key};
 
 impl Narrator<'_> {
-    /// A message event.
+    /// Describes a message being sent, received, lost, held or ignored.
     pub(super) fn message_event(&self, kind: &EventKind) -> String {
         let text = self.text;
         match kind {
             EventKind::MessageSent { message } => {
-                let (from, to, what) = self.ends(*message);
+                let (from, to, what) = self.message_parts(*message);
                 say!(text, MessageSent, from = from, to = to, what = what)
             }
             EventKind::MessageArrived { message } => {
-                let (from, to, what) = self.ends(*message);
+                let (from, to, what) = self.message_parts(*message);
                 say!(text, MessageArrived, from = from, to = to, what = what)
             }
             EventKind::MessageHeld { message } => {
-                let (from, to, what) = self.ends(*message);
+                let (from, to, what) = self.message_parts(*message);
                 say!(text, MessageHeld, from = from, to = to, what = what)
             }
             EventKind::MessageLost { message, why } => self.lost(*message, *why),
@@ -37,7 +37,7 @@ impl Narrator<'_> {
 
     fn lost(&self, message: MessageId, why: Loss) -> String {
         let text = self.text;
-        let (from, to, what) = self.ends(message);
+        let (from, to, what) = self.message_parts(message);
         match why {
             Loss::Dropped => say!(text, MessageDropped, from = from, to = to, what = what),
             Loss::LinkCut => say!(text, MessageLinkCut, from = from, to = to, what = what),
@@ -71,7 +71,7 @@ impl Narrator<'_> {
     }
 
     /// Sender, receiver and content of a message.
-    fn ends(&self, id: MessageId) -> (Arg<'static>, Arg<'static>, String) {
+    fn message_parts(&self, id: MessageId) -> (Arg<'static>, Arg<'static>, String) {
         match self.message(id) {
             Some(message) => (
                 Arg::Node(message.from),
@@ -85,7 +85,7 @@ impl Narrator<'_> {
         }
     }
 
-    /// What a message says, in a few words that fit into a sentence.
+    /// Describes a message's content as a noun phrase.
     pub fn say_body(&self, body: &Body) -> String {
         let text = self.text;
         match body {

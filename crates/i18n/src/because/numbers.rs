@@ -8,28 +8,28 @@ use crate::Text;
 use crate::arg::{acks_word, millis, set};
 use crate::say;
 
-/// The first value of a cause whose quantity fits.
-pub(super) fn find(cause: &Cause, fits: impl Fn(&Quantity) -> bool) -> Option<&Value> {
+/// Finds the first value in a cause whose quantity matches.
+pub(super) fn find(cause: &Cause, matches: impl Fn(&Quantity) -> bool) -> Option<&Value> {
     cause
         .numbers
         .iter()
-        .find(|n| fits(&n.quantity))
+        .find(|n| matches(&n.quantity))
         .map(|n| &n.value)
 }
 
-/// One number that a rule looked at, in words.
+/// One input of a rule, formatted for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NumberLine {
-    /// What it is.
+    /// The name of the quantity.
     pub label: String,
     /// Its value.
     pub value: String,
-    /// The event that set it; none = it was so from the start, or is a setting.
+    /// The event that set the value. `None` for an initial value or a setting.
     pub set_by: Option<EventId>,
 }
 
 impl Narrator<'_> {
-    /// The numbers that the rule of a cause looked at, in its order.
+    /// Formats the inputs of a cause's rule, in order.
     pub fn numbers(&self, cause: &Cause) -> Vec<NumberLine> {
         cause
             .numbers
@@ -52,7 +52,7 @@ impl Narrator<'_> {
     }
 }
 
-/// A value as it is written.
+/// Formats a value.
 pub fn value(text: &Text, value: &Value) -> String {
     match value {
         Value::Offset(Some(offset)) => offset.to_string(),
@@ -74,7 +74,7 @@ pub fn value(text: &Text, value: &Value) -> String {
     }
 }
 
-/// What a number is, in words.
+/// The display name of a quantity.
 pub fn label(text: &Text, quantity: Quantity) -> String {
     match quantity {
         Quantity::Leo(broker) => say!(text, NumberLeo, broker = broker),
@@ -109,7 +109,7 @@ pub fn label(text: &Text, quantity: Quantity) -> String {
     }
 }
 
-/// Those that belong to no broker: a config by its name, the others in words.
+/// Names the quantities that are not specific to a broker.
 fn plain_label(text: &Text, quantity: Quantity) -> String {
     match quantity {
         Quantity::MinIsr => "min.insync.replicas".to_owned(),
@@ -147,7 +147,7 @@ fn plain_label(text: &Text, quantity: Quantity) -> String {
         Quantity::KeepLeo => say!(text, NumberKeep),
         Quantity::FirstUnstable => say!(text, NumberUnstable),
         Quantity::Preferred => say!(text, NumberPreferred),
-        // Those with an owner are named in `label`.
+        // `label` handles the per-broker quantities.
         _ => String::new(),
     }
 }

@@ -52,7 +52,7 @@ fn partition(leader: Option<u32>, epoch: u32, isr: &[u32], elr: &[u32]) -> Box<P
     })
 }
 
-/// An event of a kind, by a rule without numbers.
+/// An event whose cause has a rule but no inputs.
 pub(super) fn event(kind: EventKind, rule: Rule) -> Event {
     Event {
         id: EventId(9),
@@ -64,7 +64,7 @@ pub(super) fn event(kind: EventKind, rule: Rule) -> Event {
     }
 }
 
-/// A cause with every number that a sentence can look for.
+/// A cause with every input that any explanation reads.
 pub(super) fn rich(rule: Rule) -> Cause {
     let follower = |follower| Quantity::FollowerLeo {
         leader: B1,
@@ -94,7 +94,7 @@ pub(super) fn rich(rule: Rule) -> Cause {
     cause
 }
 
-/// Every error that is answered has one text; one stands for all.
+/// One of each outcome. All broker errors share a caption, so one error is enough.
 fn outcomes() -> [Outcome; 8] {
     [
         Outcome::Ok(Offset(2)),
@@ -108,7 +108,7 @@ fn outcomes() -> [Outcome; 8] {
     ]
 }
 
-/// One of every kind, in every form that reads differently.
+/// One event for each caption variant.
 pub(super) fn kinds() -> Vec<EventKind> {
     let mut kinds = outside();
     kinds.extend(messages());
@@ -184,7 +184,7 @@ fn outside() -> Vec<EventKind> {
 
 fn messages() -> Vec<EventKind> {
     let mut kinds = Vec::new();
-    // One number past the last: a message that the run does not know.
+    // The last id is out of range, to cover a message that the run does not contain.
     for number in 0..=bodies().len() as u32 {
         let message = MessageId(number);
         kinds.push(EventKind::MessageSent { message });

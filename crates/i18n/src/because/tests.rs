@@ -36,7 +36,7 @@ fn every_event_by_every_rule_has_a_sentence_in_every_language() {
     }
 }
 
-/// What no sentence may have.
+/// Returns the first formatting problem of a caption.
 pub(super) fn faults(said: &str) -> Option<&'static str> {
     if said.trim().is_empty() {
         Some("nothing is said")

@@ -11,7 +11,7 @@ use crate::describe::{config_value, step_of_run};
 use crate::say;
 
 impl Narrator<'_> {
-    /// What happened.
+    /// The event's caption.
     pub(super) fn what(&self, event: &Event) -> String {
         if let Some(caption) = self.zookeeper_caption(event) {
             return caption;
@@ -53,7 +53,7 @@ impl Narrator<'_> {
             | EventKind::ControllerStarted
             | EventKind::LinkChanged { .. }
             | EventKind::ConfigSet { .. }
-            | EventKind::ElectionAnswered { .. } => self.outside(kind),
+            | EventKind::ElectionAnswered { .. } => self.scripted_event(kind),
             EventKind::MessageSent { .. }
             | EventKind::MessageArrived { .. }
             | EventKind::MessageLost { .. }
@@ -108,7 +108,7 @@ impl Narrator<'_> {
         }
     }
 
-    fn outside(&self, kind: &EventKind) -> String {
+    fn scripted_event(&self, kind: &EventKind) -> String {
         let text = self.text;
         match kind {
             EventKind::Step { step } => {

@@ -14,7 +14,7 @@ use super::numbers::find;
 use crate::say;
 
 impl Narrator<'_> {
-    /// Why; none where the sentence of what happened says it already.
+    /// Explains an event. Returns `None` if its caption already gives the reason.
     pub(super) fn why(&self, event: &Event) -> Option<String> {
         match event.kind {
             EventKind::ProduceAnswered { retry: true, .. } => {
@@ -56,7 +56,7 @@ impl Narrator<'_> {
 
             _ => {}
         }
-        if says_why_itself(event) || event.removes_nothing() {
+        if caption_gives_reason(event) || event.removes_nothing() {
             return None;
         }
         let why = match event.cause.rule {
@@ -90,7 +90,7 @@ impl Narrator<'_> {
         (!why.is_empty()).then_some(why)
     }
 
-    /// Why the broker answered as the producer is told.
+    /// Explains a response by the broker's decision that produced it.
     fn broker_decided(&self, event: &Event, of: SendId) -> Option<String> {
         let before = self.run.events.get(..event.id.0 as usize)?;
         let decided = before.iter().rev().find(|event| {
@@ -166,7 +166,7 @@ impl Narrator<'_> {
         }
     }
 
-    /// The leader's HW: which ISR it is the minimum of, and who was last.
+    /// Explains an HW advance: the ISR that it covers, and the follower that confirmed last.
     fn leader_hw(&self, event: &Event) -> String {
         let (text, cause) = (self.text, &event.cause);
         let isr = find(cause, |q| matches!(q, Quantity::MaximalIsr(_)))
@@ -394,8 +394,8 @@ impl Narrator<'_> {
     }
 }
 
-/// Events whose own sentence names the reason.
-fn says_why_itself(event: &Event) -> bool {
+/// Whether the event's caption already gives its reason.
+fn caption_gives_reason(event: &Event) -> bool {
     match (&event.kind, event.cause.rule) {
         (
             EventKind::Step { .. }
@@ -455,7 +455,7 @@ fn followers(cause: &Cause) -> impl Iterator<Item = BrokerId> + '_ {
     })
 }
 
-/// The follower whose LEO is the newest of all numbers that the rule looked at: it made the difference.
+/// The ISR member whose fetch let the HW advance: its LEO is the most recently changed input of the rule.
 fn last_to_move(cause: &Cause, isr: &BrokerSet) -> Option<BrokerId> {
     let newest = cause
         .numbers

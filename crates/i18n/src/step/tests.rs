@@ -1,7 +1,7 @@
 use super::*;
 use crate::{Locale, every_language};
 
-/// One line for every action of the language, with all that reads differently.
+/// A script with every action, and every argument that changes its description.
 const EVERY_ACTION: &str = "then produce id=a
 then produce 5 acks=all to=1 lose=request
 then produce acks=1 producer=p id=b

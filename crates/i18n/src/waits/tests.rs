@@ -6,7 +6,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::parse;
 use highwater_core::sim::{run, verdict};
 
-/// What is said of a record at the end of a millisecond, in English.
+/// The English explanations for a record at the end of a millisecond.
 fn said(script: &str, record: usize, at: u64) -> Vec<String> {
     in_language(&Text::english(), script, record, at)
 }
