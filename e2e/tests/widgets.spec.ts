@@ -245,6 +245,11 @@ test("the example post says what its widgets show", async ({ page }) => {
     return widget(page, nth);
   };
   await expect(cluster(await reach(0))).toContainText(/LEO 6.*LEO 4.*LEO 5/);
+  const charts = await reach(1);
+  const longWaits = timelines(charts).getByText(/^1\d\.\d s$/);
+  await expect(longWaits).toHaveCount(2);
+  await toggle(charts, "acks", "1").check();
+  await expect(longWaits).toHaveCount(1);
   const alone = await reach(3);
   await expect(verdict(alone)).toContainText("rejected");
   await toggle(alone, "min.insync.replicas", "1").check();
