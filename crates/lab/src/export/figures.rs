@@ -30,13 +30,8 @@ pub fn draw(
     } else {
         width
     };
-    let heading = |side| {
-        Figure::paragraph(
-            TextStyle::TITLE,
-            &run_heading(session, text, side).unwrap_or_default(),
-            run_width,
-        )
-    };
+    let heading =
+        |side| Figure::paragraph(TextStyle::TITLE, &query::run_name(session, side), run_width);
     // One drawing for each run, under the run's name.
     let each_run = |draw: &mut dyn FnMut(usize) -> Figure| {
         let runs = (0..results.len()).map(|side| Figure::column(2, [heading(side), draw(side)]));
@@ -92,23 +87,10 @@ pub fn draw(
     (Figure::column(GAP, blocks), descriptions[0].join(" "))
 }
 
-/// "A" or "B", with the settings in which the two differ.
-fn run_heading(session: &Session, text: &Text, side: usize) -> Option<String> {
-    let changed = session.compared()?.changed(&session.scenario().settings);
-    let pairs: Vec<_> = changed
-        .iter()
-        .map(|(name, a, b)| format!("{name}={}", [a, b][side]))
-        .collect();
-    let settings = if pairs.is_empty() {
-        say!(text, SameSettings)
-    } else {
-        pairs.join(" · ")
-    };
-    Some(say!(text, InRun, run = ["A", "B"][side], text = settings))
-}
-
 fn verdict(text: &Text, result: &RunResult, width: u32) -> Figure {
     let headline = result.headline(text);
+    // The cluster view may show an earlier instant.
+    let title = format!("{} · {}", say!(text, EndResult), headline.title);
     let mut details = headline.details;
     for warning in warnings(text, &result.run) {
         if warning.severity == Severity::Warning && !details.contains(&warning.text) {
@@ -118,7 +100,7 @@ fn verdict(text: &Text, result: &RunResult, width: u32) -> Figure {
     Figure::column(
         0,
         [
-            Figure::paragraph(TextStyle::TITLE, &headline.title, width),
+            Figure::paragraph(TextStyle::TITLE, &title, width),
             Figure::paragraph(TextStyle::BODY, &text.sentences(details), width),
         ],
     )

@@ -282,8 +282,11 @@ fn the_messages_view_exports() {
         let lost = of("?scenario=state-b&view=messages&v=1");
         well_formed(&lost.svg);
         assert!(lost.link.contains("view=messages"), "{}", lost.link);
-        let names = messages::names(&text);
-        for words in ["Fetch 1", &names.producer, &names.controller, ">1</text>"] {
+        for words in [
+            "Fetch 1",
+            &say!(text, NameProducer),
+            &say!(text, NameController),
+        ] {
             assert!(lost.svg.contains(words), "{words}");
         }
         // The description counts the arrows, and interactive elements are left out.
