@@ -10,6 +10,7 @@ pub mod observe;
 pub mod popover;
 pub mod raster;
 pub mod root;
+pub mod scroll;
 pub mod storage;
 pub mod visibility;
 pub mod worker;

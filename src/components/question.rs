@@ -5,6 +5,7 @@ use highwater_lab::question::{self as model, Mode, Response};
 use leptos::prelude::*;
 use leptos::{ev, html};
 
+use crate::browser::scroll;
 use crate::i18n::use_text;
 
 const LIVE: bool = cfg!(target_arch = "wasm32");
@@ -40,6 +41,7 @@ impl Form {
         if let Some(status) = self.status.get() {
             let _ = status.focus();
         }
+        scroll::reveal(self.status);
     }
 }
 
@@ -251,14 +253,14 @@ fn Status(form: Form) -> impl IntoView {
         Some(Response::Revealed) => view! { <Solution form /> }.into_any(),
         Some(Response::Picked(picks)) => {
             let question = form.question.get_value();
-            let mistake = question
-                .mistakes(&picks)
-                .first()
-                .and_then(|index| question.choices.get(*index));
+            let mistakes = question.mistakes(&picks).into_iter();
+            let reasons = mistakes
+                .filter_map(|index| question.choices.get(index))
+                .map(|choice| view! { <p class="question-reason">{choice.reason.clone()}</p> });
             view! {
                 <Grade correct=question.is_correct(&picks) />
                 <Solution form />
-                {mistake.map(|choice| view! { <p class="question-reason">{choice.reason.clone()}</p> })}
+                {reasons.collect_view()}
             }
             .into_any()
         }

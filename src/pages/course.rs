@@ -44,3 +44,7 @@ pub fn CoursePage(
         Page::Challenge(challenge) => view! { <ChallengePage challenge /> }.into_any(),
     }
 }
+
+fn prefers_reduced_motion() -> bool {
+    matches!(window().match_media("(prefers-reduced-motion: reduce)"), Ok(Some(query)) if query.matches())
+}

@@ -1,5 +1,6 @@
 //! Prediction questions and their grading, shared by lessons and widgets. The solution always comes from a run.
 
+use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::value::Action;
 use highwater_core::sim::{Instant, RecordVerdict};
@@ -27,7 +28,7 @@ pub enum Mode {
 /// One option of a question.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choice {
-    /// Its name.
+    /// The text of the option.
     pub label: String,
     /// The feedback for a reader who gets this choice wrong. May be empty.
     pub reason: String,
@@ -44,7 +45,7 @@ pub struct Question {
     pub solution: Vec<usize>,
 }
 
-/// What the reader did with a question.
+/// The reader's response to a question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Response {
     /// Submitted these picks.
@@ -65,21 +66,29 @@ impl Question {
     }
 
     fn about_leader(result: &RunResult, text: &Text) -> Question {
-        let leader = result.run.last().cluster().controller.partition.leader;
-        let replicas = &result.run.scenario.settings.replicas;
-        let labels = replicas
-            .iter()
-            .map(|id| Arg::Node(Node::Broker(*id)).write(text))
-            .chain([say!(text, QuestionNobody)]);
+        let state = result.run.last();
+        let (cluster, replicas) = (state.cluster(), &result.run.scenario.settings.replicas);
+        let leader = cluster.controller.partition.leader;
+        let broker = |id: &BrokerId| Choice {
+            label: Arg::Node(Node::Broker(*id)).write(text),
+            reason: if cluster.broker(*id).is_some_and(|broker| !broker.is_up()) {
+                say!(text, QuestionBrokerDown, broker = *id)
+            } else if let Some(leader) = leader {
+                say!(text, QuestionOtherLeads, broker = *id, other = leader)
+            } else {
+                say!(text, QuestionNotElected, broker = *id)
+            },
+        };
+        let nobody = Choice {
+            label: say!(text, QuestionNobody),
+            reason: leader
+                .map(|id| say!(text, QuestionHasLeader, broker = id))
+                .unwrap_or_default(),
+        };
         let position = replicas.iter().position(|id| Some(*id) == leader);
         Question {
             mode: Mode::One,
-            choices: labels
-                .map(|label| Choice {
-                    label,
-                    reason: String::new(),
-                })
-                .collect(),
+            choices: replicas.iter().map(broker).chain([nobody]).collect(),
             solution: vec![position.unwrap_or(replicas.len())],
         }
     }
@@ -102,7 +111,7 @@ impl Question {
         }
     }
 
-    /// The picks before the reader touches anything.
+    /// The default picks: none, or the offered order.
     pub fn initial_picks(&self) -> Vec<usize> {
         match self.mode {
             Mode::Order => (0..self.choices.len()).collect(),
@@ -164,7 +173,7 @@ pub fn default_prompt(asks: Asks, text: &Text) -> String {
     }
 }
 
-/// Where a run waits for the answer: after the last fault before the first loss, or else after the last step.
+/// The instant at which playback waits for the answer: after the last fault before the first loss, or else after the last step.
 pub fn default_pause(result: &RunResult) -> Instant {
     let losses = result.verdict.lost().filter_map(|record| record.lost);
     let first_loss = losses.map(|since| since.at).min();

@@ -5,7 +5,7 @@ use highwater_lab::link::query::{encode, parameters};
 
 use crate::content::Step;
 
-/// What a URL selects.
+/// The step that a URL selects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Address {
     /// An existing step, from 1.
@@ -50,7 +50,8 @@ impl Address {
         let requested = get("step");
         let step = hash
             .strip_prefix("#step-")
-            .and_then(existing)
+            // A link in a sentence may have taken the punctuation after it along.
+            .and_then(|number| existing(number.split(|c: char| !c.is_ascii_digit()).next()?))
             .or_else(|| existing(requested.as_deref()?));
         if let (None, Some(found)) = (step, requested) {
             error = Some(say!(text, LessonNoSuchStep, found = found, n = steps.len()));

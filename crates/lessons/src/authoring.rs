@@ -13,6 +13,7 @@ mod lesson;
 mod markdown;
 mod narration;
 mod numbers;
+mod offset_choices;
 mod outline;
 mod picture;
 pub mod preview;
@@ -21,6 +22,7 @@ mod publish;
 mod question;
 mod spec;
 mod step;
+mod summary;
 
 pub use challenge::Challenge;
 pub use course::Course;

@@ -1,8 +1,14 @@
 //! Challenges: the learner chooses settings and actions, and any run that meets the goals is a solution.
 
+mod shortfall;
+
+pub use shortfall::Shortfall;
+
+use highwater_core::kafka::message::Node;
 use highwater_core::scenario::value::{Action, Scenario};
 use highwater_core::scenario::{names, parse};
 use highwater_core::sim::Instant;
+use highwater_diagram::cluster::Snapshot;
 use highwater_lab::link::query::{encode, parameters};
 use highwater_lab::link::tracking::is_tracking;
 use highwater_lab::session::RunResult;
@@ -78,7 +84,7 @@ impl Rules {
         (attempt, errors)
     }
 
-    /// Its errors list the alternatives without prose, because the page shows them in every language.
+    /// Checks an attempt against the rules. The errors contain no English, because every language shows them.
     fn allow(&self, attempt: &Attempt) -> Result<(), Mismatch> {
         for (name, value) in &attempt.settings {
             let Some((_, values)) = self.settings.iter().find(|(other, _)| other == name) else {
@@ -141,6 +147,18 @@ impl Rules {
         scenario.steps.pop().map(|step| step.action)
     }
 
+    /// The index in the scenario of each move's first step. A script line can expand to several steps.
+    pub fn move_steps(&self, attempt: &Attempt) -> Vec<usize> {
+        let steps_before = |count: usize| {
+            let earlier = Attempt {
+                moves: attempt.moves[..count].to_vec(),
+                ..Attempt::default()
+            };
+            Some(self.scenario(&earlier).ok()?.steps.len())
+        };
+        (0..attempt.moves.len()).map_while(steps_before).collect()
+    }
+
     /// Which goals a run meets. A goal about a record that was never sent is not met, and a cut-off run meets none.
     pub fn grade(&self, result: &RunResult) -> Vec<bool> {
         let met = |goal: &String| {
@@ -153,4 +171,16 @@ impl Rules {
 /// The instant at which the cluster waits for the next move: the last step of the script.
 pub fn present(result: &RunResult) -> Instant {
     result.settle(result.times.last().copied().unwrap_or_default())
+}
+
+/// Whether an action would change nothing, such as restarting a broker that is running.
+pub fn is_pointless(action: &Action, cluster: &Snapshot) -> bool {
+    let replica = |id| cluster.replica(Node::Broker(id));
+    match *action {
+        Action::Start { broker, .. } => replica(broker).is_some_and(|replica| replica.is_up()),
+        Action::Stop(id) | Action::Kill(id) => replica(id).is_some_and(|replica| !replica.is_up()),
+        Action::PauseFetch(id) => replica(id).is_some_and(|replica| replica.paused),
+        Action::ResumeFetch(id) => replica(id).is_some_and(|replica| !replica.paused),
+        _ => false,
+    }
 }

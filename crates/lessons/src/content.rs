@@ -87,7 +87,7 @@ pub struct Step {
     pub body_html: String,
     /// What it plays.
     pub scene: Scene,
-    /// The settings that differ from the lab's; for two runs, the name and outcome of each.
+    /// The settings that differ from the lab's; for two runs, the name of each and how it differs.
     pub captions: Vec<String>,
     /// The events behind the text.
     pub trace: Vec<TraceLine>,

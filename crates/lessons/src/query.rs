@@ -8,6 +8,6 @@ mod mismatch;
 mod operator;
 mod value;
 
-pub use condition::holds;
+pub use condition::{Condition, holds};
 pub use mismatch::Mismatch;
-pub use value::Value;
+pub use value::{Value, response_label};

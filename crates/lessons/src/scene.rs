@@ -91,6 +91,16 @@ impl Scene {
         session
     }
 
+    /// Whether a folded view must wait for the answer. Only the cluster view can hide single parts, and the
+    /// inspector prints every value.
+    pub fn gives_answer_away(&self, view: View) -> bool {
+        match view {
+            View::Cluster => false,
+            View::Timelines | View::Messages => !self.spoilers.is_empty(),
+            View::Inspector => true,
+        }
+    }
+
     /// The whole first run, for the reader to change.
     pub fn sandbox(&self) -> Session {
         // A new session runs the default scenario, and the build makes hundreds of them.
@@ -107,8 +117,9 @@ impl Scene {
 
 /// The parts of the cluster view that are in `shown` but not in `hidden`. An empty `shown` means all.
 pub fn cluster_parts(shown: &[String], hidden: &[String]) -> Parts {
-    if shown.is_empty() {
-        return Parts::ALL;
-    }
-    Parts::from_names(shown.iter().filter(|name| !hidden.contains(name))).unwrap_or_default()
+    let parts = match shown {
+        [] => Parts::ALL,
+        names => Parts::from_names(names).unwrap_or_default(),
+    };
+    parts.without(hidden)
 }

@@ -1,6 +1,7 @@
 //! A challenge: goals, a limited set of controls, and hints.
 
 mod controls;
+mod goals;
 mod state;
 
 use highwater_i18n::say;
@@ -8,12 +9,14 @@ use highwater_lessons::content::Challenge;
 use highwater_lessons::scene::cluster_parts;
 use leptos::prelude::*;
 
-use super::prose::{NextLinks, Prose, Title, inline};
+use super::prose::{Fold, NextLinks, Prose, Title, inline};
 use crate::components::cluster::ClusterView;
 use crate::components::copy_button::CopyButton;
 use crate::components::playback::Playback;
+use crate::components::timelines::Timelines;
 use crate::i18n::use_text;
-use controls::Controls;
+use controls::{Controls, Moves};
+use goals::{Goals, Report};
 use state::Game;
 
 #[component]
@@ -24,7 +27,6 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
         entry,
         chapter,
         mut sections,
-        goals,
         parts,
         next,
         ..
@@ -32,9 +34,10 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
     let (heading, task) = sections.remove(0);
     let explanation = sections.pop().unwrap_or_default();
     let solved = Signal::derive(move || game.solved());
-    let prompt = Signal::derive(move || {
-        game.awaits_first_move()
-            .then(|| say!(text, ChallengeYourTurn))
+    let prompt = Signal::derive(move || match (game.shows_present(), game.solved()) {
+        (false, _) => None,
+        (true, false) => Some(say!(text, ChallengeYourTurn)),
+        (true, true) => Some(String::new()),
     });
     let error = move || {
         let error = game.errors.get().into_iter().next()?;
@@ -59,48 +62,26 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
                         <p class="lesson-error challenge-needs-app">{say!(text, ChallengeNeedsApp)}</p>
                     </div>
                     <div class="question">
-                        <Goals game labels=goals />
+                        <Goals game />
                         <Controls game />
+                        <Report game />
+                        <Moves game />
                         <Show when=move || solved.get()><Explanation game section=explanation.clone() /></Show>
                     </div>
                     <Hints game hints=sections />
                     <div class="lesson-pager"><NextLinks links=next recommend=solved /></div>
                 </div>
-                <div class="lesson-figure">
-                    <ClusterView parts=cluster_parts(&parts, &[]) />
-                    <div class="lesson-live" inert=!cfg!(target_arch = "wasm32")><Playback note=prompt /></div>
+                <div class="lesson-column lesson-stage">
+                    <div class="lesson-figure">
+                        <div class="lesson-picture"><ClusterView parts=cluster_parts(&parts, &[]) /></div>
+                        <div class="lesson-live" inert=!cfg!(target_arch = "wasm32")><Playback note=prompt /></div>
+                    </div>
+                    <div class="lesson-extras">
+                        <Fold label=say!(text, LessonViewTimelines) needs_app=true><Timelines /></Fold>
+                    </div>
                 </div>
             </div>
         </main>
-    }
-}
-
-#[component]
-fn Goals(game: Game, labels: Vec<String>) -> impl IntoView {
-    let (text, all) = (use_text(), labels.len());
-    let goals = labels.iter().enumerate().map(|(index, label)| {
-        let met = move || game.goals.read()[index];
-        let state = move || {
-            if met() {
-                say!(text, ChallengeMet)
-            } else {
-                say!(text, ChallengeUnmet)
-            }
-        };
-        view! {
-            <li class:question-right=met>
-                <span role="img" aria-label=state>{move || if met() { "✓" } else { "○" }}</span>
-                {inline(label)}
-            </li>
-        }
-    });
-    let status = move || match game.goals.read().iter().filter(|met| **met).count() {
-        n if n == all => say!(text, ChallengeSolved),
-        n => say!(text, ChallengeProgress, n = n, all = all),
-    };
-    view! {
-        <p class="strong" class:question-right=move || game.solved() role="status">{status}</p>
-        <ul class="challenge-goals" aria-label=say!(text, ChallengeGoals)>{goals.collect_view()}</ul>
     }
 }
 

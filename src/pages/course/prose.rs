@@ -65,3 +65,22 @@ pub fn Trace(lines: Vec<TraceLine>) -> impl IntoView {
         }
     })
 }
+
+/// A `<details>` element whose content the app renders only while it is open.
+#[component]
+pub fn Fold(
+    label: String,
+    /// Leaves the content out of static HTML, and hides the fold if the app cannot run.
+    needs_app: bool,
+    children: ChildrenFn,
+) -> impl IntoView {
+    let rendered = RwSignal::new(!cfg!(target_arch = "wasm32") && !needs_app);
+    let toggle =
+        move |event| rendered.set(event_target::<web_sys::HtmlDetailsElement>(&event).open());
+    view! {
+        <details class="lesson-fold" class:lesson-live=needs_app on:toggle=toggle>
+            <summary>{label}</summary>
+            {move || rendered.get().then(|| children())}
+        </details>
+    }
+}

@@ -64,6 +64,14 @@ impl Parts {
         Ok(parts)
     }
 
+    /// Hides the named fields.
+    pub fn without(mut self, names: &[String]) -> Parts {
+        for (field, shown) in self.fields() {
+            *shown &= !names.iter().any(|name| name == field);
+        }
+        self
+    }
+
     fn fields(&mut self) -> [(&'static str, &mut bool); 10] {
         [
             ("producer", &mut self.producer),

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use highwater_core::scenario::time;
 use highwater_i18n::Text;
 use highwater_lab::session::RunResult;
 use serde::Deserialize;
@@ -125,6 +126,7 @@ fn is_named(pick: &Pick, name: &str, result: &RunResult) -> bool {
         Pick::Kept => name == "kept",
         Pick::Lost => name == "lost",
         Pick::Literal(word) => name == word,
+        Pick::Duration(duration) => time::read(name) == Some(*duration),
         Pick::Event(id) => anchor::event(result, name) == Ok(*id),
     }
 }

@@ -15,10 +15,10 @@ use super::spec::{self, Translated};
 use crate::content::TraceLine;
 use crate::query::anchor;
 
-/// The author's names for runs of different scripts.
+/// The author's names for the runs.
 pub type Titles = BTreeMap<String, Translated>;
 
-/// What the page calls the two runs, whatever their names in `lesson.toml`.
+/// The labels of the two runs on the page, whatever their names in `lesson.toml`.
 pub const SIDES: [&str; 2] = ["A", "B"];
 
 const VERSION: &str = "kafka.version";
@@ -54,7 +54,7 @@ fn changed_settings(runs: [&RunResult; 2]) -> Vec<(&'static str, [String; 2])> {
         .collect()
 }
 
-/// The name of each run: the settings that differ, or its title.
+/// The name of each run: its title if both have one, or else the settings that differ.
 pub fn names(
     titles: &Titles,
     show: &[String],
@@ -62,7 +62,9 @@ pub fn names(
     locale: Locale,
 ) -> [String; 2] {
     [0, 1].map(|side| match titles.get(&show[side]) {
-        Some(title) if !same_script(runs) => title.get(locale).get_ref().clone(),
+        Some(title) if show.iter().all(|name| titles.contains_key(name)) => {
+            title.get(locale).get_ref().clone()
+        }
         _ => {
             let changed = changed_settings(runs).into_iter();
             changed

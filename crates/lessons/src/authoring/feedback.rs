@@ -5,3 +5,4 @@ mod brokers;
 mod message;
 pub mod offsets;
 pub mod reason;
+pub mod records;

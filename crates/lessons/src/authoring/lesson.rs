@@ -149,13 +149,16 @@ fn check_sections(spec: &spec::Lesson, sections: &[Section], source: &mut Source
             spec.steps.len()
         ));
     }
+    // A quotation in the last step is the takeaway.
+    let mut earlier = sections.iter().rev().skip(1);
+    let refutes = earlier.any(|section| section.has_quote && section.prompt.is_some());
     for (index, (section, step)) in sections.iter().zip(&spec.steps).enumerate() {
         let message = match (&section.prompt, &step.ask) {
             (None, Some(_)) => "this step has `ask` in lesson.toml, but no question (`### `)",
             (Some(_), None) => "this step has a question (`### `), but no `ask` in lesson.toml",
             _ if section.has_quote => continue,
-            _ if index == 0 && !spec.introduction => {
-                "the first step must quote a misconception (`> `)"
+            _ if index == 0 && !spec.introduction && !refutes => {
+                "the first step must quote a misconception (`> `), unless the answer to a question does"
             }
             _ if index + 1 == sections.len() => "the last step must quote the takeaway (`> `)",
             _ => continue,

@@ -15,7 +15,7 @@ use super::feedback::offsets::offset_name;
 use super::feedback::reason::Reason;
 use super::question::{AnswerKey, Kind, Pick};
 use crate::content::{Link, TraceLine};
-use crate::query::{Mismatch, fetch};
+use crate::query::{Mismatch, Value, response_label};
 
 /// An event with its cause, labelled with its time.
 pub fn event(text: &Text, result: &RunResult, id: EventId) -> TraceLine {
@@ -34,15 +34,23 @@ pub fn event(text: &Text, result: &RunResult, id: EventId) -> TraceLine {
     }
 }
 
-/// The question in a language. Each choice gets only its main reason; [`full_reasons`] has the rest.
+/// The question in a language. Each choice gets only its main reasons; [`full_reasons`] has the rest.
 pub fn question(text: &Text, result: &RunResult, key: &AnswerKey) -> Question {
     let choices = key.choices.iter().map(|choice| {
-        let main = choice.reasons.first().filter(|_| key.needs_reason(choice));
+        // The reasons about the choice come first. Events are a fallback, because they may be long past.
+        let direct = choice
+            .reasons
+            .iter()
+            .take_while(|reason| reason.is_direct());
+        let count = if key.needs_reason(choice) {
+            direct.count().max(1)
+        } else {
+            0
+        };
+        let main = choice.reasons.iter().take(count);
         Choice {
             label: label(text, result, &key.kind, &choice.pick),
-            reason: main
-                .map(|main| reason(text, result, main).text)
-                .unwrap_or_default(),
+            reason: text.sentences(main.map(|main| reason(text, result, main).text)),
         }
     });
     Question {
@@ -107,6 +115,13 @@ fn reason(text: &Text, result: &RunResult, reason: &Reason) -> TraceLine {
     let sentence = match reason {
         Reason::Event(id) => return event(text, result, *id),
         Reason::Message(message) => Some(message.localized(text)),
+        Reason::TooEarly { event, after } => {
+            let [event, after] = [event, after].map(|id| {
+                let caption = label(text, result, &Kind::Order, &Pick::Event(*id));
+                caption.trim_end_matches(['.', '。']).to_owned()
+            });
+            Some(say!(text, FeedbackTooEarly, a = event, b = after))
+        }
         Reason::Record(number) => {
             find(number).map(|record| record_line(text, record, &result.impact))
         }
@@ -133,25 +148,16 @@ fn label(text: &Text, result: &RunResult, kind: &Kind, pick: &Pick) -> String {
         Pick::Kept => say!(text, ChoiceKept),
         Pick::Lost => say!(text, ChoiceLost),
         Pick::Literal(word) => response_label(text, word),
+        Pick::Duration(time) => say!(
+            text,
+            ChoiceAbout,
+            time = Value::Millis(*time).localized(text)
+        ),
         Pick::Event(id) => result
             .event(*id)
             .map(|event| Narrator::new(text, &result.run).caption(event))
             .unwrap_or_default(),
         Pick::Broker(Some(broker)) => Arg::Node(Node::Broker(*broker)).write(text),
         Pick::Broker(None) => say!(text, QuestionNobody),
-    }
-}
-
-fn response_label(text: &Text, word: &str) -> String {
-    match word {
-        "ok" => say!(text, CellOk),
-        "no answer" => say!(text, MarkNoAnswer),
-        "connection closed" => say!(text, MarkClosed),
-        "leader down" => say!(text, MarkLeaderDown),
-        "no leader" => say!(text, StripNoLeader),
-        "no answer expected" => say!(text, CellNoPromise),
-        fetch::RECORDS => say!(text, ChoiceRecords),
-        fetch::NO_RECORDS => say!(text, ChoiceNoRecords),
-        _ => word.to_owned(),
     }
 }

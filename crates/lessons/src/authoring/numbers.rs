@@ -13,7 +13,7 @@ use super::claim::Runs;
 /// The words with digits that need no claim.
 #[derive(Clone, Debug, Default)]
 pub struct Allowed {
-    /// The script sends m1 to this one.
+    /// The number of the last record that a script sends.
     pub records: u64,
     /// Ids of the brokers.
     pub brokers: Vec<u32>,
@@ -110,7 +110,7 @@ fn without_slots(line: &str) -> String {
     out
 }
 
-/// Words of Latin letters, digits and the signs of names, each with its place.
+/// Words of Latin letters, digits and `_=.-`, each with its byte offset.
 fn words(line: &str) -> Vec<(usize, &str)> {
     // Full-width and circled digits are digits too.
     let inside = |c: char| c.is_ascii_alphanumeric() || c.is_numeric() || "_=.-".contains(c);
@@ -138,7 +138,7 @@ fn digits(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit())
 }
 
-/// The number of a list item, and not one that a line happens to begin with.
+/// Whether the word is the number of a list item.
 fn is_item(before: &str, word: &str, after: &str) -> bool {
     before.trim().is_empty() && digits(word) && after.starts_with(". ")
 }
@@ -172,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn names_are_no_numbers() {
+    fn names_with_digits_need_no_claim() {
         for line in [
             "m1 and m3 on broker 2, on brokers 1 and 2, 브로커 3은, broker 1、2",
             "With `acks=1` on Kafka 4.4.0, since Kafka 3.7. See KIP-966 and v15.",

@@ -11,7 +11,7 @@ use super::markdown::{self, Marked, Terms};
 use super::numbers::{self, Allowed};
 use crate::query::{Mismatch, Value};
 
-/// What all lessons are loaded with.
+/// The inputs that all lessons share.
 pub struct Context<'a> {
     pub root: &'a Path,
     pub texts: Vec<Text>,
@@ -124,11 +124,12 @@ fn render(prose: &mut Prose, terms: &Terms, text: &Text, source: &mut Source) {
     let last = prose.sections.len().saturating_sub(1);
     for (index, section) in prose.sections.iter_mut().enumerate() {
         let closing = (index == last).then_some(("takeaway", takeaway.as_str()));
-        let opening = (index == 0).then_some(("misconception", misconception.as_str()));
+        let refuted = Some(("misconception", misconception.as_str()));
+        let opening = refuted.filter(|_| index == 0);
         let mut marked = Marked::new();
         for (block, quote) in [
             (&mut section.body, opening.or(closing)),
-            (&mut section.feedback, closing),
+            (&mut section.feedback, closing.or(refuted)),
         ] {
             match markdown::render(block, quote, terms, &mut marked) {
                 Ok(html) => *block = html,

@@ -15,6 +15,7 @@ use super::outline::Row;
 use super::prose::Section;
 use super::question::{AnswerKey, Kind, Pick};
 use super::step::Step;
+use super::summary::summaries;
 use crate::content::{self, Chapter, Entry, Link, Page, Prediction, TraceLine};
 
 impl Course {
@@ -170,14 +171,9 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         let runs = [result, &lesson.runs[second]];
         trace.extend(comparison::differences(runs, step.scene.record, text));
         let names = comparison::names(&lesson.titles, &step.show, runs, text.locale());
-        let caption = |side: usize| {
-            format!(
-                "{}: {} → {}",
-                SIDES[side],
-                names[side],
-                runs[side].headline(text).title
-            )
-        };
+        let summaries = summaries(runs, step.scene.record, text);
+        let caption =
+            |side: usize| format!("{}: {} → {}", SIDES[side], names[side], summaries[side]);
         vec![caption(0), caption(1)]
     } else {
         settings_caption(result, text)
@@ -191,6 +187,8 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         hw_choices: hw_choices(step, key, result),
         feedback_html: section.feedback.clone(),
         trace: [
+            // The step's own trace may lead to the answer.
+            std::mem::take(&mut trace),
             events(lesson, step, &key.because, text),
             narration::full_reasons(text, result, key),
         ]

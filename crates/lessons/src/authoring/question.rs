@@ -3,9 +3,9 @@
 //! Saved answers are choice indices, so the order of the choices must stay as it is.
 
 use highwater_core::kafka::error::KafkaError;
-use highwater_core::kafka::ids::{BrokerId, EventId};
+use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
+use highwater_core::scenario::time;
 use highwater_core::sim::{Instant, RecordVerdict};
-use highwater_diagram::columns::Columns;
 use highwater_diagram::view::Panel;
 use highwater_lab::question::Mode;
 use highwater_lab::session::RunResult;
@@ -14,6 +14,8 @@ use toml::Spanned;
 use super::claim::{self, Runs};
 use super::diagnostic::Source;
 use super::feedback::reason::{self, Reason};
+use super::feedback::records;
+use super::offset_choices::offset_choices;
 use super::spec::{Ask, Expression};
 use crate::query::eval::{self, OUTCOMES, has_fact, outcome_word};
 use crate::query::{Mismatch, Value, anchor, fetch};
@@ -32,6 +34,7 @@ pub enum Kind {
     Order,
     Broker,
     Brokers,
+    Duration,
     Value,
 }
 
@@ -44,6 +47,7 @@ pub enum Pick {
     Lost,
     /// A response or a number, as written in `among`.
     Literal(String),
+    Duration(Millis),
     Event(EventId),
     Broker(Option<BrokerId>),
 }
@@ -65,6 +69,8 @@ pub struct AnswerKey {
     pub reveal: Instant,
     pub because: Vec<(String, EventId)>,
     pub choices: Vec<Candidate>,
+    /// The parts of the cluster view that already print the answer when the question is asked.
+    pub printed_in: &'static [&'static str],
 }
 
 impl AnswerKey {
@@ -99,7 +105,7 @@ impl AnswerKey {
                 Panel::Visibility
             }
             Kind::Reply => Panel::Visibility,
-            Kind::Record | Kind::Fate | Kind::Answer => Panel::Acks,
+            Kind::Record | Kind::Fate | Kind::Answer | Kind::Duration => Panel::Acks,
             _ => Panel::Lag,
         }
     }
@@ -150,6 +156,7 @@ pub fn resolve(
         reveal,
         because,
         choices,
+        printed_in: printed_in(ask, result, until, at),
     };
     if key.mode() == Mode::One && key.solution().len() != 1 {
         source.error_at(
@@ -162,6 +169,32 @@ pub fn resolve(
         return None;
     }
     Some(key)
+}
+
+/// The parts that print the value asked for, if it does not change between the question and its outcome.
+fn printed_in(
+    ask: &Ask,
+    result: &RunResult,
+    asked: Instant,
+    outcome: Instant,
+) -> &'static [&'static str] {
+    let mut queries = [&ask.offset, &ask.brokers, &ask.value]
+        .into_iter()
+        .flatten();
+    let Some(query) = queries.next().map(Spanned::get_ref) else {
+        return &[];
+    };
+    if eval::value(result, asked, query) != eval::value(result, outcome, query) {
+        return &[];
+    }
+    match query.split(' ').next() {
+        Some("hw" | "lso" | "consumer_end" | "response.highWatermark") => &["hw", "consumer"],
+        Some("leo") => &["leo"],
+        Some("isr") => &["isr", "controller"],
+        Some("elr") => &["controller"],
+        Some("leader_epoch") => &["epochs"],
+        _ => &[],
+    }
 }
 
 /// The kind, the choices, and the instant at which the run shows the answer.
@@ -197,6 +230,7 @@ impl Builder<'_> {
             kind(&ask.answer, Self::answer),
             kind(&ask.broker, Self::broker),
             kind(&ask.brokers, Self::brokers),
+            kind(&ask.duration, Self::duration),
             kind(&ask.value, Self::number),
             ask.order
                 .as_ref()
@@ -204,7 +238,7 @@ impl Builder<'_> {
         ];
         let mut given: Vec<_> = kinds.into_iter().flatten().collect();
         if given.len() != 1 {
-            source.error_at(table, "a question has exactly one of offset, record, fate, answer, order, broker, brokers and value");
+            source.error_at(table, "a question has exactly one of offset, record, fate, answer, order, broker, brokers, duration and value");
             return None;
         }
         given.pop()?
@@ -214,11 +248,7 @@ impl Builder<'_> {
         let Value::Number(actual) = eval::value(self.result, self.at, query)? else {
             return Err(Mismatch::new(query, "a query for an offset"));
         };
-        let columns = Columns::new(&[&self.result.run], true);
-        let first = columns.list().first().map(|column| column.from.0);
-        let offsets = first
-            .into_iter()
-            .chain(columns.list().iter().map(|column| column.to.0));
+        let offsets = offset_choices(&self.result.run).into_iter();
         let choices = offsets.map(|guess| {
             let reasons = (guess != actual)
                 .then(|| reason::offset(self.result, self.at, query, guess, actual));
@@ -254,7 +284,9 @@ impl Builder<'_> {
             .concat();
             candidate(Pick::Record(Some(record.record)), holds(record), reasons)
         });
-        let none = candidate(Pick::Record(None), actual.is_none(), proof.clone());
+        let counterexample = actual.map(|record| Reason::Message(records::has(record, fact)));
+        let reasons = counterexample.into_iter().chain(proof.clone()).collect();
+        let none = candidate(Pick::Record(None), actual.is_none(), reasons);
         let decided = event.map_or(self.at, |event| self.result.run.after(event));
         Ok((Kind::Record, choices.chain([none]).collect(), decided))
     }
@@ -281,6 +313,8 @@ impl Builder<'_> {
             None => return Err(Mismatch::new(name, "a record that is either kept or lost")),
         };
         let lost = record.lost.is_some();
+        let direct = records::fate(self.result, record).map(Reason::Message);
+        let reasons: Vec<Reason> = direct.into_iter().chain(reasons).collect();
         let choices = vec![
             candidate(Pick::Kept, !lost, reasons.clone()),
             candidate(Pick::Lost, lost, reasons),
@@ -323,6 +357,31 @@ impl Builder<'_> {
             Ok(reason::number(self.result, self.at, query, guess, actual))
         })?;
         Ok((Kind::Value, choices, self.at))
+    }
+
+    /// The choice that is nearest to the duration is correct.
+    fn duration(&self, query: &str) -> Result<Built, Mismatch> {
+        let Value::Millis(actual) = eval::value(self.result, self.at, query)? else {
+            return Err(Mismatch::new(query, "a query for a duration"));
+        };
+        let read = |word: &String| {
+            time::read(word).ok_or_else(|| Mismatch::new(word, "a time such as `2s`"))
+        };
+        let guesses = self
+            .among
+            .iter()
+            .map(|word| read(word.get_ref()))
+            .collect::<Result<Vec<_>, _>>()?;
+        let distance = |guess: &Millis| guess.0.abs_diff(actual.0);
+        let nearest = guesses.iter().map(distance).min();
+        let choices = guesses.iter().map(|guess| {
+            candidate(
+                Pick::Duration(*guess),
+                Some(distance(guess)) == nearest,
+                vec![reason::duration(*guess, actual)],
+            )
+        });
+        Ok((Kind::Duration, choices.collect(), self.at))
     }
 
     /// The choices listed in `among`.
@@ -374,11 +433,11 @@ impl Builder<'_> {
         }
         let choices = ids.iter().map(|id| {
             let preceding = sorted.iter().rfind(|other| *other < id);
-            let reasons = [id]
-                .into_iter()
-                .chain(preceding)
-                .copied()
-                .map(Reason::Event);
+            let too_early = preceding.map(|after| Reason::TooEarly {
+                event: *id,
+                after: *after,
+            });
+            let reasons = too_early.into_iter().chain([Reason::Event(*id)]);
             candidate(Pick::Event(*id), true, reasons.collect())
         });
         // The second event reveals which one came first.
@@ -393,8 +452,23 @@ impl Builder<'_> {
         let Value::Broker(actual) = eval::value(self.result, self.at, query)? else {
             return Err(Mismatch::new(query, "`leader`"));
         };
-        let replicas = self.result.run.scenario.settings.replicas.iter().copied();
-        let choices = replicas.map(Some).chain([None]).map(|pick| {
+        let settings = &self.result.run.scenario.settings;
+        let read = |word: &String| {
+            let known = settings
+                .brokers
+                .iter()
+                .copied()
+                .find(|id| word.parse() == Ok(id.0));
+            known.ok_or_else(|| Mismatch::new(word, "a broker of the cluster"))
+        };
+        let offered = match self.among {
+            [] => settings.replicas.clone(),
+            words => words
+                .iter()
+                .map(|word| read(word.get_ref()))
+                .collect::<Result<_, _>>()?,
+        };
+        let choices = offered.into_iter().map(Some).chain([None]).map(|pick| {
             candidate(
                 Pick::Broker(pick),
                 pick == actual,

@@ -76,6 +76,7 @@ pub struct Ask {
     pub order: Option<Vec<Expression>>,
     pub broker: Option<Expression>,
     pub brokers: Option<Expression>,
+    pub duration: Option<Expression>,
     pub value: Option<Expression>,
     pub among: Vec<Expression>,
     pub run: Option<Expression>,

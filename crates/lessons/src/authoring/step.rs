@@ -87,9 +87,9 @@ impl Step {
             .ask
             .as_ref()
             .and_then(|ask| ask.get_ref().hide.as_ref());
-        if let Some(hide) = hide.filter(|_| shown_parts.is_empty()) {
-            source.error_at(hide, "`hide` needs `parts` in the step or the lesson");
-        }
+        let mut spoilers = parts(hide, source);
+        let printed = question.iter().flat_map(|question| question.printed_in);
+        spoilers.extend(printed.map(|part| (*part).to_owned()));
         let scene = Scene {
             scripts: show
                 .iter()
@@ -112,7 +112,7 @@ impl Step {
                 .unwrap_or(Panel::Lag)
                 .place(),
             parts: shown_parts,
-            spoilers: parts(hide, source),
+            spoilers,
             narrate: spec.narrate.unwrap_or(true),
         };
         Some(Step {

@@ -1,5 +1,8 @@
 //! Conditions such as `isr = 1,2` and `count of acknowledged > count of visible`.
 
+use std::cmp::Ordering;
+
+use highwater_core::scenario::time;
 use highwater_core::sim::Instant;
 use highwater_lab::session::RunResult;
 
@@ -7,23 +10,60 @@ use super::eval::value;
 use super::mismatch::Mismatch;
 use super::value::Value;
 
-/// Whether a condition is true at an instant. Its right side is a literal or a second query.
-pub fn holds(result: &RunResult, at: Instant, condition: &str) -> Result<bool, Mismatch> {
-    let (operator, (left, right)) = [" = ", " < ", " > "]
+/// The three parts of a condition.
+#[derive(Clone, Copy, Debug)]
+pub struct Condition<'a> {
+    /// The query on the left.
+    pub query: &'a str,
+    /// How its value must compare with the target.
+    pub ordering: Ordering,
+    /// A literal or a second query.
+    pub target: &'a str,
+}
+
+impl<'a> Condition<'a> {
+    /// Splits a condition at its operator.
+    pub fn parse(condition: &'a str) -> Result<Condition<'a>, Mismatch> {
+        [
+            (" = ", Ordering::Equal),
+            (" < ", Ordering::Less),
+            (" > ", Ordering::Greater),
+        ]
         .into_iter()
-        .find_map(|operator| Some((operator.trim(), condition.split_once(operator)?)))
-        .ok_or_else(|| Mismatch::new(condition, "a comparison with `=`, `<` or `>`"))?;
-    let actual = value(result, at, left)?;
-    let wanted = right
-        .trim()
-        .parse()
-        .map(Value::Number)
-        .or_else(|_| value(result, at, right));
-    if operator == "=" {
-        return Ok(actual.matches(right) || wanted == Ok(actual));
+        .find_map(|(operator, ordering)| {
+            let (query, target) = condition.split_once(operator)?;
+            Some(Condition {
+                query: query.trim(),
+                ordering,
+                target: target.trim(),
+            })
+        })
+        .ok_or_else(|| Mismatch::new(condition, "a comparison with `=`, `<` or `>`"))
+    }
+}
+
+/// Whether a condition is true at an instant.
+pub fn holds(result: &RunResult, at: Instant, condition: &str) -> Result<bool, Mismatch> {
+    let Condition {
+        query,
+        ordering,
+        target,
+    } = Condition::parse(condition)?;
+    let actual = value(result, at, query)?;
+    let literal = match actual {
+        Value::Millis(_) => time::read(target).map(Value::Millis),
+        _ => target.parse().ok().map(Value::Number),
+    };
+    let wanted = literal.map_or_else(|| value(result, at, target), Ok);
+    if ordering.is_eq() {
+        return Ok(actual.matches(target) || wanted == Ok(actual));
     }
     match (actual, wanted?) {
-        (Value::Number(a), Value::Number(b)) => Ok(if operator == "<" { a < b } else { a > b }),
-        _ => Err(Mismatch::new(condition, "numbers on both sides")),
+        (Value::Number(a), Value::Number(b)) => Ok(a.cmp(&b) == ordering),
+        (Value::Millis(a), Value::Millis(b)) => Ok(a.cmp(&b) == ordering),
+        _ => Err(Mismatch::new(
+            condition,
+            "numbers or durations on both sides",
+        )),
     }
 }

@@ -4,6 +4,7 @@ use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Isolation;
 use highwater_core::scenario::{names, time};
+use highwater_core::sim::impact::Outage;
 use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{Instant, RecordVerdict, State, latest_at_leader};
 use highwater_lab::session::RunResult;
@@ -61,6 +62,19 @@ pub fn value(result: &RunResult, when: Instant, what: &str) -> Result<Value, Mis
             };
         }
         "unavailable" => return Ok(Value::Word(unavailable(result).to_owned())),
+        "downtime" => {
+            let total = outages(result, when).map(|(_, length)| length.0).sum();
+            return Ok(Value::Millis(Millis(total)));
+        }
+        "longest_ack" => {
+            let wait = result
+                .impact
+                .longest_ack()
+                .and_then(|(_, wait)| wait.duration());
+            return wait
+                .map(Value::Millis)
+                .ok_or_else(|| Mismatch::new(what, "a run in which every write gets a result"));
+        }
         "records" => return Ok(Value::Number(result.verdict.records.len() as u64)),
         _ => {}
     }
@@ -77,6 +91,17 @@ pub fn value(result: &RunResult, when: Instant, what: &str) -> Result<Value, Mis
         return Ok(Value::Records(records));
     }
     of_state(&result.run.at(when), key, of).ok_or_else(unknown)
+}
+
+/// The outages that stopped writes before an instant, each with its length up to that instant.
+pub fn outages(result: &RunResult, when: Instant) -> impl Iterator<Item = (&Outage, Millis)> {
+    let outages = result.impact.outages.iter();
+    outages
+        .filter(move |outage| outage.stops_writes && outage.wait.start < when.at)
+        .map(move |outage| {
+            let end = outage.wait.end.map_or(when.at, |end| end.min(when.at));
+            (outage, end.since(outage.wait.start))
+        })
 }
 
 /// The brokers that were `restarted` or `truncated` so far.

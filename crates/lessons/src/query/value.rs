@@ -7,6 +7,7 @@ use highwater_i18n::headline::record_names;
 use highwater_i18n::{Text, say};
 
 use super::anchor::{self, record_number};
+use super::fetch;
 
 /// A value read from a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -80,7 +81,7 @@ impl Value {
                 list(text, records.iter().map(|r| format!("m{r}")).collect())
             }
             Value::Millis(at) => duration(*at),
-            Value::Word(word) => word.clone(),
+            Value::Word(word) => response_label(text, word),
         }
     }
 
@@ -92,6 +93,21 @@ impl Value {
             Value::Records(records) => records.len() as u64,
             _ => 1,
         }
+    }
+}
+
+/// Translates the result of an `outcome` or `reply` query. Kafka's error names stay as they are.
+pub fn response_label(text: &Text, word: &str) -> String {
+    match word {
+        "ok" => say!(text, ChoiceOk),
+        "no answer" => say!(text, ChoiceNoResponse),
+        "connection closed" => say!(text, ChoiceClosed),
+        "leader down" => say!(text, ChoiceLeaderDown),
+        "no leader" => say!(text, QuestionNobody),
+        "no answer expected" => say!(text, ChoiceNoneExpected),
+        fetch::RECORDS => say!(text, ChoiceRecords),
+        fetch::NO_RECORDS => say!(text, ChoiceNoRecords),
+        _ => word.to_owned(),
     }
 }
 

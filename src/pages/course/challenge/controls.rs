@@ -1,9 +1,11 @@
 //! The settings and actions that a challenge allows.
 
 use highwater_core::scenario::names;
+use highwater_diagram::cluster::{COLUMNS, Snapshot};
 use highwater_i18n::say;
 use highwater_i18n::step::step_words;
-use highwater_lessons::challenge::Attempt;
+use highwater_lab::session::Command;
+use highwater_lessons::challenge::{Attempt, is_pointless, present};
 use leptos::prelude::*;
 
 use super::state::Game;
@@ -30,8 +32,10 @@ pub fn Controls(game: Game) -> impl IntoView {
                     {say!(text, ChallengeUndo)}
                 </button>
                 <button class="btn plain" on:click=reset>{say!(text, LessonReset)}</button>
+                <button class="btn plain" hidden=move || !game.watching.get() on:click=move |_| game.lab.dispatch(Command::Last)>
+                    {say!(text, ChallengeSkip)}
+                </button>
             </div>
-            <Moves game />
         </fieldset>
     }
 }
@@ -59,14 +63,27 @@ fn Actions(game: Game) -> impl IntoView {
     let (text, rules) = (use_text(), game.challenge.read_value().rules.clone());
     let max = rules.max_moves;
     let used = move || game.attempt.read().moves.len();
+    let cluster = Memo::new(move |_| {
+        let result = game.lab.run.get();
+        Snapshot::new(&result.run, present(&result), COLUMNS)
+    });
     let buttons = rules.actions.iter().cloned().filter_map(|script| {
         let action = rules.action(&script)?;
+        let disabled = Signal::derive({
+            let action = action.clone();
+            move || used() >= max || is_pointless(&action, &cluster.read())
+        });
         let label = move || {
             let next = game.lab.run.read().verdict.records.len() as u64 + 1;
             step_words(text, &action, Some((next, next)))
         };
-        let exhausted = move || used() >= max;
-        Some(view! { <button class="btn" disabled=exhausted on:click=move |_| game.act(script.clone())>{label}</button> })
+        let act = move |_| {
+            if !disabled.get() {
+                game.act(script.clone());
+            }
+        };
+        // Not `disabled`: the button that was just pressed would lose the focus.
+        Some(view! { <button class="btn" aria-disabled=move || disabled.get().to_string() on:click=act>{label}</button> })
     });
     view! {
         <p class="quiet">{move || say!(text, ChallengeActions, n = used(), max = max)}</p>
@@ -75,18 +92,18 @@ fn Actions(game: Game) -> impl IntoView {
 }
 
 #[component]
-fn Moves(game: Game) -> impl IntoView {
+pub fn Moves(game: Game) -> impl IntoView {
     let text = use_text();
     let moves = move || {
         let steps = highwater_i18n::step::steps(text, &game.lab.run.read().run.scenario);
-        let stride = 1 + game.challenge.read_value().rules.after_move.len();
-        let setup = steps
-            .len()
-            .saturating_sub(stride * game.attempt.read().moves.len());
-        steps
+        let indices = game
+            .challenge
+            .read_value()
+            .rules
+            .move_steps(&game.attempt.read());
+        indices
             .into_iter()
-            .skip(setup)
-            .step_by(stride)
+            .filter_map(|index| steps.get(index).cloned())
             .map(|step| view! { <li>{step}</li> })
             .collect_view()
     };

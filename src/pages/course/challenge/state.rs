@@ -3,13 +3,15 @@
 use highwater_core::scenario::print;
 use highwater_core::sim::Instant;
 use highwater_lab::session::{Command, Session};
-use highwater_lessons::challenge::{Attempt, present};
+use highwater_lessons::challenge::{Attempt, Shortfall, present};
 use highwater_lessons::content::Challenge;
 use highwater_lessons::query::Mismatch;
 use leptos::prelude::*;
 use wasm_bindgen::JsValue;
 
 use crate::browser::root;
+use crate::i18n::use_text;
+use crate::pages::course::prefers_reduced_motion;
 use crate::pages::course::progress::{SavedProgress, use_progress};
 use crate::store::Lab;
 
@@ -18,8 +20,10 @@ pub struct Game {
     pub challenge: StoredValue<Challenge>,
     pub attempt: RwSignal<Attempt>,
     pub lab: Lab,
-    /// Whether each goal is met.
-    pub goals: Memo<Vec<bool>>,
+    /// Why each goal is missed, or `None` if it is met. It changes only once the picture has shown the latest move.
+    pub goals: Memo<Vec<Option<Shortfall>>>,
+    /// Whether playback has yet to reach the result of the latest move.
+    pub watching: RwSignal<bool>,
     pub errors: RwSignal<Vec<Mismatch>>,
     progress: SavedProgress,
 }
@@ -30,27 +34,45 @@ impl Game {
         let search = cfg!(target_arch = "wasm32").then(|| location().search().unwrap_or_default());
         let (attempt, errors) = challenge.rules.read_attempt(&search.unwrap_or_default());
         let (challenge, lab) = (StoredValue::new(challenge), Lab::new(Session::default()));
+        let (text, current, watching) = (
+            use_text(),
+            RwSignal::<Attempt>::default(),
+            RwSignal::new(false),
+        );
+        let goals = Memo::new(
+            move |shown: Option<&Vec<_>>| match (watching.get(), shown) {
+                (true, Some(shown)) => shown.clone(),
+                _ => challenge
+                    .read_value()
+                    .rules
+                    .shortfalls(&current.read(), &lab.run.get(), text),
+            },
+        );
         let game = Game {
             challenge,
-            attempt: RwSignal::default(),
+            attempt: current,
             lab,
-            goals: Memo::new(move |_| challenge.read_value().rules.grade(&lab.run.read())),
+            goals,
+            watching,
             errors: RwSignal::new(errors),
             progress: use_progress(),
         };
         game.run(attempt);
+        Effect::new(move || {
+            if watching.get() && game.shows_present() {
+                watching.set(false);
+            }
+        });
         game
     }
 
     pub fn solved(self) -> bool {
-        !self.goals.read().contains(&false)
+        self.goals.read().iter().all(Option::is_none)
     }
 
-    /// Whether the view shows the end of the setup, with the goals still open.
-    pub fn awaits_first_move(self) -> bool {
-        self.attempt.with(|attempt| attempt.moves.is_empty())
-            && !self.solved()
-            && self.lab.playhead.get().at >= present(&self.lab.run.get()).at
+    /// Whether the picture has reached the end of the latest move.
+    pub fn shows_present(self) -> bool {
+        self.lab.playhead.get().at >= present(&self.lab.run.get()).at
     }
 
     /// Changes the attempt and shows where it ends.
@@ -58,7 +80,12 @@ impl Game {
         let mut attempt = self.attempt.get_untracked();
         change(&mut attempt);
         self.open(attempt);
-        if untrack(|| self.solved()) {
+        let met = self
+            .challenge
+            .read_value()
+            .rules
+            .grade(&self.lab.run.get_untracked());
+        if !met.contains(&false) {
             self.progress
                 .update(|progress| progress.finish(&self.challenge.read_value().entry.slug));
         }
@@ -66,9 +93,9 @@ impl Game {
 
     /// Adds a move and plays its consequences.
     pub fn act(self, action: String) {
-        let from = Some(present(&self.lab.run.get_untracked()));
+        let from = present(&self.lab.run.get_untracked());
         self.change(|attempt| attempt.moves.push(action));
-        self.lab.dispatch(Command::Play { from, to: None });
+        self.play(from);
     }
 
     /// Plays the reference solution, which does not count as solving the challenge.
@@ -77,10 +104,17 @@ impl Game {
             self.challenge
                 .with_value(|challenge| challenge.rules.read_attempt(&challenge.solution).0),
         );
-        self.lab.dispatch(Command::Play {
-            from: Some(Instant::default()),
-            to: None,
-        });
+        self.play(Instant::default());
+    }
+
+    fn play(self, from: Instant) {
+        if !prefers_reduced_motion() {
+            self.lab.dispatch(Command::Play {
+                from: Some(from),
+                to: None,
+            });
+            self.watching.set(true);
+        }
     }
 
     /// The URL of the current attempt.

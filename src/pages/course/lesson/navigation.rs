@@ -83,13 +83,18 @@ pub fn StepList(navigator: Navigator, current: usize) -> impl IntoView {
     let (text, progress, lesson) = (use_text(), use_progress(), navigator.lesson.read_value());
     let seen = untrack(|| progress.with(|progress| progress.seen(&lesson.entry.slug)));
     let links = (1_usize..).zip(&lesson.steps).map(|(number, step)| {
-        let label = say!(
-            text,
-            LessonStepOf,
-            n = number,
-            all = lesson.steps.len(),
-            name = step.heading.replace('`', "")
-        );
+        // The heading of a later step may answer a question before it.
+        let label = if number > current && !seen.contains(&number) {
+            say!(text, LessonStepNumber, n = number, all = lesson.steps.len())
+        } else {
+            say!(
+                text,
+                LessonStepOf,
+                n = number,
+                all = lesson.steps.len(),
+                name = step.heading.replace('`', "")
+            )
+        };
         view! {
             <li>
                 <a

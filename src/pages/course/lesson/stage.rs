@@ -16,6 +16,7 @@ use crate::components::playback::Playback;
 use crate::components::toggles::Toggles;
 use crate::components::verdict::Verdict;
 use crate::i18n::use_text;
+use crate::pages::course::prefers_reduced_motion;
 use crate::pages::course::prose::inline;
 use crate::route::use_route;
 use crate::store::Lab;
@@ -46,7 +47,7 @@ pub fn Stage(figure: Figure, captions: Vec<String>) -> impl IntoView {
     let authored =
         move || view! { <AuthoredRun figure lab experimenting captions=captions.clone() /> };
     view! {
-        <div class="lesson-column">
+        <div class="lesson-column lesson-stage">
             <Show when=move || experimenting.get() fallback=authored><Sandbox figure experimenting /></Show>
         </div>
     }
@@ -91,14 +92,15 @@ fn AuthoredRun(
         .collect_view();
     view! {
         <Provider value=lab>
-            <div class="lesson-figure" node_ref=element>
-                <div class="lesson-picture"><SceneView figure kind=main /></div>
+            <div class="lesson-figure">
+                <div class="lesson-picture" node_ref=element><SceneView figure kind=main /></div>
                 {outcome}
                 <div class="lesson-live" inert=!live><Playback note /></div>
             </div>
             <div class="lesson-extras">
                 <ul class="lesson-list">{captions}</ul>
                 <ModeButton figure experimenting label=say!(text, LessonTry) />
+                <span class="quiet lesson-live" hidden=move || !figure.waiting.get()>" "{say!(text, LessonTrySpoils)}</span>
                 {folded.into_iter().map(|kind| view! { <FoldedView figure kind /> }).collect_view()}
             </div>
         </Provider>
@@ -157,8 +159,4 @@ fn ModeButton(figure: Figure, experimenting: RwSignal<bool>, label: String) -> i
     };
     let disabled = !cfg!(target_arch = "wasm32");
     view! { <button class="btn lesson-live" id=id() disabled=disabled on:click=switch>{label}</button> }
-}
-
-fn prefers_reduced_motion() -> bool {
-    matches!(window().match_media("(prefers-reduced-motion: reduce)"), Ok(Some(query)) if query.matches())
 }

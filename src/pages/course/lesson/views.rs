@@ -10,10 +10,11 @@ use crate::components::inspector::Inspector;
 use crate::components::messages::MessagesView;
 use crate::components::timelines::Timelines;
 use crate::i18n::use_text;
+use crate::pages::course::prose::Fold;
 
 const LIVE: bool = cfg!(target_arch = "wasm32");
 
-/// What a step shows.
+/// The scene of a step and the state of its question.
 #[derive(Clone, Copy)]
 pub struct Figure {
     pub scene: StoredValue<Scene>,
@@ -57,7 +58,7 @@ fn Cluster(figure: Figure) -> impl IntoView {
     }
 }
 
-/// A view that is rendered only while it is unfolded.
+/// A secondary view, folded away.
 #[component]
 pub fn FoldedView(figure: Figure, kind: View) -> impl IntoView {
     let text = use_text();
@@ -68,13 +69,14 @@ pub fn FoldedView(figure: Figure, kind: View) -> impl IntoView {
         View::Inspector => say!(text, LessonViewInspector),
     };
     let needs_app = matches!(kind, View::Messages | View::Inspector);
-    let rendered = RwSignal::new(!LIVE && !needs_app);
-    let toggle =
-        move |event| rendered.set(event_target::<web_sys::HtmlDetailsElement>(&event).open());
+    let locked = figure.scene.read_value().gives_answer_away(kind);
+    let locked = move || locked && figure.waiting.get();
+    // Static HTML has the view too, and the style sheet hides it until the answer is checked.
+    let rendered = move || if LIVE { !locked() } else { !needs_app };
     view! {
-        <details class="lesson-fold" class:lesson-live=needs_app on:toggle=toggle>
-            <summary>{label}</summary>
-            <Show when=move || rendered.get()><SceneView figure kind /></Show>
-        </details>
+        <Fold label needs_app>
+            <Show when=locked><p class="quiet lesson-locked">{say!(text, LessonAfterAnswer)}</p></Show>
+            <Show when=rendered><SceneView figure kind /></Show>
+        </Fold>
     }
 }

@@ -1,6 +1,7 @@
 //! Feedback on a wrong guess of a produce or fetch response.
 
 use highwater_core::kafka::context::Context;
+use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::{Event, EventKind, Outcome, QueryAnswer};
 use highwater_core::kafka::ids::{BrokerSet, EventId};
 use highwater_core::kafka::settings::{Acks, Isolation};
@@ -47,7 +48,15 @@ pub fn answer(
         })
     };
     let acknowledged = matches!(record.last_outcome, Some((Outcome::Ok(_), _)));
+    let unsent = matches!(
+        record.last_outcome,
+        Some((Outcome::LeaderDown | Outcome::NoLeader, _))
+    );
     match pick {
+        _ if refused && unsent && KafkaError::from_name(pick).is_some() => {
+            let slots = [(slot::record, name()), (slot::what, word(pick))];
+            Some(Message::new(Key::FeedbackNoLeaderToRespond, slots))
+        }
         "NOT_ENOUGH_REPLICAS" if acks != Acks::All => unchecked(Key::FeedbackUncheckedBefore),
         "NOT_ENOUGH_REPLICAS" => {
             let appended = record.appended.last()?.since.event;
@@ -60,6 +69,11 @@ pub fn answer(
         "NOT_ENOUGH_REPLICAS_AFTER_APPEND" if acknowledged => {
             let committed = record.committed?.event;
             enough(Key::FeedbackEnoughAfter, result.run.after(committed), true)
+        }
+        "NOT_ENOUGH_REPLICAS_AFTER_APPEND"
+            if record.committed.is_none_or(|since| since.event > answered) =>
+        {
+            about(Key::FeedbackHwNeverPassed)
         }
         "REQUEST_TIMED_OUT" if refused => about(Key::FeedbackRefusedAtOnce),
         "REQUEST_TIMED_OUT" if acks != Acks::All => unchecked(Key::FeedbackUnwaited),
@@ -112,7 +126,7 @@ fn in_time(result: &RunResult, record: &RecordVerdict, answered: EventId) -> Opt
         _ => None,
     });
     let Some(parked) = parked else {
-        // The HW passed it with the append: nobody else was in the ISR.
+        // The leader was alone in the ISR, so the append committed the record.
         let (isr, _) = isr(result, result.run.after(record.committed?.event), true)?;
         let name = (slot::record, Value::Records(vec![record.record]));
         return Some(Message::new(

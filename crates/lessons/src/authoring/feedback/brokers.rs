@@ -30,10 +30,20 @@ fn change(
     })
 }
 
-/// Why a running broker was not elected.
-pub fn leader(result: &RunResult, at: Instant, picked: BrokerId) -> Option<Message> {
+/// Why `picked` is not the leader. `None` is the choice "no leader".
+pub fn leader(result: &RunResult, at: Instant, picked: Option<BrokerId>) -> Option<Message> {
     let state = result.run.at(at);
-    let alive = state.cluster().broker(picked)?.is_up();
+    let partition = &state.cluster().controller.partition;
+    let about = |key, broker| Some(Message::new(key, [broker_slot(broker)]));
+    let Some(picked) = picked else {
+        return about(Key::FeedbackHasLeader, partition.leader?);
+    };
+    if !state.cluster().broker(picked)?.is_up() {
+        return about(Key::FeedbackIsDown, picked);
+    }
+    if !partition.replicas.contains(&picked) {
+        return about(Key::FeedbackNoReplica, picked);
+    }
     let (before, after, _) = change(result, at, |before, after| before.leader != after.leader)?;
     // Without a leader, the remaining candidates matter.
     let sets = if after.leader.is_some() {
@@ -41,8 +51,15 @@ pub fn leader(result: &RunResult, at: Instant, picked: BrokerId) -> Option<Messa
     } else {
         after
     };
+    if sets.isr.contains(picked) && after.leader.is_some() {
+        let slots = [
+            broker_slot(picked),
+            (slot::other, Value::Broker(after.leader)),
+        ];
+        return Some(Message::new(Key::FeedbackLaterInList, slots));
+    }
     let eligible = sets.isr.contains(picked) || sets.elr.contains(picked);
-    (alive && !eligible).then(|| {
+    (!eligible).then(|| {
         let (isr, elr) = (members(&sets.isr), members(&sets.elr));
         Message::new(
             Key::FeedbackNotEligible,
@@ -71,7 +88,7 @@ pub fn member(result: &RunResult, at: Instant, what: &str, of: BrokerId) -> Opti
     if partition.leader == Some(of) {
         return Some(Message::new(Key::FeedbackLeads, [broker_slot(of)]));
     }
-    // A follower stays in while it lacks nothing, or lacked nothing a short time ago.
+    // A follower stays in the ISR if it is caught up, or was recently.
     let broker = state.cluster().acting_leader()?;
     let follower = broker.leader()?.followers.get(&of)?;
     if follower.leo == Some(broker.leo()) {
@@ -131,7 +148,7 @@ fn eligible(
     let key = match (now.elr.contains(of), after.isr.len() >= min as usize) {
         (true, false) => Key::FeedbackStaysEligible,
         (false, true) => Key::FeedbackLeftEnough,
-        // It left the ELR later, or came into it another way: the change itself says how.
+        // Any other change of the ELR is explained by its event.
         _ => return None,
     };
     let min = Value::Number(u64::from(min));

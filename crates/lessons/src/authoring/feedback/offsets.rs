@@ -73,6 +73,7 @@ pub fn cut_off(result: &RunResult, at: Instant, guess: &Guess<'_>) -> Option<Mes
     Some(Message::new(
         Key::FeedbackCutOff,
         [
+            (slot::what, guess.name()),
             (slot::record, Value::Records(vec![record])),
             (slot::offset, Value::Number(offset.0)),
             (slot::broker, Value::Broker(Some(guess.broker))),
@@ -89,12 +90,25 @@ pub fn elsewhere(result: &RunResult, at: Instant, guess: &Guess<'_>) -> Option<M
     Some(Message::new(
         Key::FeedbackNotThere,
         [
+            (slot::what, guess.name()),
             (slot::record, Value::Records(vec![record])),
             (slot::offset, Value::Number(offset.0)),
             (slot::broker, Value::Broker(Some(guess.broker))),
             (slot::other, Value::Broker(Some(other.id))),
         ],
     ))
+}
+
+/// The guess is too high because it includes `record`.
+pub fn too_high(guess: &Guess<'_>, record: u64, key: Key) -> Message {
+    Message::new(
+        key,
+        [
+            (slot::what, guess.name()),
+            (slot::record, Value::Records(vec![record])),
+            (slot::broker, Value::Broker(Some(guess.broker))),
+        ],
+    )
 }
 
 /// The guess is too low and leaves out a record.
@@ -161,7 +175,7 @@ fn longest(state: &State) -> Option<&Broker> {
         .find(|broker| broker.leo() == end)
 }
 
-/// The record at an offset of a log; none for a marker, and for what the script did not send.
+/// The record at an offset of a log; `None` for a marker or a record of the initial state.
 fn record_in(broker: &Broker, offset: Offset) -> Option<u64> {
     record_of(broker.log.batch_at(offset)?, offset)
 }

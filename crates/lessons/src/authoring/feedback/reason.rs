@@ -1,16 +1,17 @@
 //! Selects the messages and events that explain a wrong choice, the most direct one first.
 
 use highwater_core::kafka::event::{Event, EventKind};
-use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Offset};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Millis, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::partition::PartitionState;
 use highwater_core::sim::waits::{Fact, waits};
 use highwater_core::sim::{Instant, RecordVerdict};
-use highwater_i18n::Key;
+use highwater_i18n::keys::{Key, slot};
 use highwater_lab::session::RunResult;
 
 use super::message::Message;
-use super::{answers, brokers, offsets};
+use super::{answers, brokers, offsets, records};
+use crate::query::Value;
 
 /// One sentence of feedback.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,17 +20,23 @@ pub enum Reason {
     Message(Message),
     /// The sentence of an event.
     Event(EventId),
+    /// In an order, `event` was placed before one that precedes it.
+    TooEarly { event: EventId, after: EventId },
     /// The facts of a record.
     Record(u64),
-    /// What a record still waits for at an instant: why it is not acknowledged, not committed or not visible.
+    /// Why a record is not yet acknowledged, committed or visible at an instant.
     Wait {
-        /// The record.
         record: u64,
-        /// What it lacks.
         fact: Fact,
-        /// When.
         at: Instant,
     },
+}
+
+impl Reason {
+    /// Whether it speaks about the reader's choice, rather than reporting a part of the run.
+    pub fn is_direct(&self) -> bool {
+        !matches!(self, Reason::Event(_) | Reason::Record(_))
+    }
 }
 
 /// The latest matching event before an instant.
@@ -108,16 +115,18 @@ pub fn offset(result: &RunResult, at: Instant, what: &str, guess: u64, key: u64)
     }
     // For a guess that is too high, explain what the record just below it is waiting for.
     let facts: &[Fact] = match name {
-        _ if what == "consumer_end" => &[Fact::Visible, Fact::Committed],
+        _ if what == "consumer_end" => &[Fact::Committed],
         "lso" if leads(result, at, broker) => &[Fact::Visible],
         "hw" => &[Fact::Committed],
         _ => &[],
     };
     let below = guess.0.checked_sub(1).filter(|_| guess > key);
-    if let Some(record) = below.and_then(|below| record_at(result, Offset(below), at)) {
+    let included = below.and_then(|below| record_at(result, Offset(below), at));
+    if let Some(record) = included {
         let why = lacks(result, record, facts, at);
         if !why.is_empty() {
-            return why;
+            let too_high = offsets::too_high(&about, record.record, Key::FeedbackTooHigh);
+            return [Reason::Message(too_high)].into_iter().chain(why).collect();
         }
     }
     let events = match name {
@@ -126,26 +135,15 @@ pub fn offset(result: &RunResult, at: Instant, what: &str, guess: u64, key: u64)
     };
     let own = match name {
         "leo" if guess > key && cut.is_none() => offsets::elsewhere(result, at, &about),
-        // One event may have moved the end past several offsets: what this guess leaves out.
-        _ if guess > key || is_step(result, &events, guess) => None,
+        "hw" if guess > key => {
+            included.map(|record| offsets::too_high(&about, record.record, Key::FeedbackNotLearned))
+        }
+        _ if guess > key => None,
         "leo" => offsets::left_out(result, at, &about, Key::FeedbackInLog),
         _ => offsets::left_out(result, at, &about, Key::FeedbackPassed),
     };
     let own = cut.or(own.map(Reason::Message));
     own.into_iter().chain(events).collect()
-}
-
-/// Whether the first event advances an LEO or HW by exactly one from this offset.
-fn is_step(result: &RunResult, events: &[Reason], from_offset: Offset) -> bool {
-    let Some(Reason::Event(id)) = events.first() else {
-        return false;
-    };
-    let event = result.run.events.get(id.0 as usize);
-    event.is_some_and(|event| match &event.kind {
-        EventKind::Appended { batch, .. } => batch.count == 1 && batch.base == from_offset,
-        EventKind::HwChanged { from, to, .. } => *from == from_offset && to.since(*from) == 1,
-        _ => false,
-    })
 }
 
 fn leads(result: &RunResult, at: Instant, broker: BrokerId) -> bool {
@@ -171,7 +169,7 @@ fn leo(result: &RunResult, at: Instant, of: BrokerId, guess: Offset, key: Offset
             at,
             |k| matches!(k, EventKind::Truncated { broker, to, .. } if *broker == of && *to == key),
         ),
-        // Its request is still at the leader, which has nothing for it, or not enough.
+        // The follower's fetch is waiting at the leader for enough data.
         last(result, at, |k| {
             matches!(k, EventKind::FetchParked { by: Node::Broker(by), offset, until, .. }
                 if *by == of && *offset == key && *until > at.at)
@@ -239,7 +237,7 @@ fn hw(result: &RunResult, at: Instant, of: BrokerId, guess: Offset, key: Offset)
             ),
         ]);
     }
-    // The leader may be there already; then the follower has not been told.
+    // The leader's HW may have reached the guess without the follower knowing.
     let passed = last(result, at, |k| {
         matches!(k, EventKind::HwChanged { broker, from, to, leads: true }
             if *broker != of && *from < guess && guess <= *to)
@@ -267,21 +265,15 @@ fn hw(result: &RunResult, at: Instant, of: BrokerId, guess: Offset, key: Offset)
 
 /// Why a record does not have a fact.
 pub fn fact(result: &RunResult, record: &RecordVerdict, fact: &str, at: Instant) -> Vec<Reason> {
+    if let Some(message) = records::lacks(record, fact) {
+        return vec![Reason::Message(message), Reason::Record(record.record)];
+    }
     let asked = match fact {
         "acknowledged" => Fact::Acknowledged,
         "committed" => Fact::Committed,
         "visible" => Fact::Visible,
         _ => return vec![Reason::Record(record.record)],
     };
-    // A record that was refused is in no log, and that is why.
-    if let Some(refused) = last(
-        result,
-        at,
-        |k| matches!(k, EventKind::AppendRefused { send, .. } if *send == record.send),
-    ) && record.appended.is_empty()
-    {
-        return vec![Reason::Event(refused.id)];
-    }
     let why = lacks(result, record, &[asked, Fact::Committed], at);
     if why.is_empty() {
         return vec![Reason::Record(record.record)];
@@ -333,11 +325,9 @@ pub fn answer(
     let own = answers::answer(result, record, answered, pick);
     let mut reasons: Vec<Reason> = own.map(Reason::Message).into_iter().collect();
     reasons.extend(match pick {
-        // A refusal excludes an append.
+        // This error precedes the append, so an append rules it out.
         "NOT_ENOUGH_REPLICAS" => appended.map(Reason::Event).into_iter().collect(),
-        // The error after an append needs an HW that has passed the record.
-        "NOT_ENOUGH_REPLICAS_AFTER_APPEND" if reasons.is_empty() => held(Fact::Committed),
-        "ok" => held(Fact::Acknowledged),
+        "ok" if reasons.is_empty() => held(Fact::Acknowledged),
         _ => Vec::new(),
     });
     if reasons.len() < 2 {
@@ -371,11 +361,10 @@ pub fn leader(
     picked: Option<BrokerId>,
     key: Option<BrokerId>,
 ) -> Vec<Reason> {
-    let mut reasons = Vec::new();
+    let mut reasons = Vec::from_iter(brokers::leader(result, at, picked).map(Reason::Message));
     if let Some(picked) = picked {
         let state = result.run.at(at);
         let down = state.cluster().broker(picked).is_some_and(|b| !b.is_up());
-        reasons.extend(brokers::leader(result, at, picked).map(Reason::Message));
         // It is down, or it left the ISR before.
         reasons.extend(if down {
             first_of([last(
@@ -401,7 +390,7 @@ pub fn leader(
             |k| matches!(k, EventKind::BecameLeader { broker, .. } if Some(*broker) == key),
         ),
     ]));
-    // Where it left the ISR as the other was elected, one event says both.
+    // One event can both remove the picked broker and elect the leader.
     reasons.dedup();
     reasons
 }
@@ -411,6 +400,20 @@ fn eligible(partition: &PartitionState, broker: BrokerId) -> bool {
     partition.isr.contains(broker) || partition.elr.contains(broker)
 }
 
+/// Why a duration is not `guess`.
+pub fn duration(guess: Millis, actual: Millis) -> Reason {
+    let key = if guess < actual {
+        Key::FeedbackTooShort
+    } else {
+        Key::FeedbackTooLong
+    };
+    let slots = [
+        (slot::what, Value::Millis(guess)),
+        (slot::time, Value::Millis(actual)),
+    ];
+    Reason::Message(Message::new(key, slots))
+}
+
 /// Why an epoch or a metric is not `guess`.
 pub fn number(result: &RunResult, at: Instant, what: &str, guess: u64, key: u64) -> Vec<Reason> {
     let own = brokers::number(result, at, what, guess, key).map(Reason::Message);
@@ -418,10 +421,10 @@ pub fn number(result: &RunResult, at: Instant, what: &str, guess: u64, key: u64)
         matches!(k, EventKind::PartitionChanged { .. })
     });
     let leads = last(result, at, |k| matches!(k, EventKind::BecameLeader { .. }));
-    // The partition as it is, and for an epoch the leader that has it.
+    // The start of a leadership explains an epoch, but not a metric.
     let leads = leads.filter(|_| !what.starts_with("metric"));
     let mut both: Vec<_> = leads.into_iter().chain(changed).map(|e| e.id).collect();
-    // As they happened: a change of the ISR comes after the election, an election before its leader starts.
+    // Event ids are in order of time.
     both.sort_unstable();
     let events = both.into_iter().map(Reason::Event);
     own.into_iter().chain(events).collect()
@@ -455,7 +458,7 @@ fn joined(result: &RunResult, at: Instant, what: &str, of: BrokerId) -> Vec<Reas
             matches!(k, EventKind::PartitionChanged { before, after, .. }
                 if set(before).contains(of) != set(after).contains(of))
         }),
-        // The leader knows how far it is, and when it last had everything.
+        // The leader recorded its position and when it last caught up.
         last(result, at, |k| {
             what == "isr"
                 && matches!(k, EventKind::FollowerStateUpdated { follower, .. } if *follower == of)

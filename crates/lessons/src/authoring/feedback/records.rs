@@ -1,0 +1,47 @@
+//! Feedback on a wrong guess of what happens to a record.
+
+use highwater_core::sim::RecordVerdict;
+use highwater_i18n::keys::{Key, slot};
+use highwater_lab::session::RunResult;
+
+use super::message::Message;
+use crate::query::Value;
+
+fn name(record: &RecordVerdict) -> (u16, Value) {
+    (slot::record, Value::Records(vec![record.record]))
+}
+
+/// Why the record is kept or lost: the leader has it or lacks it.
+pub fn fate(result: &RunResult, record: &RecordVerdict) -> Option<Message> {
+    let (key, at) = match record.lost {
+        Some(since) => (Key::FeedbackNotKept, result.run.after(since.event)),
+        None => (Key::FeedbackNotLost, result.run.end()),
+    };
+    let leader = result.run.at(at).cluster().controller.partition.leader?;
+    Some(Message::new(
+        key,
+        [name(record), (slot::broker, Value::Broker(Some(leader)))],
+    ))
+}
+
+/// Why "none of them" is wrong: this record has the fact.
+pub fn has(record: &RecordVerdict, fact: &str) -> Message {
+    let key = match fact {
+        "visible" => Key::FeedbackOneVisible,
+        "duplicated" => Key::FeedbackOneDuplicated,
+        _ => Key::FeedbackOneMatches,
+    };
+    Message::new(key, [name(record)])
+}
+
+/// Why the record lacks a fact, if the number of its appends explains it.
+pub fn lacks(record: &RecordVerdict, fact: &str) -> Option<Message> {
+    let key = match (record.appended.len(), fact) {
+        (_, "refused" | "unknown") => return None,
+        (0, _) if record.is_refused() => Key::FeedbackRejected,
+        (0, _) => Key::FeedbackNeverArrived,
+        (1, "duplicated") => Key::FeedbackAppendedOnce,
+        _ => return None,
+    };
+    Some(Message::new(key, [name(record)]))
+}

@@ -1,0 +1,78 @@
+//! The goals of a challenge, and the report on the current attempt.
+
+use highwater_i18n::say;
+use highwater_lessons::challenge::Attempt;
+use leptos::prelude::*;
+
+use super::state::Game;
+use crate::browser::scroll;
+use crate::i18n::use_text;
+use crate::pages::course::prose::inline;
+
+#[component]
+pub fn Goals(game: Game) -> impl IntoView {
+    let text = use_text();
+    let goals = move || {
+        let challenge = game.challenge.read_value();
+        let goals = challenge.goals.iter().zip(game.goals.get());
+        let items = goals.map(|(label, shortfall)| {
+            let (class, mark, state) = match shortfall {
+                None => ("question-right", "✓", say!(text, ChallengeMet)),
+                Some(shortfall) if shortfall.failed => ("question-wrong", "✕", say!(text, ChallengeFailed)),
+                Some(_) => ("", "○", say!(text, ChallengeUnmet)),
+            };
+            view! { <li class=class><span role="img" aria-label=state>{mark}</span>{inline(label)}</li> }
+        });
+        items.collect_view()
+    };
+    view! {
+        <p class="strong">{say!(text, ChallengeGoals)}</p>
+        <ul class="challenge-goals" aria-label=say!(text, ChallengeGoals)>{goals}</ul>
+    }
+}
+
+/// Says which goals are missed and why. It is below the controls, so that they do not move when it changes.
+#[component]
+pub fn Report(game: Game) -> impl IntoView {
+    let (text, element) = (use_text(), NodeRef::new());
+    let status = move || {
+        let goals = game.goals.get();
+        match goals.iter().filter(|goal| goal.is_none()).count() {
+            _ if game.watching.get() => say!(text, ChallengePlaying),
+            n if n == goals.len() => say!(text, ChallengeSolved),
+            n => say!(text, ChallengeProgress, n = n, all = goals.len()),
+        }
+    };
+    let reasons = move || {
+        let (challenge, goals) = (game.challenge.read_value(), game.goals.get());
+        let failed = goals.iter().flatten().any(|shortfall| shortfall.failed);
+        let relevant =
+            !game.watching.get() && (failed || *game.attempt.read() != Attempt::default());
+        let items = challenge.goals.iter().zip(goals).filter_map(|(label, shortfall)| {
+            // Once a goal has failed, the open ones no longer matter.
+            let shortfall = shortfall.filter(|shortfall| relevant && shortfall.failed == failed)?;
+            let goal = if failed {
+                say!(text, ChallengeGoalFailed, name = *label)
+            } else {
+                say!(text, ChallengeGoalOpen, name = *label)
+            };
+            Some(view! { <p><b class:question-wrong=failed>{inline(&goal)}</b>" "{inline(&shortfall.reason)}</p> })
+        });
+        items.collect_view()
+    };
+    let out_of_moves = move || {
+        let used = game.attempt.read().moves.len() >= game.challenge.read_value().rules.max_moves;
+        (used && !game.watching.get() && !game.solved()).then(|| say!(text, ChallengeNoMoves))
+    };
+    Effect::watch(
+        move || game.attempt.track(),
+        move |_, _, _| scroll::reveal(element),
+        false,
+    );
+    view! {
+        <div class="challenge-report" node_ref=element>
+            <p class="strong" class:question-right=move || game.solved() role="status">{status}</p>
+            <div aria-live="polite">{reasons}{out_of_moves}</div>
+        </div>
+    }
+}
