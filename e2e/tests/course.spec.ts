@@ -1,6 +1,6 @@
 // Journeys through the course. The native tests check every lesson's claims and every challenge's solutions.
 import { readFileSync } from "node:fs";
-import type { FrameLocator, Page } from "@playwright/test";
+import type { FrameLocator, Locator, Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { post, test } from "../helpers/blog";
 import { expect, fits, open, ready } from "../helpers/page";
@@ -13,12 +13,61 @@ const radio = (page: Page | FrameLocator, name: string) => page.getByRole("radio
 const cluster = (page: Page) => page.locator(".cluster-view:visible");
 const status = (page: Page) => page.locator(".question").getByRole("status");
 
-/** Scrolls to the picture if the layout has one column, and expects the whole question to be on screen with it. */
+/** Scrolls to the end of the question, and expects the picture to be on screen without covering it. */
 async function expectQuestionWithPicture(page: Page): Promise<void> {
-  await cluster(page).evaluate((element) => innerWidth < 960 && element.scrollIntoView());
-  await expect.soft(cluster(page), page.url()).toBeInViewport({ ratio: 0.99, timeout: 1000 });
-  await expect.soft(page.locator(".question"), page.url()).toBeInViewport({ ratio: 0.99, timeout: 1000 });
+  await page.locator(".question").evaluate((element) => element.scrollIntoView({ block: "nearest" }));
+  await expectBesidePicture(page, page.locator(".question-actions:visible"));
 }
+
+async function expectBesidePicture(page: Page, element: Locator): Promise<void> {
+  await expect.soft(cluster(page), page.url()).toBeInViewport({ ratio: 0.99 });
+  await expect.soft(element, page.url()).toBeInViewport({ ratio: 0.99 });
+  const uncovered = await element.evaluate((node) => {
+    const { left, top } = node.getBoundingClientRect();
+    return node.contains(document.elementFromPoint(left + 4, top + 4));
+  });
+  expect.soft(uncovered, page.url()).toBe(true);
+}
+
+for (const viewport of [
+  { width: 390, height: 664 },
+  { width: 1366, height: 650 },
+]) {
+  test(`answers and moves show their result on a ${viewport.width}×${viewport.height} screen`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await open(page, "lessons/en/first-ten-minutes/?step=6");
+    await expectQuestionWithPicture(page);
+    await page.getByRole("checkbox", { name: "broker 1" }).check();
+    await button(page, "Check and play").click();
+    await expect(status(page)).toContainText(/Not quite.*Broker 2/);
+    await expectBesidePicture(page, status(page));
+
+    await open(page, "lessons/en/rolling-restart/");
+    await expect(button(page, /^restart broker 1/i)).toBeDisabled();
+    await button(page, /^crash broker 1/i).click();
+    await expect(status(page)).toHaveText("Watch what happens…");
+    await expect(page.getByRole("img", { name: "Failed" })).toHaveCount(0);
+    await button(page, "Skip to the result").click();
+    const reason = page.locator(".challenge-report");
+    await expect(reason).toContainText(/Failed: Every write is acknowledged\..*Broker 1 crashed.*before move 1/);
+    await expectBesidePicture(page, reason);
+    await button(page, "Undo").click();
+    await expect(reason).not.toContainText("Failed");
+  });
+}
+
+test("nothing gives the answer away until the reader has answered", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await open(page, HW);
+  await page.getByText("Timelines", { exact: true }).click();
+  await expect(page.getByText("It opens once you answer.")).toBeVisible();
+  expect(await page.locator(".lesson-stage").ariaSnapshot()).not.toContain("HW 4");
+  await expect(page.getByText("Common misconception")).toHaveCount(0);
+  await button(page, "Show me").click();
+  await expect(page.getByText("Common misconception")).toBeVisible();
+  await expect(page.getByRole("group", { name: "Timelines", exact: true })).toBeVisible();
+  await expect(cluster(page).getByRole("img").first()).toHaveAccessibleName(/HW 4/);
+});
 
 test("a step plays to its question, waits, then plays the outcome @phone", async ({ page }) => {
   await open(page, `${HW}?step=2`);
@@ -109,6 +158,7 @@ test("a challenge is solved after a near miss, and its link replays the solution
   await expect(page.getByRole("alert")).toContainText("found “kill 1”");
   await button(page, /^pause/).click();
   await button(page, /m2$/).click();
+  await button(page, "Skip to the result").click();
   await expect(status(page)).toHaveText("Goals met: 0 of 1");
   await page.getByText("Hint", { exact: true }).click();
   await expect(page.getByText("Another hint")).toBeVisible();

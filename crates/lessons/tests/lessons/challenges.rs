@@ -1,7 +1,9 @@
 //! Grading and sharing of challenges.
 
+use highwater_diagram::cluster::{COLUMNS, Snapshot};
+use highwater_i18n::{Text, say};
 use highwater_lab::session::RunResult;
-use highwater_lessons::challenge::{Attempt, Rules};
+use highwater_lessons::challenge::{Attempt, Rules, Shortfall, is_pointless, present};
 
 use super::COURSE;
 
@@ -63,4 +65,103 @@ fn a_link_cannot_use_controls_that_the_challenge_lacks() {
     );
     let (attempt, errors) = rules.read_attempt(&"do=produce&".repeat(rules.max_moves + 1));
     assert_eq!((attempt.moves.len(), errors.len()), (rules.max_moves, 1));
+}
+
+fn shortfalls(slug: &str, query: &str) -> Vec<Option<Shortfall>> {
+    let rules = &COURSE.challenge(slug).unwrap().rules;
+    let (attempt, errors) = rules.read_attempt(query);
+    assert_eq!(errors, []);
+    let result = RunResult::of(&rules.scenario(&attempt).unwrap());
+    rules.shortfalls(&attempt, &result, &Text::english())
+}
+
+#[test]
+fn every_near_miss_is_explained() {
+    let unexplained = say!(Text::english(), GoalUndecided);
+    for challenge in &COURSE.challenges {
+        for attempt in &challenge.near_misses {
+            for shortfall in shortfalls(&challenge.slug, &attempt.to_query())
+                .iter()
+                .flatten()
+            {
+                assert_ne!(
+                    shortfall.reason, unexplained,
+                    "{}: {attempt:?}",
+                    challenge.slug
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn a_failed_goal_names_its_cause_and_the_move_to_undo() {
+    for (slug, query, goal, expected) in [
+        (
+            "rolling-restart",
+            "do=kill+1&do=start+1",
+            1,
+            ["Broker 1 crashed", "before move 1"],
+        ),
+        (
+            "rolling-restart",
+            "do=kill+3",
+            1,
+            ["m2", "waiting for broker 3"],
+        ),
+        (
+            "rolling-restart",
+            "do=stop+3&do=stop+2",
+            1,
+            ["min.insync.replicas", "before move 2"],
+        ),
+        (
+            "recover-the-cluster",
+            "do=start+1",
+            1,
+            ["lost m2 and m3", "before move 1"],
+        ),
+        (
+            "three-different-logs",
+            "do=produce&do=produce",
+            2,
+            ["It is 2", "before move 2"],
+        ),
+        ("survive-the-outage", "acks=0", 1, ["m3", "acks=0"]),
+        (
+            "cut-the-downtime",
+            "min.insync.replicas=2",
+            0,
+            ["Writes stop for", "session"],
+        ),
+    ] {
+        let Shortfall { reason, failed } = shortfalls(slug, query).remove(goal).unwrap();
+        assert!(
+            failed && expected.iter().all(|part| reason.contains(part)),
+            "{query}: {reason}"
+        );
+    }
+    let unfinished = shortfalls("rolling-restart", "do=stop+3");
+    assert!(
+        unfinished
+            .iter()
+            .flatten()
+            .all(|shortfall| !shortfall.failed)
+    );
+}
+
+#[test]
+fn acks_0_loses_no_acknowledged_record() {
+    assert_eq!(shortfalls("survive-the-outage", "acks=0")[0], None);
+}
+
+#[test]
+fn only_actions_that_change_nothing_are_pointless() {
+    let rules = &COURSE.challenge("force-a-truncation").unwrap().rules;
+    let (attempt, _) = rules.read_attempt("do=pause-fetch+2");
+    let result = RunResult::of(&rules.scenario(&attempt).unwrap());
+    let cluster = Snapshot::new(&result.run, present(&result), COLUMNS);
+    let mut pointless = rules.actions.clone();
+    pointless.retain(|action| is_pointless(&rules.action(action).unwrap(), &cluster));
+    assert_eq!(pointless, ["pause-fetch 2", "resume-fetch 3", "start 1"]);
 }

@@ -111,6 +111,8 @@ fn urls_select_a_step_even_after_a_blog_mangled_them() {
         ("", "", (1, false, false)),
         ("?step=2", "#step-4", (4, false, false)),
         ("?embed&amp;STEP=3).", "", (3, false, false)),
+        ("", "#step-3).", (3, false, false)),
+        ("", "#step-3%E3%80%82", (3, false, false)),
         ("?step%253D3", "", (3, false, false)),
         ("?only=question-3", "", (3, true, false)),
         ("?only=step-1", "", (1, true, false)),

@@ -4,10 +4,12 @@
 mod broken;
 mod challenges;
 mod compatibility;
+mod questions;
 
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
+use highwater_core::clients::Client;
 use highwater_core::sim::Instant;
 use highwater_i18n::Text;
 use highwater_lab::session::Command;
@@ -132,4 +134,22 @@ fn two_kafka_versions_are_named_by_the_version_alone() {
         caption.starts_with("B: `kafka.version=3.6") && caption.matches('`').count() == 2,
         "{caption}"
     );
+}
+
+#[test]
+fn the_captions_of_two_runs_state_a_difference() {
+    for step in lessons(&PAGES).flat_map(|lesson| &lesson.steps) {
+        if let [a, b] = &step.captions[..] {
+            let [a, b] = [a, b].map(|caption| caption.split_once(" → ").unwrap().1);
+            assert_ne!(a, b, "{}", step.heading);
+        }
+    }
+}
+
+#[test]
+fn the_table_of_clients_names_the_releases_that_the_model_uses() {
+    let table = &lesson("client-defaults").steps[4].body_html;
+    for client in Client::ALL {
+        assert!(table.contains(client.name()), "{}", client.name());
+    }
 }

@@ -1,0 +1,136 @@
+//! No question is answered before it is asked, and feedback is about the reader's choice.
+
+use highwater_diagram::cluster::{COLUMNS, Snapshot, labels};
+use highwater_i18n::Text;
+use highwater_lab::question::Mode;
+use highwater_lessons::content::{Prediction, Step};
+use highwater_lessons::scene::{View, cluster_parts};
+
+use super::{PAGES, lesson, lessons};
+
+fn questions() -> impl Iterator<Item = (&'static Step, &'static Prediction)> {
+    let steps = lessons(&PAGES).flat_map(|lesson| &lesson.steps);
+    steps.filter_map(|step| Some((step, step.prediction.as_ref()?)))
+}
+
+/// The labels and accessible names of the cluster view while the question is open.
+fn pending_picture(step: &Step) -> String {
+    let (scene, text) = (&step.scene, Text::english());
+    let session = scene.session(false);
+    let snapshot = Snapshot::new(&session.result().run, session.playhead(), COLUMNS);
+    let parts = cluster_parts(&scene.parts, &scene.spoilers);
+    let flights = snapshot.flights.iter().filter(|_| parts.messages);
+    let flights = flights.map(|flight| labels::flight(&text, flight, parts).text);
+    text.sentences(
+        [labels::describe(&text, &snapshot, parts)]
+            .into_iter()
+            .chain(flights),
+    )
+}
+
+#[test]
+fn the_picture_does_not_print_the_answer() {
+    let mut spoiled = Vec::new();
+    for (
+        step,
+        Prediction {
+            prompt, question, ..
+        },
+    ) in questions()
+    {
+        let (picture, answer) = (pending_picture(step), question.solution_labels().join(", "));
+        // Another broker may have the offset that is asked for.
+        let subject = match prompt.split_once("'s ") {
+            Some((owner, _)) if owner.ends_with(char::is_numeric) => {
+                format!("Broker {}:", &owner[owner.len() - 1..])
+            }
+            _ if answer.starts_with("HW") || answer.starts_with("LEO") => "Broker 1:".to_owned(),
+            _ => String::new(),
+        };
+        let mut cards = picture
+            .split(". ")
+            .filter(|card| card.starts_with(&subject))
+            .peekable();
+        assert!(cards.peek().is_some(), "{subject} {picture}");
+        // The name of a broker or a record is no answer by itself.
+        let is_name = answer.starts_with("broker") || answer.starts_with('m') || answer.len() < 2;
+        if !is_name && cards.any(|card| card.contains(&answer)) {
+            spoiled.push(format!("{prompt} {answer}: {picture}"));
+        }
+    }
+    assert!(spoiled.is_empty(), "{spoiled:#?}");
+}
+
+#[test]
+fn parts_that_imply_the_answer_are_hidden_in_every_view() {
+    for (slug, number, spoiler) in [
+        ("first-ten-minutes", 5, "HW"),
+        ("min-isr-is-a-threshold", 3, "Consumer"),
+        ("eligible-leader-replicas", 3, "ELR"),
+        ("in-sync-by-time", 1, "ISR"),
+        ("the-controller-decides", 2, "epoch"),
+    ] {
+        let step = &lesson(slug).steps[number - 1];
+        let picture = pending_picture(step);
+        assert!(!picture.contains(spoiler), "{slug}: {picture}");
+        assert!(step.scene.gives_answer_away(View::Timelines), "{slug}");
+    }
+}
+
+#[test]
+fn misconceptions_and_traces_wait_for_the_answer() {
+    for step in lessons(&PAGES).flat_map(|lesson| &lesson.steps) {
+        assert!(
+            !step.body_html.contains("misconception"),
+            "{}",
+            step.heading
+        );
+    }
+    for (step, _) in questions() {
+        assert!(
+            step.trace.is_empty() && !step.body_html.contains("<blockquote"),
+            "{}",
+            step.heading
+        );
+        assert_eq!(step.scene.views[0], View::Cluster, "{}", step.heading);
+    }
+    let refutation = lesson("hw-is-the-lowest-leo").steps[0]
+        .prediction
+        .as_ref()
+        .unwrap();
+    assert!(refutation.feedback_html.contains("Common misconception"));
+}
+
+#[test]
+fn feedback_names_the_choice_and_differs_from_that_of_other_choices() {
+    let mut unrelated = Vec::new();
+    for (
+        _,
+        Prediction {
+            prompt, question, ..
+        },
+    ) in questions()
+    {
+        for (index, choice) in question.choices.iter().enumerate() {
+            if question.mode != Mode::Many && question.solution[0] == index {
+                continue;
+            }
+            let label = choice
+                .label
+                .trim_start_matches("about ")
+                .trim_end_matches('.')
+                .to_lowercase();
+            // Feedback on a response or a bare number explains it without repeating it.
+            let nameable = label.len() > 1 && label.contains(char::is_numeric)
+                || ["kept", "lost"].contains(&label.as_str());
+            let same = question
+                .choices
+                .iter()
+                .filter(|other| other.reason == choice.reason);
+            if same.count() > 1 || nameable && !choice.reason.to_lowercase().contains(&label) {
+                unrelated.push(format!("{prompt} {label}: {}", choice.reason));
+            }
+        }
+    }
+    assert!(unrelated.is_empty(), "{unrelated:#?}");
+}
