@@ -6,7 +6,10 @@ use leptos::prelude::{location, window};
 use crate::browser::root;
 use crate::route::Route;
 
-const KEY: &str = "highwater.import";
+/// Text from the lab.
+const TEXT: &str = "highwater.import";
+/// The page's own state, across a reload.
+const DRAFT: &str = "highwater.import.draft";
 /// Tells the page that storage was blocked or full.
 const FAILED: &str = "#paste-again";
 
@@ -15,33 +18,46 @@ pub fn offer(text: &str, locale: Locale) -> bool {
     if !highwater_import::looks_like_kafka_text(text) {
         return false;
     }
-    let fragment = if store(text) { "" } else { FAILED };
+    let fragment = if store(TEXT, text) { "" } else { FAILED };
     location()
         .assign(&(root::route().href(&Route::Import, locale) + fragment))
         .is_ok()
 }
 
-/// Keeps text for the next time this tab opens the page. Returns whether it fitted.
-pub fn store(text: &str) -> bool {
-    storage().is_some_and(|storage| {
-        storage
-            .remove_item(KEY)
-            .and_then(|()| storage.set_item(KEY, text))
-            .is_ok()
-    })
+/// Removes and returns the text that the lab stored.
+pub fn take() -> Option<String> {
+    remove(TEXT)
 }
 
-/// Removes and returns the stored text.
-pub fn take() -> Option<String> {
-    let storage = storage()?;
-    let text = storage.get_item(KEY).ok()?;
-    storage.remove_item(KEY).ok()?;
-    text
+/// Keeps the page's state for the next time this tab opens it. Returns whether it fitted.
+pub fn store_draft(json: &str) -> bool {
+    store(DRAFT, json)
+}
+
+/// Removes and returns the page's state.
+pub fn take_draft() -> Option<String> {
+    remove(DRAFT)
 }
 
 /// Whether the lab opened this page but could not store the text.
 pub fn failed() -> bool {
     location().hash().is_ok_and(|hash| hash == FAILED)
+}
+
+fn store(key: &str, text: &str) -> bool {
+    storage().is_some_and(|storage| {
+        storage
+            .remove_item(key)
+            .and_then(|()| storage.set_item(key, text))
+            .is_ok()
+    })
+}
+
+fn remove(key: &str) -> Option<String> {
+    let storage = storage()?;
+    let text = storage.get_item(key).ok()?;
+    storage.remove_item(key).ok()?;
+    text
 }
 
 fn storage() -> Option<web_sys::Storage> {

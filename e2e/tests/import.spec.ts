@@ -2,7 +2,9 @@ import type { Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { expect, fits, open, ready, test } from "../helpers/page";
 
-const DESCRIBE = "Topic: parcels Partition: 0 Leader: 1011 Replicas: 1011,1012 Isr: 1011,1012\n";
+const DESCRIBE = `Topic: parcels PartitionCount: 1 ReplicationFactor: 2 Configs:
+Topic: parcels Partition: 0 Leader: 1011 Replicas: 1011,1012 Isr: 1011,1012
+`;
 const ANALYSIS = { timeout: 40_000 };
 const box = (page: Page) => page.getByRole("textbox", { name: "Tool output or config files" });
 const answer = (page: Page) => page.getByRole("region", { name: "Findings" }).getByRole("status").first();
@@ -32,12 +34,18 @@ test("an example is analyzed, and a finding opens in the lab with its broker ids
   expect(lab.url()).not.toContain(".example");
 });
 
-test("an assumption can be corrected", async ({ page }) => {
+test("an unknown setting is asked for, survives a reload and can be corrected", async ({ page }) => {
   await open(page, "import/en/");
   await box(page).fill(DESCRIBE);
+  await expect(answer(page)).toContainText("depends on min.insync.replicas", ANALYSIS);
+  await expectAccessible(page);
+  const question = page.getByRole("group", { name: "What is your min.insync.replicas?" });
+  await question.getByRole("button", { name: "1" }).click();
+  await expect(answer(page)).toBeFocused();
+  await page.reload();
   await expect(answer(page)).toContainText("stays available", ANALYSIS);
   const field = page.getByRole("textbox", { name: "min.insync.replicas" });
-  await expect(field).toHaveAccessibleName(/assumed/);
+  await expect(field).toHaveAccessibleName(/set by you/);
   await field.fill("many");
   await field.press("Enter");
   await expect(page.getByRole("alert")).toContainText("found “many”");
@@ -46,7 +54,7 @@ test("an assumption can be corrected", async ({ page }) => {
   await expect(answer(page)).toContainText("one failure away", ANALYSIS);
   await expect(field).toBeFocused();
   await page.getByRole("button", { name: "Undo my changes" }).click();
-  await expect(field).toHaveValue("1", ANALYSIS);
+  await expect(field).toHaveValue("", ANALYSIS);
 });
 
 test("unrecognized text gets one message and is never lost @phone", async ({ page }) => {
@@ -61,6 +69,14 @@ test("unrecognized text gets one message and is never lost @phone", async ({ pag
   await expect(box(page)).toHaveValue("<b>hello</b>", ANALYSIS);
 });
 
+test("a client file is judged against a typical topic", async ({ page }) => {
+  await open(page, "import/en/");
+  await box(page).fill("spring.kafka.producer.acks=1");
+  await expect(answer(page)).toContainText("If a leader crashes", ANALYSIS);
+  await expect(page.getByText("At risk", { exact: true })).toBeInViewport();
+  await expect(page.getByText("a typical one")).toContainText("replication.factor=3");
+});
+
 test("pasting tool output in the lab leads here", async ({ page }) => {
   await open(page, "?lang=en");
   await paste(page, DESCRIBE);
@@ -70,12 +86,13 @@ test("pasting tool output in the lab leads here", async ({ page }) => {
 
 test("a large paste and a UTF-16 file are read together", async ({ page }) => {
   await open(page, "import/en/");
-  await paste(page, Array.from({ length: 2000 }, (_, n) => DESCRIBE.replace("parcels", `topic${n}`)).join(""));
+  await paste(page, Array.from({ length: 2000 }, (_, n) => DESCRIBE.replaceAll("parcels", `topic${n}`)).join(""));
   const buffer = Buffer.from("\ufeffmin.insync.replicas=2\r\n", "utf16le");
   await page.getByLabel("Add files").setInputFiles({ name: "server.properties", mimeType: "text/plain", buffer });
   await expect(answer(page)).toContainText("2000 of 2000 partitions are one failure away", ANALYSIS);
   await page.getByRole("searchbox", { name: "Filter by topic" }).fill("topic1999");
   await expect(page.getByRole("link", { name: "topic1999-0" })).toBeInViewport();
+  await page.reload();
   await page.getByRole("button", { name: "Remove Pasted text" }).click();
-  await expect(answer(page)).toContainText("Settings were read.", ANALYSIS);
+  await expect(answer(page)).toContainText("depends on replication.factor", ANALYSIS);
 });

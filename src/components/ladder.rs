@@ -15,6 +15,9 @@ pub fn Ladder(
     /// Valid settings.
     #[prop(into)]
     settings: Signal<Query>,
+    /// The most durable plausible values of the settings that are not known.
+    #[prop(optional)]
+    alternative: Query,
     /// Receives the suggested change when the user wants to try it. Without it there is no button.
     #[prop(optional)]
     on_apply: Option<Callback<Query>>,
@@ -24,7 +27,7 @@ pub fn Ladder(
     let job = use_job(
         move || {
             report.set(LadderReport::default());
-            Some(Request::Ladder(settings.get()))
+            Some(Request::Ladder(settings.get(), alternative.clone()))
         },
         move |update| {
             if let Update::Ladder(update) = update {

@@ -1,5 +1,6 @@
 //! "My cluster": reads pasted tool output and config files, and shows what a failure would do.
 
+mod answer;
 mod brokers;
 mod draft;
 mod findings;
@@ -21,6 +22,7 @@ use crate::browser::worker;
 use crate::components::job::{JobError, use_job};
 use crate::i18n::use_text;
 use crate::import_handover;
+use answer::AnswerLabel;
 use draft::Draft;
 use findings::Findings;
 use input::InputPanel;
@@ -38,15 +40,22 @@ pub fn ImportPage() -> impl IntoView {
         worker::start();
         match import_handover::take() {
             Some(content) => draft.add(say!(text, ImportPasted), &content),
-            None if import_handover::failed() => {
-                draft.error.set(Some(say!(text, ImportHandoverFailed)))
+            None => {
+                draft.resume();
+                if import_handover::failed() {
+                    draft.error.set(Some(say!(text, ImportHandoverFailed)));
+                }
             }
-            None => {}
         }
     });
-    // Switching the language loads another page.
+    // Switching the language or reloading must not lose the input. iOS fires only `pagehide`.
     on_window(ev::pagehide, move |_| {
-        import_handover::store(&draft.concatenated());
+        draft.save();
+    });
+    on_window(ev::beforeunload, move |event| {
+        if !draft.save() {
+            event.prevent_default();
+        }
     });
     let job = use_job(
         move || {
@@ -73,6 +82,17 @@ pub fn ImportPage() -> impl IntoView {
         Some(report) => Some(words::headline(text, &report)),
         None => job.running.get().then(|| say!(text, LadderChecking)),
     };
+    let label = move || {
+        let answer = report.get()?.assessment.answer();
+        Some(view! { <AnswerLabel answer /> })
+    };
+    let on_answer = Callback::new(move |edit| {
+        // The button is about to disappear.
+        if let Some(answer) = answer.get() {
+            let _ = answer.focus();
+        }
+        draft.edits.write().push(edit);
+    });
     let is_idle = move || headline().is_none() && draft.error.read().is_none();
     let busy = move || job.running.get().to_string();
     view! {
@@ -84,11 +104,12 @@ pub fn ImportPage() -> impl IntoView {
                 <InputPanel draft />
                 <section class="import-findings" aria-label=say!(text, ImportResults) aria-busy=busy>
                     <JobError job />
-                    <div class="import-answer" role="status" node_ref=answer>{headline}</div>
+                    {label}
+                    <div class="import-answer" role="status" tabindex="-1" node_ref=answer>{headline}</div>
                     <Show when=is_idle><p class="import-empty">{say!(text, ImportFormats)}</p></Show>
                     // Keyed by identity, so that a new report replaces the elements and their open state.
                     <For each=move || report.get() key=|report| Arc::as_ptr(report).addr() let:report>
-                        <Findings report />
+                        <Findings report on_answer />
                     </For>
                 </section>
                 <Show when=move || report.read().is_some()>

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::failure::Failure;
 use crate::query::Query;
 use crate::search::{Outcome, Search, SearchReport};
+use crate::shared::SharedSearches;
 use crate::{fix, unacknowledged};
 
 /// The bounds of every rung. One record is too few: the second lets the ISR shrink after the first was acknowledged.
@@ -42,7 +43,7 @@ impl LadderReport {
     pub fn first_loss(&self) -> Option<Failure> {
         Failure::ALL
             .into_iter()
-            .find(|failure| matches!(self.rung(*failure).outcome, Some(Outcome::Violated { .. })))
+            .find(|failure| self.rung(*failure).is_violated())
     }
 }
 
@@ -52,11 +53,24 @@ pub struct Ladder {
     max_states: u64,
     report: LadderReport,
     candidates: std::vec::IntoIter<Query>,
-    current: Option<(Goal, Search)>,
+    /// See [`Ladder::or_with`].
+    alternative: Query,
+    /// A loss that is not reported until it has been searched for with the alternative too.
+    unconfirmed: Option<SearchReport>,
+    current: Option<(Task, Search)>,
 }
 
+/// One search of the ladder.
+struct Task {
+    goal: Goal,
+    failure: Failure,
+    settings: Settings,
+}
+
+#[derive(PartialEq)]
 enum Goal {
-    Rung(Failure),
+    Rung,
+    Confirm(SearchReport),
     Fix(Query),
 }
 
@@ -72,30 +86,92 @@ impl Ladder {
                 ..LadderReport::default()
             },
             candidates: fix::candidates(&settings).into_iter(),
+            alternative: Query::default(),
+            unconfirmed: None,
             current: None,
             settings,
             max_states,
         }
     }
 
-    fn next_search(&mut self) -> Option<(Goal, Search)> {
-        let mut settings = self.settings.clone();
-        if let Some(failure) = Failure::ALL
-            .into_iter()
-            .find(|failure| self.report.rung(*failure).outcome.is_none())
-        {
-            return Some((Goal::Rung(failure), self.search(failure, settings)));
+    /// Marks the settings as the least durable of several plausible ones; `changes` gives the most durable.
+    ///
+    /// A rung then loses a record only if it does with both, and is [`Outcome::DependsOn`] if only with the first.
+    pub fn or_with(self, changes: Query) -> Ladder {
+        Ladder {
+            alternative: changes,
+            ..self
         }
-        let failure = self
-            .report
-            .first_loss()
-            .filter(|_| self.report.fix.is_none())?;
-        let change = self.candidates.next()?;
-        names::set_all(&mut settings, &Vec::from_iter(change.pairs())).ok()?;
-        Some((Goal::Fix(change), self.search(failure, settings)))
     }
 
-    fn search(&self, failure: Failure, mut settings: Settings) -> Search {
+    /// Runs a new ladder to its end, without repeating a search that another ladder has made.
+    pub fn finish(mut self, shared: &SharedSearches) -> LadderReport {
+        while let Some(task) = self.next_task() {
+            let search = || self.search(&task).last().unwrap_or_default();
+            let mut is_own = false;
+            let mut result = shared
+                .slot(task.failure, &task.settings)
+                .get_or_init(|| {
+                    is_own = true;
+                    search()
+                })
+                .clone();
+            // The replay needs this ladder's broker ids.
+            if !is_own && task.goal == Goal::Rung && result.is_violated() {
+                result = search();
+            }
+            self.record(task, result);
+        }
+        LadderReport {
+            done: true,
+            ..self.report
+        }
+    }
+
+    fn next_task(&mut self) -> Option<Task> {
+        let open = Failure::ALL
+            .into_iter()
+            .find(|failure| self.report.rung(*failure).outcome.is_none());
+        let (goal, failure, changes) = match (open, self.unconfirmed.take()) {
+            (Some(failure), None) => (Goal::Rung, failure, Query::default()),
+            (Some(failure), Some(loss)) => (Goal::Confirm(loss), failure, self.alternative.clone()),
+            (None, _) => {
+                let failure = self
+                    .report
+                    .first_loss()
+                    .filter(|_| self.report.fix.is_none())?;
+                let change = self.candidates.next()?;
+                (Goal::Fix(change.clone()), failure, change)
+            }
+        };
+        let mut settings = self.settings.clone();
+        names::set_all(&mut settings, &Vec::from_iter(changes.pairs())).ok()?;
+        Some(Task {
+            goal,
+            failure,
+            settings,
+        })
+    }
+
+    fn record(&mut self, task: Task, result: SearchReport) {
+        let rung = &mut self.report.rungs[task.failure as usize];
+        let unknown = Vec::from_iter(self.alternative.pairs().map(|(name, _)| name.to_owned()));
+        match task.goal {
+            Goal::Rung if result.is_violated() && !unknown.is_empty() => {
+                self.unconfirmed = Some(result)
+            }
+            Goal::Rung => *rung = result,
+            Goal::Confirm(loss) if result.is_violated() => *rung = loss,
+            Goal::Confirm(_) => rung.outcome = Some(Outcome::DependsOn(unknown)),
+            Goal::Fix(change) if result.outcome == Some(Outcome::Safe) => {
+                self.report.fix = Some(change)
+            }
+            Goal::Fix(_) => {}
+        }
+    }
+
+    fn search(&self, task: &Task) -> Search {
+        let (failure, mut settings) = (task.failure, task.settings.clone());
         if settings.acks == Acks::None {
             return Search::decided(unacknowledged::send_during(failure, &settings));
         }
@@ -114,7 +190,12 @@ impl Ladder {
             symmetry: is_large,
             ..Question::of(settings)
         };
-        Search::new(question, if is_large { self.max_states } else { u64::MAX })
+        let search = Search::new(question, if is_large { self.max_states } else { u64::MAX });
+        if task.goal == Goal::Rung {
+            search
+        } else {
+            search.without_script()
+        }
     }
 }
 
@@ -125,20 +206,24 @@ impl Iterator for Ladder {
         if self.report.done {
             return None;
         }
-        let Some((goal, mut search)) = self.current.take().or_else(|| self.next_search()) else {
+        let current = self.current.take().or_else(|| {
+            let task = self.next_task()?;
+            let search = self.search(&task);
+            Some((task, search))
+        });
+        let Some((task, mut search)) = current else {
             self.report.done = true;
             return Some(self.report.clone());
         };
         let progress = search.next()?;
-        let is_running = progress.outcome.is_none();
-        match &goal {
-            Goal::Rung(failure) => self.report.rungs[*failure as usize] = progress,
-            Goal::Fix(change) if progress.outcome == Some(Outcome::Safe) => {
-                self.report.fix = Some(change.clone())
+        if progress.outcome.is_some() {
+            self.record(task, progress);
+        } else {
+            if !matches!(task.goal, Goal::Fix(_)) {
+                self.report.rungs[task.failure as usize] = progress;
             }
-            Goal::Fix(_) => {}
+            self.current = Some((task, search));
         }
-        self.current = is_running.then_some((goal, search));
         Some(self.report.clone())
     }
 }

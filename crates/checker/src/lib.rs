@@ -8,6 +8,7 @@ mod fix;
 mod ladder;
 mod query;
 mod search;
+mod shared;
 pub mod text;
 mod unacknowledged;
 
@@ -15,3 +16,4 @@ pub use failure::Failure;
 pub use ladder::{BOUNDS, Ladder, LadderReport};
 pub use query::{InvalidParameter, Query};
 pub use search::{Outcome, Search, SearchReport};
+pub use shared::SharedSearches;

@@ -26,6 +26,8 @@ pub enum Outcome {
     NothingAcknowledged,
     /// The question is outside the checker's limits, for this reason.
     Unsupported(String),
+    /// A rung loses a record with some plausible values of these settings, but was not shown to with all.
+    DependsOn(Vec<String>),
 }
 
 /// The state of a search.
@@ -43,6 +45,12 @@ pub struct SearchReport {
     pub outcome: Option<Outcome>,
 }
 
+impl SearchReport {
+    pub(crate) fn is_violated(&self) -> bool {
+        matches!(self.outcome, Some(Outcome::Violated { .. }))
+    }
+}
+
 /// A search that yields a report after each slice.
 pub struct Search(State);
 
@@ -51,6 +59,7 @@ enum State {
         checker: Box<Checker>,
         property: Property,
         max_states: u64,
+        with_script: bool,
     },
     Decided(Outcome),
     Finished,
@@ -71,9 +80,18 @@ impl Search {
                 checker: Box::new(checker),
                 property,
                 max_states,
+                with_script: true,
             }),
             Err(error) => Search::decided(Outcome::Unsupported(error.to_string())),
         }
+    }
+
+    /// Skips the replay script, which often takes longer than finding the violation.
+    pub(crate) fn without_script(mut self) -> Search {
+        if let State::Running { with_script, .. } = &mut self.0 {
+            *with_script = false;
+        }
+        self
     }
 
     pub(crate) fn decided(outcome: Outcome) -> Search {
@@ -95,6 +113,7 @@ impl Iterator for Search {
                 checker,
                 property,
                 max_states,
+                with_script,
             } => {
                 let progress = checker.advance(SLICE);
                 SearchReport {
@@ -103,7 +122,7 @@ impl Iterator for Search {
                     queued: progress.queue,
                     bytes: progress.bytes,
                     outcome: (progress.done || progress.states >= *max_states)
-                        .then(|| outcome(checker, *property)),
+                        .then(|| outcome(checker, *property, *with_script)),
                 }
             }
         };
@@ -125,13 +144,13 @@ fn can_acknowledge(settings: &Settings) -> bool {
     }
 }
 
-fn outcome(checker: &Checker, property: Property) -> Outcome {
+fn outcome(checker: &Checker, property: Property, with_script: bool) -> Outcome {
     match checker.answer(property) {
         Answer::Holds { .. } => Outcome::Safe,
         Answer::Unknown { none_up_to } => Outcome::Unknown(none_up_to),
         Answer::Violated { length } => Outcome::Violated {
             events: length,
-            script: script(checker, property),
+            script: with_script.then(|| script(checker, property)).flatten(),
         },
     }
 }

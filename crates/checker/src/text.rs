@@ -26,6 +26,7 @@ pub fn outcome(text: &Text, outcome: Option<&Outcome>) -> String {
         Some(Outcome::Violated { .. }) => say!(text, RungLoses),
         Some(Outcome::Unknown(events)) => say!(text, RungUnknown, n = *events),
         Some(Outcome::NothingAcknowledged) => say!(text, RungNoWrites),
+        Some(Outcome::DependsOn(names)) => say!(text, RungDependsOn, names = names.join(", ")),
         Some(Outcome::Unsupported(reason)) => say!(text, CheckerUnsupported, reason = *reason),
     }
 }
@@ -48,7 +49,13 @@ pub fn headline(text: &Text, report: &LadderReport) -> String {
         None if !report.done => say!(text, LadderChecking),
         None if all(Outcome::Safe) => say!(text, LadderSafe),
         None if all(Outcome::NothingAcknowledged) => say!(text, LadderNoWrites),
-        None => say!(text, LadderUnknown),
+        None => {
+            let mut outcomes = report.rungs.iter().filter_map(|rung| rung.outcome.as_ref());
+            match outcomes.find(|outcome| matches!(outcome, Outcome::DependsOn(_))) {
+                None => say!(text, LadderUnknown),
+                depends => outcome(text, depends),
+            }
+        }
     }
 }
 

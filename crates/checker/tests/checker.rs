@@ -1,6 +1,8 @@
 //! The ladder's answers, and the page's query parameters.
 
-use highwater_checker::{Failure, Ladder, LadderReport, Outcome, Query, Search, text};
+use highwater_checker::{
+    Failure, Ladder, LadderReport, Outcome, Query, Search, SharedSearches, text,
+};
 use highwater_core::check::Fault;
 use highwater_core::{scenario, sim};
 
@@ -174,5 +176,33 @@ fn an_invalid_parameter_is_named() {
     ] {
         let error = query(pair).question().expect_err(pair);
         assert!(pair.starts_with(&format!("{}=", error.name)), "{error}");
+    }
+}
+
+#[test]
+fn a_loss_that_depends_on_an_unknown_setting_is_not_certain() {
+    let settings = query("rf=2&elr=off").settings().expect("valid settings");
+    let report = Ladder::new(settings, 1)
+        .or_with(query("elr=on"))
+        .last()
+        .expect("a report");
+    assert_eq!(rungs(&report), "...?x");
+    assert_eq!(
+        report.rung(Failure::PowerLoss).outcome,
+        Some(Outcome::DependsOn(vec!["eligible.leader.replicas".into()]))
+    );
+}
+
+#[test]
+fn shared_searches_change_no_result() {
+    let shared = SharedSearches::default();
+    let results = |report: LadderReport| (report.rungs.map(|rung| rung.outcome), report.fix);
+    for settings in ["rf=2&acks=1", "rf=2", "replicas=7,4&min.isr=3"] {
+        let ladder = Ladder::new(query(settings).settings().expect("valid settings"), 1);
+        assert_eq!(
+            results(ladder.finish(&shared)),
+            results(climb(settings)),
+            "{settings}"
+        );
     }
 }

@@ -12,7 +12,9 @@ pub enum Error {
     #[error("{0}")]
     Input(String),
     #[error("risk: {0}")]
-    Risk(&'static str),
+    Risk(String),
+    #[error("unknown: {0}")]
+    Unknown(String),
     #[error("cannot write {target}: {source}")]
     Write {
         target: String,

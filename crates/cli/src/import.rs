@@ -1,19 +1,22 @@
 //! `highwater import`: reads Kafka tool output and config files, and reports what a failure would do.
 
-mod assessment;
 mod json;
+mod ladders;
+mod results;
 mod text;
 
 use highwater_core::scenario::normalize;
 use highwater_i18n::Text;
-use highwater_import::{Edit, MAX_BYTES, Report, Source, Target};
+use highwater_import::{
+    Answer, Edit, ImportError, MAX_BYTES, Report, Source, Target, text as words,
+};
 
 use crate::error::{Error, Result, reject};
 use crate::input::Input;
 use crate::link::Site;
 use crate::overrides::{Overrides, parse_pair};
 use crate::terminal;
-use assessment::Assessment;
+use results::Results;
 
 #[derive(clap::Args)]
 pub struct Args {
@@ -23,13 +26,19 @@ pub struct Args {
     /// Report what happens if these brokers are stopped together
     #[arg(long, value_name = "BROKERS", value_delimiter = ',')]
     stop: Vec<u32>,
-    /// Exit with status 1 if there is a risk
+    /// Exit with status 1 if the answer is "at risk" or "unknown"
     ///
-    /// With --stop: the stop harms a partition, or one is already offline or below min ISR. Without it: a partition is
-    /// one failure away or worse, or one crash or network partition can lose a record. A partition or a setting that
-    /// could not be read also counts, as does a topic that lists fewer partitions than its PartitionCount.
+    /// At risk, with --stop: the stop harms a partition or the controller quorum, or a partition is already offline or
+    /// below min ISR. Without it: a partition is one failure away or worse, or one crash or network partition can lose
+    /// a record. Unknown: the input is incomplete, or the answer depends on a setting that it does not show.
     #[arg(long)]
     fail_on_risk: bool,
+    /// Skip the failure ladders, which take seconds and do not affect --stop
+    #[arg(long)]
+    no_ladders: bool,
+    /// Leave out the topics that match; `*` is any text and `?` one character. Repeatable
+    #[arg(long, value_name = "GLOB", value_delimiter = ',')]
+    ignore_topic: Vec<String>,
     #[command(flatten)]
     overrides: Overrides,
     /// Like --set, but topics that have their own value keep it
@@ -48,31 +57,44 @@ pub struct Args {
 impl Args {
     pub fn execute(self) -> Result {
         let edits = self.edits()?;
-        let report = highwater_import::import(&self.sources()?, &edits).map_err(|error| {
-            Error::Input(highwater_import::text::error(&Text::english(), &error))
-        })?;
+        let report =
+            highwater_import::import_ignoring(&self.sources()?, &edits, &self.ignore_topic)
+                .map_err(refusal)?;
         self.check_brokers(&report)?;
-        let assessment = Assessment::new(report, self.stop);
+        let results = Results::new(report, &self.stop, !self.no_ladders);
         if self.json {
-            terminal::print_json(&json::document(&assessment))?;
+            terminal::print_json(&json::document(&results))?;
         } else {
-            terminal::print(&text::render(
-                &assessment,
-                self.links.then(|| self.site.address()),
-            ))?;
+            text::print(&results, self.links.then(|| self.site.address()))?;
         }
-        match assessment.risk() {
-            Some(reason) if self.fail_on_risk => Err(Error::Risk(reason)),
-            _ => Ok(()),
-        }
+        let Some(reason) = results
+            .assessment()
+            .reasons
+            .first()
+            .filter(|_| self.fail_on_risk)
+        else {
+            return Ok(());
+        };
+        let message = text::reason(&results.report, reason);
+        Err(if reason.answer() == Answer::Risk {
+            Error::Risk(message)
+        } else {
+            Error::Unknown(message)
+        })
     }
 
     fn sources(&self) -> Result<Vec<Source>> {
+        let mut total = 0;
         let read = |input: &Input| {
-            Ok(Source {
+            let source = Source {
                 name: input.to_string(),
                 text: normalize::decode(&input.read(MAX_BYTES)?).into(),
-            })
+            };
+            total += source.text.len();
+            if total > MAX_BYTES {
+                return Err(refusal(ImportError::TooLarge));
+            }
+            Ok(source)
         };
         self.files.iter().map(read).collect()
     }
@@ -99,12 +121,24 @@ impl Args {
 
     /// A mistyped id must not pass as a broker that is safe to stop.
     fn check_brokers(&self, report: &Report) -> Result {
-        let mut known: Vec<u32> = report.brokers.iter().map(|broker| broker.id).collect();
-        known.sort_unstable();
+        if let Some(id) = self.stop.first()
+            && !report.has_partitions()
+            && report.ignored.is_empty()
+        {
+            return Err(Error::Input(format!(
+                "--stop {id}: found no partitions, expected the output of `kafka-topics.sh --describe`"
+            )));
+        }
+        let known = &report.cluster.nodes;
         let unknown = self.stop.iter().filter(|id| !known.contains(id));
-        reject(unknown.map(|id| match known[..] {
-            [] => format!("--stop {id}: found no partitions, expected the output of `kafka-topics.sh --describe`"),
-            _ => format!("--stop: found `{id}`, expected a broker that has a replica in the input: {known:?}"),
-        }))
+        reject(
+            unknown.map(|id| {
+                format!("--stop: found `{id}`, expected a broker in the input: {known:?}")
+            }),
+        )
     }
+}
+
+fn refusal(error: ImportError) -> Error {
+    Error::Input(words::error(&Text::english(), &error))
 }

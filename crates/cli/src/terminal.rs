@@ -1,17 +1,21 @@
 //! All output goes through this module, which escapes control characters.
 
-use std::io::{self, ErrorKind, IsTerminal, Write};
+use std::io::{self, BufWriter, ErrorKind, IsTerminal, Write};
 use std::time::{Duration, Instant};
 
 use crate::error::{Error, Result};
 
 /// Writes to standard output. A closed pipe (`| head`) is not an error.
 pub fn print(text: &str) -> Result {
-    let mut out = io::stdout().lock();
-    match out
-        .write_all(escape(text).as_bytes())
-        .and_then(|()| out.flush())
-    {
+    check(
+        Escaped
+            .write_all(text.as_bytes())
+            .and_then(|()| Escaped.flush()),
+    )
+}
+
+fn check(written: io::Result<()>) -> Result {
+    match written {
         Err(source) if source.kind() != ErrorKind::BrokenPipe => Err(Error::Write {
             target: "standard output".to_owned(),
             source,
@@ -22,7 +26,27 @@ pub fn print(text: &str) -> Result {
 
 /// Writes a value to standard output as indented JSON.
 pub fn print_json(value: &impl serde::Serialize) -> Result {
-    print(&(serde_json::to_string_pretty(value)? + "\n"))
+    let mut out = BufWriter::new(Escaped);
+    let written = serde_json::to_writer_pretty(&mut out, value).map_err(io::Error::from);
+    check(
+        written
+            .and_then(|()| writeln!(out))
+            .and_then(|()| out.flush()),
+    )
+}
+
+/// Standard output. Each write must hold whole characters, as those of `serde_json` do.
+struct Escaped;
+
+impl Write for Escaped {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        io::stdout().write_all(escape(&String::from_utf8_lossy(bytes)).as_bytes())?;
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        io::stdout().flush()
+    }
 }
 
 /// Writes a message to standard error.

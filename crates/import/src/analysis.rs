@@ -2,97 +2,104 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_checker::Query;
+use wildmatch::WildMatch;
 
-use crate::config::{Config, Edit};
-use crate::keys::{MIN_ISR, UNCLEAN};
+use crate::assessment::{self, Assessment};
+use crate::cluster::Cluster;
+use crate::config::{Config, TYPICAL_REPLICAS};
+use crate::keys::INTERNAL_TOPICS;
+use crate::limit::Limit;
 use crate::partition::{Partition, Role};
-use crate::reading::{Location, Problem, Reading};
-use crate::report::{BrokerReport, Effect, Finding, Impact, Profile, Report, Status};
+use crate::problem::Problem;
+use crate::profile::Profile;
+use crate::reading::{Location, Reading};
+use crate::report::{BrokerReport, Effect, Finding, Impact, Report, Status};
 use crate::scenario::Outage;
+use crate::setting::Edit;
 use crate::simulator::Simulator;
 
-pub fn analyze(mut reading: Reading, sources: Vec<String>, edits: &[Edit]) -> Report {
-    let mut config = Config::resolve(&reading.entries, edits, &mut reading.problems);
-    let examples = examples(&reading, &mut config)
+pub fn analyze(
+    mut reading: Reading,
+    sources: Vec<String>,
+    edits: &[Edit],
+    ignore: &[String],
+) -> Result<Report, Limit> {
+    let mut config = Config::resolve(&mut reading, edits);
+    let examples = examples(&reading, &config)
         .into_iter()
         .map(|partition| (None, partition));
-    let partitions = reading
-        .partitions
+    let read = std::mem::take(&mut reading.partitions)
         .into_iter()
         .map(|(at, partition)| (Some(at), partition));
-    let (mut findings, profiles) = group(partitions.chain(examples), &config);
+
+    let patterns = Vec::from_iter(ignore.iter().map(|pattern| WildMatch::new(pattern)));
+    let mut ignored = BTreeSet::new();
+    let mut keep = |topic: &str| {
+        let matches = !topic.is_empty() && patterns.iter().any(|pattern| pattern.matches(topic));
+        if matches {
+            ignored.insert(topic.to_owned());
+        }
+        !matches
+    };
+    reading
+        .problems
+        .retain(|(_, problem)| !matches!(problem, Problem::TopicError(topic) if !keep(topic)));
+    let partitions = read
+        .chain(examples)
+        .filter(|(_, partition)| keep(&partition.topic));
+    let (mut findings, profiles) = group(partitions, &config, &reading)?;
+    config.mark_unknown(&profiles);
+    let cluster = Cluster::inspect(&mut reading, &config, &findings);
+    check_findings(&findings, &mut reading);
 
     let mut simulator = Simulator::new(&profiles);
     for finding in &mut findings {
         assess(finding, &mut simulator);
     }
-    let topics: BTreeSet<&String> = findings
-        .iter()
-        .map(|finding| &finding.partition.topic)
-        .collect();
-    let unused = reading
-        .checkpoints
-        .iter()
-        .skip(usize::from(findings.len() == 1));
-    reading
-        .problems
-        .extend(unused.map(|(at, _)| (*at, Problem::UnusedCheckpoint)));
+    let loses_record =
+        (0..profiles.len()).any(|profile| simulator.loses_record(profile) == Some(true));
+    let deciding = simulator.deciding_settings();
+
     reading.problems.sort_by_key(|(at, _)| *at);
-    Report {
+    reading.problems.dedup();
+    let mut report = Report {
         sources,
         formats: reading.formats.into_iter().collect(),
         problems: reading.problems,
-        settings: config.into_rows(topics.len()),
+        unread_settings: config.unread.clone(),
+        settings: config.into_rows(&findings),
         epochs: reading.checkpoints.into_iter().next(),
-        brokers: brokers(&findings, &mut simulator),
+        brokers: brokers(&findings, &cluster, &mut simulator),
         simulations: simulator.runs(),
+        ignored: ignored.into_iter().collect(),
+        assessment: Assessment::default(),
+        profiles: Vec::new(),
+        cluster,
         findings,
-        profiles,
-    }
-}
-
-/// What happens if all of `brokers` are stopped, worst first.
-pub fn stop_together(report: &Report, brokers: &[u32]) -> Vec<Impact> {
-    let hosted = report.findings.iter().enumerate().filter(|(_, finding)| {
-        finding.at.is_some()
-            && brokers
-                .iter()
-                .any(|broker| finding.partition.replicas.contains(broker))
-    });
-    impacts(
-        hosted,
-        &mut Simulator::new(&report.profiles),
-        Outage::Stop,
-        brokers,
-    )
+    };
+    report.assessment = assessment::one_failure(&report, loses_record, deciding);
+    Ok(Report { profiles, ..report })
 }
 
 /// A healthy partition for each topic that has settings but no partitions, or one if there is no topic at all.
-fn examples(reading: &Reading, config: &mut Config) -> Vec<Partition> {
-    let described: BTreeSet<&String> = reading
-        .partitions
-        .iter()
-        .map(|(_, partition)| &partition.topic)
-        .collect();
-    let mut topics: Vec<String> = config
-        .topics
-        .keys()
-        .filter(|topic| !described.contains(topic))
-        .cloned()
-        .collect();
-    if topics.is_empty() && described.is_empty() {
-        topics.push(String::new());
+fn examples(reading: &Reading, config: &Config) -> Vec<Partition> {
+    let mut topics: BTreeSet<&str> = reading.topics.keys().map(|topic| &**topic).collect();
+    if topics.is_empty() && reading.partitions.is_empty() {
+        topics.insert("");
     }
-    let example = |topic: String| {
-        let replicas: Vec<u32> = (1..=config.replication_factor(&topic)).collect();
-        Partition {
-            topic,
-            leader: Some(1),
-            isr: replicas.clone(),
-            replicas,
-            ..Partition::default()
+    for (topic, _) in INTERNAL_TOPICS {
+        if config.is_weak_internal_topic(topic) {
+            topics.insert(topic);
         }
+    }
+    for (_, partition) in &reading.partitions {
+        topics.remove(partition.topic.as_str());
+    }
+    let example = |topic| {
+        Partition::healthy(
+            topic,
+            config.replication_factor(topic).unwrap_or(TYPICAL_REPLICAS),
+        )
     };
     topics.into_iter().map(example).collect()
 }
@@ -100,24 +107,22 @@ fn examples(reading: &Reading, config: &mut Config) -> Vec<Partition> {
 fn group(
     partitions: impl Iterator<Item = (Option<Location>, Partition)>,
     config: &Config,
-) -> (Vec<Finding>, Vec<Profile>) {
+    reading: &Reading,
+) -> Result<(Vec<Finding>, Vec<Profile>), Limit> {
     let mut profiles: Vec<Profile> = Vec::new();
-    let mut findings = Vec::new();
-    // Resolving settings is slow, so it happens once per set of overrides. Different sets can mean the same.
-    let (mut by_overrides, mut by_meaning) = (BTreeMap::new(), BTreeMap::new());
+    let mut findings = Vec::with_capacity(partitions.size_hint().1.unwrap_or_default());
+    let mut indexes = BTreeMap::new();
     for (at, partition) in partitions {
-        let (overrides, replicas) = (config.overrides(&partition.topic), partition.replicas.len());
-        let index = *by_overrides
-            .entry((overrides, replicas))
-            .or_insert_with(|| {
-                let query = config.query(overrides);
-                *by_meaning
-                    .entry((query.value(MIN_ISR), query.value(UNCLEAN), replicas))
-                    .or_insert_with(|| {
-                        profiles.push(profile(query, &partition));
-                        profiles.len() - 1
-                    })
+        let topic = config.topic(&partition.topic, at.is_some(), reading);
+        let index = *indexes
+            .entry((topic, partition.replicas.len()))
+            .or_insert_with_key(|(topic, _)| {
+                profiles.push(Profile::new(config, topic, &partition));
+                profiles.len() - 1
             });
+        if profiles.len() > Limit::Profiles.max() {
+            return Err(Limit::Profiles);
+        }
         let topics = &mut profiles[index].topics;
         if !partition.topic.is_empty() && topics.last() != Some(&partition.topic) {
             topics.push(partition.topic.clone());
@@ -134,55 +139,59 @@ fn group(
         profile.topics.sort_unstable();
         profile.topics.dedup();
     }
-    (findings, profiles)
+    Ok((findings, profiles))
 }
 
-fn profile(mut query: Query, partition: &Partition) -> Profile {
-    let replicas = partition.replicas.len();
-    if partition.is_consistent() {
-        query.set(
-            "replicas",
-            &Vec::from_iter(partition.replicas.iter().map(u32::to_string)).join(","),
-        );
-    } else {
-        query.set("replication.factor", &replicas.to_string());
+fn check_findings(findings: &[Finding], reading: &mut Reading) {
+    for Finding { partition, at, .. } in findings {
+        if let Some(at) = at.filter(|_| !partition.is_consistent()) {
+            reading.warn(at, Problem::Inconsistent(partition.name()));
+        }
     }
-    Profile {
-        min_isr: query.value(MIN_ISR).parse().unwrap_or(1),
-        query,
-        replicas,
-        topics: Vec::new(),
+    for unused in usize::from(findings.len() == 1)..reading.checkpoints.len() {
+        reading.warn(reading.checkpoints[unused].0, Problem::UnusedCheckpoint);
     }
 }
 
 fn assess(finding: &mut Finding, simulator: &mut Simulator) {
-    let partition = &finding.partition;
-    finding.status = match simulator.run(finding, Outage::Crash, &[]) {
-        _ if partition.leader.is_none() => Status::Offline,
-        Effect::Offline | Effect::LosesCommitted => Status::Offline,
-        Effect::BelowMinIsr => Status::BelowMinIsr,
-        Effect::NotSimulated => Status::NotSimulated,
-        _ => {
-            let crashes = partition
-                .isr
-                .iter()
-                .map(|&broker| (broker, simulator.run(finding, Outage::Crash, &[broker])));
-            let harmful =
-                crashes.filter(|(_, effect)| effect.is_risk() && *effect != Effect::LosesLatest);
-            match harmful.min_by_key(|(_, effect)| *effect) {
-                Some((_, Effect::NotSimulated)) => Status::NotSimulated,
-                Some(weakest) => {
-                    finding.weakest = Some(weakest);
-                    Status::OneFailureAway
-                }
-                None if partition.isr.len() < partition.replicas.len() => Status::UnderReplicated,
-                None => Status::Healthy,
-            }
-        }
+    let (partition, profile) = (&finding.partition, finding.profile);
+    let mut crash = |brokers: &[u32]| simulator.run(profile, partition, Outage::Crash, brokers);
+    let now = crash(&[]);
+    let crashes = Vec::from_iter(
+        partition
+            .isr
+            .iter()
+            .map(|&broker| (broker, crash(&[broker]))),
+    );
+    let weakest = |variant: usize| {
+        let effects = crashes
+            .iter()
+            .map(|(broker, effects)| (*broker, effects[variant]));
+        effects
+            .filter(|(_, effect)| effect.is_risk() && *effect != Effect::LosesLatest)
+            .min_by_key(|(_, effect)| *effect)
     };
+    let status = |variant: usize| match (now[variant], weakest(variant)) {
+        _ if partition.leader.is_none() => Status::Offline,
+        (Effect::Offline | Effect::LosesCommitted, _) => Status::Offline,
+        (Effect::BelowMinIsr, _) => Status::BelowMinIsr,
+        (Effect::NotSimulated, _) | (_, Some((_, Effect::NotSimulated))) => Status::NotSimulated,
+        (_, Some(_)) => Status::OneFailureAway,
+        _ if partition.isr.len() < partition.replicas.len() => Status::UnderReplicated,
+        _ => Status::Healthy,
+    };
+    let risks = (0..now.len()).map(|variant| status(variant).is_risk());
+    finding.status = simulator
+        .agree(profile, risks)
+        .map_or(Status::Unknown, |_| status(0));
+    finding.weakest = weakest(0).filter(|_| finding.status == Status::OneFailureAway);
 }
 
-fn brokers(findings: &[Finding], simulator: &mut Simulator) -> Vec<BrokerReport> {
+fn brokers(
+    findings: &[Finding],
+    cluster: &Cluster,
+    simulator: &mut Simulator,
+) -> Vec<BrokerReport> {
     let mut hosted: BTreeMap<u32, Vec<(usize, &Finding)>> = BTreeMap::new();
     for (index, finding) in findings
         .iter()
@@ -197,7 +206,12 @@ fn brokers(findings: &[Finding], simulator: &mut Simulator) -> Vec<BrokerReport>
         .into_iter()
         .map(|(id, hosted)| BrokerReport {
             id,
-            stop: impacts(hosted.iter().copied(), simulator, Outage::Stop, &[id]),
+            stop: impacts(
+                hosted.iter().copied(),
+                simulator,
+                cluster.actual(Outage::Stop),
+                &[id],
+            ),
             crash: impacts(hosted.into_iter(), simulator, Outage::Crash, &[id]),
         })
         .collect();
@@ -211,7 +225,7 @@ fn brokers(findings: &[Finding], simulator: &mut Simulator) -> Vec<BrokerReport>
     brokers
 }
 
-fn impacts<'a>(
+pub fn impacts<'a>(
     findings: impl Iterator<Item = (usize, &'a Finding)>,
     simulator: &mut Simulator,
     outage: Outage,
@@ -225,8 +239,15 @@ fn impacts<'a>(
         // Trouble that the partition already has is not the outage's doing.
         let effect = match finding.status {
             Status::Offline => Effect::Unchanged,
-            Status::BelowMinIsr if !shrinks_isr => Effect::Unchanged,
-            _ => simulator.run(finding, outage, brokers),
+            Status::NotSimulated => Effect::NotSimulated,
+            _ if !shrinks_isr => Effect::Unchanged,
+            _ => {
+                let effects = simulator.run(finding.profile, &finding.partition, outage, brokers);
+                let risks = effects.iter().map(|effect| effect.is_risk());
+                simulator
+                    .agree(finding.profile, risks)
+                    .map_or(Effect::Unknown, |_| effects[0])
+            }
         };
         groups.entry(effect).or_default().push(index);
     }

@@ -1,173 +1,259 @@
-//! Decides which value of each setting applies: edit, topic, running broker, config file, guess, Kafka's default.
+//! Combines the input's settings with the user's edits, and decides which of the others are defaults or unknown.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_checker::Query;
-use highwater_core::kafka::rules::Version;
-use highwater_core::scenario::{Expected, SettingError, names};
-use serde::{Deserialize, Serialize};
+use highwater_core::clients::Client;
+use highwater_core::kafka::release::Version;
 
+use crate::entry::Scope;
 use crate::keys::{
-    self, CONTROLLER, DEFAULT_REPLICATION_FACTOR, ELR, MIN_ISR, REPLICATION_FACTOR, UNCLEAN,
-    VERSION,
+    self, ACKS, CLIENT, CONTROLLER, DEFAULT_REPLICATION_FACTOR, ELR, IDEMPOTENCE, INTERNAL_TOPICS,
+    MIN_ISR, REPLICATION_FACTOR, TRANSACTIONS_MIN_ISR, TRANSACTIONS_TOPIC, UNCLEAN, VERSION,
 };
-use crate::reading::{Entry, Location, Problem, Scope};
+use crate::precedence::{self, Range};
+use crate::problem::Problem;
+use crate::profile::Profile;
+use crate::reading::{Location, Reading, TopicConfigs};
+use crate::report::Finding;
+use crate::setting::{Edit, Origin, SettingRow, Target};
 
 /// The settings that decide whether a record can be lost. They are listed even if the input lacks them.
-const DECISIVE: [&str; 5] = [VERSION, "acks", MIN_ISR, UNCLEAN, ELR];
+const DECISIVE: [&str; 5] = [VERSION, ACKS, MIN_ISR, UNCLEAN, ELR];
 
-/// The values that an [`Edit`] replaces.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Target {
-    /// The value for brokers and clients. Topics that set their own keep it.
-    Cluster,
-    /// The value of every topic whose own value was read as this.
-    Topics(String),
-    /// All of them.
-    Everywhere,
-}
+/// The replication factor of the typical topic.
+pub const TYPICAL_REPLICAS: usize = 3;
 
-/// The user's correction of a setting.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Edit {
-    /// Where it applies.
-    pub target: Target,
-    /// Kafka's name for the setting.
-    pub name: String,
-    /// The new value.
-    pub value: String,
-}
-
-impl Edit {
-    /// Checks the name and the value.
-    pub fn validate(&self) -> Result<(), SettingError> {
-        // The input decides these for each partition.
-        if ["replicas", "brokers"].contains(&self.canonical_name()) {
-            return Err(SettingError::new(
-                &self.name,
-                Expected::OneOf(&[REPLICATION_FACTOR]),
-            ));
-        }
-        keys::validate(&self.name, &self.value)
-    }
-
-    fn canonical_name(&self) -> &str {
-        names::find(&self.name).map_or(&self.name, |setting| setting.name)
-    }
-}
-
-/// Where a value comes from.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Origin {
-    /// Stated on this line.
-    Read(Location),
-    /// Guessed from this line.
-    Inferred(Location),
-    /// Kafka's default for the release.
-    Default,
-    /// Set by the user.
-    Edited,
-}
-
-/// A value in force. Topics that set the same value share a row.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SettingRow {
-    /// Kafka's name for the setting.
-    pub name: String,
-    /// The value.
-    pub value: String,
-    /// Where it comes from; for several topics, where the first one's does.
-    pub origin: Origin,
-    /// The target of an edit that changes this row.
-    pub target: Target,
-    /// The topics that set it; empty for a cluster-wide value.
-    pub topics: Vec<String>,
-}
-
-impl SettingRow {
-    /// Whether neither the input nor the user stated the value.
-    pub fn is_assumed(&self) -> bool {
-        matches!(self.origin, Origin::Inferred(_) | Origin::Default)
-    }
-}
-
-pub(crate) struct Config {
-    pub rows: Vec<SettingRow>,
+#[derive(Default)]
+pub struct Config {
+    rows: Vec<SettingRow>,
+    /// The cluster-wide rows by name, as indexes.
+    shared: BTreeMap<String, usize>,
     /// Each topic's own rows, as indexes.
-    pub topics: BTreeMap<String, Vec<usize>>,
+    topics: BTreeMap<String, Vec<usize>>,
+    /// For each row of min ISR on which the input disagrees, the lowest value.
+    lowest_min_isr: BTreeMap<usize, u32>,
+    /// The oldest plausible release, unless the release is stated.
+    pub oldest_release: Option<Version>,
+    /// See `Report::unread_settings`.
+    pub unread: Vec<String>,
+}
+
+/// The settings in which topics can differ, apart from their replicas.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub struct TopicConfig<'a> {
+    min_isr: &'a str,
+    unclean: &'a str,
+    pub lowest_min_isr: Option<u32>,
+    pub unknown_min_isr: bool,
+    pub unknown_factor: bool,
 }
 
 impl Config {
-    pub fn resolve(
-        entries: &[Entry],
-        edits: &[Edit],
-        problems: &mut Vec<(Location, Problem)>,
-    ) -> Config {
-        let mut config = Config {
-            rows: Vec::new(),
-            topics: BTreeMap::new(),
-        };
-        let mut indexes = BTreeMap::new();
-        for ((topic, name), entry) in winners(entries, problems) {
-            let target = topic.map_or(Target::Cluster, |_| Target::Topics(entry.value.clone()));
-            let origin = if entry.scope == Scope::Inferred {
-                Origin::Inferred(entry.at)
-            } else {
-                Origin::Read(entry.at)
-            };
-            let index = *indexes
-                .entry((name, target.clone()))
-                .or_insert_with(|| config.push(name, &entry.value, origin, target));
-            if let Some(topic) = topic {
-                config.rows[index].topics.push(topic.to_owned());
-                config
-                    .topics
-                    .entry(topic.to_owned())
-                    .or_default()
-                    .push(index);
-            }
-        }
+    pub fn resolve(reading: &mut Reading, edits: &[Edit]) -> Config {
+        let mut config = Config::default();
+        let is_edited = |name: &str| edits.iter().any(|edit| edit.canonical_name() == name);
+        let unread = reading
+            .unread_settings
+            .iter()
+            .filter(|name| keys::affects_answer(name) && !is_edited(name));
+        config.unread = unread.cloned().collect();
+
+        let mut problems = Vec::new();
+        config.add_entries(reading, &mut problems);
+        reading.entries = Vec::new();
         edits.iter().for_each(|edit| config.apply(edit));
-        let defaults = config.query(&[]);
-        for name in DECISIVE {
-            config.assume(name, &defaults.value(name));
-        }
-        if let Some(at) = config.idempotence_conflict() {
-            problems.push((at, Problem::IdempotenceNeedsAcksAll));
+        config.add_chosen_client();
+        config.add_topic_defaults(reading);
+        config.add_release_defaults(reading);
+        problems.extend(
+            config
+                .idempotence_conflict()
+                .map(|at| (at, Problem::IdempotenceNeedsAcksAll)),
+        );
+        for (at, problem) in problems {
+            reading.warn(at, problem);
         }
         config
     }
 
+    fn add_entries(&mut self, reading: &Reading, problems: &mut Vec<(Location, Problem)>) {
+        let mut indexes = BTreeMap::new();
+        for ((topic, name), Range { worst, best }) in precedence::resolve(reading, problems) {
+            let target = topic.map_or(Target::Cluster, |_| Target::Topics(worst.value.clone()));
+            let origin = match worst.layer.scope {
+                Scope::ClientDefault | Scope::Inferred if self.is_unread(name) => continue,
+                Scope::ClientDefault => Origin::ClientDefault(worst.at),
+                Scope::Inferred => Origin::Inferred(worst.at),
+                _ => Origin::Read(worst.at),
+            };
+            let index = *indexes
+                .entry((name, target.clone()))
+                .or_insert_with(|| self.push(name, &worst.value, origin, target));
+            if name == MIN_ISR && best.value != worst.value {
+                self.lowest_min_isr
+                    .insert(index, best.value.parse().unwrap_or(1));
+            }
+            if let Some(topic) = topic {
+                self.rows[index].topics.push(topic.to_owned());
+                self.topics.entry(topic.to_owned()).or_default().push(index);
+            }
+        }
+    }
+
+    fn apply(&mut self, edit: &Edit) {
+        let name = edit.canonical_name();
+        let value = keys::canonical_value(name, &edit.value);
+        if !matches!(edit.target, Target::Topics(_)) {
+            self.assume(name, &value, Origin::Edited);
+        }
+        for (index, row) in self.rows.iter_mut().enumerate() {
+            if row.name == name && (edit.target == Target::Everywhere || edit.target == row.target)
+            {
+                row.value.clone_from(&value);
+                row.origin = Origin::Edited;
+                self.lowest_min_isr.remove(&index);
+            }
+        }
+    }
+
+    /// Gives the producer settings that nobody stated the defaults of the client that the user named.
+    fn add_chosen_client(&mut self) {
+        let client = self.row(CLIENT).and_then(|row| Client::from_id(&row.value));
+        for (name, value) in client.into_iter().flat_map(keys::client_defaults) {
+            if self.row(name).is_none_or(SettingRow::is_assumed) {
+                self.apply(&Edit {
+                    target: Target::Cluster,
+                    name: name.to_owned(),
+                    value,
+                });
+            }
+        }
+    }
+
+    fn add_topic_defaults(&mut self, reading: &Reading) {
+        let has_broker_config = !reading.broker_sections.is_empty();
+        let only_clients = reading.has_client
+            && !has_broker_config
+            && reading.topics.is_empty()
+            && reading.partitions.is_empty();
+        let is_unread =
+            self.is_unread(REPLICATION_FACTOR) || self.is_unread(DEFAULT_REPLICATION_FACTOR);
+        let (factor, origin) = match (is_unread, has_broker_config, only_clients) {
+            (false, true, _) => (1, Origin::Default),
+            (false, _, true) => (TYPICAL_REPLICAS, Origin::Typical),
+            _ => (TYPICAL_REPLICAS, Origin::Unknown),
+        };
+        self.assume(DEFAULT_REPLICATION_FACTOR, &factor.to_string(), origin);
+        if only_clients
+            && !self.is_unread(MIN_ISR)
+            && self
+                .replication_factor("")
+                .is_none_or(|factor| factor >= TYPICAL_REPLICAS)
+        {
+            self.assume(MIN_ISR, "2", Origin::Typical);
+        }
+    }
+
+    fn add_release_defaults(&mut self, reading: &Reading) {
+        if self.is_unread(ACKS) || reading.has_ambiguous_client {
+            self.assume(ACKS, "1", Origin::Unknown);
+        }
+        let defaults = self.shared_query();
+        let is_guessed = self.row(VERSION).is_none_or(SettingRow::is_assumed);
+        let oldest = if reading.is_recent {
+            Version::V3_9
+        } else {
+            Version::V2_8
+        };
+        self.oldest_release = is_guessed.then_some(oldest);
+        // ELR is on by default only in new clusters, and a running one may have been upgraded.
+        if defaults.value(ELR) == "on" && (is_guessed || !reading.partitions.is_empty()) {
+            self.assume(ELR, "off", Origin::Unknown);
+        }
+        for name in DECISIVE {
+            self.assume(name, &defaults.value(name), Origin::Default);
+        }
+    }
+
     /// The line to warn about if idempotence and `acks` are both stated and contradict each other.
     fn idempotence_conflict(&self) -> Option<Location> {
-        let stated = |name: &str| {
-            self.rows
-                .iter()
-                .find(|row| row.name == name && !row.is_assumed())
+        let stated = |name| self.row(name).filter(|row| !row.is_assumed());
+        let (idempotence, acks) = (stated(IDEMPOTENCE)?, stated(ACKS)?);
+        let conflicts = idempotence.value == "true" && matches!(acks.value.as_str(), "0" | "1");
+        idempotence.line().or(acks.line()).filter(|_| conflicts)
+    }
+
+    /// The cluster-wide row of a setting.
+    pub fn row(&self, name: &str) -> Option<&SettingRow> {
+        self.shared.get(name).map(|index| &self.rows[*index])
+    }
+
+    pub fn is_unknown(&self, name: &str) -> bool {
+        self.row(name)
+            .is_some_and(|row| row.origin == Origin::Unknown)
+    }
+
+    fn is_unread(&self, name: &str) -> bool {
+        self.unread.iter().any(|other| other == name)
+    }
+
+    fn own_row(&self, topic: &str, name: &str) -> Option<usize> {
+        self.topics
+            .get(topic)?
+            .iter()
+            .copied()
+            .find(|index| self.rows[*index].name == name)
+    }
+
+    /// The settings of a topic. `is_running` says whether its partitions are in the input.
+    pub fn topic(&self, topic: &str, is_running: bool, reading: &Reading) -> TopicConfig<'_> {
+        let index = |name| self.own_row(topic, name).unwrap_or(self.shared[name]);
+        let shown = reading
+            .topics
+            .get(topic)
+            .map(|topic| topic.configs)
+            .unwrap_or_default();
+        let overrides_are_known = !is_running || shown == TopicConfigs::Overrides;
+        let default_applies = shown == TopicConfigs::Effective
+            || (overrides_are_known
+                && !reading.broker_sections.is_empty()
+                && !self.is_unread(MIN_ISR));
+        let min_isr = &self.rows[index(MIN_ISR)];
+        let mut config = TopicConfig {
+            min_isr: &min_isr.value,
+            unclean: &self.rows[index(UNCLEAN)].value,
+            lowest_min_isr: self.lowest_min_isr.get(&index(MIN_ISR)).copied(),
+            unknown_min_isr: min_isr.origin == Origin::Default && !default_applies,
+            unknown_factor: !is_running && self.replication_factor(topic).is_none(),
         };
-        let (idempotence, acks) = (stated("enable.idempotence")?, stated("acks")?);
-        if !idempotence.value.eq_ignore_ascii_case("true")
-            || !matches!(acks.value.as_str(), "0" | "1")
+        // Kafka creates this topic with a min ISR of its own.
+        if topic == TRANSACTIONS_TOPIC
+            && shown == TopicConfigs::Hidden
+            && self.own_row(topic, MIN_ISR).is_none()
         {
-            return None;
+            config.min_isr = self.row(TRANSACTIONS_MIN_ISR).map_or("2", |row| &row.value);
+            config.lowest_min_isr = None;
+            config.unknown_min_isr = false;
         }
-        match (idempotence.origin, acks.origin) {
-            (Origin::Read(at), _) | (_, Origin::Read(at)) => Some(at),
-            _ => None,
-        }
+        config
     }
 
-    /// The indexes of a topic's own rows.
-    pub fn overrides(&self, topic: &str) -> &[usize] {
-        self.topics.get(topic).map_or(&[], Vec::as_slice)
+    /// The model's settings for a topic, except the replicas.
+    pub fn query(&self, topic: &TopicConfig) -> Query {
+        let mut query = self.shared_query();
+        for (name, value) in [(MIN_ISR, topic.min_isr), (UNCLEAN, topic.unclean)] {
+            query.set(name, value);
+        }
+        query
     }
 
-    /// The model's settings, except the replicas, for a topic with these rows.
-    pub fn query(&self, overrides: &[usize]) -> Query {
-        let stated = self
-            .rows_for(overrides)
-            .filter(|row| row.origin != Origin::Default);
-        let mut query: Query = stated.map(|row| (&row.name, &row.value)).collect();
+    fn shared_query(&self) -> Query {
+        let rows = self.shared.values().map(|index| &self.rows[*index]);
+        let mut query: Query = rows
+            .filter(|row| row.origin != Origin::Default && !keys::is_outside_model(&row.name))
+            .map(|row| (&row.name, keys::model_value(&row.name, &row.value)))
+            .collect();
         query.remove(REPLICATION_FACTOR);
         query.remove(DEFAULT_REPLICATION_FACTOR);
         query.set("defaults", "kafka");
@@ -178,37 +264,62 @@ impl Config {
         query
     }
 
-    /// The replication factor of a topic whose partitions are not in the input.
-    pub fn replication_factor(&mut self, topic: &str) -> u32 {
-        let value = |name| {
-            self.rows_for(self.overrides(topic))
-                .filter(|row| row.name == name)
-                .last()?
-                .value
-                .parse()
-                .ok()
-        };
-        value(REPLICATION_FACTOR)
-            .or(value(DEFAULT_REPLICATION_FACTOR))
-            .unwrap_or_else(|| {
-                self.assume(DEFAULT_REPLICATION_FACTOR, "1");
-                1
-            })
+    fn factor_row(&self, topic: &str) -> Option<&SettingRow> {
+        let own = self
+            .own_row(topic, REPLICATION_FACTOR)
+            .map(|index| &self.rows[index]);
+        own.or_else(
+            || match INTERNAL_TOPICS.iter().find(|(name, _)| *name == topic) {
+                Some((_, setting)) => self.row(setting),
+                None => self
+                    .row(REPLICATION_FACTOR)
+                    .or(self.row(DEFAULT_REPLICATION_FACTOR)),
+            },
+        )
+    }
+
+    /// The replication factor of a topic whose partitions are not in the input, if it is known.
+    pub fn replication_factor(&self, topic: &str) -> Option<usize> {
+        self.factor_row(topic)
+            .filter(|row| row.origin != Origin::Unknown)?
+            .value
+            .parse()
+            .ok()
+    }
+
+    /// Whether the brokers would create an internal topic with fewer replicas to spare than by default.
+    pub fn is_weak_internal_topic(&self, topic: &str) -> bool {
+        let min_isr = self
+            .row(TRANSACTIONS_MIN_ISR)
+            .filter(|_| topic == TRANSACTIONS_TOPIC);
+        let min_isr: usize = min_isr.and_then(|row| row.value.parse().ok()).unwrap_or(2);
+        self.replication_factor(topic)
+            .is_some_and(|factor| factor <= min_isr)
+    }
+
+    /// Labels the default min ISR as unknown if it is so for any topic.
+    pub fn mark_unknown(&mut self, profiles: &[Profile]) {
+        if profiles.iter().any(|profile| profile.is_unknown(MIN_ISR)) {
+            self.rows[self.shared[MIN_ISR]].origin = Origin::Unknown;
+        }
     }
 
     /// The rows in display order, which does not depend on edits. Defaults that no topic uses are left out.
-    pub fn into_rows(mut self, topic_count: usize) -> Vec<SettingRow> {
-        for name in DECISIVE {
-            let overriding: usize = self
-                .rows
-                .iter()
-                .filter(|row| row.name == name)
-                .map(|row| row.topics.len())
-                .sum();
-            self.rows.retain(|row| {
-                row.name != name || row.origin != Origin::Default || overriding < topic_count
+    pub fn into_rows(mut self, findings: &[Finding]) -> Vec<SettingRow> {
+        let mut unused = BTreeSet::from([MIN_ISR, UNCLEAN, DEFAULT_REPLICATION_FACTOR]);
+        for Finding { partition, at, .. } in findings {
+            unused.retain(|&name| match name {
+                DEFAULT_REPLICATION_FACTOR => {
+                    at.is_some()
+                        || self
+                            .factor_row(&partition.topic)
+                            .is_none_or(|row| row.name != name)
+                }
+                _ => self.own_row(&partition.topic, name).is_some(),
             });
         }
+        self.rows
+            .retain(|row| !(row.is_assumed() && unused.contains(row.name.as_str())));
         self.rows.sort_by_cached_key(|row| {
             let rank = DECISIVE
                 .iter()
@@ -219,32 +330,16 @@ impl Config {
         self.rows
     }
 
-    fn rows_for(&self, overrides: &[usize]) -> impl Iterator<Item = &SettingRow> {
-        let cluster = self.rows.iter().filter(|row| row.target == Target::Cluster);
-        cluster.chain(overrides.iter().map(|index| &self.rows[*index]))
-    }
-
-    fn apply(&mut self, edit: &Edit) {
-        let name = edit.canonical_name();
-        if !matches!(edit.target, Target::Topics(_)) {
-            self.assume(name, &edit.value);
-        }
-        for row in &mut self.rows {
-            if row.name == name && (edit.target == Target::Everywhere || edit.target == row.target)
-            {
-                row.value.clone_from(&edit.value);
-                row.origin = Origin::Edited;
-            }
-        }
-    }
-
-    fn assume(&mut self, name: &str, value: &str) {
-        if self.rows_for(&[]).all(|row| row.name != name) {
-            self.push(name, value, Origin::Default, Target::Cluster);
+    fn assume(&mut self, name: &str, value: &str, origin: Origin) {
+        if self.row(name).is_none() {
+            self.push(name, value, origin, Target::Cluster);
         }
     }
 
     fn push(&mut self, name: &str, value: &str, origin: Origin, target: Target) -> usize {
+        if target == Target::Cluster {
+            self.shared.insert(name.to_owned(), self.rows.len());
+        }
         self.rows.push(SettingRow {
             name: name.to_owned(),
             value: value.to_owned(),
@@ -254,35 +349,4 @@ impl Config {
         });
         self.rows.len() - 1
     }
-}
-
-/// The entry in force for each topic (or none) and name. Among equals the last one wins, as in a properties file.
-fn winners<'a>(
-    entries: &'a [Entry],
-    problems: &mut Vec<(Location, Problem)>,
-) -> BTreeMap<(Option<&'a str>, &'a str), &'a Entry> {
-    let meaning = |entry: &Entry| Query::from_iter([(entry.name, &entry.value)]).value(entry.name);
-    let mut winners = BTreeMap::new();
-    for entry in entries {
-        let topic = match &entry.scope {
-            Scope::Topic(topic) => Some(topic.as_str()),
-            _ => None,
-        };
-        let winner = winners.entry((topic, entry.name)).or_insert(entry);
-        let wins = if entry.scope != winner.scope || entry.value == winner.value {
-            entry.scope > winner.scope
-        } else if entry.scope == Scope::Inferred {
-            // Each guess of the release is an upper bound.
-            Version::of_release(&entry.value) < Version::of_release(&winner.value)
-        } else {
-            if meaning(entry) != meaning(winner) {
-                problems.push((entry.at, Problem::Conflict(entry.name.to_owned())));
-            }
-            true
-        };
-        if wins {
-            *winner = entry;
-        }
-    }
-    winners
 }

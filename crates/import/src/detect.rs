@@ -3,7 +3,11 @@
 use highwater_core::scenario::{normalize, parse};
 
 /// Text that only the supported formats contain, in lower case.
-const MARKERS: [&str; 20] = [
+const MARKERS: [&str; 24] = [
+    "\"isrs\"",
+    "kafka-topics",
+    "mp.messaging.",
+    "aws_msk_",
     "isr:",
     "isrs:",
     "| isr",

@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use highwater_i18n::Text;
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
-use crate::config::{Origin, SettingRow};
-use crate::keys::VERSION;
+use crate::keys::{self, VERSION};
 use crate::reading::{Format, Location};
 use crate::report::{Effect, Impact, Report, Status};
+use crate::setting::{Origin, SettingRow};
 use crate::text;
 
 /// The serializable form of a [`Report`].
@@ -25,7 +25,8 @@ pub struct Document<'a> {
     epochs: &'a [(u32, u64)],
     warnings: Vec<Value>,
     findings: Vec<PartitionFinding<'a>>,
-    brokers: Vec<Broker>,
+    brokers: Vec<Broker<'a>>,
+    ignored_topics: &'a [String],
 }
 
 #[derive(Serialize)]
@@ -51,19 +52,28 @@ struct PartitionFinding<'a> {
 }
 
 #[derive(Serialize)]
-struct Broker {
+struct Broker<'a> {
     broker: u32,
-    stop: Vec<ImpactSummary>,
-    crash: Vec<ImpactSummary>,
+    stop: Vec<ImpactSummary<'a>>,
+    crash: Vec<ImpactSummary<'a>>,
 }
 
 /// The serializable form of an [`Impact`]. Only partitions at risk are named.
 #[derive(Serialize)]
-pub struct ImpactSummary {
+pub struct ImpactSummary<'a> {
     effect: Effect,
     count: usize,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    partitions: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    partitions: Option<Names<'a>>,
+}
+
+/// The names of partitions, formatted one at a time because a large cluster has millions.
+struct Names<'a>(&'a Report, &'a [usize]);
+
+impl Serialize for Names<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(self.0.names(self.1))
+    }
 }
 
 impl<'a> Document<'a> {
@@ -74,7 +84,9 @@ impl<'a> Document<'a> {
         let pair = |row: &'a SettingRow| (row.name.as_str(), row.value.as_str());
         // Later pairs replace earlier ones: topics override the cluster, and the most common value wins.
         let mut stated: Vec<_> = rows()
-            .filter(|row| !row.is_assumed() && row.name != VERSION)
+            .filter(|row| {
+                !row.is_assumed() && row.name != VERSION && !keys::is_outside_model(&row.name)
+            })
             .collect();
         stated.sort_by_key(|row| row.topics.len());
         Document {
@@ -94,6 +106,7 @@ impl<'a> Document<'a> {
                 .map(|(at, problem)| json!({"at": at, "message": text::problem(&english, problem)}))
                 .collect(),
             findings: findings(report),
+            ignored_topics: &report.ignored,
             brokers: report
                 .brokers
                 .iter()
@@ -108,15 +121,14 @@ impl<'a> Document<'a> {
 }
 
 /// Summarizes the impacts of one outage.
-pub fn impacts(report: &Report, impacts: &[Impact]) -> Vec<ImpactSummary> {
-    let summary = |impact: &Impact| ImpactSummary {
+pub fn impacts<'a>(report: &'a Report, impacts: &'a [Impact]) -> Vec<ImpactSummary<'a>> {
+    let summary = |impact: &'a Impact| ImpactSummary {
         effect: impact.effect,
         count: impact.partitions.len(),
-        partitions: if impact.effect.is_risk() {
-            report.names(&impact.partitions).collect()
-        } else {
-            Vec::new()
-        },
+        partitions: impact
+            .effect
+            .is_risk()
+            .then_some(Names(report, &impact.partitions)),
     };
     impacts.iter().map(summary).collect()
 }
@@ -161,6 +173,9 @@ fn source(row: &SettingRow) -> Value {
     let (origin, at) = match row.origin {
         Origin::Read(at) => ("read", Some(at)),
         Origin::Inferred(at) => ("inferred", Some(at)),
+        Origin::ClientDefault(at) => ("default", Some(at)),
+        Origin::Typical => ("typical", None),
+        Origin::Unknown => ("unknown", None),
         Origin::Default => ("default", None),
         Origin::Edited => ("edited", None),
     };

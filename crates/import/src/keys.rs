@@ -1,7 +1,10 @@
-//! The settings that are imported, under every spelling. Any other key is ignored.
+//! The settings that are imported, under every spelling.
 
+use highwater_core::clients::Client;
+use highwater_core::kafka::release::Version;
 use highwater_core::kafka::settings::Settings;
-use highwater_core::scenario::{SettingError, names};
+use highwater_core::scenario::time::LONGEST;
+use highwater_core::scenario::{Expected, SettingError, names};
 
 pub const VERSION: &str = "kafka.version";
 pub const CONTROLLER: &str = "rule.controller";
@@ -10,6 +13,22 @@ pub const REPLICATION_FACTOR: &str = "replication.factor";
 pub const DEFAULT_REPLICATION_FACTOR: &str = "default.replication.factor";
 pub const MIN_ISR: &str = "min.insync.replicas";
 pub const UNCLEAN: &str = "unclean.leader.election.enable";
+pub const ACKS: &str = "acks";
+pub const IDEMPOTENCE: &str = "enable.idempotence";
+pub const CLIENT: &str = names::CLIENT;
+pub const CONTROLLED_SHUTDOWN: &str = "controlled.shutdown.enable";
+pub const VOTERS: &str = "controller.quorum.voters";
+pub const OFFSETS_FACTOR: &str = "offsets.topic.replication.factor";
+pub const TRANSACTIONS_FACTOR: &str = "transaction.state.log.replication.factor";
+pub const TRANSACTIONS_MIN_ISR: &str = "transaction.state.log.min.isr";
+
+pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
+pub const TRANSACTIONS_TOPIC: &str = "__transaction_state";
+/// Kafka's own topics, and the settings for their replication factors.
+pub const INTERNAL_TOPICS: [(&str, &str); 2] = [
+    (OFFSETS_TOPIC, OFFSETS_FACTOR),
+    (TRANSACTIONS_TOPIC, TRANSACTIONS_FACTOR),
+];
 
 /// Longer replica lists are treated as garbled input.
 pub const MAX_LISTED_REPLICAS: usize = 100;
@@ -22,7 +41,12 @@ pub enum Owner {
     Consumer,
 }
 
-const KEYS: [(&str, Owner); 24] = [
+const KEYS: [(&str, Owner); 29] = [
+    (CONTROLLED_SHUTDOWN, Owner::Broker),
+    (VOTERS, Owner::Broker),
+    (OFFSETS_FACTOR, Owner::Broker),
+    (TRANSACTIONS_FACTOR, Owner::Broker),
+    (TRANSACTIONS_MIN_ISR, Owner::Broker),
     (DEFAULT_REPLICATION_FACTOR, Owner::Broker),
     (REPLICATION_FACTOR, Owner::Broker),
     (MIN_ISR, Owner::Broker),
@@ -41,8 +65,8 @@ const KEYS: [(&str, Owner); 24] = [
     ("unclean.leader.election.interval.ms", Owner::Broker),
     ("auto.leader.rebalance.enable", Owner::Broker),
     ("leader.imbalance.check.interval.seconds", Owner::Broker),
-    ("acks", Owner::Producer),
-    ("enable.idempotence", Owner::Producer),
+    (ACKS, Owner::Producer),
+    (IDEMPOTENCE, Owner::Producer),
     ("retries", Owner::Producer),
     ("request.timeout.ms", Owner::Producer),
     ("delivery.timeout.ms", Owner::Producer),
@@ -60,8 +84,9 @@ const ALIASES: [(&str, &str); 4] = [
     ("message.timeout.ms", "delivery.timeout.ms"),
 ];
 
-/// The words that may precede a name. After any other it is a different setting (`offsets.topic.replication.factor`).
-const CONTAINERS: [&str; 13] = [
+/// The words that may precede a name. After any other it is a different setting (`config.storage.replication.factor`).
+const CONTAINERS: [&str; 14] = [
+    "streams",
     "kafka",
     "cfg",
     "config",
@@ -120,6 +145,12 @@ fn accepts(prefix: &str, name: &str, owner: Owner) -> bool {
         .find(|word| ["producer", "outgoing", "consumer", "incoming", "admin"].contains(word));
     match (owner, client) {
         (Owner::Broker, _) => in_container,
+        // Only a producer has this setting, whatever an application calls the group that it is in.
+        (_, Some("producer") | None)
+            if name == ACKS && has("kafka") && !has("commit") && !has("spring") =>
+        {
+            true
+        }
         (Owner::Producer, Some("outgoing")) | (Owner::Consumer, Some("incoming")) => true,
         (Owner::Producer, Some("producer")) | (Owner::Consumer, Some("consumer")) => in_container,
         (_, Some(_)) => false,
@@ -129,19 +160,114 @@ fn accepts(prefix: &str, name: &str, owner: Owner) -> bool {
     }
 }
 
+/// Whether a setting is handled here rather than by the model of a partition.
+pub fn is_outside_model(name: &str) -> bool {
+    matches!(
+        name,
+        CLIENT
+            | CONTROLLED_SHUTDOWN
+            | VOTERS
+            | OFFSETS_FACTOR
+            | TRANSACTIONS_FACTOR
+            | TRANSACTIONS_MIN_ISR
+    )
+}
+
+/// Whether a setting's value can turn "safe" into "at risk".
+pub fn affects_answer(name: &str) -> bool {
+    is_outside_model(name)
+        || matches!(
+            name,
+            ACKS | MIN_ISR | UNCLEAN | REPLICATION_FACTOR | DEFAULT_REPLICATION_FACTOR
+        )
+}
+
+/// The settings in which a client's defaults differ from the Java client's, and always `acks`.
+pub fn client_defaults(client: Client) -> Vec<(&'static str, String)> {
+    let java = Settings::kafka_defaults(Version::LATEST);
+    let mut settings = java.clone();
+    client.apply(&mut settings);
+    let differs =
+        |name: &&str| *name == ACKS || names::get(&settings, name) != names::get(&java, name);
+    let names = KEYS.into_iter().map(|(name, _)| name).filter(differs);
+    names
+        .filter_map(|name| Some((name, names::get(&settings, name)?)))
+        .collect()
+}
+
+/// Rewrites a value as Kafka's Java configs spell it. Voters lose their hosts.
+pub fn canonical_value(name: &str, value: &str) -> String {
+    let value = value.to_ascii_lowercase();
+    match name {
+        // The constants of Sarama, kafka-go and the .NET client.
+        ACKS => match value
+            .split_once('.')
+            .map_or(&*value, |(_, constant)| constant)
+        {
+            "noresponse" | "requirenone" | "none" => "0".to_owned(),
+            "waitforlocal" | "requireone" | "leader" => "1".to_owned(),
+            "waitforall" | "requireall" | "all" => "all".to_owned(),
+            _ => value,
+        },
+        VOTERS => {
+            let voters = value
+                .trim_matches(['[', ']'])
+                .split(',')
+                .take(MAX_LISTED_REPLICAS);
+            Vec::from_iter(voters.filter_map(|voter| voter.trim().split('@').next())).join(",")
+        }
+        _ => value,
+    }
+}
+
+/// Kafka accepts longer timeouts than the model, and `Integer.MAX_VALUE` is common.
+pub fn model_value(name: &str, value: &str) -> String {
+    match value.parse::<u64>() {
+        Ok(millis) if name.ends_with(".ms") => millis.min(LONGEST.0).to_string(),
+        _ => value.to_owned(),
+    }
+}
+
 /// Checks a value. The replication factor may exceed what the model can simulate.
 pub fn validate(name: &str, value: &str) -> Result<(), SettingError> {
-    let name = if name == DEFAULT_REPLICATION_FACTOR {
+    let canonical = canonical_value(name, value);
+    let (is_valid, expected) = match name {
         REPLICATION_FACTOR
-    } else {
-        name
+        | DEFAULT_REPLICATION_FACTOR
+        | OFFSETS_FACTOR
+        | TRANSACTIONS_FACTOR
+        | TRANSACTIONS_MIN_ISR => (
+            value
+                .parse()
+                .is_ok_and(|count: usize| (1..=MAX_LISTED_REPLICAS).contains(&count)),
+            Expected::Number {
+                min: 1,
+                max: MAX_LISTED_REPLICAS as u64,
+            },
+        ),
+        CONTROLLED_SHUTDOWN => (
+            matches!(&*canonical, "true" | "false"),
+            Expected::OneOf(&["true", "false"]),
+        ),
+        VOTERS => (
+            canonical.split(',').all(|id| id.parse::<u32>().is_ok()),
+            Expected::OneOf(&["1,2,3", "1@host:9093,…"]),
+        ),
+        CLIENT => (
+            Client::from_id(value).is_some(),
+            Expected::Words(Client::ALL.iter().map(|client| client.id()).collect()),
+        ),
+        _ => {
+            return names::set(
+                &mut Settings::default(),
+                name,
+                &model_value(name, &canonical),
+            );
+        }
     };
-    if name == REPLICATION_FACTOR
-        && value
-            .parse()
-            .is_ok_and(|factor: usize| (1..=MAX_LISTED_REPLICAS).contains(&factor))
-    {
-        return Ok(());
+    if is_valid {
+        Ok(())
+    } else {
+        Err(SettingError::new(value, expected))
     }
-    names::set(&mut Settings::default(), name, value)
 }

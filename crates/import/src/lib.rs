@@ -1,35 +1,56 @@
 //! Reads Kafka tool output and config files, and simulates what a failure would do to that cluster.
 //!
-//! [`import`] has three stages: `read` extracts partitions and settings from the text, `config` applies precedence,
-//! edits and Kafka's defaults, and `analysis` runs the simulator once per partition shape. Only topic names, numbers and
-//! the settings listed in `keys` survive the first stage, so hosts and passwords cannot reach a report.
+//! [`import`] has four stages: `read` extracts partitions and settings from the text, `config` applies precedence, edits
+//! and defaults, `analysis` runs the simulator once per partition shape, and `assessment` gives the answer. Only topic
+//! names, numbers and the settings listed in `keys` survive the first stage, so hosts and passwords cannot reach a report.
 
 mod analysis;
+mod assessment;
+mod cluster;
 mod config;
 mod detect;
+mod entry;
 pub mod json;
 mod keys;
+mod limit;
 mod partition;
+mod precedence;
+mod problem;
+mod profile;
 mod read;
 mod reading;
 mod report;
 pub mod samples;
 mod scenario;
+mod setting;
 mod simulator;
 mod source;
 pub mod text;
 
-pub use analysis::stop_together;
-pub use config::{Edit, Origin, SettingRow, Target};
+pub use assessment::{Answer, Assessment, Reason, Stop, stop_together};
+pub use cluster::Cluster;
 pub use detect::looks_like_kafka_text;
+pub use limit::Limit;
 pub use partition::Partition;
-pub use reading::{Format, Location, Problem};
-pub use report::{BrokerReport, Effect, Finding, Impact, Profile, Report, Status};
+pub use problem::Problem;
+pub use profile::Profile;
+pub use reading::{Format, Location};
+pub use report::{BrokerReport, Effect, Finding, Impact, Report, Status};
 pub use scenario::Outage;
+pub use setting::{Edit, Origin, SettingRow, Target};
 pub use source::{ImportError, MAX_BYTES, Source};
 
 /// Reads the sources as one cluster, applies the edits and simulates failures. Edits must pass [`Edit::validate`].
 pub fn import(sources: &[Source], edits: &[Edit]) -> Result<Report, ImportError> {
+    import_ignoring(sources, edits, &[])
+}
+
+/// Like [`import`], without the topics that match a pattern. `*` matches any text and `?` one character.
+pub fn import_ignoring(
+    sources: &[Source],
+    edits: &[Edit],
+    patterns: &[String],
+) -> Result<Report, ImportError> {
     if sources
         .iter()
         .map(|source| source.text.len())
@@ -38,13 +59,16 @@ pub fn import(sources: &[Source], edits: &[Edit]) -> Result<Report, ImportError>
     {
         return Err(ImportError::TooLarge);
     }
-    let reading = read::read(sources.iter().map(|source| &*source.text));
+    let reading = read::read(sources).map_err(ImportError::Exceeds)?;
     if reading.formats.is_empty() {
-        let first = reading.problems.into_iter().next();
+        let first = reading
+            .problems
+            .into_iter()
+            .find(|(_, problem)| *problem != Problem::NothingRead);
         return Err(first.map_or(ImportError::Unrecognized, |(at, problem)| {
             ImportError::Invalid(sources[at.source].name.clone(), at, problem)
         }));
     }
     let names = sources.iter().map(|source| source.name.clone()).collect();
-    Ok(analysis::analyze(reading, names, edits))
+    analysis::analyze(reading, names, edits, patterns).map_err(ImportError::Exceeds)
 }

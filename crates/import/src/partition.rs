@@ -37,6 +37,18 @@ pub(crate) enum Role {
 }
 
 impl Partition {
+    /// A partition on brokers 1 to `replicas`, all of them in sync.
+    pub(crate) fn healthy(topic: &str, replicas: usize) -> Partition {
+        let replicas: Vec<u32> = (1..).take(replicas).collect();
+        Partition {
+            topic: topic.to_owned(),
+            leader: Some(1),
+            isr: replicas.clone(),
+            replicas,
+            ..Partition::default()
+        }
+    }
+
     /// Kafka's notation, `topic-0`.
     pub fn name(&self) -> String {
         let topic = if self.topic.is_empty() {

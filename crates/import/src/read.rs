@@ -1,66 +1,92 @@
 //! Extracts facts from text in which several formats may be mixed.
 //!
-//! The readers run from the most distinctive format to the least. Each one blanks the lines it has used.
+//! The readers run from the most distinctive format to the least. Each one blanks the lines it has used, and the last
+//! warns about remaining lines that look relevant.
 
+mod blocks;
 mod checkpoint;
+mod client;
+mod command;
+mod completeness;
+mod deployment;
 mod describe;
+mod document;
 mod fields;
+mod hcl;
+mod image;
 mod isr_log;
 mod kcat;
 mod line;
+mod mention;
+mod pair;
 mod properties;
+mod quorum;
 mod release;
 mod table;
+mod tree;
 mod yaml;
 
-use std::collections::HashMap;
+use std::mem::take;
 
-use crate::reading::{Problem, Reading};
+use crate::limit::Limit;
+use crate::problem::Problem;
+use crate::reading::{Location, Reading};
+use crate::source::Source;
+use pair::Context;
 
-pub fn read<'a>(sources: impl Iterator<Item = &'a str>) -> Reading {
+pub fn read(sources: &[Source]) -> Result<Reading, Limit> {
     let mut reading = Reading::default();
-    for (source, text) in sources.enumerate() {
-        let text = line::clean(text);
-        let mut lines = line::split(&text, source);
-        for reader in [
-            checkpoint::read,
-            isr_log::read,
-            kcat::read,
-            describe::read,
-            table::read,
-            release::read,
-            properties::read_blocks,
-            yaml::read,
-            properties::read,
-        ] {
-            reader(&mut lines, &mut reading);
+    for (index, source) in sources.iter().enumerate() {
+        let earlier_formats = take(&mut reading.formats);
+        let earlier_entries = reading.entries.len();
+        read_source(index, source, &mut reading);
+        if let Some(limit) = reading.exceeded {
+            return Err(limit);
         }
+        if reading.formats.is_empty() && reading.entries.len() == earlier_entries {
+            reading.warn(
+                Location {
+                    source: index,
+                    line: 1,
+                },
+                Problem::NothingRead,
+            );
+        }
+        reading.formats.extend(earlier_formats);
     }
+    reading.index.clear();
     reading.partitions.sort_by_key(|(at, _)| *at);
     reading.entries.sort_by_key(|entry| entry.at);
-    if reading.formats.is_empty() {
-        reading.formats.extend(reading.signature);
-    }
-    check_partitions(&mut reading);
-    reading
+    pair::apply_sections(&mut reading);
+    completeness::check_counts(&mut reading);
+    Ok(reading)
 }
 
-fn check_partitions(reading: &mut Reading) {
-    let mut counts: HashMap<&str, usize> = HashMap::new();
-    for (at, partition) in &reading.partitions {
-        *counts.entry(&partition.topic).or_default() += 1;
-        if !partition.is_consistent() {
-            reading
-                .problems
-                .push((*at, Problem::Inconsistent(partition.name())));
-        }
+fn read_source(index: usize, source: &Source, reading: &mut Reading) {
+    let text = line::clean(&source.text);
+    let locate = |line| Location {
+        source: index,
+        line: line + 1,
+    };
+    let mut lines = line::split(&text, reading.new_section(), locate, reading);
+    completeness::check_end(&lines, source.text.ends_with(['\n', '\r']), reading);
+    for reader in [
+        completeness::read,
+        checkpoint::read,
+        isr_log::read,
+        kcat::read,
+        describe::read,
+        table::read,
+        quorum::read,
+        release::read,
+        blocks::read,
+        client::read_libraries,
+    ] {
+        reader(&mut lines, reading);
     }
-    for (topic, &(at, total)) in &reading.partition_counts {
-        let found = counts.get(topic.as_str()).copied().unwrap_or_default();
-        if found < total {
-            reading
-                .problems
-                .push((at, Problem::MissingPartitions(topic.clone(), found, total)));
-        }
-    }
+    let mut context = Context::default();
+    context.layer.profile = client::profile_of_file(&source.name);
+    hcl::read(&mut lines, &context, reading);
+    yaml::read(&mut lines, &context, reading);
+    properties::read(&lines, &context, reading);
 }

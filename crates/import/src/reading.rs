@@ -1,11 +1,19 @@
 //! The facts that the readers collect.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::mem::{Discriminant, discriminant};
+use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::entry::{Entry, Layer, Scope, Section};
 use crate::keys;
+use crate::limit::Limit;
 use crate::partition::Partition;
+use crate::problem::Problem;
+
+/// More warnings of one kind would tell the user nothing new.
+const MAX_WARNINGS: usize = 1_000;
 
 /// A line of the input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -36,69 +44,159 @@ pub enum Format {
     Checkpoint,
     /// ISR changes in a broker log.
     IsrLog,
+    /// Terraform.
+    Terraform,
 }
 
-/// Something in the input that was skipped or is doubtful.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Problem {
-    /// A setting's name and its invalid value, masked if it could be a secret.
-    InvalidSetting(String, String),
-    /// This setting has another value on an earlier line.
-    Conflict(String),
-    /// Idempotence is enabled explicitly, but `acks` is 0 or 1.
-    IdempotenceNeedsAcksAll,
-    /// A partition lacks this field, or its value is invalid.
-    InvalidField(String),
-    /// The state of this partition contradicts itself.
-    Inconsistent(String),
-    /// A topic, the number of its partitions in the input, and the number it has.
-    MissingPartitions(String, usize, usize),
-    /// A YAML syntax error.
-    InvalidYaml,
-    /// A checkpoint file with a wrong count or order.
-    InvalidCheckpoint,
-    /// A checkpoint file that cannot be matched to one partition.
-    UnusedCheckpoint,
+/// How much of a topic's config the input shows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum TopicConfigs {
+    #[default]
+    Hidden,
+    /// The topic's own values, but perhaps not those that it inherits from the brokers.
+    Overrides,
+    /// Every value that is not Kafka's default.
+    Effective,
 }
 
-/// Where a setting applies, lowest precedence first.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Scope {
-    /// Guessed from the look of the input.
-    Inferred,
-    /// A config file or a client.
-    Static,
-    /// A running broker's value.
-    Dynamic,
-    Topic(String),
+#[derive(Default)]
+pub struct Topic {
+    pub configs: TopicConfigs,
+    /// The topic's header, and the number of partitions that it announces.
+    pub partition_count: Option<(Location, usize)>,
 }
 
-#[derive(Clone, Debug)]
-pub struct Entry {
-    pub scope: Scope,
-    pub name: &'static str,
-    pub value: String,
-    pub at: Location,
+/// Spring's and Quarkus's profiles.
+#[derive(Default)]
+pub struct Profiles {
+    pub activated: BTreeSet<String>,
+    /// Whether profiles are also chosen in a way that is not evaluated, such as a variable or a group.
+    pub undecided: bool,
+    pub of_section: BTreeMap<Section, Rc<str>>,
+}
+
+impl Profiles {
+    /// The active profiles, if the input decides them.
+    pub fn active(&self) -> Option<&BTreeSet<String>> {
+        (!self.undecided && !self.activated.is_empty()).then_some(&self.activated)
+    }
 }
 
 #[derive(Default)]
 pub struct Reading {
     pub formats: BTreeSet<Format>,
-    /// The format of a config that was recognized by a key that is not imported.
-    pub signature: Option<Format>,
     pub partitions: Vec<(Location, Partition)>,
-    index: HashMap<(String, u32), usize>,
-    /// The number of partitions that each topic's header announces.
-    pub partition_counts: BTreeMap<String, (Location, usize)>,
+    /// Positions in `partitions`, while they are being read.
+    pub index: BTreeMap<(String, u32), usize>,
+    /// The topics that have a header, a definition or settings.
+    pub topics: BTreeMap<Rc<str>, Topic>,
+    /// The topics that `kafka-topics.sh` or kcat should have printed a header for.
+    pub expected_headers: BTreeMap<String, Location>,
     pub entries: Vec<Entry>,
     pub checkpoints: Vec<(Location, Vec<(u32, u64)>)>,
     pub problems: Vec<(Location, Problem)>,
+    pub unread_settings: BTreeSet<String>,
+    pub profiles: Profiles,
+    /// The sections that hold a broker's config, so that Kafka's defaults apply to what they omit.
+    pub broker_sections: BTreeSet<Section>,
+    /// The sections that hold several blocks, or several files without a separator.
+    pub joined_sections: BTreeSet<Section>,
+    /// The keys that a file has only once, by the sections in which they were seen.
+    pub signatures: BTreeSet<(Section, &'static str)>,
+    pub brokers: BTreeSet<u32>,
+    /// The number of brokers that a deployment asks for.
+    pub broker_count: Option<(Location, usize)>,
+    pub combined_nodes: bool,
+    pub filtered: Option<Location>,
+    pub has_client: bool,
+    /// Whether a client's default `acks` depends on a version that the input does not show.
+    pub has_ambiguous_client: bool,
+    /// Whether the brokers report an ELR, even an empty one.
+    pub is_recent: bool,
+    /// The first limit that was exceeded. Nothing more is stored after that.
+    pub exceeded: Option<Limit>,
+    /// Counts towards [`Limit::Values`].
+    pub values: usize,
+    replicas: usize,
+    sections: Section,
+    hints: BTreeSet<(usize, Scope, &'static str, String)>,
+    warnings: HashMap<Discriminant<Problem>, usize>,
 }
 
 impl Reading {
+    /// Whether `count` is within the limit, and no other limit has been exceeded.
+    pub fn allows(&mut self, limit: Limit, count: usize) -> bool {
+        if count > limit.max() {
+            self.exceeded.get_or_insert(limit);
+        }
+        self.exceeded.is_none()
+    }
+
+    pub fn new_section(&mut self) -> Section {
+        self.sections += 1;
+        self.sections
+    }
+
+    pub fn warn(&mut self, at: Location, problem: Problem) {
+        self.unread_settings
+            .extend(problem.unread_setting().map(str::to_owned));
+        let count = self.warnings.entry(discriminant(&problem)).or_default();
+        *count += 1;
+        if *count <= MAX_WARNINGS {
+            self.problems.push((at, problem));
+        }
+    }
+
+    /// Records that a topic exists. One whose name is a variable gets a placeholder, so that its settings stay its own.
+    pub fn add_topic(&mut self, name: Option<&str>, configs: TopicConfigs) -> Scope {
+        let name: Rc<str> = name.map_or_else(
+            || format!("unnamed{}", self.topics.len() + 1).into(),
+            Rc::from,
+        );
+        if self.allows(Limit::Partitions, self.topics.len() + 1) {
+            let topic = self.topics.entry(name.clone()).or_default();
+            topic.configs = topic.configs.max(configs);
+        }
+        Scope::Topic(name)
+    }
+
+    pub fn add_header(&mut self, at: Location, topic: &str, partitions: usize) {
+        self.add_topic(Some(topic), TopicConfigs::Hidden);
+        if let Some(topic) = self.topics.get_mut(topic) {
+            topic.partition_count = Some((at, partitions));
+        }
+    }
+
+    pub fn expect_header(&mut self, at: Location, topic: &str) {
+        if self.exceeded.is_none()
+            && self
+                .topics
+                .get(topic)
+                .is_none_or(|topic| topic.partition_count.is_none())
+        {
+            self.expected_headers.entry(topic.to_owned()).or_insert(at);
+        }
+    }
+
+    pub fn add_broker(&mut self, id: u32) {
+        if self.exceeded.is_none() && self.brokers.insert(id) {
+            self.allows(Limit::Brokers, self.brokers.len());
+        }
+    }
+
     /// A later state replaces an earlier one, but log lines are history and never replace a tool's output.
     pub fn add_partition(&mut self, format: Format, at: Location, mut partition: Partition) {
         self.formats.insert(format);
+        self.replicas += partition.replicas.len();
+        if !self.allows(Limit::Partitions, self.partitions.len() + 1)
+            || !self.allows(Limit::Replicas, self.replicas)
+        {
+            return;
+        }
+        partition
+            .replicas
+            .iter()
+            .for_each(|id| self.add_broker(*id));
         let key = (partition.topic.clone(), partition.number);
         match self.index.get(&key).filter(|_| !partition.topic.is_empty()) {
             Some(&index) => {
@@ -122,46 +220,60 @@ impl Reading {
         &mut self,
         format: Format,
         at: Location,
-        scope: Scope,
+        layer: Layer,
         name: &'static str,
         value: &str,
     ) {
-        let value =
-            resolve_placeholder(value.trim().trim_matches(['"', '\''])).to_ascii_lowercase();
-        // Both mean "use the default".
-        if value == "null" || (name == keys::REPLICATION_FACTOR && value == "-1") {
+        let value = value
+            .trim()
+            .trim_end_matches([',', ';'])
+            .trim_matches(['"', '\'']);
+        let value = keys::canonical_value(name, resolve_placeholder(name, value));
+        let means_default = value == "null"
+            || (name == keys::REPLICATION_FACTOR && value == "-1")
+            || (name == keys::VOTERS && value.is_empty());
+        if means_default || self.exceeded.is_some() {
             return;
         }
         if keys::validate(name, &value).is_ok() {
             self.formats.insert(format);
-            self.entries.push(Entry {
-                scope,
+            self.add_entry(Entry {
                 name,
                 value,
                 at,
+                layer,
             });
+        } else if is_expression(&value) {
+            self.formats.insert(format);
+            self.warn(at, Problem::Unresolved(name.to_owned()));
         } else {
             let is_harmless =
                 value.len() <= 5 && value.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
             let shown = if is_harmless { value } else { "…".to_owned() };
-            self.problems
-                .push((at, Problem::InvalidSetting(name.to_owned(), shown)));
+            self.warn(at, Problem::InvalidSetting(name.to_owned(), shown));
         }
     }
 
     /// Records a fact about the release. On its own it does not make a text recognized.
     pub fn add_hint(&mut self, at: Location, scope: Scope, name: &'static str, value: &str) {
-        let repeats = self
-            .entries
-            .last()
-            .is_some_and(|last| last.name == name && last.value == value && last.scope == scope);
-        if !repeats && keys::validate(name, value).is_ok() {
-            self.entries.push(Entry {
-                scope,
+        let hint = (at.source, scope.clone(), name, value.to_owned());
+        if self.exceeded.is_none()
+            && !self.hints.contains(&hint)
+            && keys::validate(name, value).is_ok()
+        {
+            self.hints.insert(hint);
+            self.add_entry(Entry {
                 name,
                 value: value.to_owned(),
                 at,
+                layer: scope.into(),
             });
+        }
+    }
+
+    fn add_entry(&mut self, entry: Entry) {
+        if self.allows(Limit::Settings, self.entries.len() + 1) {
+            self.entries.push(entry);
         }
     }
 }
@@ -177,14 +289,21 @@ pub fn union(first: &[u32], second: &[u32]) -> Vec<u32> {
         .collect()
 }
 
+/// Whether a value is a template's placeholder or a name in a program.
+fn is_expression(value: &str) -> bool {
+    value.contains(['$', '{', '%', '<', '@', '('])
+        || (value.starts_with(char::is_alphabetic) && value.contains(['.', '_', '[']))
+}
+
 /// The default in Spring's `${NAME:default}` or a shell's `${NAME:-default}`.
-fn resolve_placeholder(value: &str) -> &str {
+fn resolve_placeholder<'a>(name: &str, value: &'a str) -> &'a str {
     let inner = value
         .strip_prefix("${")
         .and_then(|rest| rest.strip_suffix('}'));
     match inner.and_then(|inner| inner.split_once(':')) {
         // acks=-1 to Spring and acks=1 to a shell: too important to guess.
-        Some((name, "-1")) if name.to_ascii_lowercase().contains("ack") => value,
+        Some((_, "-1")) if name == keys::ACKS => value,
+        Some((_, error)) if error.starts_with('?') => value,
         Some((_, default)) => default.strip_prefix('-').unwrap_or(default),
         None => value,
     }

@@ -1,13 +1,16 @@
 //! The result of an import.
 
-use highwater_checker::Query;
 use highwater_core::scenario::print;
 use serde::{Deserialize, Serialize};
 
-use crate::config::SettingRow;
+use crate::assessment::Assessment;
+use crate::cluster::Cluster;
 use crate::partition::Partition;
-use crate::reading::{Format, Location, Problem};
+use crate::problem::Problem;
+use crate::profile::Profile;
+use crate::reading::{Format, Location};
 use crate::scenario::{self, Outage};
+use crate::setting::SettingRow;
 
 /// A partition's health now, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -19,6 +22,8 @@ pub enum Status {
     BelowMinIsr,
     /// One crash would take it offline or below min ISR, or lose committed records.
     OneFailureAway,
+    /// Whether it is at risk depends on a setting that the input does not show.
+    Unknown,
     /// It is outside the model's limits, or its state is inconsistent.
     NotSimulated,
     /// A replica is out of sync, but it would survive a crash.
@@ -46,6 +51,8 @@ pub enum Effect {
     BelowMinIsr,
     /// A record that only the leader had is gone, and the producer does not know.
     LosesLatest,
+    /// See [`Status::Unknown`].
+    Unknown,
     /// See [`Status::NotSimulated`].
     NotSimulated,
     /// Another replica takes over.
@@ -55,6 +62,11 @@ pub enum Effect {
 }
 
 impl Effect {
+    /// Whether the outage is known to do harm.
+    pub fn is_harm(self) -> bool {
+        self <= Effect::LosesLatest
+    }
+
     /// Whether the outage does, or may do, harm.
     pub fn is_risk(self) -> bool {
         self <= Effect::NotSimulated
@@ -74,19 +86,6 @@ pub struct Finding {
     pub status: Status,
     /// For [`Status::OneFailureAway`], the broker whose crash does the most harm.
     pub weakest: Option<(u32, Effect)>,
-}
-
-/// The settings that a group of partitions share.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Profile {
-    /// The settings, with the first partition's replicas. Invalid if there are more than the model supports.
-    pub query: Query,
-    /// The number of replicas.
-    pub replicas: usize,
-    /// The configured `min.insync.replicas`.
-    pub min_isr: u32,
-    /// The topics, sorted.
-    pub topics: Vec<String>,
 }
 
 /// The partitions on which an outage has one effect.
@@ -130,6 +129,14 @@ pub struct Report {
     pub brokers: Vec<BrokerReport>,
     /// The number of simulator runs.
     pub simulations: usize,
+    /// The nodes and the controller quorum.
+    pub cluster: Cluster,
+    /// The topics that were left out at the user's request, sorted.
+    pub ignored: Vec<String>,
+    /// The settings that can change the answer, have an unreadable value in the input, and were not set by the user.
+    pub unread_settings: Vec<String>,
+    /// Whether the cluster withstands the crash of any one broker.
+    pub assessment: Assessment,
 }
 
 impl Report {
@@ -166,6 +173,7 @@ impl Report {
             .as_ref()
             .filter(|_| self.findings.len() == 1)
             .map_or(&[][..], |(_, epochs)| epochs);
+        let outage = self.cluster.actual(outage);
         let build =
             |epochs| scenario::build(&finding.partition, &settings, epochs, outage, brokers);
         Some(print(&build(epochs).or_else(|| build(&[]))?))

@@ -1,14 +1,21 @@
-//! Runs the model once for each shape of partition and outage.
+//! Runs the model once for each shape of partition, outage and plausible value of the unknown settings.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
+use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::scenario::Scenario;
 use highwater_core::sim::{self, verdict::Unavailable};
 
-use crate::partition::Role;
-use crate::report::{Effect, Finding, Profile};
+use crate::keys::ACKS;
+use crate::partition::{Partition, Role};
+use crate::profile::Profile;
+use crate::report::Effect;
 use crate::scenario::{self, Outage};
+
+/// The producer's timeouts. They only decide how long a run waits for a write that cannot succeed.
+const WRITE_TIMEOUT: Millis = Millis(2_000);
 
 /// Everything that an effect depends on. Broker ids and their order only decide which of two equal replicas leads.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -26,35 +33,41 @@ struct Replica {
     failing: bool,
 }
 
-pub struct Simulator {
-    settings: Vec<Option<Settings>>,
-    effects: BTreeMap<Shape, Effect>,
+pub struct Simulator<'a> {
+    profiles: &'a [Profile],
+    /// For each profile, the settings of each variant, if the model supports them.
+    settings: Vec<Vec<Option<Settings>>>,
+    effects: BTreeMap<Shape, Rc<[Effect]>>,
+    /// The results on which the variants of a profile differed.
+    disagreements: BTreeSet<(usize, Vec<bool>)>,
 }
 
-impl Simulator {
-    pub fn new(profiles: &[Profile]) -> Simulator {
+impl<'a> Simulator<'a> {
+    pub fn new(profiles: &'a [Profile]) -> Self {
         Simulator {
-            settings: profiles
-                .iter()
-                .map(|profile| profile.query.settings().ok().map(without_retries))
-                .collect(),
+            profiles,
+            settings: profiles.iter().map(variant_settings).collect(),
             effects: BTreeMap::new(),
+            disagreements: BTreeSet::new(),
         }
     }
 
     pub fn runs(&self) -> usize {
-        self.effects.len()
+        self.effects.values().map(|effects| effects.len()).sum()
     }
 
-    /// The state of the partition after `brokers` have gone down.
-    pub fn run(&mut self, finding: &Finding, outage: Outage, brokers: &[u32]) -> Effect {
-        let partition = &finding.partition;
-        let Some(settings) = self.settings[finding.profile]
-            .as_ref()
-            .filter(|_| partition.is_consistent())
-        else {
-            return Effect::NotSimulated;
-        };
+    /// The state of the partition after `brokers` have gone down, for each variant of its profile.
+    pub fn run(
+        &mut self,
+        profile: usize,
+        partition: &Partition,
+        outage: Outage,
+        brokers: &[u32],
+    ) -> Rc<[Effect]> {
+        let variants = &self.settings[profile];
+        if variants[0].is_none() || !partition.is_consistent() {
+            return vec![Effect::NotSimulated; variants.len()].into();
+        }
         let replica = |broker: &u32| Replica {
             role: partition.role(*broker),
             offline: partition.offline.contains(broker),
@@ -63,32 +76,128 @@ impl Simulator {
         };
         let mut replicas: Vec<Replica> = partition.replicas.iter().map(replica).collect();
         replicas.sort_unstable();
-        *self
+        let effects = self
             .effects
             .entry(Shape {
-                profile: finding.profile,
+                profile,
                 outage,
                 replicas,
             })
             .or_insert_with(|| {
-                let leader_fails = partition
-                    .leader
-                    .is_some_and(|leader| brokers.contains(&leader));
-                let scenario = scenario::build(partition, settings, &[], outage, brokers);
-                scenario.map_or(Effect::NotSimulated, |scenario| {
-                    judge(&scenario, leader_fails)
+                for_each_variant(variants, |settings| match settings.replicas.len() {
+                    count if count == partition.replicas.len() => {
+                        simulate(partition, settings, outage, brokers)
+                    }
+                    // The variant has another replication factor, so the partition is only an example.
+                    count => simulate(&Partition::healthy("", count), settings, outage, brokers),
                 })
-            })
+            });
+        Rc::clone(effects)
+    }
+
+    /// Whether a crash of the leader at the worst moment can lose a record. `None` if the variants differ.
+    pub fn loses_record(&mut self, profile: usize) -> Option<bool> {
+        let Profile {
+            min_isr,
+            lowest_min_isr,
+            ..
+        } = self.profiles[profile];
+        let effects = for_each_variant(&self.settings[profile], |settings| {
+            let mut settings = settings.clone();
+            if lowest_min_isr < min_isr {
+                settings.min_insync_replicas = lowest_min_isr;
+            }
+            worst_leader_crash(settings)
+        });
+        let losses = effects
+            .iter()
+            .map(|effect| matches!(effect, Effect::LosesCommitted | Effect::LosesLatest));
+        self.agree(profile, losses)
+    }
+
+    /// The result that all variants of a profile share. If there is none, remembers how they differ.
+    pub fn agree(&mut self, profile: usize, results: impl Iterator<Item = bool>) -> Option<bool> {
+        let results: Vec<bool> = results.collect();
+        if results.iter().all(|result| *result == results[0]) {
+            return Some(results[0]);
+        }
+        self.disagreements.insert((profile, results));
+        None
+    }
+
+    /// The unknown settings that have changed a result so far.
+    pub fn deciding_settings(&self) -> BTreeSet<&'a str> {
+        let profiles = self.profiles;
+        self.disagreements
+            .iter()
+            .flat_map(|(profile, results)| profiles[*profile].deciding(results))
+            .collect()
     }
 }
 
-/// Retries change no effect, and retrying against an offline partition is most of a run's cost.
-fn without_retries(settings: Settings) -> Settings {
-    Settings {
-        retries: 0,
-        idempotence: false,
-        ..settings
+fn variant_settings(profile: &Profile) -> Vec<Option<Settings>> {
+    let mut base = profile.query.clone();
+    // The producer stays the same when the brokers' release varies.
+    base.set(ACKS, &profile.query.value(ACKS));
+    let settings = |changes: Vec<(&str, &str)>| {
+        let query: highwater_checker::Query = base.pairs().chain(changes).collect();
+        let settings = query.settings().ok()?;
+        // Retries change no effect, and retrying against an offline partition is most of a run's cost.
+        Some(Settings {
+            retries: 0,
+            idempotence: false,
+            request_timeout: WRITE_TIMEOUT,
+            delivery_timeout: WRITE_TIMEOUT,
+            elr: settings.elr_enabled(),
+            ..settings
+        })
+    };
+    profile.variants().into_iter().map(settings).collect()
+}
+
+fn for_each_variant(
+    variants: &[Option<Settings>],
+    effect: impl Fn(&Settings) -> Effect,
+) -> Rc<[Effect]> {
+    let mut effects = Vec::new();
+    for (index, settings) in variants.iter().enumerate() {
+        effects.push(
+            match variants[..index]
+                .iter()
+                .position(|earlier| earlier == settings)
+            {
+                Some(same) => effects[same],
+                None => settings.as_ref().map_or(Effect::NotSimulated, &effect),
+            },
+        );
     }
+    effects.into()
+}
+
+/// Crashes the leader when the fewest replicas have an acknowledged record.
+fn worst_leader_crash(mut settings: Settings) -> Effect {
+    let mut partition = Partition::healthy("", settings.replicas.len());
+    if settings.acks == Acks::All {
+        // Just enough followers got the record before they left the ISR, and an unclean election tries them last.
+        let followers = partition.isr.split_off(1).into_iter().rev();
+        partition.elr = followers
+            .take(settings.min_insync_replicas.saturating_sub(1) as usize)
+            .collect();
+    } else {
+        // Min ISR does not protect these writes, and falling below it would be reported instead of the loss.
+        settings.min_insync_replicas = 1;
+    }
+    simulate(&partition, &settings, Outage::Crash, &[1])
+}
+
+fn simulate(partition: &Partition, settings: &Settings, outage: Outage, brokers: &[u32]) -> Effect {
+    let leader_fails = partition
+        .leader
+        .is_some_and(|leader| brokers.contains(&leader));
+    scenario::build(partition, settings, &[], outage, brokers)
+        .map_or(Effect::NotSimulated, |scenario| {
+            judge(&scenario, leader_fails)
+        })
 }
 
 fn judge(scenario: &Scenario, leader_fails: bool) -> Effect {

@@ -2,7 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::reading::{Location, Problem};
+use crate::limit::Limit;
+use crate::problem::Problem;
+use crate::reading::Location;
 
 /// The size limit of all sources together: about 300,000 partitions.
 pub const MAX_BYTES: usize = 32_000_000;
@@ -22,6 +24,9 @@ pub enum ImportError {
     /// The sources exceed [`MAX_BYTES`].
     #[error("the input exceeds {MAX_BYTES} bytes")]
     TooLarge,
+    /// The sources exceed another limit.
+    #[error("the input exceeds the limit on {0:?}")]
+    Exceeds(Limit),
     /// The text contains no supported format.
     #[error("no supported format was recognized")]
     Unrecognized,

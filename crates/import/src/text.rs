@@ -1,54 +1,18 @@
 //! A report in words, for the page and the command line.
 
+mod answer;
+mod problem;
+
 use highwater_core::scenario::names::MAX_REPLICAS;
-use highwater_i18n::mistake::expected;
 use highwater_i18n::{Text, say};
 
-use crate::config::Origin;
 use crate::keys;
-use crate::reading::{Format, Location, Problem};
-use crate::report::{Effect, Finding, Profile, Report, Status};
-use crate::source::{ImportError, MAX_BYTES};
-
-/// Why nothing could be imported.
-pub fn error(text: &Text, error: &ImportError) -> String {
-    match error {
-        ImportError::TooLarge => say!(text, ImportTooLarge, max = MAX_BYTES / 1_000_000),
-        ImportError::Unrecognized => {
-            text.sentences([say!(text, ImportUnrecognized), say!(text, ImportFormats)])
-        }
-        ImportError::Invalid(source, at, invalid) => format!(
-            "{}: {}",
-            line(text, source, at.line),
-            problem(text, invalid)
-        ),
-    }
-}
-
-/// The most important finding, in one sentence.
-pub fn headline(text: &Text, report: &Report) -> String {
-    let statuses = || {
-        report
-            .findings
-            .iter()
-            .filter(|finding| finding.at.is_some())
-            .map(|finding| finding.status)
-    };
-    let Some(worst) = statuses().min() else {
-        return say!(text, ImportOnlySettings);
-    };
-    let (n, total) = (
-        statuses().filter(|status| *status == worst).count(),
-        statuses().count(),
-    );
-    match worst {
-        Status::Offline => say!(text, ImportHeadOffline, n = n, total = total),
-        Status::BelowMinIsr => say!(text, ImportHeadBelow, n = n, total = total),
-        Status::OneFailureAway => say!(text, ImportHeadAway, n = n, total = total),
-        Status::NotSimulated => say!(text, ImportHeadUnknown, n = n, total = total),
-        Status::UnderReplicated | Status::Healthy => say!(text, ImportHeadHealthy),
-    }
-}
+use crate::profile::Profile;
+use crate::reading::{Format, Location};
+use crate::report::{Effect, Finding, Report, Status};
+use crate::setting::Origin;
+pub use answer::{answer, choices, headline, how_to_find, premises, reason};
+pub use problem::{error, problem};
 
 /// The name of a status, and what it means.
 pub fn status(text: &Text, status: Status) -> (String, String) {
@@ -56,6 +20,10 @@ pub fn status(text: &Text, status: Status) -> (String, String) {
         Status::Offline => (say!(text, HealthOffline), say!(text, HealthOfflineHelp)),
         Status::BelowMinIsr => (say!(text, HealthBelow), say!(text, HealthBelowHelp)),
         Status::OneFailureAway => (say!(text, HealthAway), say!(text, HealthAwayHelp)),
+        Status::Unknown => (
+            say!(text, ImportAnswerUnknown),
+            say!(text, HealthDependsHelp),
+        ),
         Status::NotSimulated => (
             say!(text, HealthUnknown),
             say!(text, HealthUnknownHelp, max = MAX_REPLICAS),
@@ -72,6 +40,7 @@ pub fn effect(text: &Text, effect: Effect, n: usize) -> String {
         Effect::Offline => say!(text, ImpactOffline, n = n),
         Effect::BelowMinIsr => say!(text, ImpactBelow, n = n),
         Effect::LosesLatest => say!(text, ImpactLosesLatest, n = n),
+        Effect::Unknown => say!(text, ImportEffectDepends, n = n),
         Effect::NotSimulated => say!(text, ImpactUnknown, n = n),
         Effect::LeaderMoves => say!(text, ImpactLeaderMoves, n = n),
         Effect::Unchanged => say!(text, ImpactUnchanged, n = n),
@@ -80,11 +49,11 @@ pub fn effect(text: &Text, effect: Effect, n: usize) -> String {
 
 /// A partition's state in the notation of `kafka-topics.sh`.
 pub fn state(report: &Report, finding: &Finding) -> String {
-    let list = |ids: &[u32]| match ids {
+    let list = |brokers: &[u32]| match brokers {
         [] => "none".to_owned(),
-        ids => Vec::from_iter(ids.iter().map(u32::to_string)).join(","),
+        _ => ids(brokers),
     };
-    let partition = &finding.partition;
+    let (partition, profile) = (&finding.partition, &report.profiles[finding.profile]);
     let elr = if partition.elr.is_empty() {
         String::new()
     } else {
@@ -95,7 +64,7 @@ pub fn state(report: &Report, finding: &Finding) -> String {
         list(partition.leader.as_slice()),
         list(&partition.replicas),
         list(&partition.isr),
-        report.profiles[finding.profile].min_isr
+        known(profile, keys::MIN_ISR, profile.min_isr.to_string())
     )
 }
 
@@ -106,8 +75,15 @@ pub fn remarks(text: &Text, finding: &Finding) -> String {
         Effect::Offline => say!(text, ThreatOffline, broker = broker),
         _ => say!(text, ThreatBelow, broker = broker),
     });
+    let internal = match finding.partition.topic.as_str() {
+        _ if finding.status == Status::Healthy => None,
+        keys::OFFSETS_TOPIC => Some(say!(text, ImportOffsetsTopic)),
+        keys::TRANSACTIONS_TOPIC => Some(say!(text, ImportTransactionsTopic)),
+        _ => None,
+    };
     let remarks = [
         threat,
+        internal,
         finding.at.is_none().then(|| say!(text, ImportStandIn)),
         finding
             .partition
@@ -123,13 +99,15 @@ pub fn remarks(text: &Text, finding: &Finding) -> String {
 
 /// The settings that distinguish a profile.
 pub fn profile(profile: &Profile) -> String {
-    let settings = ["acks", keys::MIN_ISR, keys::UNCLEAN]
-        .map(|name| format!("{name}={}", profile.query.value(name)));
-    format!(
-        "replication.factor={}, {}",
-        profile.replicas,
-        settings.join(", ")
-    )
+    let settings = [
+        (keys::REPLICATION_FACTOR, profile.replicas.to_string()),
+        (keys::ACKS, profile.query.value(keys::ACKS)),
+        (keys::MIN_ISR, profile.lowest_min_isr.to_string()),
+        (keys::UNCLEAN, profile.query.value(keys::UNCLEAN)),
+    ];
+    settings
+        .map(|(name, value)| format!("{name}={}", known(profile, name, value)))
+        .join(", ")
 }
 
 /// The first few names, and how many more there are.
@@ -150,6 +128,7 @@ pub fn formats(text: &Text, report: &Report) -> String {
         Format::LoggedConfig => say!(text, ImportLoggedConfig),
         Format::Properties => "key=value".to_owned(),
         Format::Yaml => "YAML".to_owned(),
+        Format::Terraform => "Terraform".to_owned(),
         Format::Checkpoint => "leader-epoch-checkpoint".to_owned(),
         Format::IsrLog => say!(text, ImportIsrLog),
     };
@@ -185,6 +164,13 @@ pub fn origin(text: &Text, report: &Report, name: &str, origin: Origin) -> Strin
         Origin::Inferred(at) => say!(text, ImportInferred, place = location(text, report, at)),
         Origin::Default if name == keys::VERSION => say!(text, ImportNewest),
         Origin::Default => say!(text, ImportDefault),
+        Origin::ClientDefault(at) => say!(
+            text,
+            ImportClientDefault,
+            place = location(text, report, at)
+        ),
+        Origin::Typical => say!(text, ImportTypical),
+        Origin::Unknown => say!(text, ImportNotShown),
         Origin::Edited => say!(text, ImportEdited),
     }
 }
@@ -207,30 +193,24 @@ fn line(text: &Text, source: &str, number: usize) -> String {
     }
 }
 
-/// What is wrong with a line.
-pub fn problem(text: &Text, problem: &Problem) -> String {
-    match problem {
-        Problem::InvalidSetting(name, found) => {
-            let wanted = keys::validate(name, found)
-                .err()
-                .map(|error| expected(text, &error.expected));
-            say!(
-                text,
-                CheckerInvalid,
-                name = *name,
-                found = *found,
-                expected = wanted.unwrap_or_default()
-            )
-        }
-        Problem::Conflict(name) => say!(text, ImportConflict, name = *name),
-        Problem::IdempotenceNeedsAcksAll => say!(text, ImportIdempotenceNeedsAcksAll),
-        Problem::InvalidField(name) => say!(text, ImportInvalidField, name = *name),
-        Problem::Inconsistent(name) => say!(text, ImportInconsistent, name = *name),
-        Problem::MissingPartitions(name, n, total) => {
-            say!(text, ImportMissing, name = *name, n = *n, total = *total)
-        }
-        Problem::InvalidYaml => say!(text, ImportInvalidYaml),
-        Problem::InvalidCheckpoint => say!(text, ImportInvalidCheckpoint),
-        Problem::UnusedCheckpoint => say!(text, ImportUnusedCheckpoint),
+/// Broker ids as Kafka's tools list them.
+pub fn ids(ids: &[u32]) -> String {
+    Vec::from_iter(ids.iter().map(u32::to_string)).join(",")
+}
+
+/// Why a profile has no failure ladder.
+pub fn no_ladder(text: &Text, profile: &Profile) -> String {
+    if profile.is_unknown(keys::REPLICATION_FACTOR) {
+        say!(text, ImportDependsOn, name = keys::REPLICATION_FACTOR)
+    } else {
+        status(text, Status::NotSimulated).1
+    }
+}
+
+fn known(profile: &Profile, name: &str, value: String) -> String {
+    if profile.is_unknown(name) {
+        "?".to_owned()
+    } else {
+        value
     }
 }

@@ -17,8 +17,8 @@ const MAX_SEARCH_STATES: u64 = 30_000_000;
 /// A job to start.
 #[derive(Serialize, Deserialize)]
 pub enum Request {
-    /// The failure ladder for these settings.
-    Ladder(Query),
+    /// The failure ladder for these settings, and the changes for [`Ladder::or_with`].
+    Ladder(Query, Query),
     /// A custom search.
     Search(Query),
     /// Reads and analyzes pasted text.
@@ -43,10 +43,10 @@ impl Request {
     /// Starts the job. An invalid query yields nothing; the page reports those itself.
     pub fn start(self) -> Job {
         match self {
-            Request::Ladder(query) => {
+            Request::Ladder(query, alternative) => {
                 let ladder = query
                     .settings()
-                    .map(|settings| Ladder::new(settings, MAX_LADDER_STATES));
+                    .map(|settings| Ladder::new(settings, MAX_LADDER_STATES).or_with(alternative));
                 Box::new(
                     ladder
                         .into_iter()

@@ -54,7 +54,7 @@ fn ImpactList(
 ) -> impl IntoView {
     let (total, indexes) = (impact.partitions.len(), StoredValue::new(impact.partitions));
     let severity = match impact.effect {
-        Effect::NotSimulated => Some("warning"),
+        Effect::Unknown | Effect::NotSimulated => Some("warning"),
         effect => effect.is_risk().then_some("bad"),
     };
     let summary = words::effect(use_text(), impact.effect, total).into_any();

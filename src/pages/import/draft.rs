@@ -1,11 +1,12 @@
 //! The user's input: the text box, attached texts, and corrected settings.
 
-use std::sync::Arc;
-
 use highwater_core::scenario::normalize;
 use highwater_i18n::{Text, say};
 use highwater_import::{Edit, ImportError, MAX_BYTES, Source, text as words};
 use leptos::prelude::*;
+use serde::{Deserialize, Serialize};
+
+use crate::import_handover;
 
 /// Laying out more than this in a `<textarea>` freezes the page, so longer texts become attachments.
 pub const MAX_BOX_BYTES: usize = 100_000;
@@ -23,7 +24,7 @@ pub struct Draft {
     text: &'static Text,
 }
 
-#[derive(Clone)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct Backup(String, Vec<Source>, Vec<Edit>);
 
 impl Draft {
@@ -50,12 +51,25 @@ impl Draft {
         typed.into_iter().chain(self.attachments.get()).collect()
     }
 
-    pub fn concatenated(self) -> String {
-        let texts: Vec<Arc<str>> = untrack(|| self.sources())
-            .into_iter()
-            .map(|source| source.text)
-            .collect();
-        texts.join("\n")
+    fn snapshot(self) -> Backup {
+        untrack(|| Backup(self.content.get(), self.attachments.get(), self.edits.get()))
+    }
+
+    /// Keeps everything for the next load of the page in this tab. Returns false if the user's input would be lost.
+    pub fn save(self) -> bool {
+        let (is_own, backup) = (self.is_own.get_value(), self.backup.get_untracked());
+        let saved = serde_json::to_string(&(self.snapshot(), is_own, &backup));
+        saved.is_ok_and(|json| import_handover::store_draft(&json)) || (!is_own && backup.is_none())
+    }
+
+    /// Loads what [`Draft::save`] kept.
+    pub fn resume(self) {
+        let saved = import_handover::take_draft().and_then(|json| serde_json::from_str(&json).ok());
+        if let Some((current, is_own, backup)) = saved {
+            self.load(current);
+            self.is_own.set_value(is_own);
+            self.backup.set(backup);
+        }
     }
 
     pub fn type_text(self, content: String) {
@@ -107,9 +121,7 @@ impl Draft {
     /// Replaces everything with an example, or with nothing.
     pub fn replace(self, content: &str) {
         if self.is_own.get_value() {
-            let own =
-                untrack(|| Backup(self.content.get(), self.attachments.get(), self.edits.get()));
-            self.backup.set(Some(own));
+            self.backup.set(Some(self.snapshot()));
         }
         self.load(Backup(content.to_owned(), Vec::new(), Vec::new()));
         self.is_own.set_value(false);

@@ -3,9 +3,10 @@
 use std::sync::Arc;
 
 use highwater_i18n::say;
-use highwater_import::{Profile, Report, Status, text as words};
+use highwater_import::{Edit, Profile, Reason, Report, text as words};
 use leptos::prelude::*;
 
+use super::answer::{Question, Reasons};
 use super::brokers::Brokers;
 use super::paged::{Disclosure, Paged};
 use super::partitions::Partitions;
@@ -13,15 +14,20 @@ use crate::components::ladder::Ladder;
 use crate::i18n::use_text;
 
 #[component]
-pub fn Findings(report: Arc<Report>) -> impl IntoView {
+pub fn Findings(report: Arc<Report>, on_answer: Callback<Edit>) -> impl IntoView {
     let (has_problems, has_partitions) = (!report.problems.is_empty(), report.has_partitions());
     let report = StoredValue::new(report);
     let sections = if has_partitions {
-        view! { <Partitions report /> <Brokers report /> <Durability report /> }.into_any()
+        view! { <Partitions report /> <Brokers report /> <Durability report on_answer /> }
+            .into_any()
     } else {
-        view! { <Durability report /> <Partitions report /> }.into_any()
+        view! { <Durability report on_answer /> <Partitions report /> }.into_any()
     };
-    view! { {has_problems.then(|| view! { <Problems report /> })} {sections} }
+    view! {
+        <Reasons report=report.get_value() on_answer />
+        {has_problems.then(|| view! { <Problems report /> })}
+        {sections}
+    }
 }
 
 #[component]
@@ -41,7 +47,7 @@ fn Problems(report: StoredValue<Arc<Report>>) -> impl IntoView {
 }
 
 #[component]
-fn Durability(report: StoredValue<Arc<Report>>) -> impl IntoView {
+fn Durability(report: StoredValue<Arc<Report>>, on_answer: Callback<Edit>) -> impl IntoView {
     let text = use_text();
     // The fewer copies a write needs, the sooner it is lost. Only open ladders are searched.
     let mut profiles = report.get_value().profiles.clone();
@@ -50,6 +56,15 @@ fn Durability(report: StoredValue<Arc<Report>>) -> impl IntoView {
         (is_clean, profile.replicas.min(profile.min_isr as usize))
     });
     let total = profiles.len();
+    // ELR rarely changes the answer above, but it decides the rungs with a power loss.
+    let name = "eligible.leader.replicas".to_owned();
+    let is_asked = report
+        .get_value()
+        .assessment
+        .reasons
+        .contains(&Reason::UnknownSetting(name.clone()));
+    let is_unknown = profiles.iter().any(|profile| profile.is_unknown(&name));
+    let question = (is_unknown && !is_asked).then(|| view! { <Question name on_answer /> });
     let item = move |index: usize| {
         let (profile, open) = (profiles[index].clone(), index < 2);
         view! { <li><ProfileLadder profile open /></li> }
@@ -57,6 +72,7 @@ fn Durability(report: StoredValue<Arc<Report>>) -> impl IntoView {
     view! {
         <h2>{say!(text, CheckerTitle)}</h2>
         <Paged total first=10 item />
+        {question}
     }
 }
 
@@ -67,13 +83,12 @@ fn ProfileLadder(profile: Profile, open: bool) -> impl IntoView {
     let summary =
         view! { <strong>{topics}</strong> <code class="dim">{words::profile(&profile)}</code> }
             .into_any();
-    let settings = Signal::stored(profile.query);
-    let limits = move || words::status(text, Status::NotSimulated).1;
-    view! {
-        <Disclosure open summary>
-            <Show when=move || settings.read().settings().is_ok() fallback=limits>
-                <Ladder settings />
-            </Show>
-        </Disclosure>
-    }
+    let profile = StoredValue::new(profile);
+    let ladder = move || match profile.read_value().ladder() {
+        Some((settings, alternative)) => {
+            view! { <Ladder settings=Signal::stored(settings) alternative /> }.into_any()
+        }
+        None => words::no_ladder(text, &profile.read_value()).into_any(),
+    };
+    view! { <Disclosure open summary>{ladder()}</Disclosure> }
 }

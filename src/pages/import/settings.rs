@@ -103,7 +103,8 @@ fn Setting(
                     spellcheck="false"
                     readonly=is_fixed
                     aria-invalid=move || error.read().is_some().to_string()
-                    prop:value=move || row.read().value.clone()
+                    placeholder="?"
+                    prop:value=move || row.read().known_value().unwrap_or_default().to_owned()
                     on:change=change
                 />
             </label>

@@ -3,39 +3,52 @@
 use std::collections::BTreeMap;
 
 use highwater_checker::{Failure, LadderReport, Outcome, Query};
-use highwater_import::Profile;
-use highwater_import::json::{Document, impacts};
+use highwater_import::json::{Document, ImpactSummary, impacts};
+use highwater_import::{Answer, Profile, Reason};
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::assessment::Assessment;
+use super::results::Results;
+use super::text;
 
 #[derive(Serialize)]
 pub struct Output<'a> {
     #[serde(flatten)]
     report: Document<'a>,
     durability: Vec<Value>,
-    stop: Option<Value>,
+    stop: Option<Stop<'a>>,
     risk: bool,
+    answer: Answer,
+    reasons: Vec<Value>,
 }
 
-pub fn document(assessment: &Assessment) -> Output<'_> {
-    let Assessment {
-        report,
-        stopped,
-        stop_impacts,
-        ..
-    } = assessment;
+#[derive(Serialize)]
+struct Stop<'a> {
+    brokers: &'a [u32],
+    impacts: Vec<ImpactSummary<'a>>,
+    voters: Option<Vec<u32>>,
+}
+
+pub fn document(results: &Results) -> Output<'_> {
+    let (report, assessment) = (&results.report, results.assessment());
+    let reason = |reason: &Reason| {
+        let setting = match reason {
+            Reason::UnknownSetting(name) => Some(name),
+            _ => None,
+        };
+        json!({"answer": reason.answer(), "message": text::reason(report, reason), "setting": setting})
+    };
     Output {
         report: Document::new(report),
-        durability: assessment
-            .durability()
-            .into_iter()
-            .map(durability)
-            .collect(),
-        stop: (!stopped.is_empty())
-            .then(|| json!({"brokers": stopped, "impacts": impacts(report, stop_impacts)})),
-        risk: assessment.risk().is_some(),
+        durability: results.durability().into_iter().map(durability).collect(),
+        stop: results.stop.as_ref().map(|stop| Stop {
+            brokers: &stop.brokers,
+            impacts: impacts(report, &stop.impacts),
+            voters: results.stopped_voters(),
+        }),
+        risk: assessment.answer() != Answer::Safe,
+        answer: assessment.answer(),
+        reasons: assessment.reasons.iter().map(reason).collect(),
     }
 }
 
@@ -51,9 +64,11 @@ fn durability((profile, ladder): (&Profile, Option<&LadderReport>)) -> Value {
             };
         json!({"failure": failure, "verdict": verdict, "scenario": script})
     });
+    let settings = profile.ladder().map(|(weakest, _)| weakest);
     json!({
         "topics": profile.topics,
-        "settings": object(&profile.query),
+        "settings": object(settings.as_ref().unwrap_or(&profile.query)),
+        "unknown": BTreeMap::from_iter(profile.unknown.iter().cloned()),
         "failures": failures,
         "approximate": ladder.is_some_and(|ladder| ladder.approximate),
         "fix": ladder.and_then(|ladder| ladder.fix.as_ref()).map(object),

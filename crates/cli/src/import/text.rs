@@ -2,24 +2,42 @@
 
 use highwater_checker::{Failure, LadderReport, Outcome, text as ladder_words};
 use highwater_i18n::{Text, say};
-use highwater_import::{Impact, Outage, Profile, Report, Status, text as words};
+use highwater_import::{Impact, Outage, Profile, Reason, Report, Status, text as words};
 use highwater_lab::link::{self, Content, View};
 
-use super::assessment::Assessment;
+use super::results::Results;
+use crate::error::Result;
+use crate::terminal;
+
+/// A reason for the answer, with the option that settles it.
+pub fn reason(report: &Report, reason: &Reason) -> String {
+    let text = &Text::english();
+    let sentence = words::reason(text, report, reason);
+    match reason {
+        Reason::UnknownSetting(name) => format!(
+            "{sentence} Give it with --assume {name}=VALUE. {}",
+            words::how_to_find(text, name)
+        ),
+        Reason::NotSimulated(..) => format!("{sentence} Use --ignore-topic to leave it out."),
+        _ => sentence,
+    }
+}
 
 /// `site` is the address for links, if they are wanted.
-pub fn render(assessment: &Assessment, site: Option<String>) -> String {
-    let (report, text) = (&assessment.report, &Text::english());
+pub fn print(results: &Results, site: Option<String>) -> Result {
+    let (report, text) = (&results.report, &Text::english());
     let mut writer = Writer {
         report,
         text,
         site,
-        lines: Vec::new(),
+        is_empty: true,
+        written: Ok(()),
     };
-    if !assessment.stopped.is_empty() {
-        writer.outage(Outage::Stop, &assessment.stopped, &assessment.stop_impacts);
+    if let Some(stop) = &results.stop {
+        writer.outage(Outage::Stop, &stop.brokers, &stop.impacts);
+        writer.quorum(results.stopped_voters());
     }
-    writer.heading(words::headline(text, report));
+    writer.answer(results);
     for (at, problem) in &report.problems {
         writer.line(
             0,
@@ -31,28 +49,63 @@ pub fn render(assessment: &Assessment, site: Option<String>) -> String {
         );
     }
     writer.partitions();
-    if assessment.stopped.is_empty() {
+    if results.stop.is_none() {
         for broker in &report.brokers {
             writer.outage(Outage::Stop, &[broker.id], &broker.stop);
             writer.outage(Outage::Crash, &[broker.id], &broker.crash);
         }
     }
-    writer.heading(say!(text, CheckerTitle));
-    for (profile, ladder) in assessment.durability() {
+    let durability = results.durability();
+    if !durability.is_empty() {
+        writer.heading(say!(text, CheckerTitle));
+    }
+    for (profile, ladder) in durability {
         writer.durability(profile, ladder);
     }
     writer.settings();
-    writer.lines.join("\n").trim_start().to_owned() + "\n"
+    writer.written
 }
 
 struct Writer<'a> {
     report: &'a Report,
     text: &'a Text,
     site: Option<String>,
-    lines: Vec<String>,
+    is_empty: bool,
+    /// The first error. Lines are printed as they come, because a report can be larger than its input.
+    written: Result,
 }
 
 impl Writer<'_> {
+    fn answer(&mut self, results: &Results) {
+        let (report, text, assessment) = (self.report, self.text, results.assessment());
+        let answer = words::answer(text, assessment.answer());
+        self.heading(match (&assessment.reasons[..], &results.stop) {
+            ([], Some(_)) => "Safe: every partition that was checked stays available.".to_owned(),
+            ([], None) => format!("{answer}. {}", words::headline(text, report)),
+            _ => answer,
+        });
+        for cause in &assessment.reasons {
+            self.line(1, reason(report, cause));
+        }
+        self.line(1, words::premises(text, report));
+        if !report.ignored.is_empty() {
+            self.line(1, format!("Ignored topics: {}", report.ignored.join(", ")));
+        }
+    }
+
+    fn quorum(&mut self, stopped_voters: Option<Vec<u32>>) {
+        let line = match stopped_voters.as_deref() {
+            None => "The controller quorum was not checked: the input names no voters.".to_owned(),
+            Some([]) => "No voter of the controller quorum stops.".to_owned(),
+            Some(stopped) => format!(
+                "Controller quorum voters that stop: {} of {}",
+                words::ids(stopped),
+                words::ids(&self.report.cluster.voters)
+            ),
+        };
+        self.line(1, line);
+    }
+
     fn partitions(&mut self) {
         let (report, text) = (self.report, self.text);
         for (status, indexes) in report.by_status() {
@@ -113,7 +166,7 @@ impl Writer<'_> {
         self.line(1, words::some_names(text, profile.topics.iter().cloned()));
         self.line(1, words::profile(profile));
         let Some(ladder) = ladder else {
-            return self.line(2, words::status(text, Status::NotSimulated).1);
+            return self.line(2, words::no_ladder(text, profile));
         };
         self.line(2, ladder_words::headline(text, ladder));
         for failure in Failure::ALL {
@@ -138,7 +191,7 @@ impl Writer<'_> {
         let (report, text) = (self.report, self.text);
         self.heading(words::formats(text, report));
         for row in &report.settings {
-            let setting = format!("{}={}", row.name, row.value);
+            let setting = format!("{}={}", row.name, row.known_value().unwrap_or("?"));
             let topics = words::some_names(text, row.topics.iter().cloned());
             self.line(
                 1,
@@ -155,13 +208,15 @@ impl Writer<'_> {
     }
 
     fn heading(&mut self, heading: String) {
-        self.lines.extend([String::new(), heading]);
+        let gap = if self.is_empty { "" } else { "\n" };
+        self.line(0, format!("{gap}{heading}"));
     }
 
     /// Adds an indented line, unless it is empty.
     fn line(&mut self, level: usize, line: String) {
-        if !line.is_empty() {
-            self.lines.push("  ".repeat(level) + line.trim_end());
+        if !line.is_empty() && self.written.is_ok() {
+            self.is_empty = false;
+            self.written = terminal::print(&("  ".repeat(level) + line.trim_end() + "\n"));
         }
     }
 

@@ -5,16 +5,20 @@ use serde_json::{Value, json};
 
 use crate::support::{highwater, rejection, success};
 
-const DEGRADED: &str = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1 Elr:\n";
-const HEALTHY: &str = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2 Elr:\n";
+const DEGRADED: &str = "Topic: t PartitionCount: 1 Configs:\n\
+    Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1 Elr:\n";
+const HEALTHY: &str = "Topic: t PartitionCount: 1 Configs:\n\
+    Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2 Elr:\n";
 
 #[test]
 fn fail_on_risk_guards_a_restart() {
     let truncated = format!("{HEALTHY}Topic: t Partition: 1 Leader: 2 Repl");
-    let partial = format!("Topic: t PartitionCount: 2 ReplicationFactor: 2 Configs:\n{HEALTHY}");
+    let partial = HEALTHY.replace("Count: 1", "Count: 2");
     for (input, options, code) in [
         (HEALTHY, "", 0),
         (HEALTHY, "--stop 1", 0),
+        (HEALTHY, "--stop 1 --no-ladders", 0),
+        (HEALTHY, "--set acks=1 --no-ladders", 1),
         (HEALTHY, "--stop 1,2", 1),
         (HEALTHY, "--stop 2 --assume min.insync.replicas=2", 1),
         (HEALTHY, "--set acks=1", 1),
@@ -82,6 +86,7 @@ fn json_combines_several_inputs() {
     );
     assert_eq!(report["durability"][0]["fix"], json!({"acks": "all"}));
     assert_eq!(report["risk"], true);
+    assert_eq!(report["answer"], "risk");
 }
 
 #[test]
@@ -109,4 +114,38 @@ fn unrecognized_text_gets_one_message() {
         message.lines().count() == 1 && message.contains("kcat -L"),
         "{message}"
     );
+}
+
+#[test]
+fn an_unknown_answer_fails_and_says_what_settles_it() {
+    let input = HEALTHY.replace(" Elr:", "");
+    let mut arguments = vec![
+        "-",
+        "--stop",
+        "1",
+        "--fail-on-risk",
+        "--no-ladders",
+        "--json",
+    ];
+    let output = highwater("import", &arguments, &input);
+    let report: Value = serde_json::from_slice(&output.stdout).expect("JSON");
+    assert_eq!(output.status.code(), Some(1));
+    assert_eq!(report["answer"], "unknown");
+    assert_eq!(report["durability"], json!([]));
+    assert!(String::from_utf8_lossy(&output.stderr).contains("--assume min.insync.replicas="));
+    arguments.extend(["--assume", "min.insync.replicas=1"]);
+    assert!(success(highwater("import", &arguments, &input)).contains(r#""answer": "safe""#));
+}
+
+#[test]
+fn ignored_topics_are_listed() {
+    let file = "crates/import/tests/cases/rf1-scratch-topic.txt";
+    let arguments = [
+        file,
+        "--stop=2",
+        "--fail-on-risk",
+        "--no-ladders",
+        "--ignore-topic=s*",
+    ];
+    assert!(success(highwater("import", &arguments, "")).contains("Ignored topics: scratch\n"));
 }

@@ -3,7 +3,8 @@
 use highwater_core::operator::evidence::read_epochs;
 
 use super::line::{Line, mark_used};
-use crate::reading::{Format, Problem, Reading};
+use crate::problem::Problem;
+use crate::reading::{Format, Reading};
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     for start in 0..lines.len() {
@@ -29,10 +30,10 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                         .collect(),
                 ));
             }
-            Err(error) => reading.problems.push((
+            Err(error) => reading.warn(
                 file[error.line.clamp(1, file.len()) - 1].at,
                 Problem::InvalidCheckpoint,
-            )),
+            ),
         }
         mark_used(file);
     }

@@ -5,11 +5,13 @@
 
 use std::ops::Range;
 
-use super::fields::{Field, Fields, LABELS, topic_name};
+use super::fields::{Field, Fields, LABELS, id, topic_name};
 use super::line::{Line, mark_used};
 use super::properties;
+use crate::entry::Scope;
 use crate::keys;
-use crate::reading::{Format, Location, Reading, Scope};
+use crate::problem::Problem;
+use crate::reading::{Format, Location, Reading, TopicConfigs};
 
 /// The most lines that one wrapped line may span.
 const MAX_WRAPPED: usize = 60;
@@ -17,22 +19,39 @@ const MAX_WRAPPED: usize = 60;
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     let mut topic = String::new();
     let mut index = 0;
-    while let Some(&Line { at, text }) = lines.get(index) {
+    // With `--zookeeper`, the tool omits the values that a topic inherits from the brokers.
+    let mut asks_brokers = false;
+    let mut has_header = false;
+    while let Some(&Line { at, text, .. }) = lines.get(index) {
         if !starts_record(text) {
+            if text.contains("kafka-topics") {
+                asks_brokers = text.contains("--bootstrap-server");
+            }
             index += 1;
             continue;
         }
         let (joined, count) = unwrap_lines(&lines[index..lines.len().min(index + MAX_WRAPPED)]);
-        for record in records(&joined) {
+        for mut record in records(&joined) {
             if let Some(name) = record.get(Field::Topic).and_then(topic_name) {
                 name.clone_into(&mut topic);
             }
             let has = |field| record.get(field).is_some();
             if has(Field::Partition) || has(Field::Leader) || has(Field::Isr) {
-                record.add_to(reading, Format::Describe, at, &topic);
-                infer_release(&record, at, reading);
-            } else {
-                read_header(&record, &topic, at, reading);
+                record
+                    .0
+                    .extend(unlabelled_number(&joined).map(|number| (Field::Partition, number)));
+                read_partition(&record, &topic, at, asks_brokers, reading);
+            } else if let Some(count) = record
+                .get(Field::PartitionCount)
+                .and_then(|count| count.parse().ok())
+            {
+                has_header = true;
+                reading.add_header(at, &topic, count);
+                read_configs(&record, &topic, at, reading);
+            } else if has_header || has(Field::PartitionCount) {
+                reading.warn(at, Problem::Truncated);
+            } else if has(Field::ReplicationFactor) || has(Field::Configs) {
+                read_configs(&record, &topic, at, reading);
             }
         }
         mark_used(&mut lines[index..index + count]);
@@ -116,54 +135,92 @@ fn continues(record: &str, rest: &[Line]) -> bool {
 }
 
 /// Cuts text into records. A new one starts when a topic, partition or leader is named again.
-fn records(text: &str) -> Vec<Fields<'_>> {
-    let mut records = Vec::new();
-    let mut record = Fields::default();
+fn records(text: &str) -> impl Iterator<Item = Fields<'_>> {
     let mut labels = labels(text).peekable();
-    while let Some((field, label)) = labels.next() {
-        let end = labels.peek().map_or(text.len(), |(_, next)| next.start);
-        let is_separate = text[..label.start].ends_with(|c: char| !c.is_ascii_lowercase());
-        if is_separate
-            && matches!(field, Field::Topic | Field::Partition | Field::Leader)
-            && record.get(field).is_some()
-        {
-            records.push(std::mem::take(&mut record));
+    std::iter::from_fn(move || {
+        let mut record = Fields::default();
+        while let Some((field, label)) = labels.next_if(|(field, label)| {
+            let is_separate = text[..label.start].ends_with(|c: char| !c.is_ascii_lowercase());
+            !(is_separate
+                && matches!(field, Field::Topic | Field::Partition | Field::Leader)
+                && record.get(*field).is_some())
+        }) {
+            let end = labels.peek().map_or(text.len(), |(_, next)| next.start);
+            if record.get(field).is_none() {
+                record.0.push((field, &text[label.end..end]));
+            }
         }
-        if record.get(field).is_none() {
-            record.0.push((field, &text[label.end..end]));
-        }
-    }
-    records.push(record);
-    records
+        (!record.0.is_empty()).then_some(record)
+    })
 }
 
-fn read_header(record: &Fields, topic: &str, at: Location, reading: &mut Reading) {
-    let scope = Scope::Topic(topic.to_owned());
-    if let Some(count) = record
-        .get(Field::PartitionCount)
-        .and_then(|count| count.parse().ok())
+/// The number in `Partition 0 - leader: 2`, as scripts print it.
+fn unlabelled_number(line: &str) -> Option<&str> {
+    let mut words = line
+        .split([' ', '\t', ',', ':', '#'])
+        .take(20)
+        .filter(|word| !word.is_empty());
+    words.find(|word| word.eq_ignore_ascii_case("partition"))?;
+    words.next().filter(|number| id(number).is_some())
+}
+
+fn read_partition(
+    record: &Fields,
+    topic: &str,
+    at: Location,
+    asks_brokers: bool,
+    reading: &mut Reading,
+) {
+    // Without a number it would replace the topic's first partition.
+    if record.get(Field::Partition).is_none()
+        && !topic.is_empty()
+        && reading.index.contains_key(&(topic.to_owned(), 0))
     {
-        reading
-            .partition_counts
-            .insert(topic.to_owned(), (at, count));
+        return reading.warn(at, Problem::InvalidField("Partition".to_owned()));
     }
+    record.add_to(reading, Format::Describe, at, topic);
+    reading.expect_header(at, topic);
+    infer_release(record, at, reading);
+    // A tool that prints the ELR no longer has `--zookeeper`.
+    if let Some(topic) = reading.topics.get_mut(topic)
+        && topic.configs == TopicConfigs::Overrides
+        && (asks_brokers || record.get(Field::Elr).is_some())
+    {
+        topic.configs = TopicConfigs::Effective;
+    }
+}
+
+fn read_configs(record: &Fields, topic: &str, at: Location, reading: &mut Reading) {
+    let shown = match record.get(Field::Configs) {
+        Some(configs) if is_whole(configs) => TopicConfigs::Overrides,
+        _ => TopicConfigs::Hidden,
+    };
+    let scope = reading.add_topic(Some(topic), shown);
     if let Some(factor) = record.get(Field::ReplicationFactor) {
         reading.add_setting(
             Format::Describe,
             at,
-            scope.clone(),
+            scope.clone().into(),
             keys::REPLICATION_FACTOR,
             factor,
         );
     }
     for (key, value) in properties::pairs(record.get(Field::Configs).unwrap_or_default()) {
         if let Some((name, _)) = keys::find(&keys::dotted(key)) {
-            reading.add_setting(Format::Describe, at, scope.clone(), name, value);
+            reading.add_setting(Format::Describe, at, scope.clone().into(), name, value);
         }
     }
 }
 
+/// Whether a list of configs shows no sign of having been shortened.
+fn is_whole(configs: &str) -> bool {
+    let last = configs.rsplit(',').next().unwrap_or_default();
+    let ends_in_value = last.contains(['=', ':']) || matches!(last, "" | "compact" | "delete");
+    ends_in_value && !configs.contains("...") && !configs.contains('…')
+}
+
 fn infer_release(record: &Fields, at: Location, reading: &mut Reading) {
+    reading.is_recent |= record.get(Field::Elr).is_some_and(|elr| elr != "N/A");
     match record.get(Field::Elr) {
         // The newest release without ELR.
         None | Some("N/A") => reading.add_hint(at, Scope::Inferred, keys::VERSION, "3.9"),

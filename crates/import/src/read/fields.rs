@@ -2,7 +2,8 @@
 
 use crate::keys::MAX_LISTED_REPLICAS;
 use crate::partition::Partition;
-use crate::reading::{Format, Location, Problem, Reading};
+use crate::problem::Problem;
+use crate::reading::{Format, Location, Reading};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {
@@ -66,7 +67,7 @@ impl<'a> Fields<'a> {
     pub fn add_to(&self, reading: &mut Reading, format: Format, at: Location, topic: &str) {
         match self.partition(topic) {
             Ok(partition) => reading.add_partition(format, at, partition),
-            Err(problem) => reading.problems.push((at, problem)),
+            Err(problem) => reading.warn(at, problem),
         }
     }
 
@@ -135,6 +136,7 @@ pub fn ids(text: &str) -> Option<Vec<u32>> {
     };
     let ids: Vec<u32> = words
         .filter(|word| !is_nothing(word))
+        .take(MAX_LISTED_REPLICAS + 1)
         .map(id)
         .collect::<Option<_>>()?;
     (ids.len() <= MAX_LISTED_REPLICAS).then_some(ids)

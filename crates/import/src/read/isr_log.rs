@@ -3,7 +3,8 @@
 use super::fields::{id, ids, topic_name};
 use super::line::Line;
 use crate::partition::Partition;
-use crate::reading::{Format, Problem, Reading, union};
+use crate::problem::Problem;
+use crate::reading::{Format, Reading, union};
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     for line in lines.iter_mut().filter(|line| line.text.contains("ISR")) {
@@ -15,9 +16,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         };
         match partition(prefix, change) {
             Some(partition) => reading.add_partition(Format::IsrLog, line.at, partition),
-            None => reading
-                .problems
-                .push((line.at, Problem::InvalidField("Partition, ISR".to_owned()))),
+            None => reading.warn(line.at, Problem::InvalidField("Partition, ISR".to_owned())),
         }
         line.text = "";
     }

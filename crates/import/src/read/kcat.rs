@@ -1,42 +1,161 @@
-//! `kcat -L`.
+//! `kcat -L`, as text and as JSON.
 
 use std::collections::BTreeSet;
 
 use super::fields::{Field, Fields, id, topic_name};
 use super::line::Line;
-use crate::reading::{Format, Reading};
+use super::tree::Node;
+use crate::problem::Problem;
+use crate::reading::{Format, Location, Reading};
+
+/// The output of one run of kcat.
+#[derive(Default)]
+struct Listing<'a> {
+    live: BTreeSet<u32>,
+    broker_count: Option<usize>,
+    topic_count: Option<(Location, usize)>,
+    topics: usize,
+    topic: &'a str,
+}
+
+impl<'a> Listing<'a> {
+    fn add_broker(&mut self, broker: &str, reading: &mut Reading) {
+        if let Some(id) = id(broker) {
+            self.live.insert(id);
+            reading.add_broker(id);
+        }
+    }
+
+    fn add_topic(
+        &mut self,
+        at: Location,
+        name: &'a str,
+        partitions: Option<usize>,
+        has_error: bool,
+        reading: &mut Reading,
+    ) {
+        self.topic = topic_name(name).unwrap_or_default();
+        self.topics += 1;
+        match partitions {
+            _ if has_error => reading.warn(at, Problem::TopicError(self.topic.to_owned())),
+            Some(count) => reading.add_header(at, self.topic, count),
+            None => reading.warn(at, Problem::Truncated),
+        }
+    }
+
+    fn add_partition(&self, at: Location, fields: &Fields, reading: &mut Reading) {
+        match fields.partition(self.topic) {
+            Ok(mut partition) => {
+                // kcat lists only live brokers, but a paste may have been shortened.
+                if self.broker_count == Some(self.live.len()) {
+                    partition.offline.extend(
+                        partition
+                            .replicas
+                            .iter()
+                            .filter(|id| !self.live.contains(id)),
+                    );
+                }
+                reading.expect_header(at, self.topic);
+                reading.add_partition(Format::Kcat, at, partition);
+            }
+            Err(problem) => reading.warn(at, problem),
+        }
+    }
+
+    fn finish(self, reading: &mut Reading) {
+        if let Some((at, count)) = self.topic_count.filter(|(_, count)| self.topics < *count) {
+            reading.warn(at, Problem::MissingTopics(self.topics, count));
+        }
+    }
+}
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
-    let mut topic = "";
-    let mut live = BTreeSet::new();
-    let mut broker_count = None;
+    let mut listing = Listing::default();
     for line in lines {
         let mut words = line.text.split_whitespace();
         match [(); 3].map(|()| words.next().unwrap_or_default()) {
-            [count, "brokers:", ""] => {
-                broker_count = count.parse().ok();
-                live.clear();
+            ["Metadata", "for", "all"] => {}
+            ["Metadata", "for", _] => reading.filtered = Some(line.at),
+            [count, "brokers:", ""] if id(count).is_some() => {
+                std::mem::take(&mut listing).finish(reading);
+                listing.broker_count = count.parse().ok();
             }
-            ["broker", broker, "at"] => live.extend(id(broker)),
-            ["topic", name, "with"] => topic = topic_name(name).unwrap_or_default(),
-            ["partition", number, "leader"] => match fields(number, line.text).partition(topic) {
-                Ok(mut partition) => {
-                    // kcat lists only live brokers, but a paste may have been shortened.
-                    if broker_count == Some(live.len()) {
-                        partition.offline = partition
-                            .replicas
-                            .iter()
-                            .copied()
-                            .filter(|id| !live.contains(id))
-                            .collect();
-                    }
-                    reading.add_partition(Format::Kcat, line.at, partition);
+            [count, "topics:", ""] if id(count).is_some() => {
+                listing.topic_count = Some(line.at).zip(count.parse().ok())
+            }
+            ["broker", broker, "at"] => listing.add_broker(broker, reading),
+            ["topic", name, "with"] => {
+                if listing.topic_count.is_none() && listing.topics == 0 {
+                    reading.warn(line.at, Problem::MissingHeader);
                 }
-                Err(problem) => reading.problems.push((line.at, problem)),
-            },
+                let partitions = words.next().and_then(|count| count.parse().ok());
+                listing.add_topic(line.at, name, partitions, words.nth(1).is_some(), reading);
+            }
+            ["partition", number, "leader"] => {
+                listing.add_partition(line.at, &fields(number, line.text), reading)
+            }
             _ => continue,
         }
         line.text = "";
+    }
+    listing.finish(reading);
+}
+
+/// Whether a document is the output of `kcat -L -J`.
+pub fn is_json(root: &Node) -> bool {
+    let has_isr = |topic: &Node| {
+        topic
+            .items("partitions")
+            .iter()
+            .any(|partition| partition.get("isrs").is_some())
+    };
+    root.get("originating_broker").is_some() || root.items("topics").iter().any(has_isr)
+}
+
+pub fn read_json(root: &Node, locate: impl Fn(&Node) -> Location, reading: &mut Reading) {
+    let mut listing = Listing::default();
+    for broker in root.items("brokers") {
+        listing.add_broker(broker.text("id").unwrap_or_default(), reading);
+        listing.broker_count = Some(root.items("brokers").len());
+    }
+    if root.text("query/topic").is_some_and(|topic| topic != "*") {
+        reading.filtered = Some(locate(root));
+    }
+    for topic in root.items("topics") {
+        let (name, partitions) = (
+            topic.text("topic").unwrap_or_default(),
+            topic.items("partitions"),
+        );
+        listing.add_topic(
+            locate(topic),
+            name,
+            Some(partitions.len()),
+            topic.get("error").is_some(),
+            reading,
+        );
+        for partition in partitions {
+            let ids = |key| {
+                let ids = partition
+                    .items(key)
+                    .iter()
+                    .map(|broker| broker.text("id").or(broker.scalar()));
+                partition
+                    .get(key)
+                    .and(ids.collect::<Option<Vec<_>>>())
+                    .map(|ids| ids.join(","))
+            };
+            let (replicas, isr) = (ids("replicas"), ids("isrs"));
+            let fields = [
+                (Field::Partition, partition.text("partition").or(Some(""))),
+                (Field::Leader, partition.text("leader")),
+                (Field::Replicas, replicas.as_deref()),
+                (Field::Isr, isr.as_deref()),
+            ];
+            let fields = fields
+                .into_iter()
+                .filter_map(|(field, value)| Some((field, value?)));
+            listing.add_partition(locate(partition), &Fields(fields.collect()), reading);
+        }
     }
 }
 

@@ -2,11 +2,14 @@
 
 use highwater_core::scenario::normalize;
 
-use crate::reading::Location;
+use crate::entry::Section;
+use crate::limit::Limit;
+use crate::reading::{Location, Reading};
 
 #[derive(Clone, Copy)]
 pub struct Line<'a> {
     pub at: Location,
+    pub section: Section,
     /// Empty once a reader has used the line.
     pub text: &'a str,
 }
@@ -45,16 +48,47 @@ pub fn clean(text: &str) -> String {
     first.into_iter().chain(rest).collect()
 }
 
-/// The lines that are not blank.
-pub fn split(text: &str, source: usize) -> Vec<Line<'_>> {
-    (1..)
-        .zip(text.lines())
-        .map(|(line, text)| Line {
-            at: Location { source, line },
-            text: without_prefix(text),
-        })
-        .filter(|line| !line.text.trim().is_empty())
-        .collect()
+/// The lines that are not blank. `locate` maps a line's index to its place in the input.
+pub fn split<'a>(
+    text: &'a str,
+    mut section: Section,
+    locate: impl Fn(usize) -> Location,
+    reading: &mut Reading,
+) -> Vec<Line<'a>> {
+    let mut lines = Vec::new();
+    for (index, text) in text
+        .lines()
+        .enumerate()
+        .filter(|(_, text)| !text.trim().is_empty())
+    {
+        let text = without_prefix(text);
+        if !reading.allows(Limit::Lines, lines.len() + 1) {
+            return Vec::new();
+        }
+        if starts_section(text.trim()) {
+            section = reading.new_section();
+        }
+        if !text.trim().is_empty() {
+            lines.push(Line {
+                at: locate(index),
+                section,
+                text,
+            });
+        }
+    }
+    lines
+}
+
+/// Whether a line separates YAML documents, or announces another file.
+fn starts_section(line: &str) -> bool {
+    let names_file = line.trim_end_matches(':').ends_with(".properties")
+        && !line.contains('=')
+        && line.split(' ').count() <= 2;
+    matches!(line, "---" | "#---")
+        || line.starts_with("--- ")
+        || line.starts_with("==> ")
+        || line.contains("$ cat ")
+        || names_file
 }
 
 /// Removes a quotation mark (`> `) and the service name of `docker compose logs` (`kafka-1  | `).

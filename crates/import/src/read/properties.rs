@@ -1,103 +1,17 @@
-//! `key=value` text: `.properties`, environment variables, `kafka-configs.sh` output and logged config blocks.
+//! The lines that no other reader has used: `.properties`, environment variables, shell commands and code.
 
-use super::fields::topic_name;
 use super::line::Line;
-use crate::keys::{self, Owner};
-use crate::reading::{Format, Reading, Scope};
+use super::pair::{self, Context};
+use super::{client, command, mention};
+use crate::keys::{self, ACKS};
+use crate::problem::Problem;
+use crate::reading::{Format, Location, Reading};
 
-/// The meaning that a heading gives to the lines below it.
-struct Block {
-    format: Format,
-    scope: Scope,
-    /// `None` for components whose settings do not matter, such as an admin client.
-    owner: Option<Owner>,
-}
-
-/// Reads the blocks that have a heading.
-pub fn read_blocks(lines: &mut [Line], reading: &mut Reading) {
-    let mut current: Option<Block> = None;
-    for line in lines.iter_mut().filter(|line| !line.is_comment()) {
-        current = heading(line.text).or_else(|| current.filter(|block| block.contains(line)));
-        let Some(block) = &current else { continue };
-        if block.format == Format::Configs {
-            reading.formats.insert(block.format);
-        }
-        // JSON logs and syslog put a whole block on one line.
-        let text = line
-            .text
-            .replace("\\n", " ")
-            .replace("\\t", " ")
-            .replace("#012#011", " ");
-        for (key, value) in pairs(&text) {
-            // No client has a broker's settings: those belong to a file that was pasted right below the block.
-            if let Some((name, owner)) = keys::find(&keys::dotted(key))
-                && (block.owner == Some(owner)
-                    || (owner == Owner::Broker && name != keys::REPLICATION_FACTOR))
-            {
-                reading.add_setting(block.format, line.at, block.scope.clone(), name, value);
-            }
-        }
-        line.text = "";
-    }
-}
-
-impl Block {
-    fn contains(&self, line: &Line) -> bool {
-        let text = line.text;
-        match self.format {
-            Format::Configs => {
-                ["sensitive=", "synonyms=", "_CONFIG:"]
-                    .iter()
-                    .any(|word| text.contains(word))
-                    || text.trim_end().ends_with('}')
-                    || (line.indent() > 0 && text.contains('='))
-            }
-            // A wrapped list of servers does not end the block.
-            _ => {
-                text.contains(" =") || text.contains("\t=") || text.trim_end().ends_with([',', ']'])
-            }
-        }
-    }
-}
-
-fn heading(line: &str) -> Option<Block> {
-    if !line.contains("onfig") {
-        return None;
-    }
-    let line = Vec::from_iter(line.split_whitespace()).join(" ");
-    if let Some((class, _)) = line.split_once("Config values") {
-        let owners = [
-            ("Producer", Owner::Producer),
-            ("Consumer", Owner::Consumer),
-            ("Kafka", Owner::Broker),
-        ];
-        let owner = owners
-            .into_iter()
-            .find(|(name, _)| class.ends_with(name))
-            .map(|(_, owner)| owner);
-        return Some(Block {
-            format: Format::LoggedConfig,
-            scope: Scope::Static,
-            owner,
-        });
-    }
-    let mut words = line.split_once("onfigs for ")?.1.split([' ', ':']);
-    let scope = match words.next()? {
-        "topic" | "topics" => Scope::Topic(topic_name(words.next()?)?.to_owned()),
-        "broker" | "brokers" | "default" => Scope::Dynamic,
-        _ => return None,
-    };
-    Some(Block {
-        format: Format::Configs,
-        scope,
-        owner: Some(Owner::Broker),
-    })
-}
-
-/// Reads the settings on all remaining lines.
-pub fn read(lines: &mut [Line], reading: &mut Reading) {
-    let mut lines = lines.iter().filter(|line| !line.is_comment());
-    while let Some(line) = lines.next() {
+pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
+    let mut lines = lines
+        .iter()
+        .filter(|line| !line.text.is_empty() && !line.is_comment());
+    while let Some(line) = lines.next().filter(|_| reading.exceeded.is_none()) {
         let mut text = line.text.trim().to_owned();
         while text.ends_with('\\')
             && let Some(next) = lines.next()
@@ -105,31 +19,76 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             text.pop();
             text += next.text.trim();
         }
-        let text = text.split(" #").next().unwrap_or_default();
-        let words: Vec<&str> = text.split_whitespace().collect();
-        let option = |name| {
-            words
-                .windows(2)
-                .find(|pair| pair[0] == name)
-                .map(|pair| pair[1])
-        };
-        let topic = option("--topic")
-            .or(option("--entity-name").filter(|_| words.contains(&"topics")))
-            .and_then(topic_name);
-        let factor =
-            option("--replication-factor").map(|factor| (keys::REPLICATION_FACTOR, factor));
-        for (key, value) in pairs(text)
-            .chain(factor)
-            .chain(pair_without_equals(text, line.indent()))
+        // In code, TOML or INI, a repeated key belongs to another block and replaces nothing.
+        if text.starts_with(['}', ')']) || (text.starts_with('[') && text.ends_with(']')) {
+            reading.joined_sections.insert(line.section);
+        }
+        let mut context = outer.clone();
+        context.format = Format::Properties;
+        context.layer.section = line.section;
+        let comment = [" #", "\t#", " //"]
+            .iter()
+            .filter_map(|mark| text.find(mark))
+            .min();
+        let text = text[..comment.unwrap_or(text.len())].trim_end();
+
+        if let Some((key, value)) =
+            assignment(text).or_else(|| pair_without_equals(text, line.indent()))
         {
-            if let Some((name, owner)) = keys::find(&keys::dotted(key)) {
-                let scope = topic
-                    .filter(|_| owner == Owner::Broker)
-                    .map_or(Scope::Static, |topic| Scope::Topic(topic.to_owned()));
-                reading.add_setting(Format::Properties, line.at, scope, name, value);
+            context.layer.key = Some(key.into());
+            let name = pair::read(&keys::dotted(key), key, value, line.at, &context, reading);
+            // Shells and most languages do have such comments.
+            let is_property = !key.contains('_')
+                && !value.contains(['"', '\''])
+                && (key.contains('.') || line.indent() == 0);
+            if let Some(name) = name.filter(|_| comment.is_some() && is_property) {
+                reading.warn(line.at, Problem::InlineComment(name.to_owned()));
+            }
+        } else {
+            for statement in command::split(text) {
+                read_statement(statement, line.at, context.clone(), reading);
             }
         }
     }
+}
+
+/// Reads what it can of a command or a line of code, and warns about the rest.
+fn read_statement(text: &str, at: Location, mut context: Context, reading: &mut Reading) {
+    let mut unread = mention::settings(text);
+    if command::read(text, at, &mut context, reading) {
+        unread.retain(|name| *name != keys::REPLICATION_FACTOR);
+    }
+    for (key, value) in pairs(text) {
+        pair::read(&keys::dotted(key), key, value, at, &context, reading);
+        unread.retain(|name| !mention::settings(key).contains(name));
+    }
+    if unread.contains(&ACKS) && client::read_literal_acks(text, at, &context, reading) {
+        unread.retain(|name| *name != ACKS);
+    }
+    // A search for a setting does not set it.
+    if !text.contains("grep ") && !text.contains("--describe") {
+        if unread.is_empty() && mention::is_partition(text) {
+            reading.warn(at, Problem::UnreadPartition);
+        }
+        for name in unread {
+            reading.warn(at, Problem::NotUnderstood(name.to_owned()));
+        }
+    }
+}
+
+/// The key and value of a line that is a single property or environment variable.
+fn assignment(line: &str) -> Option<(&str, &str)> {
+    let (key, value) = line.split_once('=')?;
+    let (key, value) = (key.trim_end(), value.trim_start());
+    let is_code = value.ends_with([',', ';', ')']) || key.contains("RequiredAcks");
+    let is_one_value = !value.contains(['=', '('])
+        && !value.replace(", ", ",").contains(' ')
+        && !value.starts_with('{');
+    (key.chars().all(is_key_character) && is_one_value && !is_code).then_some((key, value))
+}
+
+fn is_key_character(c: char) -> bool {
+    c.is_alphanumeric() || "._-[]%".contains(c)
 }
 
 /// Java also accepts `key: value` and `key value`.
@@ -140,7 +99,8 @@ fn pair_without_equals(line: &str, indent: usize) -> Option<(&str, &str)> {
         .trim_end_matches([',', ' ']);
     // An indented `retries: 3` is a piece of YAML whose parent is unknown.
     let is_ambiguous = indent > 0 && key == "retries";
-    (!is_ambiguous && !value.is_empty() && !line.contains('=') && !value.contains(' '))
+    let is_key = key.chars().all(is_key_character) && !key.starts_with('-');
+    (is_key && !is_ambiguous && !value.is_empty() && !line.contains('=') && !value.contains(' '))
         .then_some((key, value))
 }
 
@@ -152,10 +112,20 @@ pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
         .enumerate()
         .filter_map(move |(index, (left, right))| {
             let left = left.trim_end_matches(is_padding);
-            let before =
-                left.trim_end_matches(|c: char| c.is_alphanumeric() || "._-[]".contains(c));
+            let before = left.trim_end_matches(is_key_character);
             let is_inside_value = index > 0 && before.is_empty();
             if is_inside_value || before.ends_with("_CONFIG:") || before.ends_with('#') {
+                return None;
+            }
+            let key = &left[before.len()..];
+            // A logged list has spaces, and `kafka-configs.sh` prints nothing for an empty value.
+            if let Some((list, _)) = right
+                .trim_start()
+                .strip_prefix('[')
+                .and_then(|rest| rest.split_once(']'))
+            {
+                return Some((key, list));
+            } else if right == " sensitive" {
                 return None;
             }
             let value = right
@@ -164,7 +134,12 @@ pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
                 .next()?;
             // A comma separates pairs, except in `30,000`, which must not be read as 30.
             let value = match value.split_once([',', ';']) {
-                Some((value, rest)) if !rest.starts_with(|c: char| c.is_ascii_digit()) => value,
+                Some((value, rest))
+                    if !key.ends_with("TOPICS")
+                        && !rest.starts_with(|c: char| c.is_ascii_digit()) =>
+                {
+                    value
+                }
                 _ => value,
             };
             let value = if value.starts_with('$') {
@@ -172,6 +147,6 @@ pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
             } else {
                 value.trim_end_matches([')', '}', ']', '`'])
             };
-            Some((&left[before.len()..], value))
+            Some((key, value))
         })
 }

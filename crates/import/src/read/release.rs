@@ -1,109 +1,110 @@
-//! Finds the Kafka release and controller type in prompts, image tags, logs and config keys.
+//! Finds the brokers' release and controller type in prompts, logs and config keys.
+
+use highwater_core::clients::Client;
+use highwater_core::kafka::release::Release;
+use highwater_core::kafka::settings::Acks;
 
 use super::line::Line;
-use crate::keys::{self, CONTROLLER, ELR, VERSION};
-use crate::reading::{Format, Reading, Scope};
+use crate::entry::Scope;
+use crate::keys::{ACKS, CONTROLLER, ELR, VERSION};
+use crate::reading::{Location, Reading};
 
-/// Keys that identify a Kafka config even if it leaves every imported setting at its default.
-const SIGNATURES: [&str; 5] = [
-    "bootstrap.servers",
-    "process.roles",
-    "zookeeper.connect",
-    "broker.id",
-    "log.dirs",
+/// Text that only a broker logs.
+const BROKER_LOG: [&str; 4] = [
+    "(kafka.server.",
+    "[KafkaServer id",
+    "[KafkaRaftServer",
+    "KafkaConfig values",
 ];
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
-    for line in lines.iter().filter(|line| !line.text.is_empty()) {
-        let mut hint = |scope, name, value: &str| reading.add_hint(line.at, scope, name, value);
+    let has_broker_log = lines
+        .iter()
+        .any(|line| BROKER_LOG.iter().any(|mark| line.text.contains(mark)));
+    for line in lines.iter_mut().filter(|line| !line.text.is_empty()) {
+        let (text, at) = (line.text, line.at);
+        let after = |marker| text.split_once(marker).map(|(_, rest)| rest);
         // kafka-topics.sh lost this option in 3.0. A leading `#` may be a root prompt.
-        if line.text.contains("--zookeeper") && line.text.contains("kafka-topics") {
-            hint(Scope::Inferred, VERSION, "2.8");
+        if text.contains("--zookeeper") && text.contains("kafka-topics") {
+            reading.add_hint(at, Scope::Inferred, VERSION, "2.8");
         }
         if line.is_comment() {
             continue;
         }
-        if let Some(release) = release(line.text) {
-            hint(Scope::Static, VERSION, &release);
-        }
-        let Some((key, value)) = line.text.split_once(['=', ':']) else {
-            continue;
-        };
-        let (key, value) = (keys::dotted(key), value.trim().trim_matches(['"', '\'']));
-        if key.ends_with("zookeeper.connect")
-            && !value.is_empty()
-            && !value.starts_with("null")
-            && !value.starts_with("sensitive")
+        if let Some(version) = after("Kafka version: ")
+            .or(after("Kafka version : "))
+            .map(leading_version)
         {
-            hint(Scope::Inferred, VERSION, "3.9");
-            hint(Scope::Inferred, CONTROLLER, "zookeeper");
-        } else if key.ends_with("inter.broker.protocol.version") {
-            hint(Scope::Inferred, VERSION, leading_version(value));
-        } else if line.text.contains("eligible.leader.replicas.version") {
-            // A property, or a row of `kafka-features.sh describe`.
-            let level = value
-                .split_once("FinalizedVersionLevel:")
-                .map_or(value, |(_, level)| level.trim());
-            match leading_version(level) {
-                "0" => hint(Scope::Static, ELR, "off"),
-                "1" => hint(Scope::Static, ELR, "on"),
-                _ => {}
+            // Clients log the same line. Without a logger's prefix it is the user's own note.
+            if text.trim_start().starts_with("Kafka version")
+                || (has_broker_log && text.contains("AppInfoParser)"))
+            {
+                reading.add_hint(at, Scope::Static, VERSION, version);
+            } else if let Some(release) = Release::parse(version) {
+                let waits_for_all = Client::Java.defaults(release).acks == Acks::All;
+                reading.add_hint(
+                    at,
+                    Scope::Inferred,
+                    ACKS,
+                    if waits_for_all { "all" } else { "1" },
+                );
             }
-        }
-        if SIGNATURES.iter().any(|signature| key.ends_with(signature)) {
-            reading.signature = Some(if line.text.contains('=') {
-                Format::Properties
-            } else {
-                Format::Yaml
-            });
+        } else if let Some(version) = after("kafka_").and_then(after_scala) {
+            // The tools may come from another release than the brokers.
+            if text.contains("server.properties")
+                || text.contains("kafka-server-start")
+                || text.contains("log.dir")
+            {
+                reading.add_hint(at, Scope::Static, VERSION, leading_version(version));
+            }
+        } else if let Some(level) =
+            after("FinalizedVersionLevel:").map(|level| leading_version(level.trim()))
+        {
+            // A row of `kafka-features.sh describe`.
+            if text.contains("eligible.leader.replicas.version") {
+                read_elr(level, at, reading);
+            } else if text.contains("metadata.version") {
+                reading.add_hint(at, Scope::Static, VERSION, level);
+            }
+            line.text = "";
         }
     }
 }
 
-fn release(line: &str) -> Option<String> {
-    let after = |marker| line.split_once(marker).map(|(_, rest)| rest);
-    if let Some(tag) = ["cp-kafka:", "cp-server:", "confluent-local:"]
-        .into_iter()
-        .find_map(after)
-    {
-        return confluent_release(leading_version(tag));
+/// Reads what a broker's setting reveals about the release. The key is dotted.
+pub fn read_setting(key: &str, value: &str, at: Location, reading: &mut Reading) {
+    if key.ends_with("zookeeper.connect") && !["", "null"].contains(&value) {
+        uses_zookeeper(at, reading);
+    } else if key.ends_with("inter.broker.protocol.version") {
+        reading.add_hint(at, Scope::Inferred, VERSION, leading_version(value));
+    } else if key.ends_with("eligible.leader.replicas.version") {
+        read_elr(value, at, reading);
+    } else if key.ends_with("process.roles") {
+        reading.combined_nodes |= value.contains("broker") && value.contains("controller");
     }
-    let tag = [
-        "Kafka version: ",
-        "Kafka version : ",
-        "/kafka:",
-        "/kafka-native:",
-        "kafka_",
-    ]
-    .into_iter()
-    .find_map(after)?;
-    // Archives put the Scala version first, and Strimzi's images their own.
-    let tag = ["2.10-", "2.11-", "2.12-", "2.13-"]
+}
+
+pub fn uses_zookeeper(at: Location, reading: &mut Reading) {
+    reading.add_hint(at, Scope::Inferred, VERSION, "3.9");
+    reading.add_hint(at, Scope::Inferred, CONTROLLER, "zookeeper");
+}
+
+fn read_elr(level: &str, at: Location, reading: &mut Reading) {
+    match level {
+        "0" => reading.add_hint(at, Scope::Static, ELR, "off"),
+        "1" => reading.add_hint(at, Scope::Static, ELR, "on"),
+        _ => {}
+    }
+}
+
+/// Archives put the Scala version first: `2.13-3.9.1`.
+pub fn after_scala(name: &str) -> Option<&str> {
+    ["2.10-", "2.11-", "2.12-", "2.13-"]
         .iter()
-        .find_map(|scala| tag.strip_prefix(scala))
-        .unwrap_or(tag);
-    let version = leading_version(
-        tag.split_once("-kafka-")
-            .map_or(tag, |(_, version)| version),
-    );
-    version.contains('.').then(|| version.to_owned())
+        .find_map(|scala| name.strip_prefix(scala))
 }
 
-/// The Kafka release in a Confluent Platform release.
-fn confluent_release(version: &str) -> Option<String> {
-    let mut parts = version
-        .split('.')
-        .map(|part| part.parse::<u8>().ok().map(u32::from));
-    let (major, minor) = match (parts.next()??, parts.next()??) {
-        (major @ (4 | 5), minor) => (major - 3, minor),
-        (6, minor) => (2, minor + 6),
-        (major @ 7.., minor) => (major - 4, minor),
-        _ => return None,
-    };
-    Some(format!("{major}.{minor}"))
-}
-
-fn leading_version(text: &str) -> &str {
+pub fn leading_version(text: &str) -> &str {
     text.split(|c: char| !c.is_ascii_digit() && c != '.')
         .next()
         .unwrap_or_default()

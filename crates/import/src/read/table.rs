@@ -4,6 +4,8 @@ use super::fields::{Field, Fields, LABELS, id, topic_name};
 use super::line::Line;
 use crate::reading::{Format, Reading};
 
+const MAX_COLUMNS: usize = 100;
+
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     let mut columns = Vec::new();
     let mut topic = "";
@@ -13,6 +15,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         }
         if let Some(found) = header(line.text) {
             columns = found;
+            line.text = "";
         } else if !columns.is_empty() && line.text.contains(char::is_alphanumeric) {
             let row = Fields(columns.iter().copied().zip(cells(line.text)).collect());
             if row.get(Field::Partition).and_then(id).is_some() {
@@ -46,10 +49,11 @@ fn header(line: &str) -> Option<Vec<Field>> {
 
 fn cells(line: &str) -> Vec<&str> {
     if line.contains(['|', '│']) {
-        return line.split(['|', '│']).collect();
+        return line.split(['|', '│']).take(MAX_COLUMNS).collect();
     }
     line.split('\t')
         .flat_map(|part| part.split("  "))
         .filter(|cell| !cell.trim().is_empty())
+        .take(MAX_COLUMNS)
         .collect()
 }

@@ -131,7 +131,7 @@ fn status_and_the_effect_of_losing_broker_7() {
     ] {
         for (state, setting, status, stop, crash) in cases {
             let report = import(&format!(
-                "{release}\nacks=all\nunclean.leader.election.enable=false\n{setting}\nLeader: {state}"
+                "{release}\nacks=all\nmin.insync.replicas=1\nunclean.leader.election.enable=false\n{setting}\nLeader: {state}"
             ));
             let broker = report
                 .brokers
@@ -154,8 +154,14 @@ fn status_and_the_effect_of_losing_broker_7() {
 #[test]
 fn an_eligible_replica_takes_over() {
     let report = import("min.insync.replicas=2\nLeader: 1 Replicas: 1,2,3 Isr: 1 Elr: 3");
-    assert_eq!(stop_together(&report, &[1])[0].effect, Effect::BelowMinIsr);
-    assert_eq!(stop_together(&report, &[1, 3])[0].effect, Effect::Offline);
+    assert_eq!(
+        stop_together(&report, &[1]).impacts[0].effect,
+        Effect::BelowMinIsr
+    );
+    assert_eq!(
+        stop_together(&report, &[1, 3]).impacts[0].effect,
+        Effect::Offline
+    );
 }
 
 #[test]

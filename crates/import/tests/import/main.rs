@@ -1,6 +1,8 @@
 //! Tests of the readers and the analysis, through the public API.
 
 mod analysis;
+mod cases;
+mod guard;
 mod mutation;
 mod reading;
 mod support;

@@ -5,9 +5,8 @@ use highwater_i18n::Text;
 use highwater_import::{Outage, looks_like_kafka_text, text};
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
-use proptest::test_runner::RngSeed;
 
-use crate::support::{pastes, try_import};
+use crate::support::{pastes, seeded, try_import};
 
 const FRAGMENTS: &[&str] = &[
     "",
@@ -42,20 +41,8 @@ const FRAGMENTS: &[&str] = &[
     "\n---\n",
 ];
 
-fn config() -> ProptestConfig {
-    let mut config = ProptestConfig {
-        failure_persistence: None,
-        ..ProptestConfig::default()
-    };
-    // `PROPTEST_RNG_SEED` chooses another seed.
-    if config.rng_seed == RngSeed::Random {
-        config.rng_seed = RngSeed::Fixed(1);
-    }
-    config
-}
-
 proptest! {
-    #![proptest_config(config())]
+    #![proptest_config(seeded(256))]
 
     #[test]
     fn damaged_pastes_are_read_or_rejected(

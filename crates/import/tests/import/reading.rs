@@ -1,7 +1,7 @@
 //! What is read from each format.
 
 use highwater_import::{
-    ImportError, MAX_BYTES, Origin, Outage, Problem, looks_like_kafka_text, samples,
+    ImportError, Limit, MAX_BYTES, Origin, Outage, Problem, looks_like_kafka_text, samples,
 };
 use serde_json::{Value, json};
 
@@ -119,7 +119,13 @@ fn every_era_and_vendor_gives_the_same_partition() {
             ("t-4", Some(0), &[0, 1, 2][..], &[0, 1][..]),
             "{text}"
         );
-        assert_eq!(report.problems, [], "{text}");
+        assert!(
+            report
+                .problems
+                .iter()
+                .all(|(_, problem)| *problem == Problem::MissingHeader),
+            "{text}"
+        );
     }
 }
 
@@ -171,7 +177,8 @@ fn only_the_producer_sets_producer_settings() {
 #[test]
 fn assumptions_are_the_defaults_of_the_release() {
     for (hint, version, acks, unclean, elr) in [
-        ("", "4.4", "all", "false", "on"),
+        ("", "4.4", "all", "false", "off"),
+        ("image: apache/kafka:4.1.0", "4.1.0", "all", "false", "on"),
         (
             "image: confluentinc/cp-kafka:6.2.1",
             "2.8",
@@ -232,7 +239,7 @@ fn values_and_problems_carry_their_line() {
     assert_eq!(
         problems,
         [
-            (6, Problem::Conflict("acks".into())),
+            (7, Problem::Conflict("acks".into())),
             (
                 8,
                 Problem::InvalidSetting("replica.lag.time.max.ms".into(), "…".into())
@@ -317,4 +324,14 @@ fn explicit_idempotence_needs_acks_all() {
             .any(|(_, problem)| *problem == Problem::IdempotenceNeedsAcksAll);
         assert_eq!(warned, expected, "{input}");
     }
+}
+
+#[test]
+fn aliases_that_multiply_the_input_are_refused() {
+    let levels = (1..40).map(|level| format!("a{level}: &a{level} [*a{0}, *a{0}]\n", level - 1));
+    let text = format!("a0: &a0 [x]\n{}", String::from_iter(levels));
+    assert_eq!(
+        try_import(&text, &[]),
+        Err(ImportError::Exceeds(Limit::Values))
+    );
 }

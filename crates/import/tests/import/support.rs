@@ -4,7 +4,20 @@ use std::fs;
 
 use highwater_import::json::Document;
 use highwater_import::{Edit, ImportError, Report, Source};
+use proptest::test_runner::{Config, RngSeed};
 use serde_json::Value;
+
+pub fn seeded(cases: u32) -> Config {
+    let mut config = Config {
+        failure_persistence: None,
+        ..Config::with_cases(cases)
+    };
+    // `PROPTEST_RNG_SEED` chooses another seed.
+    if config.rng_seed == RngSeed::Random {
+        config.rng_seed = RngSeed::Fixed(1);
+    }
+    config
+}
 
 pub fn try_import(text: &str, edits: &[Edit]) -> Result<Report, ImportError> {
     highwater_import::import(

@@ -1,0 +1,33 @@
+//! Lets ladders on several threads share the searches that they have in common.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+
+use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::settings::Settings;
+
+use crate::failure::Failure;
+use crate::search::SearchReport;
+
+/// Empty while a thread is searching.
+type Slot = Arc<OnceLock<SearchReport>>;
+
+/// The results of finished searches, for ladders that have the same limit on states.
+#[derive(Default)]
+pub struct SharedSearches(Mutex<BTreeMap<(Failure, Settings), Slot>>);
+
+impl SharedSearches {
+    /// Returns the slot that equivalent settings share. Broker ids and settings without effect make no difference.
+    pub(crate) fn slot(&self, failure: Failure, settings: &Settings) -> Slot {
+        let replicas: Vec<BrokerId> = (1..).take(settings.replicas.len()).map(BrokerId).collect();
+        let canonical = Settings {
+            brokers: replicas.clone(),
+            replicas,
+            min_insync_replicas: settings.effective_min_isr(settings.min_insync_replicas),
+            elr: settings.elr_enabled(),
+            ..settings.clone()
+        };
+        let mut slots = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        Arc::clone(slots.entry((failure, canonical)).or_default())
+    }
+}

@@ -1,0 +1,73 @@
+//! Runs the failure ladder of every profile, on all cores.
+
+use std::cmp::Reverse;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Mutex, OnceLock};
+use std::{fs, thread};
+
+use highwater_checker::{Ladder, LadderReport, SharedSearches};
+use highwater_import::Profile;
+
+use crate::terminal::ProgressLine;
+
+/// Keeps a topic with four or five replicas from delaying the report. `highwater check` has no such limit.
+const MAX_STATES: u64 = 80_000;
+/// Under `ulimit -v`, each thread gets this much: glibc reserves up to 128 MB for its heap, and the report needs room too.
+const BYTES_PER_THREAD: usize = 400_000_000;
+
+/// Returns one report per profile, or `None` where it has no ladder.
+pub fn run(profiles: &[Profile]) -> Vec<Option<LadderReport>> {
+    let reports = vec![OnceLock::new(); profiles.len()];
+    // Starting with the slowest lets the threads finish together.
+    let mut jobs = Vec::from_iter(profiles.iter().zip(&reports));
+    jobs.sort_by_key(|(profile, _)| Reverse(profile.replicas));
+    let (next, shared) = (AtomicUsize::new(0), SharedSearches::default());
+    let progress = Mutex::new(ProgressLine::start());
+    let work = || loop {
+        let index = next.fetch_add(1, Ordering::Relaxed);
+        let Some((profile, report)) = jobs.get(index) else {
+            break;
+        };
+        if let Ok(mut progress) = progress.lock() {
+            progress.update(&format!(
+                "checking settings {} of {}",
+                index + 1,
+                jobs.len()
+            ));
+        }
+        if let Some((weakest, changes)) = profile.ladder()
+            && let Ok(settings) = weakest.settings()
+        {
+            report.get_or_init(|| {
+                Ladder::new(settings, MAX_STATES)
+                    .or_with(changes)
+                    .finish(&shared)
+            });
+        }
+    };
+    thread::scope(|scope| {
+        for _ in 1..thread_count().min(jobs.len()) {
+            // If a thread cannot start, the others do its share.
+            let _ = thread::Builder::new().spawn_scoped(scope, work);
+        }
+        work();
+    });
+    reports.into_iter().map(OnceLock::into_inner).collect()
+}
+
+fn thread_count() -> usize {
+    let cores = thread::available_parallelism().map_or(1, usize::from);
+    address_space_limit().map_or(cores, |bytes| cores.min(bytes / BYTES_PER_THREAD))
+}
+
+/// The `ulimit -v` of this process, on Linux.
+fn address_space_limit() -> Option<usize> {
+    let limits = fs::read_to_string("/proc/self/limits").ok()?;
+    limits
+        .split_once("Max address space")?
+        .1
+        .split_whitespace()
+        .next()?
+        .parse()
+        .ok()
+}

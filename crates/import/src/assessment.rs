@@ -1,0 +1,297 @@
+//! Decides between safe, at risk and unknown.
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
+use crate::analysis;
+use crate::keys::{ACKS, CONTROLLED_SHUTDOWN, MIN_ISR, VOTERS};
+use crate::problem::Problem;
+use crate::reading::Location;
+use crate::report::{Effect, Finding, Impact, Report, Status};
+use crate::scenario::Outage;
+use crate::simulator::Simulator;
+
+/// The answer to a question, worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Answer {
+    /// There is a risk under every plausible value of the unknown settings.
+    Risk,
+    /// The input does not decide.
+    Unknown,
+    /// The input is complete, and no plausible value gives a risk.
+    Safe,
+}
+
+/// Why the answer is not "safe".
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Reason {
+    /// The stop harms this many partitions.
+    StopHarms(usize),
+    /// The stop leaves no majority of the controller quorum.
+    QuorumLost,
+    /// This many of the partitions that were read have this status.
+    Partitions(Status, usize),
+    /// This many topics, known only by their settings, cannot spare a broker.
+    WeakTopics(usize),
+    /// One crash or network partition can lose a record.
+    LosesRecord,
+    /// The deployment itself is at risk.
+    Hazard(Problem),
+    /// Part of the input is missing or unreadable.
+    Damaged,
+    /// The command on this line lists only some topics or partitions.
+    Filtered(Location),
+    /// Some partitions are known only from log lines.
+    OnlyLogs,
+    /// Every topic is ignored.
+    AllIgnored,
+    /// The answer depends on this setting.
+    UnknownSetting(String),
+    /// The quorum needs this voter, which is in no ISR and may be down.
+    VoterInDoubt(u32),
+    /// A partition that could not be simulated, and how many of its replicas stay in sync.
+    NotSimulated(String, usize),
+}
+
+impl Reason {
+    /// The answer that this reason alone leads to.
+    pub fn answer(&self) -> Answer {
+        match self {
+            Reason::StopHarms(_)
+            | Reason::QuorumLost
+            | Reason::Partitions(..)
+            | Reason::WeakTopics(_)
+            | Reason::LosesRecord
+            | Reason::Hazard(_) => Answer::Risk,
+            _ => Answer::Unknown,
+        }
+    }
+}
+
+/// An answer and its reasons.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Assessment {
+    /// Risks first. Empty if the answer is "safe".
+    pub reasons: Vec<Reason>,
+}
+
+impl Assessment {
+    /// The answer. A known risk outweighs anything unknown.
+    pub fn answer(&self) -> Answer {
+        self.reasons.first().map_or(Answer::Safe, Reason::answer)
+    }
+
+    /// Adds a reason after the others of its kind, unless it is already there.
+    pub fn add(&mut self, reason: Reason) {
+        if !self.reasons.contains(&reason) {
+            let index = self
+                .reasons
+                .partition_point(|other| other.answer() <= reason.answer());
+            self.reasons.insert(index, reason);
+        }
+    }
+
+    fn add_count(&mut self, count: usize, reason: impl Fn(usize) -> Reason) {
+        if count > 0 {
+            self.add(reason(count));
+        }
+    }
+
+    fn add_input(&mut self, report: &Report) {
+        if report
+            .problems
+            .iter()
+            .any(|(_, problem)| problem.is_damage())
+        {
+            self.add(Reason::Damaged);
+        }
+        if report
+            .findings
+            .iter()
+            .any(|finding| finding.partition.from_log)
+        {
+            self.add(Reason::OnlyLogs);
+        }
+        if report.findings.is_empty() {
+            self.add(Reason::AllIgnored);
+        }
+    }
+
+    fn add_unknown<'a>(&mut self, names: impl IntoIterator<Item = &'a str>) {
+        for name in names {
+            self.add(Reason::UnknownSetting(name.to_owned()));
+        }
+    }
+
+    fn add_not_simulated(&mut self, finding: &Finding, stopped: &[u32]) {
+        let in_sync = finding
+            .partition
+            .isr
+            .iter()
+            .filter(|id| !stopped.contains(id));
+        self.add(Reason::NotSimulated(
+            finding.partition.name(),
+            in_sync.count(),
+        ));
+    }
+
+    fn add_quorum(&mut self, report: &Report, stopped: &[u32]) {
+        let voters = &report.cluster.voters;
+        if voters.is_empty() && report.cluster.combined_nodes && stopped.len() > 1 {
+            self.add_unknown([VOTERS]);
+        }
+        if !voters.iter().any(|id| stopped.contains(id)) {
+            return;
+        }
+        let partitions = || {
+            report
+                .findings
+                .iter()
+                .filter(|finding| finding.at.is_some())
+                .map(|finding| &finding.partition)
+        };
+        let is_down = |id: &u32| {
+            stopped.contains(id) || partitions().any(|partition| partition.offline.contains(id))
+        };
+        let (in_doubt, running): (Vec<u32>, Vec<u32>) = voters
+            .iter()
+            .copied()
+            .filter(|id| !is_down(id))
+            .partition(|id| {
+                partitions().any(|partition| partition.replicas.contains(id))
+                    && !partitions().any(|partition| partition.isr.contains(id))
+            });
+        let majority = voters.len() / 2 + 1;
+        if running.len() + in_doubt.len() < majority {
+            self.add(Reason::QuorumLost);
+        } else if running.len() < majority {
+            self.add(Reason::VoterInDoubt(in_doubt[0]));
+        }
+    }
+}
+
+/// What happens if some brokers are stopped together.
+pub struct Stop {
+    /// The brokers.
+    pub brokers: Vec<u32>,
+    /// The effects on their partitions, worst first.
+    pub impacts: Vec<Impact>,
+    /// Whether the stop is safe.
+    pub assessment: Assessment,
+}
+
+/// Answers "can these brokers be stopped now?".
+pub fn stop_together(report: &Report, brokers: &[u32]) -> Stop {
+    let mut simulator = Simulator::new(&report.profiles);
+    let read = || {
+        report
+            .findings
+            .iter()
+            .enumerate()
+            .filter(|(_, finding)| finding.at.is_some())
+    };
+    let hosted = read().filter(|(_, finding)| {
+        brokers
+            .iter()
+            .any(|id| finding.partition.replicas.contains(id))
+    });
+    let impacts = analysis::impacts(
+        hosted,
+        &mut simulator,
+        report.cluster.actual(Outage::Stop),
+        brokers,
+    );
+
+    let mut assessment = Assessment::default();
+    let harmful = impacts.iter().filter(|impact| impact.effect.is_harm());
+    assessment.add_count(
+        harmful.map(|impact| impact.partitions.len()).sum(),
+        Reason::StopHarms,
+    );
+    assessment.add_quorum(report, brokers);
+    let mut unavailable = Vec::new();
+    for (_, finding) in read() {
+        let now = simulator.run(finding.profile, &finding.partition, Outage::Crash, &[]);
+        let is_harmed = simulator.agree(finding.profile, now.iter().map(|effect| effect.is_harm()));
+        if finding.status == Status::Offline || is_harmed == Some(true) {
+            unavailable.push(finding.status);
+        }
+    }
+    for status in [Status::Offline, Status::BelowMinIsr] {
+        let count = unavailable.iter().filter(|other| **other == status).count();
+        assessment.add_count(count, |n| Reason::Partitions(status, n));
+    }
+
+    assessment.add_input(report);
+    if let Some(at) = report.cluster.filtered {
+        assessment.add(Reason::Filtered(at));
+    }
+    if !report.has_partitions() {
+        assessment.add(if report.ignored.is_empty() {
+            Reason::Damaged
+        } else {
+            Reason::AllIgnored
+        });
+    }
+    assessment.add_unknown(simulator.deciding_settings());
+    // A controlled shutdown loses no write, whatever the producer's acks.
+    let matters = |name: &&str| {
+        [MIN_ISR, CONTROLLED_SHUTDOWN, VOTERS].contains(name)
+            || (*name == ACKS && report.cluster.stops_abruptly)
+    };
+    assessment.add_unknown(
+        report
+            .unread_settings
+            .iter()
+            .map(String::as_str)
+            .filter(matters),
+    );
+    if let Some(impact) = impacts
+        .iter()
+        .find(|impact| impact.effect == Effect::NotSimulated)
+    {
+        assessment.add_not_simulated(&report.findings[impact.partitions[0]], brokers);
+    }
+    Stop {
+        brokers: brokers.to_vec(),
+        impacts,
+        assessment,
+    }
+}
+
+/// Answers "does the cluster withstand the crash of any one broker?".
+pub(crate) fn one_failure(
+    report: &Report,
+    loses_record: bool,
+    deciding: BTreeSet<&str>,
+) -> Assessment {
+    let mut assessment = Assessment::default();
+    let findings = || report.findings.iter();
+    for status in [Status::Offline, Status::BelowMinIsr, Status::OneFailureAway] {
+        let read = findings().filter(|finding| finding.at.is_some() && finding.status == status);
+        assessment.add_count(read.count(), |n| Reason::Partitions(status, n));
+    }
+    if loses_record {
+        assessment.add(Reason::LosesRecord);
+    }
+    let weak = findings()
+        .filter(|finding| finding.at.is_none() && finding.status <= Status::OneFailureAway);
+    assessment.add_count(weak.count(), Reason::WeakTopics);
+    for (_, problem) in report
+        .problems
+        .iter()
+        .filter(|(_, problem)| problem.is_hazard())
+    {
+        assessment.add(Reason::Hazard(problem.clone()));
+    }
+    assessment.add_input(report);
+    assessment.add_unknown(deciding);
+    let unread = report.unread_settings.iter().map(String::as_str);
+    assessment.add_unknown(unread.filter(|name| ![CONTROLLED_SHUTDOWN, VOTERS].contains(name)));
+    if let Some(finding) = findings().find(|finding| finding.status == Status::NotSimulated) {
+        assessment.add_not_simulated(finding, &[]);
+    }
+    assessment
+}

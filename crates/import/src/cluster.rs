@@ -1,0 +1,82 @@
+//! Facts about the cluster as a whole, which the model of one partition does not cover.
+
+use serde::{Deserialize, Serialize};
+
+use crate::config::Config;
+use crate::keys::{CONTROLLED_SHUTDOWN, VOTERS};
+use crate::problem::Problem;
+use crate::reading::{Location, Reading};
+use crate::report::Finding;
+use crate::scenario::Outage;
+
+/// The nodes of the cluster, and how they stop.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Cluster {
+    /// Every node id that the input mentions, ascending.
+    pub nodes: Vec<u32>,
+    /// The voters of the controller quorum; empty if the input does not name them.
+    pub voters: Vec<u32>,
+    /// Whether a node is known to be both broker and controller.
+    pub combined_nodes: bool,
+    /// Whether controlled shutdown is disabled.
+    pub stops_abruptly: bool,
+    /// A line which shows that only some topics or partitions were requested.
+    pub filtered: Option<Location>,
+}
+
+impl Cluster {
+    /// Collects the facts, and warns about the dangerous ones.
+    pub(crate) fn inspect(reading: &mut Reading, config: &Config, findings: &[Finding]) -> Cluster {
+        let voters = config.row(VOTERS);
+        let ids = voters.iter().flat_map(|row| row.value.split(','));
+        let ids: Vec<u32> = ids.filter_map(|id| id.parse().ok()).collect();
+        let hosts_voter = |finding: &Finding| {
+            finding.at.is_some() && ids.iter().any(|id| finding.partition.replicas.contains(id))
+        };
+        let combined_nodes = reading.combined_nodes || findings.iter().any(hosts_voter);
+        if let Some(at) = voters
+            .and_then(|row| row.line())
+            .filter(|_| combined_nodes && ids.len() < 3)
+        {
+            reading.warn(at, Problem::FragileQuorum(ids.len()));
+        }
+
+        let disabled = config
+            .row(CONTROLLED_SHUTDOWN)
+            .filter(|row| row.value == "false");
+        if let Some(at) = disabled.and_then(|row| row.line()) {
+            reading.warn(at, Problem::NoControlledShutdown);
+        }
+
+        let examples = findings
+            .iter()
+            .filter(|finding| finding.at.is_none())
+            .map(|finding| &finding.partition);
+        let factor = examples
+            .filter_map(|example| config.replication_factor(&example.topic))
+            .max();
+        if let Some(((at, count), factor)) = reading.broker_count.zip(factor)
+            && count < factor
+        {
+            reading.warn(at, Problem::TooFewBrokers(count, factor));
+        }
+
+        reading.brokers.extend(&ids);
+        Cluster {
+            nodes: reading.brokers.iter().copied().collect(),
+            voters: ids,
+            combined_nodes,
+            stops_abruptly: disabled.is_some(),
+            filtered: reading.filtered,
+        }
+    }
+
+    /// Without controlled shutdown, a stop is a crash to the rest of the cluster.
+    pub(crate) fn actual(&self, outage: Outage) -> Outage {
+        if self.stops_abruptly {
+            Outage::Crash
+        } else {
+            outage
+        }
+    }
+}

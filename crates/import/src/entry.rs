@@ -1,0 +1,67 @@
+//! One value of a setting in the input, with everything that decides its precedence.
+
+use std::rc::Rc;
+
+use crate::reading::Location;
+
+/// Identifies a part of the input that configures one thing: a file, a YAML document or a container.
+pub type Section = usize;
+
+#[derive(Clone, Debug)]
+pub struct Entry {
+    pub name: &'static str,
+    pub value: String,
+    pub at: Location,
+    pub layer: Layer,
+}
+
+/// Where a setting applies, lowest precedence first.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Scope {
+    /// Guessed from the look of the input.
+    Inferred,
+    /// The default of a client library or framework that the input uses.
+    ClientDefault,
+    /// A config file or a client.
+    #[default]
+    Static,
+    /// The dynamic default of all brokers.
+    ClusterDefault,
+    /// A running broker's own value.
+    Broker(u32),
+    Topic(Rc<str>),
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Layer {
+    pub scope: Scope,
+    pub section: Section,
+    /// The key as written, if a later line with the same key replaces this one.
+    pub key: Option<Rc<str>>,
+    /// The Spring or Quarkus profiles in which the value applies.
+    pub profile: Option<Rc<str>>,
+    /// The Quarkus channel or Spring Cloud Stream binding.
+    pub channel: Option<Rc<str>>,
+    /// For a Spring property, the order in which Spring merges it into the client's config.
+    pub spring_rank: Option<u8>,
+    /// Whether a broker would ignore the key as written.
+    pub unknown_to_broker: bool,
+}
+
+impl From<Scope> for Layer {
+    fn from(scope: Scope) -> Layer {
+        Layer {
+            scope,
+            ..Layer::default()
+        }
+    }
+}
+
+impl Layer {
+    pub fn topic(&self) -> Option<&str> {
+        match &self.scope {
+            Scope::Topic(topic) => Some(topic),
+            _ => None,
+        }
+    }
+}

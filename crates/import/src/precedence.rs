@@ -1,0 +1,177 @@
+//! Chooses among the values that the input gives one setting. Where Kafka and Spring do not decide, the worst counts.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use highwater_core::kafka::release::Version;
+
+use crate::entry::{Entry, Scope};
+use crate::keys::{self, ACKS, IDEMPOTENCE, MIN_ISR};
+use crate::problem::Problem;
+use crate::reading::{Location, Reading};
+
+/// The two extremes among the values in force. They are the same entry if nothing disagrees.
+pub struct Range<'a> {
+    pub worst: &'a Entry,
+    pub best: &'a Entry,
+}
+
+/// Returns the values in force for each topic (or none) and setting.
+pub fn resolve<'a>(
+    reading: &'a Reading,
+    problems: &mut Vec<(Location, Problem)>,
+) -> BTreeMap<(Option<&'a str>, &'static str), Range<'a>> {
+    let mut groups = BTreeMap::<_, Vec<&Entry>>::new();
+    for entry in reading
+        .entries
+        .iter()
+        .filter(|entry| applies(entry, reading))
+    {
+        groups
+            .entry((entry.layer.topic(), entry.name))
+            .or_default()
+            .push(entry);
+    }
+    let mut ranges = BTreeMap::new();
+    for (key, mut entries) in groups {
+        if entries.len() > 1 {
+            keep_highest_scope(&mut entries, reading);
+            keep_last_of_each_key(&mut entries, reading, problems);
+            keep_last_merged(&mut entries, reading);
+        }
+        let entries = || entries.iter().copied();
+        let worst = entries().rev().min_by_key(|entry| safety(entry));
+        let best = entries().max_by_key(|entry| safety(entry));
+        let Some((worst, best)) = worst.zip(best) else {
+            continue;
+        };
+        if safety(worst) != safety(best) && best.layer.scope >= Scope::Static {
+            let problem = Problem::Disagreement(worst.name.to_owned(), worst.value.clone());
+            problems.push((worst.at, problem));
+        }
+        ranges.insert(key, Range { worst, best });
+    }
+    // One producer's idempotence must not be combined with another's acks=1.
+    if let Some(Range { worst, best }) = ranges.get(&(None, ACKS))
+        && safety(worst) != safety(best)
+    {
+        ranges.remove(&(None, IDEMPOTENCE));
+    }
+    ranges
+}
+
+/// Orders the values of a setting, least safe first. A high min ISR is the first to stop writes.
+fn safety(entry: &Entry) -> i64 {
+    let value = entry.value.as_str();
+    let number = match value {
+        "all" | "-1" => i64::MAX,
+        "true" | "on" | "read_committed" => 1,
+        _ => value.parse().unwrap_or(0),
+    };
+    match entry.name {
+        keys::VERSION => Version::of_release(value).map_or(0, |version| version as i64),
+        keys::VOTERS => value.split(',').count() as i64,
+        MIN_ISR | keys::TRANSACTIONS_MIN_ISR | keys::UNCLEAN => -number,
+        _ => number,
+    }
+}
+
+/// Whether the entry's profile is, or may be, active.
+fn applies(entry: &Entry, reading: &Reading) -> bool {
+    let (Some(profiles), Some(active)) = (&entry.layer.profile, reading.profiles.active()) else {
+        return true;
+    };
+    let holds = |term: &str| match term.trim().strip_prefix('!') {
+        Some(excluded) => !active.contains(excluded),
+        None => active.contains(term.trim()),
+    };
+    profiles
+        .split([',', '|'])
+        .any(|terms| terms.split('&').all(holds))
+}
+
+/// A broker's own value overrides the cluster default, which overrides config files.
+fn keep_highest_scope(entries: &mut Vec<&Entry>, reading: &Reading) {
+    let scopes: BTreeSet<&Scope> = entries.iter().map(|entry| &entry.layer.scope).collect();
+    let has_own_value = |id: &u32| scopes.contains(&Scope::Broker(*id));
+    let lowest = match scopes.last() {
+        Some(Scope::Broker(_)) if reading.brokers.iter().all(has_own_value) => Scope::Broker(0),
+        _ if scopes.contains(&Scope::ClusterDefault) => Scope::ClusterDefault,
+        Some(Scope::Inferred) => Scope::Inferred,
+        _ => Scope::ClientDefault,
+    };
+    entries.retain(|entry| entry.layer.scope >= lowest);
+}
+
+/// In a properties file, a repeated key replaces the earlier value.
+fn keep_last_of_each_key(
+    entries: &mut Vec<&Entry>,
+    reading: &Reading,
+    problems: &mut Vec<(Location, Problem)>,
+) {
+    let mut later = BTreeMap::<_, &Entry>::new();
+    entries.reverse();
+    entries.retain(|&entry| {
+        let layer = &entry.layer;
+        if layer.key.is_none() || reading.joined_sections.contains(&layer.section) {
+            return true;
+        }
+        let Some(next) = later.insert((layer.section, &layer.key), entry) else {
+            return true;
+        };
+        if safety(next) != safety(entry) {
+            problems.push((next.at, Problem::Conflict(entry.name.to_owned())));
+        }
+        false
+    });
+    entries.reverse();
+}
+
+/// For each producer, keeps the value that its framework merges last.
+fn keep_last_merged<'a>(entries: &mut Vec<&'a Entry>, reading: &Reading) {
+    let is_decided = reading.profiles.active().is_some();
+    let is_default = |entry: &Entry| entry.layer.scope == Scope::ClientDefault;
+    // An active profile joins Spring's files and documents into one application.
+    let has_active = is_decided && entries.iter().any(|entry| entry.layer.profile.is_some());
+    let application = |entry: &Entry| {
+        let is_spring = entry.layer.spring_rank.is_some();
+        (
+            is_spring,
+            (!(is_spring && has_active)).then_some(entry.layer.section),
+        )
+    };
+    let producer = |entry: &'a Entry| {
+        let profile = entry.layer.profile.as_deref().filter(|_| !is_decided);
+        (application(entry), entry.layer.channel.as_deref(), profile)
+    };
+    let order = |entry: &Entry| {
+        (
+            !is_default(entry),
+            entry.layer.spring_rank,
+            entry.layer.profile.is_some(),
+        )
+    };
+
+    let mut last = BTreeMap::new();
+    let (mut with_channels, mut with_shared_value) = (BTreeSet::new(), BTreeSet::new());
+    for &entry in entries.iter() {
+        let highest = last.entry(producer(entry)).or_insert(order(entry));
+        *highest = order(entry).max(*highest);
+        match producer(entry) {
+            (application, Some(_), _) => with_channels.insert(application),
+            (application, None, None) if !is_default(entry) => {
+                with_shared_value.insert(application)
+            }
+            _ => continue,
+        };
+    }
+    let has_base = entries
+        .iter()
+        .any(|entry| entry.layer.profile.is_none() && entry.layer.spring_rank.is_some());
+    entries.retain(|&entry| {
+        let (application, channel, profile) = producer(entry);
+        let needs_no_default = with_shared_value.contains(&application)
+            || (channel.is_none() && with_channels.contains(&application))
+            || (profile.is_some() && has_base);
+        last[&producer(entry)] == order(entry) && !(is_default(entry) && needs_no_default)
+    });
+}

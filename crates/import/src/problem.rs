@@ -1,0 +1,98 @@
+//! Warnings about the input, and how each affects the answer.
+
+use serde::{Deserialize, Serialize};
+
+/// Something in the input that was skipped, is doubtful or is dangerous. It never quotes a line, which may hold secrets.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Problem {
+    /// A setting's name and its invalid value, masked if it could be a secret.
+    InvalidSetting(String, String),
+    /// A `#` follows this setting's value in a properties file.
+    InlineComment(String),
+    /// This setting's value is a variable or an expression.
+    Unresolved(String),
+    /// The line seems to be about this setting, but was not understood.
+    NotUnderstood(String),
+    /// Kafka or its container image ignores a key that resembles this setting.
+    IgnoredKey(String),
+    /// This setting has another value on an earlier line of the same file.
+    Conflict(String),
+    /// A setting on which brokers or producers disagree, and the value that counts.
+    Disagreement(String, String),
+    /// Idempotence is enabled explicitly, but `acks` is 0 or 1.
+    IdempotenceNeedsAcksAll,
+    /// A partition lacks this field, or its value is invalid.
+    InvalidField(String),
+    /// The line seems to describe a partition, in an unsupported format.
+    UnreadPartition,
+    /// The state of this partition contradicts itself.
+    Inconsistent(String),
+    /// A topic, the number of its partitions in the input, and the number it has.
+    MissingPartitions(String, usize, usize),
+    /// The number of topics in the input, and the number that kcat announced.
+    MissingTopics(usize, usize),
+    /// Partitions or topics are listed without the header that counts them.
+    MissingHeader,
+    /// The output is cut off.
+    Truncated,
+    /// A command printed an error.
+    CommandFailed,
+    /// The broker returned an error for this topic.
+    TopicError(String),
+    /// Nothing was found in this source.
+    NothingRead,
+    /// A syntax error in YAML, JSON or HCL.
+    InvalidSyntax,
+    /// A checkpoint file with a wrong count or order.
+    InvalidCheckpoint,
+    /// A checkpoint file that cannot be matched to one partition.
+    UnusedCheckpoint,
+    /// The brokers' logs are deleted with their pods.
+    EphemeralStorage,
+    /// The number of brokers, and a replication factor that exceeds it.
+    TooFewBrokers(usize, usize),
+    /// The controller quorum runs on brokers, and this many voters cannot spare one.
+    FragileQuorum(usize),
+    /// `controlled.shutdown.enable=false`.
+    NoControlledShutdown,
+}
+
+impl Problem {
+    /// Whether part of the input is missing or unreadable, which rules out "safe".
+    pub(crate) fn is_damage(&self) -> bool {
+        matches!(
+            self,
+            Problem::InvalidSetting(..)
+                | Problem::InlineComment(_)
+                | Problem::InvalidField(_)
+                | Problem::UnreadPartition
+                | Problem::Inconsistent(_)
+                | Problem::MissingPartitions(..)
+                | Problem::MissingTopics(..)
+                | Problem::MissingHeader
+                | Problem::Truncated
+                | Problem::CommandFailed
+                | Problem::TopicError(_)
+                | Problem::NothingRead
+                | Problem::InvalidSyntax
+        )
+    }
+
+    /// Whether the deployment is at risk whatever the state of its partitions.
+    pub(crate) fn is_hazard(&self) -> bool {
+        matches!(
+            self,
+            Problem::EphemeralStorage | Problem::TooFewBrokers(..) | Problem::FragileQuorum(_)
+        )
+    }
+
+    /// The setting that the input seems to give a value that could not be read.
+    pub(crate) fn unread_setting(&self) -> Option<&str> {
+        match self {
+            Problem::Unresolved(name)
+            | Problem::NotUnderstood(name)
+            | Problem::InvalidSetting(name, _) => Some(name),
+            _ => None,
+        }
+    }
+}

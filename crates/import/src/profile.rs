@@ -1,0 +1,133 @@
+//! The settings that a group of partitions share, with the plausible values of those that are unknown.
+
+use std::collections::BTreeSet;
+
+use highwater_checker::Query;
+use highwater_core::kafka::release::Version;
+use serde::{Deserialize, Serialize};
+
+use crate::config::{Config, TopicConfig};
+use crate::keys::{ACKS, ELR, MIN_ISR, REPLICATION_FACTOR, VERSION};
+use crate::partition::Partition;
+
+/// The settings that a group of partitions share.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Profile {
+    /// The settings, with the first partition's replicas. Invalid if there are more than the model supports.
+    pub query: Query,
+    /// The number of replicas.
+    pub replicas: usize,
+    /// The configured `min.insync.replicas`; the highest if brokers disagree.
+    pub min_isr: u32,
+    /// The lowest `min.insync.replicas` of any broker.
+    pub lowest_min_isr: u32,
+    /// Each unknown setting with its plausible values. `query` has the first of them.
+    pub unknown: Vec<(String, Vec<String>)>,
+    /// The topics, sorted.
+    pub topics: Vec<String>,
+}
+
+impl Profile {
+    pub(crate) fn new(config: &Config, topic: &TopicConfig, partition: &Partition) -> Profile {
+        let replicas = partition.replicas.len();
+        let mut query = config.query(topic);
+        if partition.is_consistent() {
+            query.set("replicas", &crate::text::ids(&partition.replicas));
+        } else {
+            query.set(REPLICATION_FACTOR, &replicas.to_string());
+        }
+        let mut unknown = Vec::new();
+        let mut add = |name: &str, values: &[&str]| {
+            let mut values = Vec::from_iter(values.iter().map(|value| (*value).to_owned()));
+            values.dedup();
+            unknown.push((name.to_owned(), values));
+        };
+        if topic.unknown_factor {
+            add(REPLICATION_FACTOR, &[&replicas.to_string(), "1"]);
+        }
+        if topic.unknown_min_isr {
+            // A value between these gives the same answer as one of them.
+            add(MIN_ISR, &["1", "2", &replicas.max(2).to_string()]);
+        }
+        if config.is_unknown(ACKS) {
+            add(ACKS, &["1", "all"]);
+        }
+        if config.is_unknown(ELR) {
+            add(ELR, &["off", "on"]);
+        }
+        let release = query.value(VERSION);
+        if let Some(oldest) = config.oldest_release
+            && Some(oldest) < Version::of_release(&release)
+        {
+            add(VERSION, &[&release, oldest.name()]);
+        }
+        let min_isr = query.value(MIN_ISR).parse().unwrap_or(1);
+        Profile {
+            query,
+            replicas,
+            min_isr,
+            lowest_min_isr: topic.lowest_min_isr.unwrap_or(min_isr),
+            unknown,
+            topics: Vec::new(),
+        }
+    }
+
+    /// Whether the input leaves this setting open.
+    pub fn is_unknown(&self, name: &str) -> bool {
+        self.unknown.iter().any(|(other, _)| other == name)
+    }
+
+    /// The least durable plausible settings, and the changes that give the most durable ones.
+    ///
+    /// Returns `None` if the replication factor is unknown or beyond the model.
+    pub fn ladder(&self) -> Option<(Query, Query)> {
+        let mut weakest = self.query.clone();
+        if self.lowest_min_isr < self.min_isr {
+            weakest.set(MIN_ISR, &self.lowest_min_isr.to_string());
+        }
+        let all_replicas = self.replicas.to_string();
+        let changes = [(ACKS, "all"), (MIN_ISR, all_replicas.as_str()), (ELR, "on")];
+        let changes = changes
+            .into_iter()
+            .filter(|(name, _)| self.is_unknown(name));
+        (!self.is_unknown(REPLICATION_FACTOR) && weakest.settings().is_ok())
+            .then(|| (weakest, changes.collect()))
+    }
+
+    /// Every combination of plausible values. The first is the one in `query`.
+    pub(crate) fn variants(&self) -> Vec<Vec<(&str, &str)>> {
+        let mut variants = vec![Vec::new()];
+        for (name, values) in &self.unknown {
+            let pairs = values.iter().map(|value| (name.as_str(), value.as_str()));
+            variants = pairs
+                .flat_map(|pair| {
+                    variants
+                        .iter()
+                        .map(move |rest| [&rest[..], &[pair]].concat())
+                })
+                .collect();
+        }
+        variants
+    }
+
+    /// The unknown settings that change a result, given the result for each of the [`Profile::variants`].
+    pub(crate) fn deciding(&self, results: &[bool]) -> BTreeSet<&str> {
+        let variants = self.variants();
+        let with = |wanted| {
+            variants
+                .iter()
+                .zip(results)
+                .filter(move |(_, result)| **result == wanted)
+        };
+        let mut names = BTreeSet::new();
+        for (a, _) in with(true) {
+            for (b, _) in with(false) {
+                let mut differences = a.iter().filter(|pair| !b.contains(pair));
+                if let (Some((name, _)), None) = (differences.next(), differences.next()) {
+                    names.insert(*name);
+                }
+            }
+        }
+        names
+    }
+}

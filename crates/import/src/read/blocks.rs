@@ -1,0 +1,113 @@
+//! Settings below a heading: `kafka-configs.sh` output, and logged blocks such as `ProducerConfig values:`.
+
+use super::fields::{id, topic_name};
+use super::line::Line;
+use super::properties::pairs;
+use super::release;
+use crate::entry::{Layer, Scope};
+use crate::keys::{self, Owner};
+use crate::reading::{Format, Reading, TopicConfigs};
+
+/// A heading is near the start of its line, after a logger's prefix.
+const MAX_HEADING_WORDS: usize = 200;
+
+/// The meaning that a heading gives to the lines below it.
+struct Block {
+    format: Format,
+    scope: Scope,
+    /// `None` for components whose settings do not matter, such as an admin client.
+    owner: Option<Owner>,
+}
+
+pub fn read(lines: &mut [Line], reading: &mut Reading) {
+    let mut current: Option<Block> = None;
+    for line in lines.iter_mut().filter(|line| !line.is_comment()) {
+        current =
+            heading(line.text, reading).or_else(|| current.filter(|block| block.contains(line)));
+        let Some(block) = &current else { continue };
+        if block.format == Format::Configs {
+            reading.formats.insert(block.format);
+        }
+        // JSON logs and syslog put a whole block on one line.
+        let text = line
+            .text
+            .replace("\\n", " ")
+            .replace("\\t", " ")
+            .replace("#012#011", " ");
+        for (key, value) in pairs(&text) {
+            let key = keys::dotted(key);
+            release::read_setting(&key, value, line.at, reading);
+            // No client has a broker's settings: those belong to a file that was pasted right below the block.
+            if let Some((name, owner)) = keys::find(&key)
+                && (block.owner == Some(owner)
+                    || (owner == Owner::Broker && name != keys::REPLICATION_FACTOR))
+            {
+                reading.has_client |= owner != Owner::Broker;
+                let layer = Layer {
+                    section: line.section,
+                    ..block.scope.clone().into()
+                };
+                reading.add_setting(block.format, line.at, layer, name, value);
+            }
+        }
+        line.text = "";
+    }
+}
+
+impl Block {
+    fn contains(&self, line: &Line) -> bool {
+        let text = line.text;
+        match self.format {
+            Format::Configs => {
+                ["sensitive=", "synonyms=", "_CONFIG:"]
+                    .iter()
+                    .any(|word| text.contains(word))
+                    || text.trim_end().ends_with('}')
+                    || (line.indent() > 0 && text.contains('='))
+            }
+            // A wrapped list of servers does not end the block.
+            _ => {
+                text.contains(" =") || text.contains("\t=") || text.trim_end().ends_with([',', ']'])
+            }
+        }
+    }
+}
+
+fn heading(line: &str, reading: &mut Reading) -> Option<Block> {
+    if !line.contains("onfig") {
+        return None;
+    }
+    let line = Vec::from_iter(line.split_whitespace().take(MAX_HEADING_WORDS)).join(" ");
+    if let Some((class, _)) = line.split_once("Config values") {
+        let owners = [
+            ("Producer", Owner::Producer),
+            ("Consumer", Owner::Consumer),
+            ("Kafka", Owner::Broker),
+        ];
+        let owner = owners
+            .into_iter()
+            .find(|(name, _)| class.ends_with(name))
+            .map(|(_, owner)| owner);
+        return Some(Block {
+            format: Format::LoggedConfig,
+            scope: Scope::Static,
+            owner,
+        });
+    }
+    let mut words = line.split_once("onfigs for ")?.1.split([' ', ':']);
+    let scope = match words.next()? {
+        "topic" | "topics" => {
+            reading.add_topic(Some(topic_name(words.next()?)?), TopicConfigs::Overrides)
+        }
+        "broker" | "brokers" | "default" => words
+            .next()
+            .and_then(|word| id(word.trim_matches('\'')))
+            .map_or(Scope::ClusterDefault, Scope::Broker),
+        _ => return None,
+    };
+    Some(Block {
+        format: Format::Configs,
+        scope,
+        owner: Some(Owner::Broker),
+    })
+}

@@ -1,0 +1,207 @@
+//! Client libraries and frameworks: their defaults, profiles and channels.
+
+use std::rc::Rc;
+
+use highwater_core::clients::Client;
+
+use super::line::Line;
+use super::pair::Context;
+use crate::entry::{Layer, Scope};
+use crate::keys::{self, ACKS};
+use crate::reading::{Format, Location, Reading};
+
+/// Text that shows which library a program produces with.
+const LIBRARIES: [(&str, Client); 12] = [
+    ("sarama.NewConfig", Client::Sarama),
+    ("sarama.NewSyncProducer", Client::Sarama),
+    ("sarama.NewAsyncProducer", Client::Sarama),
+    ("kafka.Writer{", Client::KafkaGo),
+    ("kafkajs", Client::KafkaJs),
+    ("confluent_kafka", Client::Librdkafka),
+    ("confluent-kafka-go", Client::Librdkafka),
+    ("Confluent.Kafka", Client::Librdkafka),
+    ("rdkafka", Client::Librdkafka),
+    ("kafka-python==2", Client::KafkaPython2),
+    ("kafka-python==3", Client::KafkaPython),
+    ("new KafkaProducer", Client::Java),
+];
+
+/// The groups of Spring properties, in the order in which they are merged into a producer's config.
+const SPRING_GROUPS: [&str; 6] = [
+    "spring.cloud.stream.kafka.binder.",
+    "spring.kafka.properties.",
+    "spring.kafka.producer.",
+    "spring.kafka.producer.properties.",
+    "spring.cloud.stream.kafka.binder.configuration.",
+    "spring.cloud.stream.kafka.binder.producer.properties.",
+];
+
+/// The default `acks` of Spring Cloud Stream's binder (4.0 to 5.0) and of Quarkus's SmallRye connector.
+const FRAMEWORK_ACKS: &str = "1";
+
+/// Adds the defaults of the libraries that the text uses.
+pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
+    let mut previous = None;
+    for line in lines
+        .iter()
+        .filter(|line| !line.text.is_empty() && !line.is_comment())
+    {
+        let library = LIBRARIES.iter().find(|(mark, _)| line.text.contains(mark));
+        // kcat's log lines name its library.
+        if let Some(&(_, client)) = library.filter(|_| !line.text.contains("rdkafka#")) {
+            reading.has_client = true;
+            if previous.replace((line.section, client)) != Some((line.section, client)) {
+                let layer = Layer {
+                    section: line.section,
+                    ..Scope::ClientDefault.into()
+                };
+                for (name, value) in keys::client_defaults(client) {
+                    reading.add_setting(Format::Properties, line.at, layer.clone(), name, &value);
+                }
+            }
+        } else if line.text.contains("KafkaProducer(") {
+            // Python: kafka-python 2 and 3 differ.
+            reading.formats.insert(Format::Properties);
+            reading.has_client = true;
+            reading.has_ambiguous_client = true;
+        }
+    }
+}
+
+/// Reads `acks` followed by a literal, as in `put(ACKS_CONFIG, "1")` or `{'acks': 1}`. Returns whether every use has one.
+pub fn read_literal_acks(
+    code: &str,
+    at: Location,
+    context: &Context,
+    reading: &mut Reading,
+) -> bool {
+    code.to_ascii_lowercase().split("acks").skip(1).all(|rest| {
+        let rest = rest
+            .trim_start_matches("_config")
+            .trim_start_matches(|c| " \t\"',:=>(]".contains(c));
+        let after =
+            rest.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || "-.".contains(c));
+        let value = &rest[..rest.len() - after.len()];
+        let after = after.trim_start_matches(['"', '\'', ' ']);
+        let is_whole =
+            after.is_empty() || after.starts_with([',', ';', ')', '}']) || after.starts_with("--");
+        let is_literal = is_whole && keys::validate(ACKS, value).is_ok();
+        if is_literal {
+            let layer = Layer {
+                section: context.layer.section,
+                ..Layer::default()
+            };
+            reading.has_client = true;
+            reading.add_setting(context.format, at, layer, ACKS, value);
+        }
+        is_literal
+    })
+}
+
+/// The profile in a name such as `application-prod.yml`.
+pub fn profile_of_file(path: &str) -> Option<Rc<str>> {
+    let name = path.rsplit(['/', '\\']).next()?;
+    Some(
+        name.strip_prefix("application-")?
+            .rsplit_once('.')?
+            .0
+            .into(),
+    )
+}
+
+/// Whether Spring Boot has no such property. Most client settings only work below `properties`.
+pub fn spring_ignores(path: &str) -> bool {
+    match path.strip_prefix("spring.kafka.producer.") {
+        Some(rest) => !["acks", "retries"].contains(&rest) && !rest.starts_with("properties."),
+        None => path == "spring.kafka.acks",
+    }
+}
+
+/// Completes the layer of a Spring or Quarkus key, and records the profiles and defaults that the key implies.
+pub fn read_framework(
+    path: &str,
+    key: &str,
+    value: &str,
+    at: Location,
+    format: Format,
+    layer: &mut Layer,
+    reading: &mut Reading,
+) {
+    if let Some((profile, _)) = key.strip_prefix('%').and_then(|key| key.split_once('.')) {
+        layer.profile = Some(profile.into());
+    }
+    if read_profiles(path, value, layer, reading) {
+        reading.formats.insert(format);
+    }
+    let after = |marker| path.split_once(marker).map(|(_, rest)| rest);
+    let mut has_default = false;
+    if let Some(rest) = after("mp.messaging.outgoing.") {
+        let channel = [".connector", ".topic", ".acks"]
+            .iter()
+            .find_map(|attribute| rest.strip_suffix(attribute));
+        has_default = channel.is_some()
+            && layer.profile.is_none()
+            && (!rest.ends_with(".connector") || value.contains("kafka"));
+        layer.channel = channel.map(Rc::from);
+    } else if path.contains("spring.kafka.") || path.contains("spring.cloud.stream.") {
+        let group = SPRING_GROUPS.iter().rposition(|group| path.contains(group));
+        layer.spring_rank = Some(group.unwrap_or(SPRING_GROUPS.len()) as u8);
+        if path.contains("kafka.streams.") {
+            layer.channel = Some("streams".into());
+        } else if let Some(rest) = after(".bindings.") {
+            let output = rest
+                .strip_suffix(".destination")
+                .filter(|name| name.contains("out"));
+            layer.channel = output
+                .or(rest.split_once(".producer.").map(|(name, _)| name))
+                .map(Rc::from);
+            has_default = layer.channel.is_some();
+        } else {
+            has_default = path.contains("spring.cloud.stream.kafka.");
+        }
+    } else {
+        return;
+    }
+    reading.has_client = true;
+    reading.formats.insert(format);
+    if has_default {
+        let layer = Layer {
+            scope: Scope::ClientDefault,
+            key: None,
+            ..layer.clone()
+        };
+        reading.add_setting(format, at, layer, ACKS, FRAMEWORK_ACKS);
+    }
+}
+
+/// Returns whether the key activates profiles.
+fn read_profiles(path: &str, value: &str, layer: &Layer, reading: &mut Reading) -> bool {
+    /// A longer list of profiles is not evaluated.
+    const MAX_BYTES: usize = 200;
+    let profiles = &mut reading.profiles;
+    let is_plain = value.len() <= MAX_BYTES && !value.contains(['$', '@', '{', '(']);
+    match path {
+        "spring.profiles.active" | "quarkus.profile" => {
+            // With a second choice, either may apply.
+            profiles.undecided |= !is_plain || !profiles.activated.is_empty();
+            if !profiles.undecided {
+                profiles
+                    .activated
+                    .extend(value.split(',').map(|name| name.trim().to_owned()));
+            }
+            return true;
+        }
+        "spring.profiles" | "spring.config.activate.on.profile" => {
+            profiles.undecided |= !is_plain
+                || profiles
+                    .of_section
+                    .insert(layer.section, value.into())
+                    .is_some();
+        }
+        _ => {
+            profiles.undecided |= path.starts_with("spring.profiles.include")
+                || path.starts_with("spring.profiles.group")
+        }
+    }
+    false
+}

@@ -1,0 +1,78 @@
+//! The options of `kafka-topics.sh`, `kafka-configs.sh` and `docker run`.
+//!
+//! Commands are often quoted inside `sh -c`, so quotes are dropped rather than parsed.
+
+use super::fields::{id, topic_name};
+use super::image::Image;
+use super::pair::Context;
+use crate::entry::Scope;
+use crate::keys::REPLICATION_FACTOR;
+use crate::reading::{Location, Reading, TopicConfigs};
+
+/// Splits a line that holds several commands.
+pub fn split(line: &str) -> impl Iterator<Item = &str> {
+    line.split(';')
+        .flat_map(|part| part.split("&&"))
+        .flat_map(|part| part.split("kafka-topics"))
+}
+
+fn words(command: &str) -> impl Iterator<Item = &str> {
+    command
+        .split([' ', '\t', '=', '"', '\''])
+        .filter(|word| !word.is_empty())
+}
+
+/// Sets the scope of the command's `key=value` pairs. Returns whether it read a replication factor.
+pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Reading) -> bool {
+    let has = |wanted| words(command).any(|word| word == wanted);
+    let option = |name| words(command).skip_while(|word| *word != name).nth(1);
+    // An image that runs one of the tools is not a broker.
+    if let Some((image, tag)) = words(command).find_map(Image::parse)
+        && (command.contains("KAFKA_") || !has("run"))
+    {
+        image.read_tag(tag, at, reading);
+        context.image = Some(image);
+    }
+    if !command.contains("--") {
+        return false;
+    }
+    let entity = |kind| option("--entity-name").filter(|_| has(kind));
+    let assigned = option("--replica-assignment")
+        .filter(|list| !list.contains('$'))
+        .and_then(|list| {
+            list.split(',')
+                .map(|replicas| replicas.split(':').count())
+                .min()
+        });
+    let factor = option("--replication-factor")
+        .map(str::to_owned)
+        .or(assigned.map(|count| count.to_string()));
+    if factor.is_none()
+        && !["--create", "--alter", "--config", "--add-config"]
+            .into_iter()
+            .any(has)
+    {
+        return false;
+    }
+    let topic = option("--topic").or(entity("topics"));
+    if topic.is_some() || factor.is_some() {
+        reading.formats.insert(context.format);
+        context.layer.scope = reading.add_topic(topic.and_then(topic_name), TopicConfigs::Hidden);
+    } else if let Some(broker) = option("--broker").or(entity("brokers")).and_then(id) {
+        context.layer.scope = Scope::Broker(broker);
+    } else if has("--entity-default") || has("--broker-defaults") {
+        context.layer.scope = Scope::ClusterDefault;
+    }
+    // A later command for the same topic replaces the value.
+    context.layer.key = context.layer.topic().map(Into::into);
+    if let Some(factor) = &factor {
+        reading.add_setting(
+            context.format,
+            at,
+            context.layer.clone(),
+            REPLICATION_FACTOR,
+            factor,
+        );
+    }
+    factor.is_some()
+}

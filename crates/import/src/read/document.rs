@@ -1,0 +1,280 @@
+//! Walks a YAML, JSON or HCL document, and gives each setting the topic, container or profile that encloses it.
+
+use super::deployment::Deployment;
+use super::fields::topic_name;
+use super::line::{self, Line};
+use super::pair::{self, Context};
+use super::tree::{EXPRESSION, Node, Value};
+use super::{client, kcat, mention, properties, yaml};
+use crate::keys::{self, MIN_ISR, REPLICATION_FACTOR};
+use crate::problem::Problem;
+use crate::reading::{Format, Location, Reading, TopicConfigs};
+
+/// Aliases can nest deeper than the syntax does.
+const MAX_DEPTH: usize = 60;
+/// No setting has a longer key.
+const MAX_KEY_BYTES: usize = 250;
+const FACTOR_KEYS: [&str; 5] = [
+    "replicationFactor",
+    "replication_factor",
+    "replication-factor",
+    "replication.factor",
+    "ReplicationFactor",
+];
+const TOPIC_KEYS: [&str; 6] = [
+    "replicas",
+    "replication",
+    "partitions",
+    "config",
+    "configs",
+    "topic_name",
+];
+const NAME_PATHS: [&str; 10] = [
+    "spec/topicName",
+    "spec/name",
+    "metadata/name",
+    "topic_name",
+    "topicName",
+    "topic-name",
+    "TopicName",
+    "name",
+    "Name",
+    "topic",
+];
+
+pub fn read(root: &Node, lines: &[Line], format: Format, context: &Context, reading: &mut Reading) {
+    if kcat::is_json(root) {
+        return kcat::read_json(root, |node| locate(lines, node.line), reading);
+    }
+    let mut context = Context {
+        format,
+        ..context.clone()
+    };
+    context.layer.section = lines[0].section;
+    Visitor {
+        lines,
+        reading,
+        path: String::new(),
+        keys: Vec::new(),
+    }
+    .visit(root, &context);
+}
+
+fn locate(lines: &[Line], index: usize) -> Location {
+    lines[index.min(lines.len() - 1)].at
+}
+
+struct Visitor<'a> {
+    lines: &'a [Line<'a>],
+    reading: &'a mut Reading,
+    /// The keys from the root to the current node. A list's items repeat its key.
+    keys: Vec<&'a str>,
+    /// The same keys, dotted and without repeats.
+    path: String,
+}
+
+impl<'a> Visitor<'a> {
+    fn visit(&mut self, node: &'a Node, context: &Context) {
+        let (key, at) = (self.key(0), locate(self.lines, node.line));
+        match &node.value {
+            _ if self.reading.exceeded.is_some() => {}
+            _ if self.keys.len() > MAX_DEPTH => self.reading.warn(at, Problem::InvalidSyntax),
+            _ if ["isr", "isrs", "inSyncReplicas", "in_sync_replicas"]
+                .iter()
+                .any(|isr| key.eq_ignore_ascii_case(isr)) =>
+            {
+                self.reading.warn(at, Problem::UnreadPartition);
+            }
+            Value::Scalar(value) => self.scalar(value, node.line, context),
+            // An assignment, as in a reassignment plan.
+            Value::List(_) if key == "replicas" => self.reading.warn(at, Problem::UnreadPartition),
+            Value::List(items)
+                if items
+                    .iter()
+                    .filter_map(Node::scalar)
+                    .any(|item| item.starts_with("--")) =>
+            {
+                let command = Vec::from_iter(items.iter().filter_map(Node::scalar)).join(" ");
+                self.embedded(&command, node.line, context);
+            }
+            Value::List(items) => {
+                self.keys.push(key);
+                items.iter().for_each(|item| self.visit(item, context));
+                self.keys.pop();
+            }
+            Value::Map(_) => self.map(node, context.clone()),
+        }
+    }
+
+    /// The key of the current node, or of the ancestor so many levels up.
+    fn key(&self, up: usize) -> &'a str {
+        self.keys.iter().rev().nth(up).copied().unwrap_or_default()
+    }
+
+    fn child(&mut self, key: &'a str, node: &'a Node, context: &Context) {
+        let (key, length) = (
+            &key[..key.floor_char_boundary(MAX_KEY_BYTES)],
+            self.path.len(),
+        );
+        if length > 0 {
+            self.path.push('.');
+        }
+        self.path += &keys::dotted(key);
+        self.keys.push(key);
+        self.visit(node, context);
+        self.keys.pop();
+        self.path.truncate(length);
+    }
+
+    fn map(&mut self, node: &'a Node, mut context: Context) {
+        let lines = self.lines;
+        let at = locate(lines, node.line);
+        // A Kubernetes environment variable: `{name: KAFKA_X, value: "1"}`.
+        if let Some(name) = node.text("name") {
+            if let Some(value) = node.get("value") {
+                return self.child(name, value, &context);
+            } else if node.get("valueFrom").is_some() {
+                pair::read(
+                    &keys::dotted(name),
+                    name,
+                    EXPRESSION,
+                    at,
+                    &context,
+                    self.reading,
+                );
+                return;
+            }
+        }
+        if let Some(profile) = self.key(0).strip_prefix('%') {
+            context.layer.profile = Some(profile.into());
+        }
+        // A value with a structure of its own, such as CloudFormation's `{Ref: X}`.
+        if let Some(name) =
+            keys::find(&keys::dotted(self.key(0))).and_then(|(name, _)| mention::in_key(name))
+        {
+            self.reading
+                .warn(at, Problem::NotUnderstood(name.to_owned()));
+        }
+        if self.is_topic(node, &context) {
+            self.topic(node, &mut context);
+        } else if context.layer.topic().is_none() {
+            let locate = &|node: &Node| locate(lines, node.line);
+            Deployment {
+                locate,
+                context: &mut context,
+                reading: self.reading,
+            }
+            .read(node);
+        }
+        let (is_resource, is_compose) = (node.has_any(&["kind"]), node.has_any(&["services"]));
+        for (key, child) in node.entries() {
+            match &**key {
+                // These hold earlier versions of the resource.
+                "metadata" | "status" if is_resource => {}
+                // Compose ignores extensions, except through their aliases.
+                key if is_compose && key.starts_with("x-") => {}
+                "description" => {}
+                "provisioning" if child.has_any(&["topics", "replicationFactor"]) => {
+                    self.provisioning(child, &context)
+                }
+                key => self.child(key, child, &context),
+            }
+        }
+    }
+
+    fn is_topic(&self, node: &Node, context: &Context) -> bool {
+        let (key, parent) = (self.key(0), self.key(1));
+        let has_factor = node.has_any(&FACTOR_KEYS);
+        if context.layer.topic().is_some() {
+            return parent == "for_each" && (has_factor || node.has_any(&TOPIC_KEYS));
+        }
+        let ends_with = |key: &str, word| key.to_ascii_lowercase().ends_with(word);
+        let is_listed =
+            ends_with(parent, "topics") || ends_with(parent, "topic") || ends_with(key, "topic");
+        node.text("kind") == Some("KafkaTopic")
+            || (node.text("kind") == Some("Topic")
+                && node
+                    .text("apiVersion")
+                    .is_some_and(|api| api.contains("kafka")))
+            || (parent.ends_with("kafka_topic") && self.key(2) == "resource")
+            || (is_listed && self.key(2) != "data" && (has_factor || node.has_any(&TOPIC_KEYS)))
+            || (has_factor && NAME_PATHS.iter().any(|path| node.text(path).is_some()))
+    }
+
+    fn topic(&mut self, node: &Node, context: &mut Context) {
+        let own_key = Some(self.key(0)).filter(|key| *key != self.key(1) && *key != "topic");
+        let name = NAME_PATHS
+            .iter()
+            .find_map(|path| node.text(path))
+            .and_then(topic_name);
+        self.reading.formats.insert(context.format);
+        context.layer.scope = self
+            .reading
+            .add_topic(name.or(own_key.and_then(topic_name)), TopicConfigs::Hidden);
+    }
+
+    /// The topics that Bitnami's chart creates. They default to the chart's replication factor, not the brokers'.
+    fn provisioning(&mut self, node: &'a Node, context: &Context) {
+        if node.text("enabled") == Some("false") {
+            return;
+        }
+        let factor = node.text("replicationFactor").unwrap_or("1");
+        for topic in node.items("topics") {
+            let mut context = context.clone();
+            self.topic(topic, &mut context);
+            if !topic.has_any(&FACTOR_KEYS) {
+                let at = locate(self.lines, topic.line);
+                self.reading.add_setting(
+                    context.format,
+                    at,
+                    context.layer.clone(),
+                    REPLICATION_FACTOR,
+                    factor,
+                );
+            }
+            self.child("topics", topic, &context);
+        }
+    }
+
+    fn scalar(&mut self, value: &str, line: usize, context: &Context) {
+        let (key, at) = (self.key(0), locate(self.lines, line));
+        if value == EXPRESSION
+            && ((context.layer.topic().is_some() && key.starts_with("config"))
+                || key == "server_properties")
+        {
+            self.reading
+                .warn(at, Problem::Unresolved(MIN_ISR.to_owned()));
+        } else if !["", "~"].contains(&value)
+            && pair::read(&self.path, key, value, at, context, self.reading).is_none()
+            && value.contains(['=', ' ', '\n'])
+            && key != "name"
+        {
+            self.embedded(value, line, context);
+        }
+    }
+
+    /// Reads a string that holds a variable, a command or a whole config file.
+    fn embedded(&mut self, text: &str, line: usize, outer: &Context) {
+        let mut context = Context {
+            embedded: true,
+            ..outer.clone()
+        };
+        if [".properties", ".yml", ".yaml"]
+            .iter()
+            .any(|extension| self.key(0).ends_with(extension))
+        {
+            context.layer.section = self.reading.new_section();
+            context.layer.profile = client::profile_of_file(self.key(0));
+        }
+        let mut lines = line::split(
+            text,
+            context.layer.section,
+            |index| locate(self.lines, line + index),
+            self.reading,
+        );
+        if !outer.embedded && (text.contains('\n') || text.starts_with('{')) {
+            yaml::read(&mut lines, &context, self.reading);
+        }
+        properties::read(&lines, &context, self.reading);
+    }
+}

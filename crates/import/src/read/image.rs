@@ -1,0 +1,109 @@
+//! Container images of brokers: the release in their tags, and the environment variables that they read.
+
+use super::release::{after_scala, leading_version};
+use crate::entry::Scope;
+use crate::keys::{self, VERSION};
+use crate::reading::{Location, Reading};
+
+/// The imported settings that Bitnami's image also accepts without `CFG_` (`libkafka.sh`).
+const BITNAMI_ALIASES: [&str; 5] = [
+    keys::DEFAULT_REPLICATION_FACTOR,
+    keys::OFFSETS_FACTOR,
+    keys::TRANSACTIONS_FACTOR,
+    keys::TRANSACTIONS_MIN_ISR,
+    keys::VOTERS,
+];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Image {
+    /// Apache's image, and others whose tag has the Kafka release.
+    Apache,
+    Bitnami,
+    Confluent,
+    /// Its tag is the release of Debezium.
+    Debezium,
+    Strimzi,
+}
+
+impl Image {
+    /// Recognizes `registry/owner/name:tag`, and returns the image and its tag.
+    pub fn parse(reference: &str) -> Option<(Image, &str)> {
+        let (path, last) = reference.rsplit_once('/')?;
+        let (name, tag) = last.split_once([':', '@']).unwrap_or((last, ""));
+        let owner = path.rsplit('/').next()?;
+        // `/opt/bitnami/kafka` is a directory.
+        if reference.starts_with(['/', '.']) || reference.contains(":/") || reference.contains('=')
+        {
+            return None;
+        }
+        let image = match (owner, name) {
+            (_, "cp-kafka" | "cp-server" | "cp-enterprise-kafka" | "confluent-local") => {
+                Image::Confluent
+            }
+            ("apache" | "wurstmeister", "kafka" | "kafka-native") => Image::Apache,
+            ("bitnami" | "bitnamilegacy", "kafka") => Image::Bitnami,
+            ("debezium", "kafka") => Image::Debezium,
+            ("strimzi", "kafka") => Image::Strimzi,
+            _ => return None,
+        };
+        Some((image, tag))
+    }
+
+    /// Whether the image turns this environment variable into the broker setting `name`.
+    pub fn maps(self, variable: &str, name: &str) -> bool {
+        let has_prefix = |prefix| {
+            variable
+                .strip_prefix(prefix)
+                .is_some_and(|rest| rest.replace('_', ".").eq_ignore_ascii_case(name))
+        };
+        match self {
+            Image::Bitnami => {
+                has_prefix("KAFKA_CFG_")
+                    || (has_prefix("KAFKA_") && BITNAMI_ALIASES.contains(&name))
+            }
+            _ => has_prefix("KAFKA_"),
+        }
+    }
+
+    /// Records the Kafka release that a tag names.
+    pub fn read_tag(self, tag: &str, at: Location, reading: &mut Reading) {
+        // `${TAG:-7.6.1}`
+        let tag = tag.split_once(":-").map_or(tag, |(_, default)| default);
+        let release = match self {
+            Image::Confluent => confluent_release(leading_version(tag)),
+            Image::Debezium => None,
+            Image::Strimzi => tag
+                .split_once("-kafka-")
+                .map(|(_, tag)| leading_version(tag).to_owned()),
+            Image::Apache | Image::Bitnami => {
+                Some(leading_version(after_scala(tag).unwrap_or(tag)).to_owned())
+            }
+        };
+        match release.as_deref() {
+            // A major version follows its newest release.
+            Some("1") => reading.add_hint(at, Scope::Inferred, VERSION, "1.1"),
+            Some("2") => reading.add_hint(at, Scope::Inferred, VERSION, "2.8"),
+            Some("3") => reading.add_hint(at, Scope::Inferred, VERSION, "3.9"),
+            Some(release) if release.contains('.') => {
+                reading.add_hint(at, Scope::Static, VERSION, release)
+            }
+            _ => {}
+        }
+    }
+}
+
+/// The Kafka release in a Confluent Platform release.
+fn confluent_release(version: &str) -> Option<String> {
+    let mut parts = version
+        .split('.')
+        .map(|part| part.parse::<u8>().ok().map(u32::from));
+    let (major, minor) = match (parts.next()??, parts.next()??) {
+        (major @ (4 | 5), minor) => (major - 3, minor),
+        (3, 3) => (0, 11),
+        (3, _) => (0, 10),
+        (6, minor) => (2, minor + 6),
+        (major @ 7.., minor) => (major - 4, minor),
+        _ => return None,
+    };
+    Some(format!("{major}.{minor}"))
+}

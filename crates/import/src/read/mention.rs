@@ -1,0 +1,84 @@
+//! Recognizes text that is about replication, in any language or format, without understanding it.
+
+use crate::keys::{
+    self, ACKS, CONTROLLED_SHUTDOWN, IDEMPOTENCE, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, VOTERS,
+};
+
+/// Parts of [`keys::dotted`] text, and the setting that each suggests.
+const PHRASES: [(&str, &str); 24] = [
+    (".acks.", ACKS),
+    (".requiredacks.", ACKS),
+    (".producer.ack.", ACKS),
+    (".required.ack.", ACKS),
+    (".min.insync", MIN_ISR),
+    (".mininsync", MIN_ISR),
+    (".minimum.insync", MIN_ISR),
+    (".min.sync.replica", MIN_ISR),
+    (".min.isr.", MIN_ISR),
+    (".replication.factor", REPLICATION_FACTOR),
+    (".replicationfactor.", REPLICATION_FACTOR),
+    (".replica.factor.", REPLICATION_FACTOR),
+    (".replica.assignment", REPLICATION_FACTOR),
+    (".replicas.assignment", REPLICATION_FACTOR),
+    (".new.new.topic.", REPLICATION_FACTOR),
+    (".topic.builder.name.", REPLICATION_FACTOR),
+    (".admin.create.topic", REPLICATION_FACTOR),
+    (".client.create.topic", REPLICATION_FACTOR),
+    (".topic.create.", REPLICATION_FACTOR),
+    (".unclean.leader", UNCLEAN),
+    (".unclean.election", UNCLEAN),
+    (".controlled.shutdown.enable", CONTROLLED_SHUTDOWN),
+    (".quorum.voters.", VOTERS),
+    (".enable.idempot", IDEMPOTENCE),
+];
+
+/// Words in the names of real settings that only resemble ours, such as `config.storage.replication.factor`.
+const OTHER_COMPONENTS: [&str; 17] = [
+    "confluent",
+    "storage",
+    "coordinator",
+    "ksql",
+    "kafkastore",
+    "center",
+    "metric",
+    "metrics",
+    "metadata",
+    "checkpoints",
+    "heartbeats",
+    "syncs",
+    "deadletterqueue",
+    "commit",
+    "store",
+    "consumer",
+    "dfs",
+];
+
+/// The settings that a text seems to be about.
+pub fn settings(text: &str) -> Vec<&'static str> {
+    let words = format!(".{}.", keys::dotted(text));
+    let found = PHRASES.iter().filter(|(phrase, _)| words.contains(phrase));
+    let mut names = Vec::from_iter(found.map(|(_, name)| *name));
+    names.dedup();
+    names
+}
+
+/// The setting that a key resembles, unless it belongs to another component.
+pub fn in_key(key: &str) -> Option<&'static str> {
+    let name = if key == "ack" {
+        ACKS
+    } else {
+        *settings(key).first()?
+    };
+    let is_other = keys::dotted(key)
+        .split('.')
+        .any(|word| OTHER_COMPONENTS.contains(&word));
+    (!is_other).then_some(name)
+}
+
+/// Whether a text seems to show the state of a partition.
+pub fn is_partition(text: &str) -> bool {
+    let words = keys::dotted(text);
+    let has = |wanted: &[&str]| words.split('.').any(|word| wanted.contains(&word));
+    has(&["isr", "isrs", "insync"]) && has(&["leader", "replicas", "partition"])
+        || has(&["partition"]) && has(&["leader"]) && has(&["replicas"])
+}

@@ -1,0 +1,65 @@
+//! The tree that YAML, JSON and HCL are parsed into. Clones share their content, so aliases cost no memory.
+
+use std::rc::Rc;
+
+/// Stands for a value that only a template engine or Terraform can compute.
+pub const EXPRESSION: &str = "${}";
+
+#[derive(Clone)]
+pub struct Node {
+    /// The index of the document's line on which the content starts.
+    pub line: usize,
+    pub value: Value,
+}
+
+#[derive(Clone)]
+pub enum Value {
+    Scalar(Rc<str>),
+    List(Rc<[Node]>),
+    Map(Rc<[(Rc<str>, Node)]>),
+}
+
+impl Node {
+    pub fn scalar(&self) -> Option<&str> {
+        match &self.value {
+            Value::Scalar(text) => Some(text),
+            _ => None,
+        }
+    }
+
+    /// The entries of a map. Other nodes have none.
+    pub fn entries(&self) -> &[(Rc<str>, Node)] {
+        match &self.value {
+            Value::Map(entries) => entries,
+            _ => &[],
+        }
+    }
+
+    /// The descendant at a path such as `spec/replicas`.
+    pub fn get(&self, path: &str) -> Option<&Node> {
+        path.split('/').try_fold(self, |node, name| {
+            node.entries()
+                .iter()
+                .find(|(key, _)| &**key == name)
+                .map(|(_, value)| value)
+        })
+    }
+
+    /// The scalar at a path.
+    pub fn text(&self, path: &str) -> Option<&str> {
+        self.get(path)?.scalar()
+    }
+
+    /// The items of the list at a path.
+    pub fn items(&self, path: &str) -> &[Node] {
+        match self.get(path).map(|node| &node.value) {
+            Some(Value::List(items)) => items,
+            _ => &[],
+        }
+    }
+
+    /// Whether the map has any of these keys.
+    pub fn has_any(&self, keys: &[&str]) -> bool {
+        self.entries().iter().any(|(key, _)| keys.contains(&&**key))
+    }
+}

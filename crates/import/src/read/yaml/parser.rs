@@ -1,0 +1,153 @@
+//! Builds a tree from the YAML parser's events, and keeps everything before a syntax error.
+
+use std::cell::Cell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::iter;
+use std::rc::Rc;
+
+use saphyr_parser::{Event, Input, Parser, ScalarStyle, Span};
+
+use crate::limit::Limit;
+use crate::read::tree::{EXPRESSION, Node, Value};
+use crate::reading::Reading;
+
+/// Deeper nesting counts as a syntax error, which bounds the recursion.
+const MAX_DEPTH: usize = 40;
+/// A long string counts as one more value for each so many bytes, because every alias of it is read again.
+const BYTES_PER_VALUE: usize = 32;
+
+pub struct Parsed {
+    pub root: Option<Node>,
+    /// The index of the line with the first error.
+    pub error: Option<usize>,
+    /// The lines before this index are in the tree.
+    pub complete_lines: usize,
+}
+
+/// Parses the first document.
+pub fn parse(text: impl Iterator<Item = char>, reading: &mut Reading) -> Parsed {
+    // The parser buffers a `{…}` or `[…]` that might be a key, at about fifty times its size.
+    let buffered = Cell::new(0);
+    let text = text.take_while(|_| buffered.replace(buffered.get() + 1) <= Limit::ItemLength.max());
+    let mut builder = Builder {
+        parser: Parser::new_from_iter(text),
+        buffered: &buffered,
+        reading,
+        anchors: BTreeMap::new(),
+        error: None,
+        line: 0,
+    };
+    Parsed {
+        root: builder.node(0),
+        error: builder.error,
+        complete_lines: builder.line,
+    }
+}
+
+struct Builder<'a, T: Input> {
+    parser: Parser<'a, T>,
+    /// The number of characters that the parser has taken since its last event.
+    buffered: &'a Cell<usize>,
+    reading: &'a mut Reading,
+    /// Each anchored node, and the number of values in it.
+    anchors: BTreeMap<usize, (Node, usize)>,
+    error: Option<usize>,
+    line: usize,
+}
+
+impl<'a, T: Input> Builder<'a, T> {
+    fn event(&mut self) -> Option<(Event<'a>, Span)> {
+        if self.error.is_some() || !self.reading.allows(Limit::Values, self.reading.values) {
+            return None;
+        }
+        let event = self.parser.next()?;
+        self.reading.allows(Limit::ItemLength, self.buffered.take());
+        event
+            .inspect_err(|error| self.error = Some(error.marker().line().saturating_sub(1)))
+            .ok()
+    }
+
+    /// `None` at the end of a collection.
+    fn node(&mut self, depth: usize) -> Option<Node> {
+        let (event, span) = self.event()?;
+        let mut line = span.start.line().saturating_sub(1);
+        self.line = line;
+        if depth > MAX_DEPTH {
+            self.error = Some(line);
+            return None;
+        }
+        let values_before = self.reading.values;
+        let (value, anchor) = match event {
+            Event::StreamStart | Event::DocumentStart(_) => return self.node(depth),
+            Event::Alias(anchor) => {
+                let Some((node, size)) = self.anchors.get(&anchor) else {
+                    self.error = Some(line);
+                    return None;
+                };
+                self.reading.values += size;
+                return Some(node.clone());
+            }
+            Event::Scalar(text, style, anchor, _) => {
+                line += usize::from(matches!(style, ScalarStyle::Literal | ScalarStyle::Folded));
+                self.reading.values += text.len() / BYTES_PER_VALUE;
+                (Value::Scalar(text.into()), anchor)
+            }
+            Event::SequenceStart(anchor, ..) => (
+                Value::List(iter::from_fn(|| self.value(depth + 1)).collect()),
+                anchor,
+            ),
+            Event::MappingStart(anchor, ..) => (
+                map(iter::from_fn(|| self.entry(depth + 1)).collect()),
+                anchor,
+            ),
+            _ => return None,
+        };
+        let node = Node { line, value };
+        if anchor > 0 {
+            self.anchors
+                .insert(anchor, (node.clone(), self.reading.values - values_before));
+            self.reading.values += 1;
+        }
+        Some(node)
+    }
+
+    fn value(&mut self, depth: usize) -> Option<Node> {
+        self.node(depth).inspect(|_| self.reading.values += 1)
+    }
+
+    fn entry(&mut self, depth: usize) -> Option<(Rc<str>, Node)> {
+        let key = match self.node(depth)?.value {
+            Value::Scalar(key) => key,
+            // Spring's `[a.b]: value` without quotes.
+            Value::List(items) => items
+                .first()
+                .and_then(Node::scalar)
+                .unwrap_or_default()
+                .into(),
+            Value::Map(_) => EXPRESSION.into(),
+        };
+        Some((key, self.value(depth)?))
+    }
+}
+
+/// Applies merge keys. A map's own entries win, then those of the first merged map.
+fn map(mut entries: Vec<(Rc<str>, Node)>) -> Value {
+    // A template's `{{ x }}` parses as a map whose key is a map.
+    if matches!(&entries[..], [(key, _)] if &**key == EXPRESSION) {
+        return Value::Scalar(EXPRESSION.into());
+    }
+    let merged = Vec::from_iter(entries.extract_if(.., |(key, _)| &**key == "<<"));
+    if !merged.is_empty() {
+        let mut keys: BTreeSet<Rc<str>> = entries.iter().map(|(key, _)| key.clone()).collect();
+        let maps = merged.iter().flat_map(|(_, node)| match &node.value {
+            Value::List(maps) => &maps[..],
+            _ => std::slice::from_ref(node),
+        });
+        entries.extend(
+            maps.flat_map(Node::entries)
+                .filter(|(key, _)| keys.insert(key.clone()))
+                .cloned(),
+        );
+    }
+    Value::Map(entries.into())
+}

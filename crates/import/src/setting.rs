@@ -1,0 +1,101 @@
+//! The settings of a report, where each comes from, and the user's corrections.
+
+use highwater_core::scenario::{Expected, SettingError, names};
+use serde::{Deserialize, Serialize};
+
+use crate::keys::{self, REPLICATION_FACTOR};
+use crate::reading::Location;
+
+/// The values that an [`Edit`] replaces.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Target {
+    /// The value for brokers and clients. Topics that set their own keep it.
+    Cluster,
+    /// The value of every topic whose own value was read as this.
+    Topics(String),
+    /// All of them.
+    Everywhere,
+}
+
+/// The user's correction of a setting.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Edit {
+    /// Where it applies.
+    pub target: Target,
+    /// Kafka's name for the setting.
+    pub name: String,
+    /// The new value.
+    pub value: String,
+}
+
+impl Edit {
+    /// Checks the name and the value.
+    pub fn validate(&self) -> Result<(), SettingError> {
+        // The input decides these for each partition.
+        if ["replicas", "brokers"].contains(&self.canonical_name()) {
+            return Err(SettingError::new(
+                &self.name,
+                Expected::OneOf(&[REPLICATION_FACTOR]),
+            ));
+        }
+        keys::validate(&self.name, &self.value)
+    }
+
+    pub(crate) fn canonical_name(&self) -> &str {
+        names::find(&self.name).map_or(&self.name, |setting| setting.name)
+    }
+}
+
+/// Where a value comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Origin {
+    /// Stated on this line.
+    Read(Location),
+    /// Guessed from this line.
+    Inferred(Location),
+    /// The default of the client library or framework that this line uses.
+    ClientDefault(Location),
+    /// Kafka's default for the release.
+    Default,
+    /// The value of a typical topic, because the input has only client settings.
+    Typical,
+    /// The input does not show it. The row has the first of the plausible values.
+    Unknown,
+    /// Set by the user.
+    Edited,
+}
+
+/// A value in force. Topics that set the same value share a row.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SettingRow {
+    /// Kafka's name for the setting.
+    pub name: String,
+    /// The value.
+    pub value: String,
+    /// Where it comes from; for several topics, where the first one's does.
+    pub origin: Origin,
+    /// The target of an edit that changes this row.
+    pub target: Target,
+    /// The topics that set it; empty for a cluster-wide value.
+    pub topics: Vec<String>,
+}
+
+impl SettingRow {
+    /// Whether neither the input nor the user stated the value.
+    pub fn is_assumed(&self) -> bool {
+        !matches!(self.origin, Origin::Read(_) | Origin::Edited)
+    }
+
+    /// The value, unless it is only one of several plausible ones.
+    pub fn known_value(&self) -> Option<&str> {
+        (self.origin != Origin::Unknown).then_some(&self.value)
+    }
+
+    /// The line that states the value.
+    pub(crate) fn line(&self) -> Option<Location> {
+        match self.origin {
+            Origin::Read(at) => Some(at),
+            _ => None,
+        }
+    }
+}

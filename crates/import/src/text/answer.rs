@@ -1,0 +1,103 @@
+//! The answer in words, with its reasons and premises.
+
+use highwater_i18n::{Text, say};
+
+use super::{ids, location, problem};
+use crate::assessment::{Answer, Reason};
+use crate::keys::{
+    ACKS, CONTROLLED_SHUTDOWN, ELR, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, VERSION, VOTERS,
+};
+use crate::report::{Report, Status};
+use crate::setting::Origin;
+
+/// The answer in a word or two.
+pub fn answer(text: &Text, answer: Answer) -> String {
+    match answer {
+        Answer::Risk => say!(text, ImportAnswerRisk),
+        Answer::Unknown => say!(text, ImportAnswerUnknown),
+        Answer::Safe => say!(text, ImportAnswerSafe),
+    }
+}
+
+/// The most important finding, in one sentence.
+pub fn headline(text: &Text, report: &Report) -> String {
+    match report.assessment.reasons.first() {
+        Some(first) => reason(text, report, first),
+        None if report.has_partitions() => say!(text, ImportHeadHealthy),
+        None => say!(text, ImportHeadSettings),
+    }
+}
+
+/// One reason why the answer is not "safe".
+pub fn reason(text: &Text, report: &Report, reason: &Reason) -> String {
+    let total = report
+        .findings
+        .iter()
+        .filter(|finding| finding.at.is_some())
+        .count();
+    match reason {
+        Reason::StopHarms(n) => say!(text, ImportStopHarms, n = *n),
+        Reason::QuorumLost => say!(text, ImportQuorumLost, names = ids(&report.cluster.voters)),
+        Reason::Partitions(Status::Offline, n) => {
+            say!(text, ImportHeadOffline, n = *n, total = total)
+        }
+        Reason::Partitions(Status::BelowMinIsr, n) => {
+            say!(text, ImportHeadBelow, n = *n, total = total)
+        }
+        Reason::Partitions(_, n) => say!(text, ImportHeadAway, n = *n, total = total),
+        Reason::WeakTopics(n) => say!(text, ImportWeakTopics, n = *n),
+        Reason::LosesRecord => say!(text, ImportLosesRecord),
+        Reason::Hazard(hazard) => problem(text, hazard),
+        Reason::Damaged => say!(text, ImportDamaged),
+        Reason::Filtered(at) => say!(text, ImportFiltered, place = location(text, report, *at)),
+        Reason::OnlyLogs => say!(text, ImportOnlyLogs),
+        Reason::AllIgnored => say!(text, ImportAllIgnored),
+        Reason::UnknownSetting(name) => say!(text, ImportDependsOn, name = *name),
+        Reason::VoterInDoubt(broker) => say!(text, ImportVoterInDoubt, broker = *broker),
+        Reason::NotSimulated(name, n) => say!(text, ImportNotSimulated, name = *name, n = *n),
+    }
+}
+
+/// Where the user can look up an unknown setting.
+pub fn how_to_find(text: &Text, name: &str) -> String {
+    let command = match name {
+        ACKS => return say!(text, ImportFindAcks),
+        MIN_ISR | UNCLEAN => {
+            "kafka-configs.sh --bootstrap-server HOST --describe --all --entity-type topics"
+        }
+        REPLICATION_FACTOR => "kafka-topics.sh --bootstrap-server HOST --describe",
+        VERSION | ELR => "kafka-features.sh --bootstrap-server HOST describe",
+        VOTERS => "kafka-metadata-quorum.sh --bootstrap-server HOST describe --status",
+        _ => "kafka-configs.sh --bootstrap-server HOST --describe --all --entity-type brokers",
+    };
+    say!(text, ImportFindSetting, name = command)
+}
+
+/// The usual values of an unknown setting.
+pub fn choices(name: &str) -> &'static [&'static str] {
+    match name {
+        ACKS => &["0", "1", "all"],
+        UNCLEAN | CONTROLLED_SHUTDOWN => &["false", "true"],
+        ELR => &["off", "on"],
+        VERSION => &["2.8", "3.6", "3.9", "4.1"],
+        VOTERS => &["1,2,3"],
+        _ => &["1", "2", "3"],
+    }
+}
+
+/// The producer and topic that the answer is for, where the input has none. May be empty.
+pub fn premises(text: &Text, report: &Report) -> String {
+    let rows = || report.settings.iter();
+    let typical = rows().filter(|row| row.origin == Origin::Typical);
+    let typical = Vec::from_iter(
+        typical.map(|row| format!("{}={}", row.name.trim_start_matches("default."), row.value)),
+    )
+    .join(", ");
+    let producer = rows().find(|row| row.name == ACKS && row.origin == Origin::Default);
+    let premises = [
+        (!typical.is_empty()).then(|| say!(text, ImportTypicalTopic, names = typical)),
+        producer.map(|row| say!(text, ImportDefaultProducer, value = row.value)),
+        (!report.has_partitions()).then(|| say!(text, ImportOnlySettings)),
+    ];
+    text.sentences(premises.into_iter().flatten())
+}

@@ -1,0 +1,88 @@
+//! Warnings and errors in words.
+
+use highwater_i18n::mistake::expected;
+use highwater_i18n::{Text, say};
+
+use super::line;
+use crate::keys;
+use crate::limit::Limit;
+use crate::problem::Problem;
+use crate::source::{ImportError, MAX_BYTES};
+
+/// Why nothing could be imported.
+pub fn error(text: &Text, error: &ImportError) -> String {
+    match error {
+        ImportError::TooLarge => say!(text, ImportTooLarge, max = MAX_BYTES / 1_000_000),
+        ImportError::Exceeds(exceeded) => limit(text, *exceeded),
+        ImportError::Unrecognized => {
+            text.sentences([say!(text, ImportUnrecognized), say!(text, ImportFormats)])
+        }
+        ImportError::Invalid(source, at, invalid) => format!(
+            "{}: {}",
+            line(text, source, at.line),
+            problem(text, invalid)
+        ),
+    }
+}
+
+fn limit(text: &Text, limit: Limit) -> String {
+    let max = limit.max();
+    match limit {
+        Limit::Lines => say!(text, ImportLimitLines, max = max),
+        Limit::Partitions => say!(text, ImportLimitPartitions, max = max),
+        Limit::Replicas => say!(text, ImportLimitReplicas, max = max),
+        Limit::Brokers => say!(text, ImportLimitBrokers, max = max),
+        Limit::Settings => say!(text, ImportLimitSettings, max = max),
+        Limit::Profiles => say!(text, ImportLimitProfiles, max = max),
+        Limit::Values => say!(text, ImportLimitValues, max = max),
+        Limit::ItemLength => say!(text, ImportLimitItemLength, max = max),
+    }
+}
+
+/// What is wrong with a line.
+pub fn problem(text: &Text, problem: &Problem) -> String {
+    match problem {
+        Problem::InvalidSetting(name, found) => {
+            let wanted = keys::validate(name, found)
+                .err()
+                .map(|error| expected(text, &error.expected));
+            say!(
+                text,
+                CheckerInvalid,
+                name = *name,
+                found = *found,
+                expected = wanted.unwrap_or_default()
+            )
+        }
+        Problem::Conflict(name) => say!(text, ImportConflict, name = *name),
+        Problem::IdempotenceNeedsAcksAll => say!(text, ImportIdempotenceNeedsAcksAll),
+        Problem::InvalidField(name) => say!(text, ImportInvalidField, name = *name),
+        Problem::Inconsistent(name) => say!(text, ImportInconsistent, name = *name),
+        Problem::MissingPartitions(name, n, total) => {
+            say!(text, ImportMissing, name = *name, n = *n, total = *total)
+        }
+        Problem::InlineComment(name) => say!(text, ImportInlineComment, name = *name),
+        Problem::Unresolved(name) => say!(text, ImportUnresolved, name = *name),
+        Problem::NotUnderstood(name) => say!(text, ImportNotUnderstood, name = *name),
+        Problem::IgnoredKey(name) => say!(text, ImportIgnoredKey, name = *name),
+        Problem::TopicError(name) => say!(text, ImportTopicError, name = *name),
+        Problem::UnreadPartition => say!(text, ImportUnreadPartition),
+        Problem::MissingHeader => say!(text, ImportMissingHeader),
+        Problem::Truncated => say!(text, ImportTruncated),
+        Problem::CommandFailed => say!(text, ImportCommandFailed),
+        Problem::NothingRead => say!(text, ImportNothingRead),
+        Problem::InvalidSyntax => say!(text, ImportInvalidSyntax),
+        Problem::EphemeralStorage => say!(text, ImportEphemeralStorage),
+        Problem::NoControlledShutdown => say!(text, ImportNoControlledShutdown),
+        Problem::Disagreement(name, value) => {
+            say!(text, ImportDisagreement, name = *name, value = *value)
+        }
+        Problem::MissingTopics(n, total) => say!(text, ImportMissingTopics, n = *n, total = *total),
+        Problem::TooFewBrokers(n, factor) => {
+            say!(text, ImportTooFewBrokers, n = *n, total = *factor)
+        }
+        Problem::FragileQuorum(n) => say!(text, ImportFragileQuorum, n = *n),
+        Problem::InvalidCheckpoint => say!(text, ImportInvalidCheckpoint),
+        Problem::UnusedCheckpoint => say!(text, ImportUnusedCheckpoint),
+    }
+}

@@ -1,0 +1,112 @@
+//! The answers for the inputs in `tests/cases`. `expected.txt` explains the notation.
+
+use std::fs;
+
+use highwater_import::{Edit, Report, Source, Target, import_ignoring, stop_together};
+
+fn read(name: &str) -> String {
+    fs::read_to_string(format!("{}/tests/cases/{name}", env!("CARGO_MANIFEST_DIR"))).expect(name)
+}
+
+fn facts(report: &Report) -> Vec<String> {
+    let mut facts = Vec::from_iter(
+        report
+            .problems
+            .iter()
+            .map(|(_, problem)| format!("{problem:?}")),
+    );
+    if facts.is_empty() {
+        facts.push("no-warnings".to_owned());
+    }
+    for row in &report.settings {
+        let setting = format!("{}={}", row.name, row.known_value().unwrap_or("?"));
+        facts.extend(row.topics.iter().map(|topic| format!("{topic}:{setting}")));
+        facts.push(setting);
+    }
+    facts.extend(
+        report
+            .findings
+            .iter()
+            .map(|finding| format!("{}:{:?}", finding.partition.topic, finding.status)),
+    );
+    facts
+}
+
+/// Returns what was found instead, if a case fails.
+fn mismatch(case: &str, text: Option<&str>) -> Option<String> {
+    let [arguments, answer, expected] = Vec::from_iter(case.split('|').map(str::trim))[..] else {
+        panic!("{case}")
+    };
+    let source = |name: &str, text: &str| Source {
+        name: name.to_owned(),
+        text: text.into(),
+    };
+    let mut sources = Vec::from_iter(text.map(|text| source("", text)));
+    let (mut edits, mut ignore, mut stop) = (Vec::new(), Vec::new(), Vec::<u32>::new());
+    for argument in arguments.split_whitespace() {
+        match argument.split_once('=') {
+            None => sources.push(source(argument, &read(argument))),
+            Some(("stop", ids)) => {
+                stop = ids.split(',').map(|id| id.parse().expect(case)).collect()
+            }
+            Some(("ignore", pattern)) => ignore.push(pattern.to_owned()),
+            Some((name, value)) => edits.push(Edit {
+                target: Target::Cluster,
+                name: name.into(),
+                value: value.into(),
+            }),
+        }
+    }
+    let report = match import_ignoring(&sources, &edits, &ignore) {
+        Ok(report) => report,
+        Err(error) => return Some(format!("{case} {text:?}: {error:?}")),
+    };
+    let mut found = facts(&report);
+    let assessment = if stop.is_empty() {
+        report.assessment
+    } else {
+        stop_together(&report, &stop).assessment
+    };
+    found.extend(
+        assessment
+            .reasons
+            .iter()
+            .map(|reason| format!("{reason:?}")),
+    );
+    let is_found = |fact| {
+        found
+            .iter()
+            .any(|other| other.replace(' ', "") == fact || other.starts_with(&format!("{fact}(")))
+    };
+    let is_right =
+        format!("{:?}", assessment.answer()) == answer && expected.split(' ').all(is_found);
+    (!is_right).then(|| format!("{case} {text:?}: {}", found.join(" ")))
+}
+
+#[test]
+fn files_get_their_answers() {
+    let table = read("expected.txt");
+    let cases = table.lines().filter(|line| !line.starts_with('#'));
+    let wrong = Vec::from_iter(cases.filter_map(|case| mismatch(case, None)));
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn snippets_get_their_answers() {
+    let snippets = read("snippets.txt");
+    let cases = snippets
+        .split("===")
+        .filter_map(|snippet| snippet.split_once('\n'));
+    let wrong = Vec::from_iter(cases.filter_map(|(case, text)| mismatch(case, Some(text))));
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn an_input_that_yields_nothing_is_never_safe() {
+    for text in ["", "hello"] {
+        assert_eq!(
+            mismatch("good-server.properties | Unknown | NothingRead", Some(text)),
+            None
+        );
+    }
+}

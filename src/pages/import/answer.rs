@@ -1,0 +1,75 @@
+//! The reasons for the answer, and a question for each unknown setting that it depends on.
+
+use std::sync::Arc;
+
+use highwater_i18n::say;
+use highwater_import::{Answer, Edit, Reason, Report, Target, text as words};
+use leptos::prelude::*;
+
+use crate::i18n::use_text;
+
+/// "Safe", "At risk" or "Unknown".
+#[component]
+pub fn AnswerLabel(answer: Answer) -> impl IntoView {
+    let severity = match answer {
+        Answer::Risk => "bad",
+        Answer::Unknown => "warning",
+        Answer::Safe => "good",
+    };
+    view! {
+        <p class="import-label" data-severity=severity>
+            <span class="severity-mark" aria-hidden="true"></span>
+            {words::answer(use_text(), answer)}
+        </p>
+    }
+}
+
+/// Everything about the answer except its first reason, which is the headline.
+#[component]
+pub fn Reasons(report: Arc<Report>, on_answer: Callback<Edit>) -> impl IntoView {
+    let text = use_text();
+    let reasons = report.assessment.reasons.iter();
+    let others = text.sentences(
+        reasons
+            .clone()
+            .skip(1)
+            .map(|reason| words::reason(text, &report, reason)),
+    );
+    let questions = reasons.filter_map(|reason| match reason {
+        Reason::UnknownSetting(name) => Some(name.clone()),
+        _ => None,
+    });
+    let questions = questions
+        .map(|name| view! { <Question name on_answer /> })
+        .collect_view();
+    let premises = words::premises(text, &report);
+    view! {
+        <div class="import-reasons">
+            <p>{others}</p>
+            {questions}
+            <p class="quiet">{premises}</p>
+        </div>
+    }
+}
+
+/// Asks for a setting. Other values can be typed in the list of settings.
+#[component]
+pub fn Question(name: String, on_answer: Callback<Edit>) -> impl IntoView {
+    let text = use_text();
+    let choices = words::choices(&name).iter().map(|&value| {
+        let edit = Edit {
+            target: Target::Cluster,
+            name: name.clone(),
+            value: value.to_owned(),
+        };
+        view! { <button class="btn" on:click=move |_| on_answer.run(edit.clone())>{value}</button> }
+    });
+    let choices = choices.collect_view();
+    view! {
+        <fieldset class="import-question">
+            <legend>{say!(text, ImportAsk, name = name)}</legend>
+            <div class="import-buttons">{choices}</div>
+            <p class="quiet">{words::how_to_find(text, &name)}</p>
+        </fieldset>
+    }
+}
