@@ -87,11 +87,26 @@ final class Cluster {
         }
     }
 
-    synchronized void start(String node) throws IOException {
-        if (closed || isRunning(node)) return;
+    /** The command that starts another JVM like this one. */
+    private static List<String> java(String... arguments) {
         var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), "Node", "server.properties"));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    /** Saves the standard output of `kafka-topics.sh --describe`. */
+    void describe(Path file) throws Exception {
+        var builder = new ProcessBuilder(java("org.apache.kafka.tools.TopicCommand", "--bootstrap-server", bootstrap(), "--describe"));
+        builder.directory(Files.createDirectories(Path.of("tools")).toFile());
+        var process = builder.redirectOutput(file.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        if (process.waitFor() != 0) System.out.println("           the topic command failed");
+    }
+
+    synchronized void start(String node) throws IOException {
+        if (closed || isRunning(node)) return;
+        var command = java("Node", "server.properties");
         var log = ProcessBuilder.Redirect.appendTo(Path.of(node, "server.log").toFile());
         var builder = new ProcessBuilder(command).directory(Path.of(node).toFile());
         processes.put(node, builder.redirectErrorStream(true).redirectOutput(log).start());

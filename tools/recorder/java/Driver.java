@@ -3,6 +3,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -52,7 +53,7 @@ public final class Driver {
         try {
             var driver = new Driver(JSON.readValue(new File("plan.json"), Plan.class));
             driver.startCluster();
-            JSON.writeValue(new File("observed.json"), driver.run());
+            JSON.writeValue(new File("observed.json"), driver.run(Arrays.stream(args).findFirst().map(Path::of)));
             System.exit(0);
         } catch (Throwable error) {
             System.out.println(error);
@@ -92,7 +93,8 @@ public final class Driver {
         gate.defaultLatency = plan.latency;
     }
 
-    private Map<String, Object> run() throws Exception {
+    private Map<String, Object> run(Optional<Path> describeFolder) throws Exception {
+        int checks = 0;
         var start = settle(plan.settle);
         var entries = new ArrayList<Map<String, Object>>();
         long began = now();
@@ -107,6 +109,9 @@ public final class Driver {
             if (step.settles) settle(next - now());
             else Thread.sleep(Math.max(0, next - now()));
             if (step.observes) entry.put("observed", observe());
+            if (describeFolder.isPresent() && step.action.get("do").asText().equals("check")) {
+                cluster.describe(describeFolder.get().resolve("describe-" + ++checks + ".txt"));
+            }
         }
         return Map.of("start", start, "steps", entries);
     }

@@ -22,6 +22,7 @@ const JVM_OPTIONS: &[&str] = &[
     "-XX:-UsePerfData",
     "-Dorg.slf4j.simpleLogger.showDateTime=true",
 ];
+const ARCHIVE: &str = "classes.jsa";
 const CLASS_LIST: &str = "classes.lst";
 
 /// One Kafka release with the driver compiled against it.
@@ -57,7 +58,7 @@ impl Runtime {
     }
 
     /// Performs a plan on a new cluster. Its logs stay in the cache until the next run.
-    pub fn run(&self, plan: &Plan) -> Result<Observed> {
+    pub fn run(&self, plan: &Plan, describe: Option<&Path>) -> Result<Observed> {
         let lock = File::create(self.cache.join("lock"))?;
         if lock.try_lock().is_err() {
             println!("Waiting for another recording to finish");
@@ -69,7 +70,7 @@ impl Runtime {
         }
         fs::create_dir(&directory)?;
         fs::write(directory.join("plan.json"), serde_json::to_vec(plan)?)?;
-        let archive = self.cache.join("classes.jsa");
+        let archive = self.cache.join(ARCHIVE);
         let share = format!("-XX:SharedArchiveFile={}", archive.display());
         let list = format!("-XX:DumpLoadedClassList={CLASS_LIST}");
         println!("Starting a cluster in {}", directory.display());
@@ -81,6 +82,7 @@ impl Runtime {
                 &format!("{}:{}:{SOURCES}", self.jars, self.classes.display()),
                 "Driver",
             ])
+            .args(describe.map(std::path::absolute).transpose()?)
             .current_dir(&directory)
             .stdin(Stdio::piped())
             .stderr(File::create(directory.join("driver.log"))?)
@@ -139,12 +141,16 @@ impl Runtime {
 }
 
 fn resolve_jars(release: &str, cache: &Path) -> Result<String> {
-    let file = cache.join("classpath");
+    let mut hasher = DefaultHasher::new();
+    fs::read(Path::new(SOURCES).join("pom.xml"))?.hash(&mut hasher);
+    let file = cache.join(format!("classpath-{:x}", hasher.finish()));
     if let Ok(jars) = fs::read_to_string(&file)
         && std::env::split_paths(&jars).all(|jar| jar.is_file())
     {
         return Ok(jars);
     }
+    // An archive of classes is valid only for the jars that it was made from.
+    let _ = fs::remove_file(cache.join(ARCHIVE));
     println!("Getting Kafka {release} through Maven");
     execute(
         Command::new("mvn")

@@ -28,6 +28,9 @@ struct Args {
     /// Where to write the recording [default: FILE.kafka-VERSION.json in the current directory]
     #[arg(short, long)]
     out: Option<PathBuf>,
+    /// Save the output of `kafka-topics.sh --describe` at the Nth `check` step as DIR/describe-N.txt
+    #[arg(long, value_name = "DIR")]
+    describe: Option<PathBuf>,
 }
 
 fn main() -> ExitCode {
@@ -77,7 +80,12 @@ fn record(args: Args) -> Result<bool> {
         "the recording would overwrite the script"
     );
 
-    let observed = java::Runtime::install(&release)?.run(&plan)?;
+    if let Some(folder) = &args.describe {
+        fs::create_dir_all(folder)
+            .with_context(|| format!("cannot create {}", folder.display()))?;
+    }
+
+    let observed = java::Runtime::install(&release)?.run(&plan, args.describe.as_deref())?;
     let text = recording::to_json(&stem(&out), &release, &scenario, &observed);
     fs::write(&out, &text).with_context(|| format!("cannot write {}", out.display()))?;
     println!("Wrote {}", out.display());
