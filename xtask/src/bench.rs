@@ -9,7 +9,7 @@ use xshell::{Cmd, Shell, cmd};
 use crate::figures::Budget::{self, AtLeast, AtMost, TimesBaseline};
 use crate::figures::{self, Samples};
 use crate::library::RELEASE;
-use crate::{browser, build, paths, tools};
+use crate::{browser, build, import_bench, paths, tools};
 
 const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
@@ -47,6 +47,9 @@ pub struct Options {
     /// Only the checker
     #[arg(long)]
     check: bool,
+    /// Only `highwater import`
+    #[arg(long)]
+    import: bool,
     /// Only the Lighthouse scores
     #[arg(long)]
     lighthouse: bool,
@@ -57,6 +60,9 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
         return lighthouse(sh);
     }
     let checkout = check_out_baseline(sh)?;
+    if options.import {
+        return import(sh, &checkout);
+    }
     let mut budgets = if options.check {
         vec![CHECKER]
     } else {
@@ -78,16 +84,42 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
             browser::node(sh, &checkout.join("dist"))?.args(["e2e/bench/run.js", "--baseline"]),
         ));
     }
-    // Alternating the two builds exposes both to the same background load.
+    compare(&budgets, &pairs, |command| Ok(command.read()?))
+}
+
+/// Measures each `(current, baseline)` pair in alternation, which exposes both to the same background load.
+fn compare<T>(
+    budgets: &[(&str, Budget)],
+    pairs: &[(T, T)],
+    measure: impl Fn(&T) -> Result<String>,
+) -> Result<()> {
     let (mut current, mut baseline) = (Samples::default(), Samples::default());
     for round in 1..=ROUNDS {
         println!("Round {round} of {ROUNDS}");
-        for (ours, theirs) in &pairs {
-            current.add(&ours.read()?)?;
-            baseline.add(&theirs.read()?)?;
+        for (ours, theirs) in pairs {
+            current.add(&measure(ours)?)?;
+            baseline.add(&measure(theirs)?)?;
         }
     }
-    figures::judge(&budgets, &current, &baseline)
+    figures::judge(budgets, &current, &baseline)
+}
+
+fn import(sh: &Shell, baseline: &Path) -> Result<()> {
+    let build = |checkout: &Path| -> Result<PathBuf> {
+        let _dir = sh.push_dir(checkout);
+        cmd!(
+            sh,
+            "cargo build --locked --profile fuzz --package highwater-cli --target-dir target"
+        )
+        .run()?;
+        Ok(checkout.join("target/fuzz/highwater"))
+    };
+    let budgets = [
+        ("CLI import, stop answer (ms)", AtMost(1000.0)),
+        ("CLI import, full report (ms)", TimesBaseline(0.33)),
+    ];
+    let pair = (build(&paths::root())?, build(baseline)?);
+    compare(&budgets, &[pair], |cli| import_bench::measure(sh, cli))
 }
 
 fn check_out_baseline(sh: &Shell) -> Result<PathBuf> {

@@ -6,6 +6,7 @@ mod build;
 mod evidence;
 mod figures;
 mod fuzz;
+mod import_bench;
 mod library;
 mod package;
 mod paths;
