@@ -77,7 +77,7 @@ fn every_action_has_words_with_one_verb_in_every_language() {
     let scenario = every_action();
     for text in every_language() {
         for (step, words) in scenario.steps.iter().zip(steps(&text, &scenario)) {
-            let marked = marked(&text, &step.action, Some((1, 1)));
+            let marked = with_marked_verb(&text, &step.action, Some((1, 1)));
             assert_eq!(
                 marked.matches('*').count(),
                 2,

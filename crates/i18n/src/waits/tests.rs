@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::every_language;
+use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::parse;
 use highwater_core::sim::{run, verdict};
