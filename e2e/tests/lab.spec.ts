@@ -21,8 +21,8 @@ test("each toggle changes the opening verdict", async ({ page }) => {
   for (const [name, value, outcome] of [
     ["acks", "1", "2 acknowledged records were lost"],
     ["min.insync.replicas", "3", "rejects acks=all writes"],
-    ["Unclean election", "off", "waits for a safe leader"],
-    ["ELR", "on", "ELR kept the partition available"],
+    ["Unclean election", "off", "unclean.leader.election.enable=false"],
+    ["ELR", "on", "Nothing was lost"],
   ] as const) {
     await toggle(page, name, value).check();
     await expect(verdict(page)).toContainText(outcome);
@@ -36,7 +36,7 @@ test("a toggle without effect says why and offers a scenario @phone", async ({ p
   await toggle(page, "Unclean election", "on").check();
   await expect(page.getByText("Unclean election is a last resort")).toBeInViewport();
   await button(page, "Open a scenario where it matters").click();
-  await expect(verdict(page)).toContainText("unavailable");
+  await expect(verdict(page)).toContainText("has no leader");
   await toggle(page, "Unclean election", "on").check();
   await expect(verdict(page)).toContainText("was lost");
 });

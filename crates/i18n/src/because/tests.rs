@@ -312,7 +312,7 @@ fn the_producer_is_told_why_and_what_the_script_does_is_kafkas_too() {
             "Broker 1 crashes",
             "ReplicationControlManager.maybeFenceOneStaleBroker",
         ),
-        ("Script: kill", ""),
+        ("Script: crash", ""),
     ] {
         assert_eq!(said(event).1, source);
     }

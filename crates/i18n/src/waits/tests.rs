@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::every_language;
-use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 use highwater_core::scenario::parse;
 use highwater_core::sim::{run, verdict};
 
@@ -218,6 +218,6 @@ fn every_language_says_every_wait() {
     let korean = &every_language()[1];
     assert_eq!(
         in_language(korean, LATE, 2, 530)[0],
-        "m2는 ack를 받지 못했습니다: 브로커 3이 아직 가져가지 않았습니다(ISR {1, 2, 3}, HW 1, 필요한 값 2)."
+        "m2는 ack를 받지 못했습니다: 브로커 3이 아직 가져가지 않았습니다(ISR {1, 2, 3}, HW가 1에서 2까지 올라가야 함)."
     );
 }
