@@ -1,7 +1,7 @@
 //! A link that opens a generated script in the lab.
 
 use highwater_core::scenario::{Scenario, print};
-use highwater_lab::link::{self, Content, View};
+use highwater_lab::link::{self, Content, Playhead, View};
 use leptos::prelude::*;
 
 use crate::i18n::use_text;
@@ -19,6 +19,9 @@ pub fn ScriptLink(
     title: String,
     /// The text of the link.
     label: String,
+    /// Opens at the end of the run, where a counterexample shows its violation.
+    #[prop(optional)]
+    at_end: bool,
 ) -> impl IntoView {
     let route = use_route();
     let heading = print(&Scenario {
@@ -28,6 +31,7 @@ pub fn ScriptLink(
     let query = link::write(&View {
         content: Content::Script(heading + &script),
         language: Some(use_text().locale().folder().to_owned()),
+        playhead: at_end.then_some(Playhead::End),
         ..View::default()
     });
     // An import is not in the URL, so its page stays open.

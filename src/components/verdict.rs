@@ -67,8 +67,7 @@ fn Headline(
         Severity::Neutral => "",
     };
     let mut details = headline.details.into_iter();
-    let shown = if letter.is_some() { 1 } else { DETAILS_SHOWN };
-    let first = text.sentences(details.by_ref().take(shown));
+    let first = text.sentences(details.by_ref().take(DETAILS_SHOWN));
     let rest = Some(text.sentences(details)).filter(|rest| !rest.is_empty());
     view! {
         <p class="verdict-run">

@@ -223,11 +223,6 @@ pub fn either(text: &Text, items: Vec<String>) -> String {
     joined(text, items, Key::ListEither)
 }
 
-/// Joins items that follow a negation. English uses "or" there; Korean and Chinese use "and".
-pub fn neither(text: &Text, items: Vec<String>) -> String {
-    joined(text, items, Key::ListNeither)
-}
-
 fn joined(text: &Text, mut items: Vec<String>, end: Key) -> String {
     let Some(last) = items.pop() else {
         return String::new();

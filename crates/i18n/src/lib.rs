@@ -75,19 +75,14 @@ impl Text {
     /// Formats a message. Prefer [`say!`](crate::say), which checks the slot names at compile time. A slot without a
     /// value is printed as `{name}`.
     pub fn fill(&self, key: Key, args: &[(u16, Arg<'_>)]) -> String {
-        self.fill_message(self.catalogue.message(key), keys::SLOTS, args)
-    }
-
-    /// Formats a template. Each argument's number is an index into `slots`, the list of slot names.
-    pub fn fill_message(&self, message: &str, slots: &[&str], args: &[(u16, Arg<'_>)]) -> String {
         let mut out = String::new();
-        let mut rest = message;
+        let mut rest = self.catalogue.message(key);
         while let Some((piece, left)) = template::next(rest) {
             match piece {
                 Piece::Literal(literal) => out.push_str(literal),
                 Piece::Slot { name, form } => match args
                     .iter()
-                    .find(|(slot, _)| slots.get(usize::from(*slot)) == Some(&name))
+                    .find(|(slot, _)| keys::SLOTS.get(usize::from(*slot)) == Some(&name))
                 {
                     Some((_, arg)) => self.write_slot(&mut out, arg, form),
                     None => {

@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::release::{Feature, Version};
 use highwater_core::kafka::rules::ControllerKind;
-use highwater_core::kafka::settings::{FetchMode, IsrMode, ProducerMetadata, Settings};
+use highwater_core::kafka::settings::{ProducerMetadata, Settings};
 use highwater_core::scenario::Scenario;
 use highwater_core::scenario::notices::{differing_defaults, invalid_configs, missing_features};
 use highwater_core::sim::Run;
@@ -84,10 +84,6 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
 fn release_notes(text: &Text, settings: &Settings) -> Vec<String> {
     let version = settings.release_name();
     let mut notes = Vec::new();
-    if settings.fetch_mode == FetchMode::Manual && settings.isr_mode == IsrMode::Manual {
-        notes.push(say!(text, NoteManualSteps));
-    }
-
     let defaults: Vec<String> = differing_defaults(settings)
         .iter()
         .map(|(name, value)| format!("{name}={value}"))

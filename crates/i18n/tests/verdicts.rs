@@ -81,7 +81,7 @@ fn reported_incidents_get_their_answer() {
         ),
         (
             "rf2-rolling-upgrade",
-            "Writes stopped for 6 … broker 2 was not in the ISR",
+            "Writes stopped for 61.6 s … broker 2 was not in the ISR",
         ),
     ] {
         assert_verdict(&report(name), Severity::Warning, phrases);
@@ -192,7 +192,7 @@ fn built_in_scenarios_answer_their_titles() {
             "min.insync.replicas=2 … NOT_ENOUGH_REPLICAS",
         ),
         ("input-isr-two", Good, "2 copies met"),
-        ("input-late-follower", Good, "m1 waited 302 ms … broker 3"),
+        ("input-late-follower", Good, "m1 waited 304 ms … broker 3"),
         (
             "input-leader-crash",
             Warning,
@@ -204,6 +204,11 @@ fn built_in_scenarios_answer_their_titles() {
             "duplicated … enable.idempotence",
         ),
         ("input-unclean", Loss, "Unclean election"),
+        (
+            "leo-6-4-5",
+            Warning,
+            "broker 2, because the slowest in-sync replica sets the HW",
+        ),
         ("reassignment", Good, "moved to replicas 2,3,4"),
         ("reassignment-cancelled", Good, "cancelled … 1,2,3"),
         ("retention", Warning, "skipped … Retention deleted"),
@@ -284,9 +289,14 @@ fn random_verdicts_are_consistent_and_fit_their_release() {
         }
         let rules = &run.scenario.settings.rules;
         let told = words(&languages[0], &summary) + &transcript(&languages[0], &run, Detail::Plain);
+        let starts_with_elr = run
+            .scenario
+            .start
+            .as_ref()
+            .is_some_and(|start| !start.elr.is_empty());
         let kraft = rules.controller != ControllerKind::ZooKeeper;
         for (exists, term) in [
-            (rules.elr_available, "ELR"),
+            (rules.elr_available || starts_with_elr, "ELR"),
             (rules.delivery_timeout, "delivery.timeout.ms"),
             (rules.idempotence, "idempoten"),
             (rules.transactions, "LSO"),

@@ -4,9 +4,10 @@ use highwater_core::kafka::event::EventKind;
 use highwater_core::sim::compare::{Kind, Moment, Subject};
 use highwater_i18n::because::because;
 use highwater_i18n::difference::sentence;
-use highwater_i18n::impact::blocker;
+use highwater_i18n::impact::{blocker, duration};
 use highwater_i18n::{Text, say};
-use highwater_summary::trade_off::changes;
+use highwater_summary::NOTICEABLE;
+use highwater_summary::trade_off::{Metric, changes};
 
 use crate::session::RunResult;
 use crate::session::comparison::{ComparedRun, reason};
@@ -30,7 +31,19 @@ pub fn trade_off(text: &Text, a: &RunResult, b: &RunResult) -> Option<String> {
         return None;
     }
     let changes = changes((&a.verdict, &a.impact), (&b.verdict, &b.impact));
-    highwater_i18n::trade_off::sentences(text, &changes)
+    let differences = highwater_i18n::trade_off::sentences(text, &changes)?;
+    // Only one of the two titles may mention an outage that both runs have, which would look like a cost.
+    let shared_outage = a
+        .impact
+        .downtime()
+        .filter(|time| {
+            *time >= NOTICEABLE
+                && changes
+                    .iter()
+                    .all(|change| change.metric != Metric::Downtime)
+        })
+        .map(|time| say!(text, TradeSameOutage, time = duration(time)));
+    Some(text.sentences([differences].into_iter().chain(shared_outage)))
 }
 
 /// Summarizes how `b` differs from `a`.

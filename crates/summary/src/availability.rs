@@ -50,12 +50,12 @@ pub fn past_outages(facts: Facts<'_>) -> Option<Vec<Finding>> {
         return None;
     }
     let all_are = |kind| outages.iter().all(|outage| outage.kind == kind);
-    let writes_stopped = recovered
-        && !facts.verdict.records.is_empty()
-        && !outages.iter().any(|outage| served_writes(facts, outage));
-    let scope = if all_are(OutageKind::NoLeader) && !writes_stopped {
+    let served = outages.iter().any(|outage| served_writes(facts, outage));
+    let scope = if !recovered {
+        OutageScope::Earlier
+    } else if all_are(OutageKind::NoLeader) && (served || facts.verdict.records.is_empty()) {
         OutageScope::Leadership
-    } else if all_are(OutageKind::BelowMinIsr) || !writes_stopped {
+    } else if all_are(OutageKind::BelowMinIsr) || served {
         OutageScope::AcksAll
     } else {
         OutageScope::Writes
@@ -107,7 +107,7 @@ pub fn unenforced_min_isr(facts: Facts<'_>) -> Option<Vec<Finding>> {
 }
 
 /// Problems that will not resolve without an operator.
-pub fn standing_problems(facts: Facts<'_>) -> impl Iterator<Item = Vec<Finding>> {
+pub fn standing_problems(facts: Facts<'_>) -> Vec<Finding> {
     let controller = &facts.final_cluster().controller;
     let partition = &controller.partition;
     let reassignment = partition.is_reassigning().then(|| {
@@ -129,7 +129,7 @@ pub fn standing_problems(facts: Facts<'_>) -> impl Iterator<Item = Vec<Finding>>
     ]
     .into_iter()
     .flatten()
-    .map(|finding| vec![finding])
+    .collect()
 }
 
 fn stopped_consumer(facts: Facts<'_>) -> Option<Finding> {

@@ -186,8 +186,7 @@ fn no_candidate(facts: Facts<'_>, hold: &Hold, awaited: &BrokerSet) -> Cause {
 }
 
 fn followers(facts: Facts<'_>, hold: &Hold, brokers: BrokerSet) -> Cause {
-    let all_outside_isr =
-        |at| brokers.minus(&facts.state_at(at).cluster().controller.partition.isr) == brokers;
+    let all_outside_isr = |at| brokers.minus(&facts.partition_at(at).isr) == brokers;
     if all_outside_isr(hold.start) {
         return Cause::JoiningFollowers(brokers);
     }

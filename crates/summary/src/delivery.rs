@@ -102,6 +102,13 @@ fn error(
         }
         _ => return None,
     }
+    // What the request was waiting for does not explain a broken connection.
+    if matches!(
+        write.delivery,
+        Delivery::Failed(Outcome::ConnectionClosed | Outcome::ResponseLost)
+    ) {
+        return Some(findings);
+    }
     let hold = wait.main_hold().filter(|hold| {
         (hold.length() >= NOTICEABLE || matches!(hold.by, Blocker::BelowMinIsr { .. }))
             && !is_write_outage(facts, hold)

@@ -3,7 +3,8 @@
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Election, Event, EventKind, Incident, QueryAnswer, Stop};
 use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
-use highwater_core::kafka::settings::Acks;
+use highwater_core::kafka::settings::{Acks, FetchMode, IsrMode};
+use highwater_core::scenario::Action;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::Blocker;
 
@@ -50,9 +51,22 @@ pub fn losses(facts: Facts<'_>) -> Option<Vec<Finding>> {
     if findings.is_empty() {
         return None;
     }
+    let lesser_losses = findings.split_off(1);
     findings.extend(premature_acks(facts));
     findings.extend(committed_loss(facts));
+    findings.extend(is_counterexample(facts).then_some(Finding::ForcedOrder));
+    findings.extend(lesser_losses);
     Some(findings)
+}
+
+/// Whether the script drives fetches, ISR changes and metadata itself, as the checker's scripts do.
+fn is_counterexample(facts: Facts<'_>) -> bool {
+    let (settings, steps) = (facts.settings(), &facts.run.scenario.steps);
+    settings.fetch_mode == FetchMode::Manual
+        && settings.isr_mode == IsrMode::Manual
+        && steps
+            .iter()
+            .any(|step| matches!(step.action, Action::HoldMetadata(_)))
 }
 
 /// Explains the loss of records that were acknowledged but never committed.

@@ -1,8 +1,9 @@
 //! Queries over a run that several kinds of findings share.
 
 use highwater_core::kafka::cluster::Cluster;
-use highwater_core::kafka::event::Event;
+use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::partition::PartitionState;
 use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::sim::impact::{Delivery, Hold};
 use highwater_core::sim::{Impact, Instant, RecordVerdict, Run, State, Verdict};
@@ -32,6 +33,17 @@ impl<'a> Facts<'a> {
             at,
             position: u32::MAX,
         })
+    }
+
+    /// The controller's partition state after a millisecond. Unlike [`Facts::state_at`], this replays nothing.
+    pub fn partition_at(self, at: Millis) -> &'a PartitionState {
+        let events = &self.run.events;
+        let later = &events[events.partition_point(|event| event.at <= at)..];
+        let before_next_change = later.iter().find_map(|event| match &event.kind {
+            EventKind::PartitionChanged { before, .. } => Some(&**before),
+            _ => None,
+        });
+        before_next_change.unwrap_or(&self.final_cluster().controller.partition)
     }
 
     /// The events of a hold, including those that ended it.

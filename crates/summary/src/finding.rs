@@ -36,9 +36,10 @@ pub enum OutageScope {
     Writes,
     /// There was a leader throughout, so only `acks=all` writes stopped.
     AcksAll,
-    /// There was no leader, but "writes stopped" would mislead: none were sent, a deposed leader took them, or they
-    /// never resumed.
+    /// There was no leader, but "writes stopped" would mislead: none were sent, or a deposed leader took them.
     Leadership,
+    /// There was no leader for a while before the outage that lasts to the end.
+    Earlier,
 }
 
 /// One statement about a run.
@@ -86,6 +87,8 @@ pub enum Finding {
     TruncatedToHw(BrokerId),
     /// This broker was elected cleanly, although it lacked the lost records.
     LeaderLacked(BrokerId),
+    /// The script forces the order of events, so its durations are arbitrary.
+    ForcedOrder,
     /// This broker was elected from the ELR, without loss.
     ElectedFromElr(BrokerId),
     /// This broker was elected uncleanly, without loss.

@@ -52,7 +52,8 @@ impl Summary {
         problems.extend(delivery::unknown_outcomes(facts));
         problems.extend(availability::past_outages(facts));
         problems.extend(delivery::failures(facts));
-        problems.extend(availability::standing_problems(facts));
+        let standing = availability::standing_problems(facts);
+        problems.extend(standing.iter().map(|finding| vec![finding.clone()]));
         problems.extend(stalls::stalls(facts));
         problems.extend(availability::unenforced_min_isr(facts));
 
@@ -64,7 +65,9 @@ impl Summary {
         let mut problems = problems.into_iter();
         let mut worst = problems.next().unwrap_or_default().into_iter();
         title.extend(worst.next());
+        // A standing problem often explains the title, so it comes before unrelated problems.
         let rest = worst
+            .chain(standing)
             .chain(durability::lossless_election(facts))
             .chain(problems.flatten())
             .chain(notes::notes(facts, uneventful));

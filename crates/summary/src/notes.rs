@@ -107,10 +107,7 @@ fn acked_without(facts: Facts<'_>) -> Option<Finding> {
     });
     let (event, isr) = commits.min_by_key(|(_, isr)| isr.len())?;
     let replicas: BrokerSet = facts
-        .state_at(event.at)
-        .cluster()
-        .controller
-        .partition
+        .partition_at(event.at)
         .replicas
         .iter()
         .copied()

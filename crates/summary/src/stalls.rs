@@ -1,10 +1,14 @@
 //! Findings about long waits that no outage explains.
 
+use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::{Blocker, Delivery, Hold, Wait, Write};
 
 use crate::cause::{Cause, explain};
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::Finding;
+
+/// Above one default retry back-off, which a clean handover can cost a producer.
+const MIN_STALL: Millis = Millis(200);
 
 pub fn stalls(facts: Facts<'_>) -> Vec<Vec<Finding>> {
     let mut problems = Vec::from_iter(still_hidden(facts));
@@ -49,7 +53,7 @@ struct Stall<'a> {
 
 fn longest(facts: Facts<'_>, wait_of: fn(&Write) -> Option<&Wait>) -> Option<Stall<'_>> {
     let stalls = facts.impact.writes.iter().rev().filter_map(|write| {
-        let wait = wait_of(write).filter(|wait| wait.duration() >= Some(NOTICEABLE))?;
+        let wait = wait_of(write).filter(|wait| wait.duration() >= Some(MIN_STALL))?;
         let hold = wait
             .main_hold()
             .filter(|hold| !is_write_outage(facts, hold))?;

@@ -101,7 +101,7 @@ fn Answer(outcome: Outcome, property: String) -> impl IntoView {
     let title = sentence.clone();
     let replay = script.map(|script| {
         view! {
-            <ScriptLink script=script.clone() title label=say!(text, CustomOpen) />
+            <ScriptLink script=script.clone() title label=say!(text, CustomOpen) at_end=true />
             <details>
                 <summary>{say!(text, CustomScript)}</summary>
                 <pre class="well mono" translate="no" tabindex="0">{script}</pre>

@@ -66,6 +66,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::DiskWiped(broker) => say!(text, LossDisk, broker = *broker),
         Finding::TruncatedToHw(broker) => say!(text, LossTruncation, broker = *broker),
         Finding::LeaderLacked(broker) => say!(text, LossLeader, broker = *broker),
+        Finding::ForcedOrder => say!(text, NoteManualSteps),
         Finding::ElectedFromElr(broker) => say!(text, EffectElr, broker = *broker),
         Finding::ElectedUncleanly(broker) => say!(text, EffectUnclean, broker = *broker),
 
@@ -104,6 +105,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             match scope {
                 OutageScope::Writes => say!(text, OutageWrites, time = time),
                 OutageScope::AcksAll => say!(text, OutageAcksAll, time = time),
+                OutageScope::Earlier => say!(text, OutageEarlier, time = time),
                 OutageScope::Leadership => say!(text, OutageLeadership, time = time),
             }
         }

@@ -132,6 +132,10 @@ fn a_comparison_states_gains_and_costs() {
         compared("?scenario=state-a&b.acks=1").unwrap(),
         "Better in B: longest ack wait 302 ms → 2 ms."
     );
+    assert_eq!(
+        compared("?scenario=four-toggles&b.elr=on").unwrap(),
+        "Better in B: records lost 1 → 0. Both stop writes for about 10.1 s."
+    );
     let unclean = compared("?scenario=state-e&b.unclean.leader.election.enable=true").unwrap();
     assert!(
         unclean.contains("Worse in B: records lost 0 → "),
