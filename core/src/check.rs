@@ -36,6 +36,7 @@
 
 mod agree;
 mod control;
+mod error_codes;
 mod event;
 mod expand;
 mod export;

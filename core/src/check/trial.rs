@@ -31,6 +31,7 @@ pub fn trial(scenario: &Scenario, most_events: u32) -> Result<Trial, String> {
         watcher.look(simulation, events)
     });
     let findings = watcher.guard.findings()?;
+    super::error_codes::check(&first)?;
     in_order(&first)?;
     // What follows the end is idle polling, which `Run::at` does not replay; a cut may go through a millisecond.
     let told = |at| at < first.end || at == first.end && !first.cut_off;

@@ -28,6 +28,7 @@ pub use heartbeat::BrokerState;
 
 use super::cause::Rule;
 use super::change_builder::{BuiltChange, ElectionType, PartitionChangeBuilder};
+use super::context::Context;
 use super::event::{ChangeReason, EventKind};
 use super::ids::{BrokerEpoch, BrokerId, BrokerSet, EventId, MessageId, MetadataOffset, Millis};
 use super::message::{Body, BrokerImage, MetadataImage, Node};
@@ -103,9 +104,21 @@ struct Step<'a, S> {
     settings: &'a Settings,
     now: Millis,
     sink: &'a mut S,
+    /// A broker that may not lead, because the partition still names the log directory of its previous disk.
+    new_disk: Option<BrokerId>,
 }
 
-impl<S> Step<'_, S> {
+impl<'a, S> Step<'a, S> {
+    fn new(rules: &'a Rules, settings: &'a Settings, now: Millis, sink: &'a mut S) -> Self {
+        Step {
+            rules,
+            settings,
+            now,
+            sink,
+            new_disk: None,
+        }
+    }
+
     fn zookeeper(&self) -> bool {
         self.rules.controller == ControllerKind::ZooKeeper
     }
@@ -118,6 +131,8 @@ struct Concerns {
     remove: Option<BrokerId>,
     /// It leaves ISR and ELR and may not lead.
     unclean: Option<BrokerId>,
+    /// It stays in the ISR but may not lead.
+    new_disk: Option<BrokerId>,
 }
 
 impl Controller {
@@ -199,15 +214,33 @@ impl Controller {
         body: &Body,
         sink: &mut S,
     ) {
-        if !self.running && !is_kept_without_controller(rules, body) {
+        self.respond(Step::new(rules, settings, now, sink), request, from, body);
+    }
+
+    /// Like [`Controller::handle`], for a broker that has not yet reported the log directory of its new disk.
+    pub(crate) fn handle_from_new_disk<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        request: MessageId,
+        from: BrokerId,
+        body: &Body,
+        sink: &mut S,
+    ) {
+        let mut step = Step::new(context.rules(), context.settings, context.now, sink);
+        step.new_disk = Some(from);
+        self.respond(step, request, from, body);
+    }
+
+    fn respond<S: Sink>(
+        &mut self,
+        mut step: Step<'_, S>,
+        request: MessageId,
+        from: BrokerId,
+        body: &Body,
+    ) {
+        if !self.running && !is_kept_without_controller(step.rules, body) {
             return;
         }
-        let mut step = Step {
-            rules,
-            settings,
-            now,
-            sink,
-        };
         let before = self.offset;
         let answer = match body {
             Body::RegistrationRequest(asked) => {
@@ -304,12 +337,7 @@ impl Controller {
         if !self.running {
             return None;
         }
-        let mut step = Step {
-            rules,
-            settings,
-            now,
-            sink,
-        };
+        let mut step = Step::new(rules, settings, now, sink);
         let before = self.offset;
         let result = action(self, &mut step);
         self.publish_since(before, &mut step);
@@ -323,7 +351,8 @@ impl Controller {
         excluded: Concerns,
     ) -> PartitionChangeBuilder<'a, impl Fn(BrokerId) -> bool + 'a> {
         let acceptable = move |broker: BrokerId| {
-            let out = [excluded.remove, excluded.unclean].contains(&Some(broker));
+            let out =
+                [excluded.remove, excluded.unclean, excluded.new_disk].contains(&Some(broker));
             !out && self.is_active(broker)
         };
         PartitionChangeBuilder::new(

@@ -102,7 +102,7 @@ errors! {
     NodeExists = -110 "NodeExistsException";
     /// The transaction can only be aborted.
     TransactionAbortable = 120 "TRANSACTION_ABORTABLE";
-    /// An answer of a broker this model has no finer word for.
+    /// A failure for which the release has no specific code, such as a rejected ZooKeeper write.
     UnknownServerError = -1 "UNKNOWN_SERVER_ERROR";
 }
 

@@ -29,6 +29,16 @@ pub struct Event {
 }
 
 impl Event {
+    /// Returns the broker if this event unfences one that would now lead, had its disk not been replaced (KIP-858).
+    ///
+    /// The partition then has no leader until something else triggers an election.
+    pub fn skips_new_disk(&self) -> Option<BrokerId> {
+        let EventKind::BrokerUnfenced { broker } = self.kind else {
+            return None;
+        };
+        self.cause.value(Quantity::Leo(broker)).map(|_| broker)
+    }
+
     /// Whether this is a follower's truncation check that keeps its whole log.
     pub fn removes_nothing(&self) -> bool {
         let EventKind::Diverged { broker, cut, .. } = self.kind else {

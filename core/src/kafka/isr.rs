@@ -272,7 +272,7 @@ impl Broker {
                 } else {
                     None
                 };
-                if let Some(error) = misfit {
+                if let Some(error) = misfit.map(|error| context.rules().isr_change_error(error)) {
                     pending.stuck = true;
                     sink.event(|| {
                         (
@@ -330,12 +330,7 @@ impl Broker {
                 leader.pending = None;
                 self.complete_parked_produce(context, sink);
             }
-            KafkaError::InvalidUpdateVersion
-            | KafkaError::InvalidRequest
-            | KafkaError::FencedLeaderEpoch
-            | KafkaError::UnknownTopicId
-            | KafkaError::UnknownTopicOrPartition
-            | KafkaError::NewLeaderElected => {
+            _ if context.rules().leader_writes_isr() || awaits_metadata(error) => {
                 if let Some(pending) = &mut leader.pending {
                     pending.stuck = true;
                 }
@@ -370,4 +365,17 @@ fn answered_by(context: &Context<'_>) -> Rule {
     } else {
         Rule::AlterPartitionAnswer
     }
+}
+
+/// Whether the error shows that the leader's state is stale, so that a retry cannot succeed.
+fn awaits_metadata(error: KafkaError) -> bool {
+    matches!(
+        error,
+        KafkaError::InvalidUpdateVersion
+            | KafkaError::InvalidRequest
+            | KafkaError::FencedLeaderEpoch
+            | KafkaError::UnknownTopicId
+            | KafkaError::UnknownTopicOrPartition
+            | KafkaError::NewLeaderElected
+    )
 }

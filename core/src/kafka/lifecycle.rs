@@ -286,7 +286,7 @@ impl Broker {
                 self.shutdown_heard = true;
                 self.send_heartbeat(sink);
             }
-        } else if response.error == Some(KafkaError::StaleBrokerEpoch) {
+        } else if response.error.is_some() {
             // The controller knows another incarnation: this one registers anew.
             self.process = Process::Registering;
             self.registration_attempts = 0;

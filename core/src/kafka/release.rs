@@ -2,6 +2,8 @@
 
 use core::fmt;
 
+use super::error::KafkaError;
+
 macro_rules! versions {
     ($($variant:ident $name:literal)*) => {
         /// A Kafka release line.
@@ -97,6 +99,66 @@ impl Release {
         let patch = self.patch.unwrap_or(self.version.default_patch());
         let backported = |&(line, first): &(Version, u32)| line == self.version && patch >= first;
         self.version >= feature.since() || feature.backports().iter().any(backported)
+    }
+}
+
+// Changes that `Feature` does not list, because a new variant would break programs that match on it.
+impl Release {
+    /// Whether the ZooKeeper controller keeps the last ISR member even with unclean election on
+    /// (`ReplicaStateMachine.doRemoveReplicasFromIsr`).
+    pub(crate) fn always_keeps_last_isr_member(self) -> bool {
+        self.version >= Version::V1_1
+    }
+
+    /// Whether a new ZooKeeper controller takes absent replicas offline (KAFKA-3143, `ReplicaStateMachine.startup`).
+    pub(crate) fn clears_absent_leader_at_startup(self) -> bool {
+        self.version >= Version::V2_3
+    }
+
+    /// Whether the ZooKeeper controller rebalances leaders during a reassignment, as KRaft always does
+    /// (`KafkaController.checkAndTriggerAutoLeaderRebalance`).
+    pub(crate) fn rebalances_during_reassignment(self) -> bool {
+        self.version >= Version::V3_4
+    }
+
+    /// Whether the KRaft controller elects only a replica whose log directory is online (KIP-858,
+    /// `ReplicationControlManager.LeaderAcceptor`).
+    pub(crate) fn checks_log_directory(self) -> bool {
+        self.version >= Version::V3_7
+    }
+
+    /// Whether the release has this error in its `Errors`.
+    pub fn has_error(self, error: KafkaError) -> bool {
+        if error.is_not_leader() {
+            return (error == KafkaError::NotLeaderOrFollower)
+                == self.has(Feature::NotLeaderOrFollower);
+        }
+        // Kafka assigns codes in ascending order. These are the ranges of the codes that the model uses.
+        let since = match error.code() {
+            ..=44 => Version::V0_10,
+            45..=55 => Version::V0_11,
+            56..=60 => Version::V1_0,
+            73..=76 => Version::V2_1,
+            77..=81 => Version::V2_2,
+            83..=87 => Version::V2_4,
+            89..=96 => Version::V2_7,
+            97..=104 => Version::V2_8,
+            107..=108 => Version::V3_3,
+            120 => Version::V3_8,
+            _ => return false,
+        };
+        self.version >= since
+    }
+
+    /// Returns `error`, or the error that takes its place in a release that lacks it (rules 11).
+    pub(crate) fn error_for(self, error: KafkaError) -> KafkaError {
+        match error {
+            _ if self.has_error(error) => error,
+            KafkaError::ProducerFenced => KafkaError::InvalidProducerEpoch,
+            KafkaError::NewLeaderElected => self.error_for(KafkaError::FencedLeaderEpoch),
+            KafkaError::TransactionAbortable => KafkaError::InvalidTxnState,
+            _ => KafkaError::UnknownServerError,
+        }
     }
 }
 

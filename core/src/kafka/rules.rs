@@ -240,6 +240,15 @@ impl Rules {
         self.unclean_election_config || self.controller == ControllerKind::ZooKeeper
     }
 
+    /// The error of a rejected ISR change. ZooKeeper rejects a leader's own write without any Kafka error code.
+    pub(crate) fn isr_change_error(&self, error: KafkaError) -> KafkaError {
+        if self.leader_writes_isr() {
+            KafkaError::UnknownServerError
+        } else {
+            error
+        }
+    }
+
     /// The error under the name it has in this release.
     pub fn rename(&self, error: KafkaError) -> KafkaError {
         if error.is_not_leader() {

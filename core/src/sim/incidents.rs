@@ -8,9 +8,10 @@ use super::recorder::Recorder;
 use super::simulation::Simulation;
 use crate::kafka::cause::Rule;
 use crate::kafka::event::{EventKind, Incident};
-use crate::kafka::ids::{BrokerId, BrokerSet, EventId};
-use crate::kafka::message::Node;
+use crate::kafka::ids::{BrokerId, BrokerSet, EventId, MessageId};
+use crate::kafka::message::{Body, Node};
 use crate::kafka::release::Feature;
+use crate::kafka::rules::ControllerKind;
 use crate::kafka::settings::IsrMode;
 use crate::scenario::notices::missing_for;
 use crate::scenario::value::{Action, StepOutcome};
@@ -113,6 +114,12 @@ impl Simulation {
                 self.report(broker, Incident::Blackholed, recorder);
             }
             Action::Wipe(broker) => {
+                let settings = &self.cluster.settings;
+                if settings.rules.controller == ControllerKind::KRaft
+                    && settings.release().checks_log_directory()
+                {
+                    self.new_disks.insert(broker);
+                }
                 self.unfreeze(broker);
                 self.with_outputs(recorder, Some(event), |simulation, outputs| {
                     simulation
@@ -133,6 +140,29 @@ impl Simulation {
             _ => {}
         }
         StepOutcome::Done
+    }
+
+    /// Delivers a heartbeat of a wiped broker. The broker reports its new log directory just after it is unfenced,
+    /// and that report elects nobody (`ReplicationControlManager.handleAssignReplicasToDirs`, rules 5.4).
+    pub(super) fn heartbeat_from_new_disk(
+        &mut self,
+        id: MessageId,
+        broker: BrokerId,
+        body: &Body,
+        recorder: &mut Recorder,
+    ) {
+        let (now, trigger) = (self.now, recorder.trigger());
+        let was_active = self.cluster.controller.is_active(broker);
+        self.with_outputs(recorder, trigger, |simulation, outputs| {
+            simulation
+                .cluster
+                .with_controller(now, |controller, context| {
+                    controller.handle_from_new_disk(context, id, broker, body, outputs);
+                });
+        });
+        if !was_active && self.cluster.controller.is_active(broker) {
+            self.new_disks.remove(broker);
+        }
     }
 
     /// Ends a pause, because the process resumes or is killed.

@@ -315,7 +315,7 @@ fn fetch_once(
         min_bytes: 1,
         max_bytes: 50 << 20,
         isolation,
-        current_leader_epoch: leader_epoch,
+        current_leader_epoch: leader_epoch.filter(|_| context.rules().epoch_fencing),
         fetch_offset: offset,
         last_fetched_epoch: None,
         log_start: Offset(0),

@@ -15,7 +15,7 @@ use crate::kafka::cluster::{Cluster, Input};
 use crate::kafka::consumer::Consumer;
 use crate::kafka::controller::{Controller, is_kept_without_controller};
 use crate::kafka::event::{EventKind, Loss};
-use crate::kafka::ids::{BrokerId, EventId, MessageId, Millis, Offset};
+use crate::kafka::ids::{BrokerId, BrokerSet, EventId, MessageId, Millis, Offset};
 use crate::kafka::message::{Body, Message, Node};
 use crate::kafka::producer::{METADATA_MAX_AGE, Producer};
 use crate::kafka::release::Feature;
@@ -43,6 +43,8 @@ pub struct Simulation {
     /// Brokers find a controller that came back not before this instant.
     pub controller_found_at: Millis,
     pub(super) stalls: Stalls,
+    /// The wiped brokers whose new log directory the controller does not know yet.
+    pub(super) new_disks: BrokerSet,
     pub(crate) isr_order: IsrOrder,
 }
 
@@ -134,6 +136,7 @@ impl Simulation {
             scenario: Arc::new(scenario.clone()),
             network: Network::new(settings),
             stalls: Stalls::default(),
+            new_disks: BrokerSet::new(),
             isr_order: IsrOrder::new(&cluster.controller.partition),
             connections: Connections::default(),
             transactions: Transactions::default(),
@@ -300,6 +303,11 @@ impl Simulation {
         recorder.arrived(id, message);
         if is_produce {
             return self.receive_produce(id, message, recorder);
+        }
+        if let Body::HeartbeatRequest(heartbeat) = &message.body
+            && self.new_disks.contains(heartbeat.broker)
+        {
+            return self.heartbeat_from_new_disk(id, heartbeat.broker, &message.body, recorder);
         }
         if let Some(request) = message.reply_to {
             self.round_ends(request);

@@ -37,11 +37,15 @@ impl Simulation {
 
     /// The error that the producer throws on any call but an abort (`maybeFailWithError`).
     pub(super) fn transaction_error(&self) -> Option<KafkaError> {
-        self.transactions.fatal.or_else(|| {
-            self.cluster
-                .producer
-                .transaction_failure(self.progress.transaction?)
-        })
+        self.transactions
+            .fatal
+            .or_else(|| self.send_failure(self.progress.transaction?))
+    }
+
+    /// The error of a failed send in this producer's transaction, as the release reports it.
+    fn send_failure(&self, identity: usize) -> Option<KafkaError> {
+        let error = self.cluster.producer.transaction_failure(identity)?;
+        Some(self.cluster.settings.release().error_for(error))
     }
 
     pub(super) fn begin_transaction(&mut self, recorder: &mut Recorder) -> StepOutcome {
@@ -180,11 +184,14 @@ impl Simulation {
         });
         let producer = &mut self.cluster.producer;
         let released = producer.set_blocked(identity, blocked) && !blocked;
-        let aborting = ending
-            .is_some_and(|call| !call.commit)
-            .then_some(KafkaError::TransactionAbortable);
-        let failure = producer.transaction_failure(identity).or(aborting);
-        if producer.open_calls(identity).next().is_some() {
+        let aborting = ending.is_some_and(|call| !call.commit).then(|| {
+            self.cluster
+                .settings
+                .release()
+                .error_for(KafkaError::TransactionAbortable)
+        });
+        let failure = self.send_failure(identity).or(aborting);
+        if self.cluster.producer.open_calls(identity).next().is_some() {
             // Before transactions V2 the client adds the partition itself, before it sends.
             if !blocked && !self.cluster.settings.rules.transaction_v2 {
                 self.add_partition(index);
@@ -241,7 +248,7 @@ impl Simulation {
             ..
         } = self.transactions.all[index];
         let v2 = self.cluster.settings.rules.transaction_v2;
-        let (error, rule) = match self.cluster.producer.transaction_failure(identity) {
+        let (error, rule) = match self.send_failure(identity) {
             Some(error) if call.commit => {
                 // The transaction stays open until the application or the coordinator aborts it.
                 if number == self.progress.transactions {
@@ -255,7 +262,10 @@ impl Simulation {
                 let error = if v2 {
                     KafkaError::InvalidTxnState
                 } else {
-                    KafkaError::ProducerFenced
+                    self.cluster
+                        .settings
+                        .release()
+                        .error_for(KafkaError::ProducerFenced)
                 };
                 self.transactions.fatal = Some(error);
                 (error, Rule::TransactionFenced)

@@ -4,6 +4,8 @@
 #![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 mod configs;
+mod elections;
+mod error_codes;
 mod incidents;
 mod releases;
 mod reports;

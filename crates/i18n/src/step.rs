@@ -1,5 +1,6 @@
 //! Describes script steps in three forms: full, split into verb and remainder, and short.
 
+use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::value::{AWAIT_LIMIT, Produce, StepOutcome};
 use highwater_core::scenario::{Action, ConfigChange, ElectionKind, Scenario, Step};
@@ -370,6 +371,7 @@ pub fn outcome(text: &Text, outcome: &StepOutcome) -> Option<String> {
     match outcome {
         StepOutcome::Done => None,
         StepOutcome::NeverHappened => Some(say!(text, OutcomeNeverHappened, wait = AWAIT_LIMIT)),
+        StepOutcome::Error(KafkaError::UnknownServerError) => Some(say!(text, OutcomeWithoutCode)),
         StepOutcome::Error(error) => Some(say!(text, OutcomeError, error = *error)),
         StepOutcome::Impossible(reason) => Some(say!(
             text,

@@ -20,7 +20,7 @@ impl Controller {
         request: &AlterPartitionRequest,
     ) -> AlterPartitionResponse {
         if let Err(refusal) = self.validate(step.rules, request) {
-            let error = refusal.error;
+            let error = step.rules.isr_change_error(refusal.error);
             let broker = request.broker;
             step.sink.event(|| {
                 let kind = EventKind::AlterPartitionRefused { broker, error };
@@ -41,7 +41,19 @@ impl Controller {
         let reason = ChangeReason::AlterPartition(request.broker);
         let why = because(reason, Rule::AlterPartitionValidation, None);
         self.commit(step, built, why);
-        self.answer(moved.then_some(KafkaError::NewLeaderElected))
+        if moved && step.zookeeper() {
+            // The write succeeds. The controller moves the leader afterwards, which the leader learns from metadata.
+            return AlterPartitionResponse {
+                error: None,
+                leader: Some(request.broker),
+                leader_epoch: request.leader_epoch,
+                partition_epoch: request.partition_epoch,
+                isr: request.isr.iter().map(|(id, _)| *id).collect(),
+                recovery: request.recovery,
+            };
+        }
+        let release = step.settings.release();
+        self.answer(moved.then(|| release.error_for(KafkaError::NewLeaderElected)))
     }
 
     /// `validateAlterPartitionData`, in Kafka's order.

@@ -52,8 +52,15 @@ impl Controller {
                 KafkaError::EligibleLeadersNotAvailable,
             ),
         };
+        let release = step.settings.release();
         if !needed {
-            return Err(KafkaError::ElectionNotNeeded);
+            // Before KIP-460 this was a success.
+            let error = KafkaError::ElectionNotNeeded;
+            return if release.has_error(error) {
+                Err(error)
+            } else {
+                Ok(())
+            };
         }
         let built = match kind {
             _ if step.zookeeper() => self.zookeeper_election(kind),
@@ -66,7 +73,7 @@ impl Controller {
             ElectionKind::Unclean => ChangeReason::UncleanElection,
             ElectionKind::Named(winner) => ChangeReason::NamedElection(winner),
         };
-        let built = built.ok_or(error)?;
+        let built = built.ok_or(release.error_for(error))?;
         self.commit(step, built, because(reason, Rule::ElectLeaders, None));
         Ok(())
     }
@@ -108,7 +115,10 @@ impl Controller {
         let reason = ChangeReason::LeaderRebalance;
         let why = because(reason, Rule::RebalanceTimer, None);
         self.act(rules, settings, now, sink, |controller, step| {
+            let postponed = controller.partition.is_reassigning()
+                && !settings.release().rebalances_during_reassignment();
             let built = match step.zookeeper() {
+                true if postponed => None,
                 true => controller.zookeeper_election(ElectionKind::Preferred),
                 false => controller.built(step.rules, ElectionType::Preferred),
             };

@@ -4,7 +4,7 @@ use super::{Concerns, Controller, Step, because};
 use crate::kafka::cause::{Cause, Quantity, Rule};
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::{ChangeReason, EventKind};
-use crate::kafka::ids::{BrokerId, EventId, Millis};
+use crate::kafka::ids::{BrokerId, EventId, Millis, Offset};
 use crate::kafka::rules::Rules;
 use crate::kafka::settings::Settings;
 use crate::kafka::sink::Sink;
@@ -122,13 +122,32 @@ impl Controller {
         };
         registration.fenced = false;
         self.wrote();
+        let concerns = Concerns {
+            new_disk: step.new_disk,
+            ..Concerns::default()
+        };
+        // `Event::skips_new_disk` reads this.
+        let cause = if self.stays_leaderless_for_new_disk(step, concerns) {
+            cause.number(Quantity::Leo(broker), Offset(0))
+        } else {
+            cause
+        };
         let trigger = step
             .sink
             .event(|| (EventKind::BrokerUnfenced { broker }, cause));
         if self.partition.leader.is_none() {
             let why = because(ChangeReason::Unfenced(broker), Rule::Unfence, trigger);
-            self.update_leader_and_isr(step, Concerns::default(), why);
+            self.update_leader_and_isr(step, concerns, why);
         }
+    }
+
+    /// Whether only the log directory check keeps an election from finding a leader.
+    fn stays_leaderless_for_new_disk<S>(&self, step: &Step<'_, S>, concerns: Concerns) -> bool {
+        let elects = |concerns| {
+            self.leader_and_isr_update(step, concerns)
+                .is_some_and(|built| built.change.leader.flatten().is_some())
+        };
+        concerns.new_disk.is_some() && elects(Concerns::default()) && !elects(concerns)
     }
 
     /// `handleBrokerInControlledShutdown`: as fencing, but its registration says that it is shutting down.

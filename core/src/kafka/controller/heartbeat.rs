@@ -108,7 +108,11 @@ impl Controller {
         let next = self.next_broker_state(request, leads);
         let (Some(current), Some(next)) = (states, next) else {
             return HeartbeatResponse {
-                error: Some(KafkaError::StaleBrokerEpoch),
+                error: Some(
+                    step.settings
+                        .release()
+                        .error_for(KafkaError::StaleBrokerEpoch),
+                ),
                 is_fenced: true,
                 should_shut_down: false,
             };

@@ -44,12 +44,7 @@ impl Controller {
         let reason = ChangeReason::AlterPartition(leader);
         let why = because(reason, Rule::ZooKeeperIsr, None);
         // ZooKeeper takes the write even while no controller runs; then nobody is told yet.
-        let mut step = Step {
-            rules,
-            settings,
-            now,
-            sink,
-        };
+        let mut step = Step::new(rules, settings, now, sink);
         let before = self.offset;
         self.commit(&mut step, built, why);
         if self.running {
@@ -77,7 +72,9 @@ impl Controller {
             return;
         }
         let mut isr = self.partition.isr.without(broker);
-        if isr.is_empty() && !self.unclean_enabled(step.rules) {
+        let keeps_last = step.settings.release().always_keeps_last_isr_member()
+            || !self.unclean_enabled(step.rules);
+        if isr.is_empty() && keeps_last {
             isr = self.partition.isr.clone();
         }
         let leader = self.partition.leader;
@@ -108,8 +105,8 @@ impl Controller {
             return;
         }
         let (isr, winner, how) = self.offline_election(step.rules, self.partition.isr.clone());
-        if winner.is_none() {
-            // An election that fails leaves the record as it was.
+        if winner.is_none() && !step.settings.release().clears_absent_leader_at_startup() {
+            // ZooKeeper goes on naming the absent leader, although clients are told that there is none.
             return;
         }
         if let Some(built) = self.zookeeper_change(isr, Some((winner, how))) {

@@ -1,6 +1,7 @@
 //! Describes an event in one sentence.
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
+use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::{Event, EventKind, HwHold, LinkState, Outcome, Stop};
 
 use super::Narrator;
@@ -29,6 +30,9 @@ impl Narrator<'_> {
             EventKind::Truncated {
                 broker, from, to, ..
             } if to > from => say!(text, LogRestarted, broker = *broker, to = *to),
+            EventKind::BrokerUnfenced { broker } if event.skips_new_disk().is_some() => {
+                say!(text, UnfencedNewDisk, broker = *broker)
+            }
             EventKind::Diverged { broker, .. } if event.removes_nothing() => {
                 say!(text, NothingToTruncate, broker = *broker)
             }
@@ -182,6 +186,7 @@ impl Narrator<'_> {
             },
             EventKind::ElectionAnswered { result } => match result {
                 Ok(()) => say!(text, ElectionDone),
+                Err(KafkaError::UnknownServerError) => say!(text, ElectionWithoutWinner),
                 Err(error) => say!(text, ElectionRefused, error = *error),
             },
             _ => String::new(),
