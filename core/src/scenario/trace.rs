@@ -6,6 +6,7 @@ mod observation;
 mod read;
 mod scripted;
 mod step;
+mod values;
 
 pub use observation::{Ack, End, Known, LogEntry, Observation};
 pub use read::{MAX_BYTES, read};
@@ -13,20 +14,20 @@ pub use read::{MAX_BYTES, read};
 use crate::kafka::error::KafkaError;
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset, PartitionEpoch};
 use crate::kafka::partition::Recovery;
-use crate::kafka::settings::{Acks, Settings};
+use crate::kafka::settings::Settings;
 
-use super::value::{Action, Produce, Scenario, Start, StartReplica, Step, When};
+use super::value::{Action, Scenario, Start, StartReplica, Step, When};
 
 /// A recording.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trace {
-    /// Its name.
+    /// The id used in file names and links.
     pub id: String,
-    /// What it shows, in one line.
+    /// A one-line description.
     pub title: String,
     /// The release that was recorded, such as `4.4.0`.
     pub kafka: String,
-    /// How often it was recorded.
+    /// The number of takes.
     pub recorded: u64,
     /// The settings of the cluster and its clients.
     pub settings: Settings,
@@ -34,7 +35,7 @@ pub struct Trace {
     pub start: Observation,
     /// Every partition record that the controller wrote, in order; empty before 3.0.
     pub partition_history: Vec<PartitionRecord>,
-    /// What was done, and what was seen after each.
+    /// The steps, each with the observation that followed it.
     pub steps: Vec<TraceStep>,
     /// Brokers whose HW is unknown throughout.
     pub hw_not_recorded: Vec<BrokerId>,
@@ -45,54 +46,54 @@ pub struct Trace {
 /// One step of a recording.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TraceStep {
-    /// Its index in the recording; some are left out of the file.
+    /// The step's number. There are gaps where a check saw no change.
     pub index: u64,
-    /// The recorder's word for it.
+    /// The name of the step in the file, such as `stop_clean`.
     pub word: String,
-    /// What was done: one action, more only where one `set_config` changes several configs.
+    /// One action, or several if a `set_config` changes several configs.
     pub actions: Vec<Action>,
-    /// When it was done, since the first step; of use for request timeouts only.
+    /// The time since the first step, on the recorder's clock.
     pub at: Millis,
-    /// What has changed since the step before.
+    /// The values that changed since the previous step, or the whole state in a recorded script.
     pub observed: Observation,
     /// Values (`hw/2`, `partition_epoch`) that are unknown from here on, until they are named again.
     pub varies: Vec<String>,
-    /// What the step itself was answered.
+    /// The response, if the step is a request.
     pub result: Option<StepResult>,
-    /// A fetch step: the follower stopped asking after so many rounds.
+    /// The number of fetches that were made, if the follower stopped before the step was complete.
     pub rounds_possible: Option<u32>,
 }
 
-/// The answer to a step that asks something. Numbers that Kafka gives as -1 are none.
+/// The response to a step that is a request. Kafka's -1 is `None`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StepResult {
-    /// No broker was running that could have been asked.
+    /// No broker was running to take the request.
     NoBroker,
-    /// Elections, config changes, ends of transactions; none = NONE.
+    /// The error, if any, of an election, a config change, a commit or an abort.
     Done(Option<KafkaError>),
     /// A produce in a transaction.
     Produced {
-        /// None = NONE.
+        /// The error, if any.
         error: Option<KafkaError>,
-        /// Where the batch begins.
+        /// The batch's first offset.
         base_offset: Option<Offset>,
     },
     /// A fetch.
     Consumed {
-        /// None = NONE.
+        /// The error, if any.
         error: Option<KafkaError>,
         /// HW.
         hw: Option<Offset>,
         /// LSO.
         lso: Option<Offset>,
-        /// How many aborted transactions were named.
+        /// The number of aborted transactions in the response.
         aborted: u64,
-        /// As fetched, before the client filters aborted records and markers.
+        /// The fetched records, including aborted ones and markers.
         values: Vec<LogEntry>,
     },
     /// ListOffsets(latest).
     Listed {
-        /// None = NONE.
+        /// The error, if any.
         error: Option<KafkaError>,
         /// The offset.
         offset: Option<Offset>,
@@ -101,9 +102,9 @@ pub enum StepResult {
     },
     /// OffsetsForLeaderEpoch.
     EpochEnd {
-        /// None = NONE.
+        /// The error, if any.
         error: Option<KafkaError>,
-        /// The epoch that was answered.
+        /// The epoch in the response.
         epoch: Option<LeaderEpoch>,
         /// Its end, exclusive.
         end_offset: Option<Offset>,
@@ -115,7 +116,7 @@ pub enum StepResult {
 pub struct PartitionRecord {
     /// `PartitionRecord`, `PartitionChangeRecord` or `ClearElrRecord`.
     pub kind: String,
-    /// The leader after it.
+    /// The leader once the record is applied.
     pub leader: Option<BrokerId>,
     /// The leader epoch.
     pub leader_epoch: LeaderEpoch,
@@ -132,7 +133,7 @@ pub struct PartitionRecord {
 }
 
 impl Trace {
-    /// The scenario that does what was recorded. Without a schedule each step waits for the last to settle.
+    /// Converts the recording to a scenario. Without a schedule, each step waits for the cluster to settle.
     pub fn scenario(&self) -> Scenario {
         let actions = self.steps.iter().flat_map(|step| &step.actions);
         let step = |(index, action): (usize, &Action)| Step {
@@ -147,7 +148,7 @@ impl Trace {
         }
     }
 
-    /// For each step of the recording the scenario step that ends it. What was observed holds when that has settled.
+    /// Returns, for each recorded step, the index of its last step in [`Trace::scenario`].
     pub fn last_scenario_steps(&self) -> Vec<Option<usize>> {
         let mut count = 0usize;
         let mut ends = Vec::new();
@@ -158,7 +159,7 @@ impl Trace {
         ends
     }
 
-    /// The start section; none when the cluster was new: everything empty, all up, the first replica leads.
+    /// Builds the start section, unless the recording begins with a healthy, empty cluster.
     fn start_section(&self) -> Option<Start> {
         let seen = &self.start;
         let settings = &self.settings;
@@ -243,7 +244,7 @@ impl Trace {
     }
 }
 
-/// A log of `leo` records by the entries of its epoch cache; one range of epoch 0 when there are none.
+/// Splits a log of `leo` records into ranges by its epoch cache. Without a cache, all have epoch 0.
 fn ranges(epochs: &[(LeaderEpoch, Offset)], leo: Offset) -> Vec<(LeaderEpoch, u64)> {
     let ends = epochs.iter().skip(1).map(|(_, start)| *start).chain([leo]);
     let list: Vec<(LeaderEpoch, u64)> = epochs
@@ -256,32 +257,5 @@ fn ranges(epochs: &[(LeaderEpoch, Offset)], leo: Offset) -> Vec<(LeaderEpoch, u6
         vec![(LeaderEpoch(0), leo.0)]
     } else {
         list
-    }
-}
-
-/// A recording names `acks` at every produce call. What the weakest of them ask for becomes the setting, and only the
-/// others keep theirs: so another value of the setting changes the run, at the records that had the least promised.
-fn acks_as_setting(settings: &mut Settings, steps: &mut [TraceStep]) {
-    let of = |action: &Action| match action {
-        Action::Produce(produce) => produce.acks,
-        _ => None,
-    };
-    let actions = || steps.iter().flat_map(|step| &step.actions);
-    let silent = |action: &Action| matches!(action, Action::Produce(Produce { acks: None, .. }));
-    let Some(weakest) = actions().filter_map(of).min() else {
-        return;
-    };
-    if actions().any(silent) {
-        return;
-    }
-    settings.acks = weakest;
-    for action in steps.iter_mut().flat_map(|step| &mut step.actions) {
-        if let Action::Produce(produce) = action {
-            // What is sent again without a word of its own has the acks of the first time, whatever is set; and a
-            // transactional producer takes no others.
-            let again = produce.retry_of.is_some() && weakest != Acks::All;
-            let keeps = again || produce.transactional;
-            produce.acks = produce.acks.filter(|acks| *acks != weakest || keeps);
-        }
     }
 }

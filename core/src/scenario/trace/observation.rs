@@ -11,48 +11,48 @@ use super::TraceStep;
 /// A record in a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct LogEntry {
-    /// The record m*number*; none = a transaction's marker.
+    /// The record's number, as in `m3`, or `None` for a transaction marker.
     pub record: Option<u64>,
-    /// The epoch it was appended in; none where the recording has none.
+    /// The leader epoch of the append, if it was recorded.
     pub epoch: Option<LeaderEpoch>,
 }
 
-/// What ListOffsets(latest) answered.
+/// The result of asking the leader for the latest offset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
     /// The end, exclusive.
     At(Offset),
     /// No leader, or its process is dead.
     NoLeader,
-    /// Nothing came back.
+    /// The leader did not respond.
     NoAnswer,
     /// An error.
     Error(KafkaError),
 }
 
-/// What a produce call came to.
+/// The outcome of a send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ack {
-    /// No answer yet.
+    /// There is no response yet.
     Pending,
     /// Success, with the base offset.
     Success(Offset),
     /// An error.
     Error(KafkaError),
-    /// acks=0.
+    /// No response is expected, because of `acks=0`.
     NoneExpected,
     /// The broker died or dropped the connection.
     ConnectionClosed,
-    /// The client closed before the answer.
+    /// The client closed the connection before the response.
     NoAnswer,
-    /// Nothing was sent.
+    /// Nothing was sent, because there was no leader.
     NoLeader,
 }
 
-/// A state, or the difference to the one before: what is none or missing kept its value.
+/// A whole state, or only the values that changed since the previous one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Observation {
-    /// The controller's leader; `Some(None)` = nobody.
+    /// The leader according to the controller. `Some(None)` means that there is none.
     pub leader: Option<Option<BrokerId>>,
     /// The leader epoch.
     pub leader_epoch: Option<LeaderEpoch>,
@@ -74,22 +74,22 @@ pub struct Observation {
     pub epochs: BTreeMap<BrokerId, Vec<(LeaderEpoch, Offset)>>,
     /// Records by replica, in offset order.
     pub logs: BTreeMap<BrokerId, Vec<LogEntry>>,
-    /// Brokers that the controller holds fenced (before 3.0: that are not registered).
+    /// The fenced brokers, or before 3.0 those not registered in ZooKeeper.
     pub fenced: Option<BrokerSet>,
     /// Brokers whose process is alive.
     pub running: Option<BrokerSet>,
-    /// What a read_uncommitted consumer can see the end at.
+    /// The latest offset for a `read_uncommitted` consumer.
     pub consumer_end: Option<End>,
-    /// What a read_committed consumer can see the end at.
+    /// The latest offset for a `read_committed` consumer.
     pub read_committed_end: Option<End>,
-    /// Answers by produce id.
+    /// The outcome of each send, by its id.
     pub acks: BTreeMap<String, Ack>,
     /// The records that the consumer's application has received, in order.
     pub consumed: Option<Vec<LogEntry>>,
 }
 
 impl Observation {
-    /// Takes over what `difference` names.
+    /// Overwrites the values that `difference` contains.
     pub fn merge(&mut self, difference: &Observation) {
         fn take<T: Clone>(to: &mut Option<T>, from: &Option<T>) {
             if from.is_some() {
@@ -118,7 +118,7 @@ impl Observation {
         each(&mut self.acks, &difference.acks);
     }
 
-    /// The names of the values that are given, as `varies` names them: `leader`, `hw/2`, `acks/p1`.
+    /// Lists the names of the values that are present, such as `leader`, `hw/2` and `acks/p1`.
     pub fn names(&self) -> Vec<String> {
         let mut names: Vec<String> = [
             ("leader", self.leader.is_some()),
@@ -153,17 +153,17 @@ impl Observation {
     }
 }
 
-/// All that is known of the cluster at a step: the differences so far, and which values are unknown.
+/// The recorded state at a step, accumulated from the observations so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Known {
-    /// The state; of no meaning where the name is in `unknown`.
+    /// The latest observed values. Those listed in `unknown` are stale.
     pub state: Observation,
-    /// Names as [`Observation::names`] gives them.
+    /// The unknown values, named as by [`Observation::names`].
     pub unknown: BTreeSet<String>,
 }
 
 impl Known {
-    /// What is known before the first step of a trace.
+    /// Returns the state before the first step of a trace.
     pub fn at_start(trace: &super::Trace) -> Known {
         let names = trace.hw_not_recorded.iter().map(|b| format!("hw/{b}"));
         Known {
@@ -172,7 +172,7 @@ impl Known {
         }
     }
 
-    /// What is known after that step. A HW that was not recorded stays unknown.
+    /// Applies a step's observation. A HW that was not recorded stays unknown.
     pub fn after(&mut self, trace: &super::Trace, step: &TraceStep) {
         self.state.merge(&step.observed);
         for name in step.observed.names() {

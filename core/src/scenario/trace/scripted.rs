@@ -1,6 +1,6 @@
 //! Reads a recording made by `cargo xtask record`: a script, and what was observed after its steps.
 
-use super::read::{error_name, observation};
+use super::values::{error_name, observation};
 use super::{StepResult, Trace, TraceStep};
 use crate::kafka::ids::Millis;
 use crate::scenario::error::Expected;

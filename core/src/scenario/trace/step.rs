@@ -11,10 +11,10 @@ use super::super::time;
 use super::super::value::{Action, ConfigChange, ElectionKind, Produce};
 use super::super::verbs::{MAX_RECORDS, MAX_ROUNDS};
 use super::super::words::nearest;
-use super::read::{broker, broker_set, entries, error_name, observation, offset};
+use super::values::{broker, broker_set, entries, error_name, observation, offset};
 use super::{StepResult, TraceStep};
 
-/// A step's word and its keys beside those that every step has.
+/// A kind of step, with the keys that it accepts besides [`EVERY_STEP`].
 struct Shape {
     word: &'static str,
     keys: &'static [&'static str],
@@ -107,7 +107,7 @@ pub(super) fn read_step(item: &Item<'_>) -> Read<TraceStep> {
     })
 }
 
-/// The names whose value is `null`: not recorded from here on (before 3.0 the ISR while nobody leads).
+/// Lists the values that are `null`, and so unknown from this step on, such as the ISR without a leader before 3.0.
 fn not_recorded(observed: &Item<'_>) -> Read<Vec<String>> {
     let entries = observed.entries()?.into_iter();
     let names = entries.filter(|(_, item)| item.value.is_null());
@@ -174,7 +174,7 @@ fn action(item: &Item<'_>, word: &str) -> Read<Action> {
             broker: broker()?,
             keep: offset(&item.need("keep_leo")?)?,
         },
-        // Nothing is done: the recorder waited until the session had ended.
+        // The recorder only waited for the session to expire.
         "fence" => Action::AwaitFenced(broker()?),
         "start" => Action::Start {
             broker: broker()?,
@@ -214,7 +214,7 @@ fn action(item: &Item<'_>, word: &str) -> Read<Action> {
         "txn_end" => Action::TransactionEnd {
             commit: item.need("commit")?.truth()?,
         },
-        // The word is one of SHAPES; what is left is `check`.
+        // `check` is the only remaining word in `SHAPES`.
         _ => Action::Check,
     })
 }
