@@ -51,7 +51,7 @@ test("the picker leads with questions and finds recordings", async ({ page }) =>
   await expect(page).toHaveURL(/recording=acks-1-lost-on-crash.elr/);
   await page.reload();
   await showTab(page, "Real cluster");
-  await expect(page.getByText(/matches all \d+ recorded values/)).toBeInViewport();
+  await expect(page.getByText(/matches all \d+ compared values/)).toBeInViewport();
   await toggle(page, "acks", "0").check();
   await expect(page.getByRole("tab", { name: "Real cluster" })).toBeHidden();
 });

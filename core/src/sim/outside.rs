@@ -13,6 +13,9 @@ use crate::kafka::settings::{Isolation, IsrMode};
 use crate::kafka::sink::Sink;
 use crate::scenario::value::{Action, StepOutcome};
 
+/// The reason why a raw client cannot send an admin request.
+pub(super) const NO_BROKER_RUNNING: &str = "no broker is running";
+
 impl Simulation {
     /// Steps that act on links.
     pub(super) fn perform_link(
@@ -147,7 +150,7 @@ impl Simulation {
         recorder: &mut Recorder,
     ) -> StepOutcome {
         if matches!(action, Action::Elect(_) | Action::SetConfig(_)) && self.nobody_runs() {
-            return StepOutcome::Impossible("no broker is running");
+            return StepOutcome::Impossible(NO_BROKER_RUNNING);
         }
         let result = match action.clone() {
             Action::Fence(broker) => self.on_controller(event, recorder, |c, context, out| {

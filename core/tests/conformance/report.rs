@@ -66,9 +66,9 @@ impl Report {
         self.notes.push(what);
     }
 
-    /// A figure of a case.
+    /// Adds to a named figure.
     pub fn figure(&mut self, name: &str, value: u64) {
-        self.figures.insert(name.to_owned(), value);
+        *self.figures.entry(name.to_owned()).or_default() += value;
     }
 
     /// Values are from this version of Kafka.

@@ -9,7 +9,7 @@ use highwater_core::check::Guard;
 use highwater_core::kafka::event::Event;
 use highwater_core::scenario::trace;
 use highwater_core::sim::Simulation;
-use highwater_core::sim::replay::{replay_best, replay_observed};
+use highwater_core::sim::replay::{replay_best, report_with};
 
 use crate::report::Report;
 
@@ -81,11 +81,17 @@ fn of_file(file: &Path, report: &mut Report) -> Result<usize, String> {
     let phase = pinned_phase(file).unwrap_or_else(|| replay_best(&recording).0);
     let mut guard = Guard::default();
     let mut look = |state: &Simulation, events: &[Event]| guard.look(state, events);
-    let comparisons = replay_observed(&recording, phase, &mut look, |_, _, _| ());
+    let replayed = report_with(&recording, phase, &mut look, &mut |_, _, _| ());
+    for (reason, count) in replayed.omissions() {
+        report.leaves_out(reason.description(), count);
+    }
+    report.figure("steps", recording.steps.len() as u64);
+    report.figure("unobserved_steps", replayed.unobserved_steps() as u64);
+    let comparisons = replayed.comparisons();
     guard.findings()?;
     let mut wrong = comparisons.iter().filter(|c| !c.differences.is_empty());
     let Some(first) = wrong.next() else {
-        return Ok(comparisons.iter().map(|c| c.compared).sum());
+        return Ok(replayed.compared());
     };
     let more = wrong.count();
     let differences = first.differences.iter();

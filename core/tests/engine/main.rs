@@ -8,6 +8,7 @@ mod elections;
 mod error_codes;
 mod incidents;
 mod releases;
+mod replay;
 mod reports;
 mod shorthand;
 mod support;

@@ -68,20 +68,20 @@ impl Args {
     }
 
     fn trace(&self, trace: &Trace) -> String {
-        let (isr_tick_phase, comparisons) = replay::replay_best(trace);
+        let report = replay::report(trace);
         let mut scenario = trace.scenario();
-        scenario.settings.isr_tick_phase = isr_tick_phase;
+        scenario.settings.isr_tick_phase = report.isr_tick_phase;
         let run = sim::run(&scenario);
         if self.operator {
             return self.operator_view(&run);
         }
         if self.json {
-            return run_json::recording_to_json(&run, trace, &comparisons) + "\n";
+            return run_json::recording_to_json(&run, trace, &report.comparisons()) + "\n";
         }
         format!(
             "{}\n{}",
             self.transcript(&run),
-            comparison::text(trace, &comparisons)
+            comparison::text(trace, &report)
         )
     }
 

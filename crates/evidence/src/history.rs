@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::trace::{Known, Observation, Trace};
 use highwater_core::scenario::value::{Action, Produce};
-use highwater_core::sim::replay::replay_best;
+use highwater_core::sim::replay::{self, Report};
 
 /// A state, and what was done before it.
 #[derive(Clone, Debug, PartialEq)]
@@ -44,16 +44,14 @@ pub struct Replay {
     pub recorded: History,
     /// As the model has it, in the same values.
     pub model: History,
-    /// How many values were compared.
-    pub values: usize,
-    /// How many of them differ.
-    pub wrong: usize,
+    /// The comparison of the two.
+    pub report: Report,
 }
 
 impl Replay {
     /// Replays a recording.
     pub fn of(trace: Trace) -> Replay {
-        let (_, comparisons) = replay_best(&trace);
+        let report = replay::report(&trace);
         let mut known = Known::at_start(&trace);
         let mut recorded = vec![Moment {
             actions: Vec::new(),
@@ -68,15 +66,13 @@ impl Replay {
             });
             told.push(known.clone());
         }
-        let model = comparisons.iter().zip(&told).zip(&recorded);
+        let model = report.steps.iter().zip(&told).zip(&recorded);
         let model = model.map(|((comparison, known), moment)| Moment {
             actions: moment.actions.clone(),
             state: as_recorded(&comparison.model, known),
         });
         let sent = sent(&trace);
         Replay {
-            values: comparisons.iter().map(|c| c.compared).sum(),
-            wrong: comparisons.iter().map(|c| c.differences.len()).sum(),
             model: History {
                 moments: model.collect(),
                 sent: sent.clone(),
@@ -86,6 +82,7 @@ impl Replay {
                 sent,
             },
             trace,
+            report,
         }
     }
 }

@@ -30,7 +30,7 @@ fn every_recording_tells_the_same_as_its_run() {
     assert!(all.len() > 100);
     let (mut lost, mut cut, mut refused) = (0, 0, 0);
     for replay in &all {
-        assert_eq!(replay.wrong, 0, "{}", replay.trace.id);
+        assert_eq!(replay.report.differing(), 0, "{}", replay.trace.id);
         let facts = facts(replay).unwrap();
         lost += usize::from(!facts.lost.is_empty());
         cut += facts.truncations.len();

@@ -1,8 +1,8 @@
-//! Recordings of real clusters, in the form that the lab loads and compares with the model.
+//! Recordings of real clusters, in the form that the lab plays and shows beside the model.
 
-pub mod comparison;
 mod convert;
 mod format;
+mod playback;
 
 pub use convert::{file, from_trace, index};
-pub use format::{INDEX_PATH, IndexEntry, Observed, Recording, path};
+pub use format::{INDEX_PATH, IndexEntry, Recording, Row, Totals, path};

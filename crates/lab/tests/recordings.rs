@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use highwater_core::scenario::trace;
-use highwater_lab::recording::{self, IndexEntry, comparison};
+use highwater_lab::recording::{self, IndexEntry};
 use highwater_lab::session::{Command, Session};
 
 #[test]
@@ -20,7 +20,6 @@ fn every_recording_opens_matches_and_has_its_own_index_entry() {
         .collect();
     assert!(traces.len() > 100);
 
-    let mut differences = Vec::new();
     for trace in &traces {
         let mut session = Session::default();
         session.apply(Command::LoadTrace {
@@ -28,15 +27,9 @@ fn every_recording_opens_matches_and_has_its_own_index_entry() {
             file: recording::file(trace),
         });
         assert!(session.error().is_none(), "{}", trace.id);
-        let rows = comparison::compare(&recording::from_trace(trace), session.result());
-        assert!(!rows.is_empty(), "{}", trace.id);
-        differences.extend(
-            rows.into_iter()
-                .filter(|row| !row.same())
-                .map(|row| (&trace.id, row)),
-        );
+        let totals = session.recording().unwrap().totals;
+        assert!(totals.compared > 0 && totals.differing == 0, "{}", trace.id);
     }
-    assert!(differences.is_empty(), "{differences:?}");
 
     let index: Vec<IndexEntry> = serde_json::from_str(&recording::index(&traces)).unwrap();
     let labels: BTreeSet<_> = index
@@ -44,4 +37,25 @@ fn every_recording_opens_matches_and_has_its_own_index_entry() {
         .map(|entry| (&entry.kafka, &entry.title))
         .collect();
     assert_eq!(labels.len(), traces.len());
+}
+
+#[test]
+fn a_change_in_the_model_alone_is_shown() {
+    let file = r#"{"id": "a", "kafka": "4.4.0", "config": {"replicas": [1, 2, 3]},
+        "start": {"isr": [1, 2, 3], "leader": 1, "leader_epoch": 0},
+        "steps": [{"step": 0, "do": "stop_clean", "broker": 3, "observed": {}, "varies": ["leader"]}]}"#;
+    let recording = recording::from_trace(&trace::read(file).unwrap());
+    let rows = recording.rows.iter().filter(|row| row.step == Some(0));
+    assert_eq!(
+        Vec::from_iter(rows.map(|row| (&*row.name, row.values.clone()))),
+        [
+            ("isr", Some(("[1, 2, 3]".into(), "[1, 2]".into()))),
+            ("leader", None)
+        ]
+    );
+    let totals = recording.totals;
+    assert_eq!(
+        (totals.compared, totals.differing, totals.omitted),
+        (5, 1, 1)
+    );
 }

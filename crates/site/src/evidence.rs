@@ -2,6 +2,7 @@
 
 mod findings;
 mod layout;
+mod omissions;
 mod sources;
 mod summary;
 
@@ -19,6 +20,7 @@ use leptos::prelude::*;
 use crate::document::Page;
 use crate::site::{self, Site};
 use findings::Findings;
+use omissions::Omissions;
 use sources::{Incidents, RandomRuns, Recordings, Searches, UnitTests};
 use summary::{Limits, Summary};
 
@@ -49,6 +51,7 @@ pub fn write(site: &Site) -> Result<()> {
                     <h1>{say!(text, EvidenceTitle)}</h1>
                     <p>{say!(text, EvidenceIntro)}</p>
                     <Summary measured />
+                    <Omissions replays=&replays measured />
                     <Limits />
                     <Findings findings=&findings />
                     <UnitTests cases=&unit_cases />

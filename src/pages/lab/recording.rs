@@ -1,7 +1,7 @@
 //! The values that a real cluster reported, beside those of the model.
 
-use highwater_i18n::{Key, say, step};
-use highwater_lab::recording::comparison::{Row, compare};
+use highwater_i18n::{Key, Text, say, step};
+use highwater_lab::recording::Row;
 use leptos::prelude::*;
 
 use crate::i18n::use_text;
@@ -20,25 +20,34 @@ pub fn RecordingView() -> impl IntoView {
     let only_differences = RwSignal::new(false);
     move || {
         let recording = lab.with_content(|session| session.recording().cloned())?;
-        let result = lab.run.get();
-        let mut rows = compare(&recording, &result);
-        let differ = rows.iter().filter(|row| !row.same()).count();
+        let totals = recording.totals;
+        let differ = totals.differing;
         let summary = match differ {
-            0 => say!(text, AgainstSame, n = rows.len()),
-            _ => say!(text, AgainstDiffers, differ = differ, n = rows.len()),
+            0 => say!(text, AgainstSame, n = totals.compared),
+            _ => say!(text, AgainstDiffers, differ = differ, n = totals.compared),
         };
-        if differ > 0 && only_differences.get() {
-            rows.retain(|row| !row.same());
-        }
-        let steps = step::steps(text, &result.run.scenario);
+        let omitted = (totals.omitted > 0).then(|| say!(text, AgainstOmitted, n = totals.omitted));
+        let unobserved = (totals.unobserved_steps > 0)
+            .then(|| say!(text, AgainstUnobserved, n = totals.unobserved_steps));
+        let show_all = differ == 0 || !only_differences.get();
+        let rows = Vec::from_iter(
+            recording
+                .rows
+                .iter()
+                .filter(|row| show_all || row.differs()),
+        );
+        let steps = step::steps(text, &lab.run.read().run.scenario);
+        let label = |row: &Row| match row.step {
+            Some(index) => steps.get(index).cloned().unwrap_or_default(),
+            None => say!(text, AgainstStart),
+        };
         let lines = rows
             .chunk_by(|a, b| a.step == b.step)
-            .flat_map(|group| group.iter().enumerate());
-        let lines = lines
-            .map(|(index, row)| line(row, steps.get(row.step).filter(|_| index == 0).cloned()));
+            .flat_map(|group| group.iter().enumerate())
+            .map(|(index, row)| line(text, row, (index == 0).then(|| label(row))));
         Some(view! {
             <h2 class="h" id="recording-title">{say!(text, AgainstTitle, version = recording.kafka)}</h2>
-            <p><b>{summary}</b>" "{say!(text, AgainstTimes, n = recording.times)}</p>
+            <p><b>{summary}</b>" "{say!(text, AgainstTimes, n = recording.times)}" "{omitted}" "{unobserved}</p>
             <label hidden={differ == 0}><input type="checkbox" bind:checked=only_differences />{say!(text, AgainstOnly)}</label>
             <div class="data-table" tabindex="0" role="region" aria-labelledby="recording-title">
                 <table>
@@ -50,14 +59,23 @@ pub fn RecordingView() -> impl IntoView {
     }
 }
 
-fn line(row: &Row, step: Option<String>) -> impl IntoView + use<> {
-    let same = row.same();
+fn line(text: &Text, row: &Row, step: Option<String>) -> impl IntoView + use<> {
+    let differs = row.differs();
+    let mark = match row.values {
+        None if row.name.is_empty() => say!(text, AgainstNotRead),
+        None => say!(text, AgainstNotCompared),
+        Some(_) if differs => "≠ ".to_owned(),
+        Some(_) => "✓ ".to_owned(),
+    };
+    let code =
+        |value: String| (!value.is_empty()).then(|| view! { <code translate="no">{value}</code> });
+    let (recorded, model) = row.values.clone().unwrap_or_default();
     view! {
         <tr>
             <td>{step}</td>
-            <td translate="no"><code>{row.what.clone()}</code></td>
-            <td translate="no"><code>{row.recorded.clone()}</code></td>
-            <td translate="no" class:differs-mark=!same>{if same { "✓ " } else { "≠ " }}<code>{row.model.clone()}</code></td>
+            <td>{code(row.name.clone())}</td>
+            <td>{code(recorded)}</td>
+            <td class:differs-mark=differs>{mark}{code(model)}</td>
         </tr>
     }
 }

@@ -2,7 +2,7 @@
 
 use highwater_core::scenario::trace::Trace;
 use highwater_core::scenario::{self, Scenario};
-use highwater_core::sim::replay::replay;
+use highwater_core::sim::replay;
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -39,10 +39,9 @@ pub fn to_json(id: &str, release: &str, scenario: &Scenario, observed: &Observed
 /// Prints every difference and returns whether there are none.
 pub fn report(trace: &Trace) -> bool {
     let steps = trace.scenario().steps;
-    let (mut compared, mut different) = (0, 0);
-    for comparison in replay(trace) {
-        compared += comparison.compared;
-        different += comparison.differences.len();
+    let report = replay::report(trace);
+    let (compared, different) = (report.compared(), report.differing());
+    for comparison in report.comparisons() {
         if comparison.differences.is_empty() {
             continue;
         }
@@ -65,5 +64,8 @@ pub fn report(trace: &Trace) -> bool {
         "{different} of {compared} values differ between Kafka {} and the model.",
         trace.kafka
     );
+    for (reason, count) in report.omissions() {
+        println!("Not compared ({count}): {}.", reason.description());
+    }
     different == 0
 }

@@ -1,56 +1,42 @@
 //! Replays a recorded script at its own times and compares the state just before each following step.
 
-use super::compare::compare;
-use super::words::Words;
-use super::{Difference, Observe, StepComparison, pass};
+use super::compare::compare_state;
+use super::driver::{Driver, Observe, Watch};
+use super::report::StepReport;
+use super::step_result;
 use crate::kafka::ids::Millis;
-use crate::scenario::trace::{Known, StepResult, Trace};
-use crate::scenario::value::StepOutcome;
-use crate::sim::{Recorder, Simulation, run};
+use crate::scenario::Scenario;
+use crate::scenario::trace::{Known, Trace};
+use crate::sim::run;
 
 pub(super) fn replay(
     trace: &Trace,
-    isr_tick_phase: Millis,
+    scenario: &Scenario,
     observe: &mut Observe<'_>,
-    mut watch: impl FnMut(Option<u64>, &Simulation, &Recorder),
-) -> Vec<StepComparison> {
-    let mut scenario = trace.scenario();
-    scenario.settings.isr_tick_phase = isr_tick_phase;
-    // A first run tells when each step begins and how it ends; a commit can fail after later steps have begun.
-    let run = run(&scenario);
-    let mut recorder = Recorder::default();
-    let mut simulation = Simulation::new(&scenario, &mut recorder);
+    watch: &mut Watch<'_>,
+) -> Vec<StepReport> {
+    // A first run finds when each step begins and how it ends; a commit can fail after later steps have begun.
+    let run = run(scenario);
+    let mut driver = Driver::new(scenario, observe);
     let mut known = Known::at_start(trace);
-    observe(&simulation, &recorder.events);
-    watch(None, &simulation, &recorder);
-    let mut comparisons = vec![compare(None, &simulation, &recorder, &known, None)];
-    for (index, (step, record)) in trace.steps.iter().zip(&run.steps).enumerate() {
+    watch(None, &driver.simulation, &driver.recorder);
+    let mut reports = vec![compare_state(trace, None, &known, &driver.simulation)];
+    for (index, step) in trace.steps.iter().enumerate() {
         let next = run.steps.get(index + 1).and_then(|next| next.began);
-        pass(
-            next.map_or(run.end, |at| at.since(Millis(1))),
-            &mut simulation,
-            &mut recorder,
-            observe,
-        );
+        driver.run_until(next.map_or(run.end, |at| at.since(Millis(1))));
         known.after(trace, step);
-        watch(Some(step.index), &simulation, &recorder);
-        let mut comparison = compare(Some(step.index), &simulation, &recorder, &known, None);
+        let simulation = &driver.simulation;
+        watch(Some(step.index), simulation, &driver.recorder);
+        let mut report = compare_state(trace, Some(step), &known, simulation);
         if let Some(recorded) = &step.result {
-            let model = match record.outcome {
-                StepOutcome::Impossible(reason) => reason.to_owned(),
-                StepOutcome::Error(error) => StepResult::Done(Some(error)).words(),
-                _ => StepResult::Done(None).words(),
-            };
-            comparison.compared += 1;
-            if recorded.words() != model {
-                comparison.differences.push(Difference {
-                    name: "result".to_owned(),
-                    recorded: recorded.words(),
-                    model,
-                });
-            }
+            report.values.push(step_result::compare(
+                recorded,
+                run.steps.get(index),
+                &[],
+                simulation,
+            ));
         }
-        comparisons.push(comparison);
+        reports.push(report);
     }
-    comparisons
+    reports
 }

@@ -139,4 +139,5 @@ pub fn compare(seen: &OperatorStep, said: &Said, found: &mut Findings) {
     }
 }
 
-const OTHER_CONFIG: &str = "a config in the first line of --describe that the model does not have (the recorder's segment.bytes, file.delete.delay.ms)";
+const OTHER_CONFIG: &str =
+    "Topic configs in --describe that are not modelled (segment.bytes, file.delete.delay.ms)";

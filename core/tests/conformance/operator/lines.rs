@@ -183,13 +183,12 @@ impl<'a> Comparison<'a> {
 }
 
 const ANOTHER_STEP: &str =
-    "the step of a line that was recorded with the step before or after (its text is compared)";
-const FIRST_OF_STARTED: &str = "the partition epoch in the first line of a broker that was started: whether it had its own \
-    registration's change by then is a race (the rest is compared)";
+    "The timing of log lines that were recorded one step earlier or later; their text is compared";
+const FIRST_OF_STARTED: &str =
+    "The partition epoch in a restarted broker's first log line, which depends on a race";
 const FILTERED: &str =
-    "a line of ours of a kind that the recorder's filter keeps out (refused appends)";
-const GAP: &str = "a line of ours that the recorded excerpt does not have, of a change that the trace or a later line shows with these \
-    epochs, leader and ISR";
+    "The model's log lines about rejected appends, which the recorder did not collect";
+const GAP: &str = "The model's log lines that the recorded excerpt lacks, although the recording confirms the change";
 
 /// A broker's first line may tell the partition epoch before its own registration.
 fn is_first_of_started(ours: &str, recorded: &str) -> bool {

@@ -8,16 +8,15 @@ pub fn unknown(line: &str) -> Option<&'static str> {
         return Some(REPEATS);
     }
     if line.contains("Received UNKNOWN_TOPIC_ID from the leader") {
-        return Some("a race between brokers while the topic is made, before the trace begins");
+        return Some("Kafka's log lines from a race during topic creation");
     }
     let fenced = line.contains(" has an older epoch (") || line.contains(" marked as failed");
     fenced.then_some(
-        "a race: the old leader had the new epoch before the follower did, and refused its fetch once",
+        "Kafka's log lines from a race in which the old leader learned the new epoch first and rejected one fetch",
     )
 }
 
-const REPEATS: &str = "the session of a broker that has stopped cleanly runs out once more, by the recorder's clock, and its \
-    whole registration (incarnation, listeners, features) is told";
+const REPEATS: &str = "Kafka's log lines about a broker's full registration, or the session expiry of a cleanly stopped broker";
 
 /// The line about the session, when the line after it says that nothing came of it.
 pub fn repeats_for_stopped(line: &str, next: Option<&String>) -> Option<&'static str> {

@@ -1,12 +1,11 @@
 //! Compares a recording of a real cluster with the model, step by step.
 
 use highwater_core::scenario::trace::Trace;
-use highwater_core::sim::replay::StepComparison;
+use highwater_core::sim::replay::{Report, StepReport};
 
-/// One line per step, and one per value that differs.
-pub fn text(trace: &Trace, comparisons: &[StepComparison]) -> String {
-    let compared: usize = comparisons.iter().map(|step| step.compared).sum();
-    let different: usize = comparisons.iter().map(|step| step.differences.len()).sum();
+/// One line per step, per value that differs, and per reason for not comparing values.
+pub fn text(trace: &Trace, report: &Report) -> String {
+    let (compared, different) = (report.compared(), report.differing());
     let found = match different {
         0 => "all as recorded".to_owned(),
         1 => "1 differs".to_owned(),
@@ -16,19 +15,25 @@ pub fn text(trace: &Trace, comparisons: &[StepComparison]) -> String {
         "Recorded on Kafka {}: {compared} values compared, {found}.\n",
         trace.kafka
     );
-    for comparison in comparisons {
+    for comparison in &report.steps {
         out.push_str(&step_line(trace, comparison));
-        for difference in &comparison.differences {
+        for difference in comparison.differences() {
             out.push_str(&format!(
                 "    {}: recorded {}, model {}\n",
                 difference.name, difference.recorded, difference.model
             ));
         }
     }
+    for (reason, count) in report.omissions() {
+        out.push_str(&format!(
+            "Not compared ({count}): {}.\n",
+            reason.description()
+        ));
+    }
     out
 }
 
-fn step_line(trace: &Trace, comparison: &StepComparison) -> String {
+fn step_line(trace: &Trace, comparison: &StepReport) -> String {
     let name = match comparison.step {
         None => "start".to_owned(),
         Some(index) => {
@@ -37,9 +42,16 @@ fn step_line(trace: &Trace, comparison: &StepComparison) -> String {
             format!("step {index}, {word}")
         }
     };
-    let verdict = match comparison.differences.len() {
+    let compared = comparison.values.len();
+    let verdict = match comparison.differences().count() {
+        0 if compared == 0 => "nothing to compare".to_owned(),
         0 => "as recorded".to_owned(),
-        count => format!("{count} of {} differ", comparison.compared),
+        count => format!("{count} of {compared} differ"),
     };
-    format!("{name:<32} {:>3} values, {verdict}\n", comparison.compared)
+    let unobserved = if comparison.observed {
+        ""
+    } else {
+        " (the state was not read)"
+    };
+    format!("{name:<32} {compared:>3} values, {verdict}{unobserved}\n")
 }

@@ -25,15 +25,37 @@ pub struct IndexEntry {
     pub title: String,
 }
 
-/// A value that the cluster reported after a step.
+/// One line of the comparison with the model.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Observed {
-    /// The index of the step in the script.
-    pub step: usize,
-    /// The name of the value, such as `isr` or `leo/2`.
-    pub what: String,
-    /// The value.
-    pub value: String,
+pub struct Row {
+    /// The index of the step in the script, or `None` for the initial state.
+    pub step: Option<usize>,
+    /// The name of the value, such as `isr` or `leo/2`. Empty for a step after which the state was not read.
+    pub name: String,
+    /// The recorded value and the model's, or `None` if they were not compared.
+    pub values: Option<(String, String)>,
+}
+
+impl Row {
+    /// Whether the values were compared and are not equal.
+    pub fn differs(&self) -> bool {
+        self.values
+            .as_ref()
+            .is_some_and(|(recorded, model)| recorded != model)
+    }
+}
+
+/// Counts over the whole comparison, including unchanged values, which have no row.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Totals {
+    /// The values that were compared.
+    pub compared: usize,
+    /// The compared values that differ.
+    pub differing: usize,
+    /// The values that were not compared.
+    pub omitted: usize,
+    /// The steps after which the state was not read.
+    pub unobserved_steps: usize,
 }
 
 /// A script that ran on a real cluster, and the values observed.
@@ -48,8 +70,12 @@ pub struct Recording {
     pub times: u64,
     /// The script.
     pub text: Arc<str>,
-    /// The observations, in step order.
-    pub observed: Vec<Observed>,
+    /// The size and result of the comparison.
+    #[serde(default)]
+    pub totals: Totals,
+    /// The comparison, in step order.
+    #[serde(default)]
+    pub rows: Vec<Row>,
 }
 
 impl Recording {

@@ -5,6 +5,7 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Isolation;
 use highwater_core::scenario::{names, time};
 use highwater_core::sim::impact::Outage;
+use highwater_core::sim::replay;
 use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{Instant, RecordVerdict, State, latest_at_leader};
 use highwater_lab::session::RunResult;
@@ -260,17 +261,23 @@ fn of_state(state: &State, key: &str, of: &str) -> Option<Value> {
         "hw" => Value::Number(broker.hw().0),
         "leo" => Value::Number(broker.leo().0),
         "lso" => Value::Number(broker.log.lso().0),
-        "epoch_cache" | "log" => {
-            let name = if key == "log" { "logs" } else { "epochs" };
-            let what = format!("{name}/{of}");
-            // The sample selects the notation without epochs.
-            let like = if key == "log" { "m1" } else { "" };
-            Value::Word(highwater_lab::recording::comparison::value(
-                &state.simulation,
-                &what,
-                like,
-            ))
+        "epoch_cache" => {
+            let entries = broker.log.epochs().entries().iter();
+            word_list(entries.map(|(epoch, start)| format!("{epoch}@{start}")))
+        }
+        "log" => {
+            let log = replay::observe(&state.simulation).logs.remove(&broker.id);
+            word_list(log.into_iter().flatten().map(|entry| match entry.record {
+                Some(number) => format!("m{number}"),
+                None => "marker".to_owned(),
+            }))
         }
         _ => return None,
     })
+}
+
+/// Joins words with spaces. An empty list is `none`.
+fn word_list(words: impl Iterator<Item = String>) -> Value {
+    let joined = words.reduce(|list, word| list + " " + &word);
+    Value::Word(joined.unwrap_or_else(|| "none".to_owned()))
 }

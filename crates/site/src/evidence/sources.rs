@@ -39,13 +39,7 @@ pub fn UnitTests<'a>(cases: &'a [UnitCase]) -> impl IntoView + use<> {
 pub fn Recordings<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
     let text = use_text();
     let mut releases: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for Replay {
-        trace,
-        values,
-        wrong,
-        ..
-    } in replays
-    {
+    for Replay { trace, report, .. } in replays {
         releases
             .entry((version(&trace.kafka), trace.kafka.clone()))
             .or_default()
@@ -55,8 +49,9 @@ pub fn Recordings<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
                         <RecordingLink id=trace.id.clone() />
                         <span class="quiet" lang="en">{trace.title.clone()}</span>
                     </th>
-                    <NumberCell value=*values as u64 />
-                    <NumberCell value=values.saturating_sub(*wrong) as u64 />
+                    <NumberCell value=report.compared() as u64 />
+                    <NumberCell value={(report.compared() - report.differing()) as u64} />
+                    <NumberCell value=report.omitted() as u64 />
                 </tr>
             });
     }
@@ -65,7 +60,11 @@ pub fn Recordings<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
         .rev()
         .map(|((_, release), rows)| {
             let label = say!(text, EvidenceOfVersion, version = release, n = rows.len());
-            let numbers = vec![say!(text, EvidenceValues), say!(text, EvidencePassed)];
+            let numbers = vec![
+                say!(text, EvidenceValues),
+                say!(text, EvidencePassed),
+                say!(text, EvidenceOmitted),
+            ];
             view! {
                 <details>
                     <summary>{label.clone()}</summary>
@@ -108,6 +107,10 @@ fn Incident<'a>(case: &'a UserCase) -> impl IntoView + use<> {
         .iter()
         .filter_map(|source| address(source))
         .collect();
+    let text = use_text();
+    let uncited = case.sources.is_empty().then(|| {
+        view! { " " <span class="quiet" lang=text.locale().folder()>{say!(text, EvidenceNoSource)}</span> }
+    });
     let links = urls.into_iter().map(|url| {
         let label = url
             .trim_start_matches("https://")
@@ -115,7 +118,7 @@ fn Incident<'a>(case: &'a UserCase) -> impl IntoView + use<> {
             .to_owned();
         view! { " " <a href=url>{label}</a> }
     });
-    view! { <li><code>{case.id.clone()}</code> " " {case.title.clone()} {links.collect_view()}</li> }
+    view! { <li><code>{case.id.clone()}</code> " " {case.title.clone()} {links.collect_view()} {uncited}</li> }
 }
 
 #[component]

@@ -19,6 +19,7 @@ pub fn Summary<'a>(measured: &'a Measured) -> impl IntoView + use<> {
                     <NumberCell value=results.count - results.skipped />
                     <NumberCell value=results.passed />
                     {against_kafka.then(|| view! { <NumberCell value=results.values /> })}
+                    {against_kafka.then(|| view! { <NumberCell value=results.not_compared.values().sum() /> })}
                 </tr>
             }
         })
@@ -40,7 +41,7 @@ pub fn Summary<'a>(measured: &'a Measured) -> impl IntoView + use<> {
             <Table
                 label=say!(text, EvidenceExternal)
                 columns=vec![say!(text, EvidenceSource), "Kafka".to_owned()]
-                numbers=vec![say!(text, EvidenceCases), say!(text, EvidencePassed), say!(text, EvidenceValues)]
+                numbers=vec![say!(text, EvidenceCases), say!(text, EvidencePassed), say!(text, EvidenceValues), say!(text, EvidenceOmitted)]
             >
                 {external}
             </Table>

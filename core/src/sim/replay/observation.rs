@@ -1,0 +1,140 @@
+//! Reads a simulation's state in the form of a recording.
+
+use crate::kafka::broker::Broker;
+use crate::kafka::context::Context;
+use crate::kafka::error::KafkaError;
+use crate::kafka::event::Outcome;
+use crate::kafka::producer::CallState;
+use crate::kafka::record::{Batch, Payload};
+use crate::kafka::settings::Isolation;
+use crate::scenario::trace::{Ack, End, LogEntry, Observation};
+use crate::sim::{Simulation, latest_at_leader};
+
+/// Returns the values that the recorder would read from this state.
+pub fn observe(simulation: &Simulation) -> Observation {
+    let cluster = &simulation.cluster;
+    let partition = &cluster.controller.partition;
+    let context = Context {
+        settings: &cluster.settings,
+        now: simulation.now,
+    };
+    let replicas = || {
+        cluster
+            .brokers
+            .iter()
+            .filter(|b| partition.replicas.contains(&b.id))
+    };
+    let epochs = |broker: &Broker| broker.log.epochs().entries().to_vec();
+    Observation {
+        leader: Some(partition.leader),
+        leader_epoch: Some(partition.leader_epoch),
+        partition_epoch: Some(partition.partition_epoch),
+        isr: Some(partition.isr.clone()),
+        elr: Some(partition.elr.clone()),
+        last_known_elr: Some(partition.last_known_elr.clone()),
+        recovery: Some(partition.recovery),
+        leo: replicas().map(|b| (b.id, b.leo())).collect(),
+        hw: replicas()
+            .map(|b| (b.id, b.checkpointed_hw(&context)))
+            .collect(),
+        epochs: replicas().map(|b| (b.id, epochs(b))).collect(),
+        logs: replicas()
+            .map(|b| (b.id, batch_entries(b.log.batches())))
+            .collect(),
+        fenced: Some(
+            cluster
+                .controller
+                .brokers
+                .iter()
+                .filter(|(_, r)| r.fenced)
+                .map(|(id, _)| *id)
+                .collect(),
+        ),
+        running: Some(
+            cluster
+                .brokers
+                .iter()
+                .filter(|b| b.is_up())
+                .map(|b| b.id)
+                .collect(),
+        ),
+        consumer_end: Some(end(simulation, Isolation::ReadUncommitted)),
+        read_committed_end: Some(end(simulation, Isolation::ReadCommitted)),
+        consumed: Some(
+            cluster
+                .consumer
+                .received()
+                .map(|number| LogEntry {
+                    record: Some(number),
+                    epoch: None,
+                })
+                .collect(),
+        ),
+        acks: simulation
+            .progress
+            .named
+            .keys()
+            .filter_map(|id| Some((id.clone(), ack(simulation, id)?)))
+            .collect(),
+    }
+}
+
+/// Recordings name error codes as the latest release does.
+pub(super) fn as_recorded(error: KafkaError) -> KafkaError {
+    if error.is_not_leader() {
+        KafkaError::NotLeaderOrFollower
+    } else {
+        error
+    }
+}
+
+fn end(simulation: &Simulation, isolation: Isolation) -> End {
+    match latest_at_leader(simulation, isolation) {
+        None => End::NoLeader,
+        Some(Ok(offset)) => End::At(offset),
+        Some(Err(error)) => End::Error(as_recorded(error)),
+    }
+}
+
+pub(super) fn ack(simulation: &Simulation, id: &str) -> Option<Ack> {
+    let send = simulation.progress.named.get(id)?;
+    let call = simulation.cluster.producer.calls.get(send.0 as usize)?;
+    Some(match call.state {
+        CallState::Waiting | CallState::InFlight(_) => Ack::Pending,
+        CallState::Done(outcome) => match outcome {
+            Outcome::Ok(base) => Ack::Success(base),
+            Outcome::Refused(error) => Ack::Error(as_recorded(error)),
+            Outcome::NoAnswer | Outcome::ResponseLost => Ack::NoAnswer,
+            Outcome::ConnectionClosed => Ack::ConnectionClosed,
+            Outcome::LeaderDown => Ack::Error(KafkaError::NetworkException),
+            Outcome::NoLeader => Ack::NoLeader,
+            Outcome::NoAnswerExpected => Ack::NoneExpected,
+        },
+    })
+}
+
+/// The most entries listed for one batch. A start section can declare billions of records.
+const MAX_BATCH_ENTRIES: u64 = 10_000;
+
+/// Lists batches record by record. The records of a start section are numbered from 1.
+pub(super) fn batch_entries(batches: &[Batch]) -> Vec<LogEntry> {
+    let mut list = Vec::new();
+    let mut before = 0;
+    for batch in batches {
+        for place in 0..batch.count.min(MAX_BATCH_ENTRIES) {
+            let record = match batch.payload {
+                Payload::Records { first } => Some(first.saturating_add(place)),
+                Payload::Marker { .. } => None,
+                Payload::Before => {
+                    before += 1;
+                    Some(before)
+                }
+            };
+            list.push(LogEntry {
+                record,
+                epoch: Some(batch.epoch),
+            });
+        }
+    }
+    list
+}

@@ -1,0 +1,188 @@
+//! The result of comparing a recording with the model.
+
+use crate::kafka::ids::Millis;
+use crate::scenario::trace::Observation;
+
+/// A whole recording, compared with the model.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Report {
+    /// The phase of the ISR timer that the replay used.
+    pub isr_tick_phase: Millis,
+    /// The initial state, then one entry for each step.
+    pub steps: Vec<StepReport>,
+    pub(super) partition_records: usize,
+}
+
+/// The values after one step of a recording.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct StepReport {
+    /// The step's index in the recording, or `None` for the initial state.
+    pub step: Option<u64>,
+    /// The model's time at the comparison.
+    pub at: Millis,
+    /// The values that were compared, whether or not they changed in this step.
+    pub values: Vec<ComparedValue>,
+    /// The names of the values that were not compared, each with the reason.
+    pub omitted: Vec<(String, Omission)>,
+    /// Whether the recorder read the cluster's state after this step.
+    pub observed: bool,
+    /// The model's whole state.
+    pub model: Observation,
+}
+
+/// A recorded value and the model's, both in the notation of recordings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ComparedValue {
+    /// The value's name, such as `leader`, `hw/2`, `acks/p1` or `result`.
+    pub name: String,
+    /// The cluster's value.
+    pub recorded: String,
+    /// The model's value.
+    pub model: String,
+}
+
+/// The reason why a value was not compared.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Omission {
+    /// The next step followed too soon for the recorder to read the state.
+    StepNotObserved,
+    /// The value differed between takes, never settled, or could not be read.
+    Unknown,
+    /// The broker's checkpoint file was not being updated.
+    HwNotRecorded,
+    /// There was no leader to ask for the `read_committed` end offset.
+    NoLeaderToAsk,
+    /// The number of fetches after which a follower stopped.
+    FetchCount,
+    /// A record in the controller's log. Replay compares only the state after each step.
+    PartitionRecord,
+}
+
+/// A value on which the recording and the model disagree.
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
+pub struct Difference {
+    /// The value's name, such as `leader`, `hw/2`, `acks/p1` or `result`.
+    pub name: String,
+    /// The cluster's value.
+    pub recorded: String,
+    /// The model's value.
+    pub model: String,
+}
+
+/// A summary of a [`StepReport`].
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
+pub struct StepComparison {
+    /// The step's index in the recording, or `None` for the initial state.
+    pub step: Option<u64>,
+    /// The model's time at the comparison.
+    pub at: Millis,
+    /// The number of values compared.
+    pub compared: usize,
+    /// The values that differ.
+    pub differences: Vec<Difference>,
+    /// The model's whole state.
+    #[serde(skip)]
+    pub model: Observation,
+}
+
+impl Report {
+    /// Counts the values that were compared.
+    pub fn compared(&self) -> usize {
+        self.steps.iter().map(|step| step.values.len()).sum()
+    }
+
+    /// Counts the compared values that differ.
+    pub fn differing(&self) -> usize {
+        self.steps.iter().flat_map(StepReport::differences).count()
+    }
+
+    /// Counts the values that were not compared.
+    pub fn omitted(&self) -> usize {
+        self.omissions().map(|(_, count)| count).sum()
+    }
+
+    /// Counts the values that were not compared, for each reason that occurs.
+    pub fn omissions(&self) -> impl Iterator<Item = (Omission, usize)> {
+        let count = |reason| match reason {
+            Omission::PartitionRecord => self.partition_records,
+            _ => {
+                let omitted = self.steps.iter().flat_map(|step| &step.omitted);
+                omitted.filter(|(_, why)| *why == reason).count()
+            }
+        };
+        let counts = Omission::ALL
+            .iter()
+            .map(move |&reason| (reason, count(reason)));
+        counts.filter(|(_, count)| *count > 0)
+    }
+
+    /// Counts the steps after which the cluster's state was not read.
+    pub fn unobserved_steps(&self) -> usize {
+        self.steps.iter().filter(|step| !step.observed).count()
+    }
+
+    /// Summarizes each step.
+    pub fn comparisons(&self) -> Vec<StepComparison> {
+        let difference = |ComparedValue {
+                              name,
+                              recorded,
+                              model,
+                          }| Difference {
+            name,
+            recorded,
+            model,
+        };
+        let summary = |step: &StepReport| StepComparison {
+            step: step.step,
+            at: step.at,
+            compared: step.values.len(),
+            differences: step.differences().cloned().map(difference).collect(),
+            model: step.model.clone(),
+        };
+        self.steps.iter().map(summary).collect()
+    }
+}
+
+impl StepReport {
+    /// Returns the compared values that differ.
+    pub fn differences(&self) -> impl Iterator<Item = &ComparedValue> {
+        self.values
+            .iter()
+            .filter(|value| value.recorded != value.model)
+    }
+}
+
+impl Omission {
+    /// Every reason.
+    pub const ALL: &[Omission] = &[
+        Omission::StepNotObserved,
+        Omission::Unknown,
+        Omission::HwNotRecorded,
+        Omission::NoLeaderToAsk,
+        Omission::FetchCount,
+        Omission::PartitionRecord,
+    ];
+
+    /// Describes the omitted values in English.
+    pub fn description(self) -> &'static str {
+        match self {
+            Omission::StepNotObserved => "values after a step at which the state was not read",
+            Omission::Unknown => {
+                "values that varied between takes, never settled or could not be read"
+            }
+            Omission::HwNotRecorded => {
+                "HWs of a broker whose checkpoint file was not being updated"
+            }
+            Omission::NoLeaderToAsk => {
+                "read_committed end offsets while there was no leader to ask"
+            }
+            Omission::FetchCount => "counts of the fetches after which a follower stopped",
+            Omission::PartitionRecord => {
+                "records in the controller's log; replay compares only the state after each step"
+            }
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! Replays a recording without a schedule, whose recorder let the cluster settle after each step.
+//!
+//! Recorded times matter only where they decide the order of two timeouts.
+
+use super::compare::compare_state;
+use super::driver::{Driver, Observe, Watch};
+use super::observation::ack;
+use super::report::StepReport;
+use super::step_result;
+use crate::kafka::error::KafkaError;
+use crate::kafka::ids::Millis;
+use crate::kafka::rules::ControllerKind;
+use crate::scenario::trace::{Ack, Known, Trace, TraceStep};
+use crate::scenario::value::{AWAIT_LIMIT, Action, Scenario};
+
+/// A send that failed with REQUEST_TIMED_OUT.
+struct Timeout<'a> {
+    id: &'a String,
+    /// The time of the timeout on the recorder's clock.
+    at: Millis,
+}
+
+pub(super) fn replay(
+    trace: &Trace,
+    mut scenario: Scenario,
+    observe: &mut Observe<'_>,
+    watch: &mut Watch<'_>,
+) -> Vec<StepReport> {
+    scenario.steps.clear();
+    let mut driver = Driver::new(&scenario, observe);
+    let mut known = Known::at_start(trace);
+    driver.settle();
+    watch(None, &driver.simulation, &driver.recorder);
+    let mut reports = vec![compare_state(trace, None, &known, &driver.simulation)];
+    let mut previous_at = Millis(0);
+    for (index, step) in trace.steps.iter().enumerate() {
+        let next = trace.steps.get(index + 1);
+        preserve_fencing_order(&mut driver, step, step.at.since(previous_at));
+        previous_at = step.at;
+        let (before, after): (Vec<_>, Vec<_>) =
+            timeouts(trace, step).partition(|timeout| timeout.at < step.at);
+        await_timeouts(&mut driver, &before);
+        align_with_timeouts(&mut driver, &after, step.at);
+        let first_event = driver.recorder.events.len();
+        driver.perform(&step.actions);
+        known.after(trace, step);
+        let compare = |Driver {
+                           simulation,
+                           recorder,
+                           ..
+                       }: &Driver<'_>| {
+            let mut report = compare_state(trace, Some(step), &known, simulation);
+            if let Some(recorded) = &step.result {
+                let events = &recorder.events[first_event..];
+                report.values.push(step_result::compare(
+                    recorded,
+                    recorder.steps.last(),
+                    events,
+                    simulation,
+                ));
+            }
+            report
+        };
+        let observed_early =
+            may_precede_metadata(trace, step, next) && compare(&driver).differences().count() == 0;
+        if !observed_early {
+            driver.settle_for(quiet_time(trace, step, next));
+            await_timeouts(&mut driver, &after);
+        }
+        watch(Some(step.index), &driver.simulation, &driver.recorder);
+        reports.push(compare(&driver));
+    }
+    reports
+}
+
+/// The pause before `next`, where the recorder may have gone on before the cluster had settled.
+pub fn short_pause(trace: &Trace, step: &TraceStep, next: &TraceStep) -> Option<Millis> {
+    if may_precede_metadata(trace, step, Some(next)) {
+        return Some(Millis(0));
+    }
+    Some(quiet_time(trace, step, Some(next))).filter(|quiet| *quiet < trace.settings.settle)
+}
+
+/// How long the cluster was quiet before it was observed: never longer than until the next step.
+fn quiet_time(trace: &Trace, step: &TraceStep, next: Option<&TraceStep>) -> Millis {
+    let gap = next
+        .map(|next| next.at.since(step.at))
+        .filter(|gap| *gap > Millis(0));
+    gap.map_or(trace.settings.settle, |gap| gap.min(trace.settings.settle))
+}
+
+/// A ZooKeeper controller reaches a restarted broker some time after it registers. If the recorder went on to wait
+/// for the ISR, its observation may be from before that.
+fn may_precede_metadata(trace: &Trace, step: &TraceStep, next: Option<&TraceStep>) -> bool {
+    trace.settings.rules.controller == ControllerKind::ZooKeeper
+        && matches!(step.actions[..], [Action::Start { .. }])
+        && next.is_some_and(|next| matches!(next.actions[..], [Action::AwaitIsr(_)]))
+}
+
+/// Waits one heartbeat before a kill, if the recorder did and another dead broker is not yet fenced.
+///
+/// Sessions expire in the order of their last heartbeats, so the broker that died first is then fenced first.
+fn preserve_fencing_order(driver: &mut Driver<'_>, step: &TraceStep, recorded_pause: Millis) {
+    let kills = |action: &Action| matches!(action, Action::Kill(_) | Action::PowerLoss { .. });
+    let cluster = &driver.simulation.cluster;
+    let heartbeat = cluster.settings.heartbeat_interval;
+    let is_fenced = |id| cluster.controller.brokers.get(&id).is_none_or(|b| b.fenced);
+    let undetected = cluster
+        .brokers
+        .iter()
+        .any(|b| !b.is_up() && !is_fenced(b.id));
+    if undetected && recorded_pause >= heartbeat && step.actions.iter().any(kills) {
+        driver.run_until(driver.simulation.now.plus(heartbeat));
+    }
+}
+
+/// Delays a step until the pending sends have as much time left as they had in the recording.
+///
+/// Otherwise the session of a broker that the step kills could expire before a send that really timed out first.
+fn align_with_timeouts(driver: &mut Driver<'_>, timeouts: &[Timeout<'_>], step_at: Millis) {
+    let simulation = &driver.simulation;
+    let starts = timeouts.iter().filter_map(|timeout| {
+        let send = simulation.progress.named.get(timeout.id)?;
+        let call = simulation.cluster.producer.calls.get(send.0 as usize)?;
+        let deadline = call.called_at.plus(call.timeout);
+        deadline.0.checked_sub(timeout.at.since(step_at).0)
+    });
+    if let Some(start) = starts.min() {
+        driver.run_until(Millis(start));
+    }
+}
+
+/// Returns the timeouts that were first observed after this step.
+fn timeouts<'a>(trace: &'a Trace, step: &'a TraceStep) -> impl Iterator<Item = Timeout<'a>> {
+    let deadline = move |id: &String| {
+        trace
+            .steps
+            .iter()
+            .find_map(|sent| match sent.actions.first() {
+                Some(Action::Produce(produce)) if produce.id.as_ref() == Some(id) => Some(
+                    sent.at
+                        .plus(produce.timeout.unwrap_or(trace.settings.request_timeout)),
+                ),
+                _ => None,
+            })
+    };
+    let acks = step.observed.acks.iter();
+    acks.filter(|(_, ack)| **ack == Ack::Error(KafkaError::RequestTimedOut))
+        .map(move |(id, _)| Timeout {
+            id,
+            at: deadline(id).unwrap_or(step.at),
+        })
+}
+
+/// Runs until none of these sends is pending, then lets the cluster settle.
+fn await_timeouts(driver: &mut Driver<'_>, timeouts: &[Timeout<'_>]) {
+    if timeouts.is_empty() {
+        return;
+    }
+    let limit = driver.simulation.now.plus(AWAIT_LIMIT);
+    for timeout in timeouts {
+        while ack(&driver.simulation, timeout.id) == Some(Ack::Pending) && driver.advance(limit) {}
+    }
+    driver.settle();
+}
