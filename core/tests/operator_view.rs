@@ -1,4 +1,8 @@
 //! What an operator would see of any run: it can be read back, and it is what the cluster has.
+#![allow(
+    deprecated,
+    reason = "the strict parser splits the output under test into fields"
+)]
 #![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 #[allow(dead_code, reason = "other test files use the rest")]

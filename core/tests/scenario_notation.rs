@@ -211,7 +211,7 @@ fn what_the_notation_does_not_know_is_an_error() {
     assert_eq!(steps(&runs[1]), ["then kill 4", "then check"]);
 }
 
-/// Each action of `properties.md` section 2.3 with the steps that say it.
+/// Each of the checker's actions, with the script steps that express it.
 const MODEL: &[(&str, &[&str])] = &[
     ("Produce(b)", &["produce to=1 id=x"]),
     ("Retry(b,id)", &["produce to=2 retry-of=x"]),

@@ -27,6 +27,7 @@ pub struct PartitionStatus {
 
 /// A produce request that waits, over all its partitions.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[deprecated(note = "runs have one partition and use `PartitionStatus`")]
 pub struct DelayedProduce<P: Ord> {
     partitions: Map<P, PartitionStatus>,
 }
@@ -56,6 +57,7 @@ impl PartitionStatus {
     }
 }
 
+#[allow(deprecated)]
 impl<P: Ord> DelayedProduce<P> {
     /// A request whose partitions had these results of the local append.
     pub fn new(appended: impl IntoIterator<Item = (P, Option<KafkaError>)>) -> DelayedProduce<P> {

@@ -109,7 +109,7 @@ impl Broker {
         let body = Body::ListOffsetsResponse(ListOffsetsResponse {
             error: latest.err(),
             request_leader_epoch: asked.current_leader_epoch,
-            earliest: self.log.log_start(),
+            earliest: self.earliest_offset(asked).unwrap_or_default(),
             latest: latest.unwrap_or_default(),
         });
         sink.reply(Node::Broker(self.id), from, request, body);

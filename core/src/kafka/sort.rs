@@ -1,17 +1,21 @@
 //! Wrappers around the standard stable sort, kept for API compatibility. Prefer [`slice::sort_by`].
+#![allow(deprecated, reason = "the wrappers call each other")]
 
 /// Sorts stably. `before` must be a strict weak order.
+#[deprecated(note = "use `slice::sort_by`")]
 pub fn insertion<T>(list: &mut [T], mut before: impl FnMut(&T, &T) -> bool) {
     list.sort_by(|a, b| before(b, a).cmp(&before(a, b)));
 }
 
 /// Equivalent to [`insertion`].
+#[deprecated(note = "use `slice::sort_by`")]
 pub fn heap<T>(list: &mut [T], before: impl FnMut(&T, &T) -> bool) {
     insertion(list, before);
 }
 
 /// Equivalent to [`insertion`].
 #[allow(clippy::ptr_arg)] // The signature is public API.
+#[deprecated(note = "use `slice::sort_by`")]
 pub fn merge<T: Clone>(list: &mut Vec<T>, before: impl Fn(&T, &T) -> bool) {
     insertion(list, before);
 }

@@ -1,11 +1,13 @@
 //! Parses pasted `--describe` lines and checkpoint files, and reports errors in them.
 
 mod checkpoint;
+#[deprecated(note = "reads only the model's own format; `highwater import` reads real output")]
 mod described;
 #[cfg(test)]
 mod tests;
 
 pub use checkpoint::{OffsetEntry, read_epochs, read_offsets};
+#[allow(deprecated)]
 pub use described::{
     Contradiction, PartitionLine, TopicLine, read_describe, read_partition, read_topic,
 };

@@ -181,12 +181,11 @@ fn of_broker(broker: &Broker, context: &Context<'_>, topic: &Topic, list: &mut L
     let leader = broker.leader();
     let isr = broker.committed_isr().len() as u64;
     let replicas = leader.map_or(0, |leader| leader.replicas.len() as u64);
-    let min = u64::from(broker.effective_min_isr(context));
     let one = |yes: bool| u64::from(leader.is_some() && yes);
     let (under, below, at) = (
         one(broker.is_under_replicated()),
-        one(isr < min),
-        one(isr == min),
+        one(broker.is_under_min_isr(context)),
+        one(broker.is_at_min_isr(context)),
     );
     let has_role = leader.is_some() || broker.follower().is_some();
     let manager = [
@@ -234,9 +233,9 @@ fn of_broker(broker: &Broker, context: &Context<'_>, topic: &Topic, list: &mut L
 fn of_counts(broker: BrokerId, counts: &Counts, topic: &Topic, list: &mut List) {
     let counted = counts.of_broker(broker);
     let manager = [
-        ("IsrShrinksPerSec", counted.shrinks),
-        ("IsrExpandsPerSec", counted.expands),
-        ("FailedIsrUpdatesPerSec", counted.failed_updates),
+        ("IsrShrinksPerSec", counted.isr.shrinks),
+        ("IsrExpandsPerSec", counted.isr.expands),
+        ("FailedIsrUpdatesPerSec", counted.isr.failures),
     ];
     for (name, value) in manager {
         list.count(

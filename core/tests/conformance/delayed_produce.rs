@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use highwater_core::kafka::delayed_produce::{DelayedProduce, EnoughReplicas};
+use highwater_core::kafka::delayed_produce::{EnoughReplicas, PartitionStatus};
 use highwater_core::kafka::error::KafkaError;
 use serde_json::{Map, Value, json};
 
 use crate::case::Fields;
 use crate::{Answer, Machine};
 
-struct Runner(DelayedProduce<String>);
+struct Runner(BTreeMap<String, PartitionStatus>);
 
 /// The error under a name; `NONE`, or nothing there, is none.
 pub fn error(fields: &Fields, name: &str) -> Result<Option<KafkaError>, String> {
@@ -31,17 +31,21 @@ pub fn name(error: Option<KafkaError>) -> &'static str {
 /// A request whose partitions had these results of the local append.
 pub fn start(given: &Fields) -> Result<Box<dyn Machine>, String> {
     let partitions = given.object("partitions")?;
-    let appended: Vec<_> = partitions
+    let statuses = partitions
         .iter()
-        .map(|(name, _)| Ok((name.clone(), error(&partitions, name)?)))
+        .map(|(name, _)| {
+            Ok((
+                name.clone(),
+                PartitionStatus::after_append(error(&partitions, name)?),
+            ))
+        })
         .collect::<Result<_, String>>()?;
-    Ok(Box::new(Runner(DelayedProduce::new(appended))))
+    Ok(Box::new(Runner(statuses)))
 }
 
 impl Machine for Runner {
     fn apply(&mut self, op: &Fields) -> Answer {
         let given = op.object("replies")?;
-        let mut replies = BTreeMap::new();
         for (name, _) in given.iter() {
             let reply = given.object(name)?;
             reply.only(&["enough", "error"])?;
@@ -49,12 +53,12 @@ impl Machine for Runner {
                 enough: reply.flag_or("enough", false)?,
                 error: error(&reply, "error")?,
             };
-            replies.insert(name.clone(), answer);
+            if let Some(status) = self.0.get_mut(name) {
+                status.check(answer);
+            }
         }
-        let completed = self
-            .0
-            .try_complete(|partition| replies.get(partition).copied());
-        let statuses = self.0.statuses().iter();
+        let completed = self.0.values().all(|status| !status.acks_pending);
+        let statuses = self.0.iter();
         let errors: Map<String, Value> = statuses
             .map(|(partition, status)| (partition.clone(), json!(name(status.error))))
             .collect();

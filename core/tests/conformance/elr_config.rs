@@ -1,4 +1,5 @@
 //! Kind `elr_config`: min.insync.replicas above the topic while ELR is switched on.
+#![allow(deprecated, reason = "released code keeps its tests")]
 
 use highwater_core::kafka::controller::min_isr_levels::{ConfigLevel, MinIsrLevels};
 use highwater_core::kafka::error::KafkaError;

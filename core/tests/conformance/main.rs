@@ -63,15 +63,10 @@ fn of_file(folder: &Path, file: &str, check: impl FnOnce(&str, &mut Report)) -> 
 }
 
 /// Runs every case in a folder. Whatever is there must hold.
-fn check(folder: &Path) -> [Report; 6] {
+fn check(folder: &Path) -> [Report; 5] {
     let reports = [
         of_file(folder, unit_cases::FILE, unit_cases::check),
         of_file(folder, user_cases::FILE, user_cases::check),
-        {
-            let mut quoted = of_file(folder, user_cases::FILE, user_cases::check_evidence);
-            quoted.file += ", quoted --describe lines";
-            quoted
-        },
         of_file(folder, golden::FILE, checker_rows::check),
         traces::check(&folder.join(traces::FOLDER)),
         operator::check(folder),

@@ -7,13 +7,10 @@
 
 mod answers;
 mod ends;
-mod evidence;
 mod labels;
 mod long;
 mod look;
 mod moment;
-
-pub use evidence::check as check_evidence;
 
 use highwater_core::check::trial;
 use highwater_core::scenario::check::MAX_STEPS;

@@ -18,6 +18,7 @@ use crate::kafka::topic::ElectionKind;
 impl Controller {
     /// A leader writes its ISR into ZooKeeper: there is nobody to refuse it, except that a broker which is no longer the
     /// leader fails on the znode's version. Errors: NOT_LEADER_OR_FOLLOWER for such a broker.
+    #[deprecated(note = "runs pass an AlterPartition request to `Controller::handle`")]
     pub fn write_isr<S: Sink>(
         &mut self,
         rules: &Rules,

@@ -1,3 +1,5 @@
+#![allow(deprecated, reason = "released code keeps its tests")]
+
 use super::*;
 use crate::kafka::ids::{BrokerId, LeaderEpoch, Offset};
 

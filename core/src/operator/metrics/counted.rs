@@ -1,10 +1,11 @@
 //! Counters accumulated from events.
 
 use crate::kafka::cause::Rule;
-use crate::kafka::event::{Election, Event, EventKind, IsrChange};
+use crate::kafka::event::{Election, Event, EventKind};
 use crate::kafka::ids::{BrokerId, MessageId};
 use crate::kafka::map::Map;
 use crate::kafka::message::{Body, Node};
+use crate::kafka::metrics::IsrMetrics;
 use crate::sim::MessageRecord;
 
 /// The counts of a run so far.
@@ -22,12 +23,8 @@ pub struct Counts {
 /// The counts of a broker's process.
 #[derive(Clone, Debug, Default)]
 pub struct OfBroker {
-    /// Shrinks that the controller agreed to.
-    pub shrinks: u64,
-    /// Expansions that it agreed to.
-    pub expands: u64,
-    /// Proposals that it refused.
-    pub failed_updates: u64,
+    /// The results of its ISR proposals.
+    pub isr: IsrMetrics,
     /// Produce requests that ran out of time.
     pub produce_expired: u64,
     /// Followers' fetches that ran out of time.
@@ -36,7 +33,6 @@ pub struct OfBroker {
     pub consumer_fetch_expired: u64,
     /// As a follower: from whom it fetched last, and how many records below that answer's HW it stays.
     pub lag: Option<(BrokerId, u64)>,
-    proposed: Option<IsrChange>,
 }
 
 impl Counts {
@@ -71,16 +67,8 @@ impl Counts {
             EventKind::BrokerStarted { broker, .. } => {
                 self.brokers.insert(*broker, OfBroker::default());
             }
-            EventKind::IsrProposed { leader, change, .. } => {
-                self.at(*leader).proposed = Some(*change);
-            }
-            EventKind::IsrAnswered { leader, result } => {
-                let counted = self.at(*leader);
-                match (result, counted.proposed) {
-                    (Ok(_), Some(IsrChange::Shrink)) => counted.shrinks += 1,
-                    (Ok(_), _) => counted.expands += 1,
-                    (Err(_), _) => counted.failed_updates += 1,
-                }
+            EventKind::IsrProposed { leader, .. } | EventKind::IsrAnswered { leader, .. } => {
+                self.at(*leader).isr.note(&event.kind);
             }
             EventKind::ProduceCompleted {
                 broker,

@@ -1,4 +1,8 @@
 //! `--describe`, field by field, read by the model's own reader of pasted lines.
+#![allow(
+    deprecated,
+    reason = "the strict parser splits the output under test into fields"
+)]
 
 use std::collections::BTreeMap;
 

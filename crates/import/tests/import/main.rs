@@ -4,5 +4,6 @@ mod analysis;
 mod cases;
 mod guard;
 mod mutation;
+mod quoted;
 mod reading;
 mod support;

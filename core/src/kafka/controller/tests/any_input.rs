@@ -128,6 +128,7 @@ impl Lab {
             let _ = match input {
                 Input::Fence(b) => c.fence(rules, settings, now, BrokerId(*b), sink),
                 Input::Propose(isr) => c.propose(rules, settings, now, &set(isr), sink),
+                #[allow(deprecated, reason = "released code keeps its tests")]
                 Input::Write(b, isr) if rules.controller == ControllerKind::ZooKeeper => {
                     c.write_isr(rules, settings, now, BrokerId(*b), &set(isr), sink)
                 }

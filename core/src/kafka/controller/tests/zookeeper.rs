@@ -9,10 +9,17 @@ fn lab(unclean: bool) -> Lab {
 
 impl Lab {
     fn write(&mut self, leader: BrokerId, isr: &[BrokerId]) -> bool {
-        let isr = isr.iter().copied().collect();
-        let result = self
-            .act(|c, rules, settings, now, s| c.write_isr(rules, settings, now, leader, &isr, s));
-        result.is_ok()
+        let partition = &self.controller.partition;
+        let request = crate::kafka::message::AlterPartitionRequest {
+            broker: leader,
+            broker_epoch: self.controller.brokers[&leader].epoch,
+            leader_epoch: partition.leader_epoch,
+            partition_epoch: partition.partition_epoch,
+            isr: isr.iter().map(|&id| (id, None)).collect(),
+            recovery: partition.recovery,
+        };
+        let response = self.ask(leader, Body::AlterPartitionRequest(request));
+        matches!(response, Body::AlterPartitionResponse(response) if response.error.is_none())
     }
 }
 
