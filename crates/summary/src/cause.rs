@@ -1,7 +1,7 @@
 //! Explains why a wait lasted as long as it did, and which setting decided that.
 
 use highwater_core::kafka::cause::Rule;
-use highwater_core::kafka::event::{ChangeReason, EventKind, Incident, IsrChange};
+use highwater_core::kafka::event::{ChangeReason, EventKind, IsrChange};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::sim::impact::{Blocker, Hold};
@@ -140,19 +140,10 @@ fn no_candidate(facts: Facts<'_>, hold: &Hold, awaited: &BrokerSet) -> Cause {
                 ..
             } => return Cause::UncleanTimer,
             EventKind::BrokerUnfenced { broker }
-                if awaited.contains(broker)
+                if event.skips_new_disk().is_some()
                     && hold.end.is_none_or(|end| end.since(event.at) >= NOTICEABLE) =>
             {
-                let wipe = EventKind::Incident {
-                    broker,
-                    what: Incident::DiskWiped,
-                };
-                if facts.run.events[..event.id.0 as usize]
-                    .iter()
-                    .any(|earlier| earlier.kind == wipe)
-                {
-                    return Cause::NewDisk(broker);
-                }
+                return Cause::NewDisk(broker);
             }
             _ => {}
         }
