@@ -12,7 +12,7 @@ use super::playback::Playback;
 /// Converts a trace, with the same comparison as the command line and the evidence page.
 pub fn from_trace(trace: &Trace) -> Recording {
     let report = replay::report(trace);
-    let playback = Playback::of(trace, report.isr_tick_phase);
+    let playback = Playback::of(trace);
     Recording {
         id: trace.id.clone(),
         kafka: trace.kafka.clone(),
