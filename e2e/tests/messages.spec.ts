@@ -35,7 +35,7 @@ test("a message is explained by keyboard, by pointer and from the list @phone", 
   const busy = await total();
   await page.getByLabel("Show idle polling").check();
   await expect.poll(total).toBeGreaterThan(busy);
-  await page.getByRole("button", { name: "Later" }).click();
+  await page.getByRole("button", { name: "Later", exact: true }).click();
   await page.getByRole("list", { name: "Message list" }).getByRole("button", { name: "HeartbeatRequest" }).first().click();
   await expect(details).toContainText("wantFence");
   await fits(page);

@@ -15,7 +15,22 @@ pub fn reason(text: &Text, run: &Run, event: EventId) -> Option<String> {
     let last = find(event)?;
     std::iter::successors(Some(last), |event| find(event.cause.trigger?))
         .take_while(|event| last.at.since(event.at) < RECENT)
-        .find_map(|event| timer(text, event))
+        .find_map(|event| match event.kind {
+            // A message directly follows the decision to send it, which is not its trigger.
+            EventKind::MessageSent { .. } => find(EventId(event.id.0.checked_sub(1)?))
+                .filter(|decision| {
+                    decision.at == event.at
+                        && matches!(
+                            decision.kind,
+                            EventKind::FetchServed { .. }
+                                | EventKind::ProduceCompleted { .. }
+                                | EventKind::ProduceSent { .. }
+                                | EventKind::IsrProposed { .. }
+                        )
+                })
+                .and_then(|decision| timer(text, decision)),
+            _ => timer(text, event),
+        })
 }
 
 fn timer(text: &Text, event: &Event) -> Option<String> {

@@ -194,6 +194,16 @@ impl Steps {
     }
 }
 
+impl Row {
+    /// Its time. Seconds always have three decimals, so that a column of them lines up.
+    pub fn time(&self) -> String {
+        match (self.at.0 / 1000, self.at.0 % 1000) {
+            (0, ms) => format!("{ms} ms"),
+            (seconds, ms) => format!("{seconds}.{ms:03} s"),
+        }
+    }
+}
+
 impl Side {
     /// The labels of all columns.
     pub fn labels(&self) -> impl Iterator<Item = &Label> {

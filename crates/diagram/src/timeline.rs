@@ -123,6 +123,8 @@ pub enum MarkKind {
     NotAcked(Option<Outcome>, Waits),
     /// Acknowledged or readable records were lost.
     Lost,
+    /// The records were appended again, and the log keeps more than one copy.
+    Duplicated,
     /// The broker became leader.
     Leads(LeaderEpoch),
     /// The broker learned that it no longer leads.

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use highwater_core::kafka::ids::Millis;
 use highwater_diagram::steps::{Cell, Fill, Gap, Label, Line, Row, Side, Tone};
 use highwater_diagram::view::Panel;
-use highwater_i18n::arg::millis;
 use highwater_i18n::say;
 use highwater_lab::session::Command;
 use leptos::ev::MouseEvent;
@@ -17,7 +16,7 @@ use crate::i18n::use_text;
 
 #[component]
 pub fn RowView(table: Table, row: Arc<Row>) -> impl IntoView {
-    let at = row.at;
+    let (at, time) = (row.at, row.time());
     let toggle = move |_| {
         if table.explained.get_untracked() == Some(at) {
             table.close()
@@ -42,7 +41,7 @@ pub fn RowView(table: Table, row: Arc<Row>) -> impl IntoView {
     view! {
         {gap}
         <div class="tl-row" class:tl-current=move || table.current.get() == Some(at) role="row" on:click=toggle>
-            <div class="tl-time" role="rowheader">{edit_button}{millis(at)}</div>
+            <div class="tl-time" role="rowheader">{edit_button}{time}</div>
             {sides}
         </div>
         {move || (table.explained.get() == Some(at)).then(|| view! { <Explanation table row=row.clone() /> }.into_any())}

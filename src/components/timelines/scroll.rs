@@ -2,27 +2,41 @@
 
 use leptos::html::Div;
 use leptos::prelude::*;
+use web_sys::DomRect;
 
 /// The height of the sticky headings that may cover the top, in px.
 const HEADINGS: f64 = 80.0;
 
+/// Scrolls the first match of a selector to the top, once pending changes have been rendered.
+pub fn to_top(scroller: NodeRef<Div>, selector: &'static str) {
+    scroll_by(scroller, selector, |view, target| target.top() - view.top());
+}
+
 /// Brings the first match of a selector into view, once pending changes have been rendered.
 pub fn reveal(scroller: NodeRef<Div>, selector: &'static str) {
+    scroll_by(scroller, selector, |view, target| {
+        if target.top() >= view.top() + HEADINGS && target.bottom() <= view.bottom() {
+            return 0.0;
+        }
+        // Most of the room goes to the earlier rows, which explain this one.
+        let above = (view.height() - HEADINGS - target.height()).max(0.0) * 0.7;
+        target.top() - view.top() - HEADINGS - above
+    });
+}
+
+fn scroll_by(
+    scroller: NodeRef<Div>,
+    selector: &'static str,
+    distance: fn(DomRect, DomRect) -> f64,
+) {
     request_animation_frame(move || {
-        let Some(scroller) = scroller.try_get_untracked().flatten() else {
-            return;
-        };
-        let Ok(Some(target)) = scroller.query_selector(selector) else {
-            return;
-        };
-        let (view, target) = (
-            scroller.get_bounding_client_rect(),
-            target.get_bounding_client_rect(),
-        );
-        if target.top() < view.top() + HEADINGS || target.bottom() > view.bottom() {
-            // Most of the room goes to the earlier rows, which explain this one.
-            let above = (view.height() - HEADINGS - target.height()).max(0.0) * 0.7;
-            let distance = target.top() - view.top() - HEADINGS - above;
+        if let Some(scroller) = scroller.try_get_untracked().flatten()
+            && let Ok(Some(target)) = scroller.query_selector(selector)
+        {
+            let distance = distance(
+                scroller.get_bounding_client_rect(),
+                target.get_bounding_client_rect(),
+            );
             scroller.set_scroll_top(scroller.scroll_top() + distance as i32);
         }
     });

@@ -164,7 +164,17 @@ impl Table {
             if self.is_long() && !(from..to).contains(&index) {
                 self.render_from(index.saturating_sub(self.capacity() * 2 / 3));
             }
-            if previous.is_some() || !self.lab.peek(Session::is_landing) {
+            let steps = self.steps.get_untracked();
+            let fork = steps.sections.get(1).map(|section| section.rows[0].at);
+            if self
+                .explained
+                .get_untracked()
+                .is_some_and(|at| Some(at) == self.current.get())
+            {
+                // The row was clicked, and stays under the pointer.
+            } else if fork.is_some() && fork == self.current.get() {
+                scroll::to_top(self.scroller, ".tl-pair");
+            } else if previous.is_some() || !self.lab.peek(Session::is_landing) {
                 scroll::reveal(self.scroller, ".tl-current");
             }
         });

@@ -15,7 +15,8 @@ pub const LEFT: i32 = 50;
 /// The margin right of the plots.
 pub const RIGHT: i32 = 10;
 const LINE: i32 = 16;
-const PLOT: i32 = 88;
+/// The height of a plot and the most intervals on its axis: for one run, and under the two verdicts of a comparison.
+const PLOTS: [(i32, u64); 2] = [(88, 4), (54, 3)];
 const SYMBOL_STRIP: i32 = 9;
 const SWATCH: i32 = 20;
 const MAX_PEAK_LABELS: usize = 4;
@@ -165,8 +166,9 @@ impl Canvas<'_> {
             .max()
             .unwrap_or(0) as i32;
         let top = top + (last_line + 1) * LINE + 4;
+        let (height, intervals) = PLOTS[usize::from(peers.len() > 1)];
         // One line above the plot stays free for the label of the highest peak.
-        let bottom = top + strips * SYMBOL_STRIP + LINE + 2 + PLOT;
+        let bottom = top + strips * SYMBOL_STRIP + LINE + 2 + height;
         for incident in incidents {
             self.bands("chart-band", incident, top, bottom - top);
         }
@@ -178,9 +180,9 @@ impl Canvas<'_> {
             .unwrap_or(0)
             .max(1);
         let y = move |value: u64| {
-            bottom - (value as f64 / maximum as f64 * f64::from(PLOT)).round() as i32
+            bottom - (value as f64 / maximum as f64 * f64::from(height)).round() as i32
         };
-        let step = tick_step(maximum, 4);
+        let step = tick_step(maximum, intervals);
         for value in (0..=maximum / step).map(|index| index * step) {
             self.path(
                 "chart-grid",

@@ -3,7 +3,6 @@
 use std::fmt::Write;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_i18n::arg::millis;
 use highwater_i18n::{Text, say};
 
 use super::Figure;
@@ -256,11 +255,7 @@ impl<'a> Table<'a> {
         } else {
             QUIET
         };
-        figure.place(
-            &Figure::paragraph(style, &millis(row.at), TIME_WIDTH - 2),
-            0,
-            0,
-        );
+        figure.place(&Figure::paragraph(style, &row.time(), TIME_WIDTH - 2), 0, 0);
         figure.place(&above, 0, 0);
         figure.place(&content, 0, top);
         figure

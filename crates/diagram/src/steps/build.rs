@@ -9,7 +9,7 @@ use highwater_i18n::{Text, say};
 
 use super::labels::Labeller;
 use super::{Cell, Fill, Heading, Line, PanelHeading, Row, Section, Side, Steps, gaps};
-use crate::timeline::{Fault, Lane, Span, SpanKind};
+use crate::timeline::{Fault, Lane, MarkKind, Span, SpanKind};
 use crate::view::{Options, Panel, Source};
 
 impl Steps {
@@ -94,6 +94,7 @@ fn times(sources: &[Source<'_>], options: &Options, lanes: &[Lane]) -> Vec<Milli
                 .marks
                 .iter()
                 .filter(|mark| shown(mark.lane))
+                .filter(|mark| mark.kind != MarkKind::Cause || sources.len() == 1)
                 .map(|mark| mark.at),
         );
         for span in timeline

@@ -11,6 +11,8 @@ use crate::view::{Options, Source};
 
 /// A shorter pause gets no label, unless the reader has expanded it.
 const LONG: Millis = Millis(300);
+/// A shorter pause gets a label only if a timer ended it, rather than the next step of the script.
+const VERY_LONG: Millis = Millis(2_000);
 
 pub(super) fn between(
     from: Millis,
@@ -29,6 +31,9 @@ pub(super) fn between(
             .filter_map(|mark| mark.event)
             .find_map(|event| pause::reason(text, source.run, event))
     });
+    if reason.is_none() && to.since(from) < VERY_LONG && !open {
+        return None;
+    }
     let mut label = say!(text, TimelineLater, wait = duration(to.since(from)));
     if let Some(reason) = reason {
         label = say!(text, TimelineDetail, a = label, b = reason);

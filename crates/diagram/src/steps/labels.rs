@@ -160,6 +160,10 @@ impl<'a> Labeller<'a> {
                     say!(text, TimelineAfter, wait = waits(wait)),
                 ),
             },
+            MarkKind::Duplicated => strong(
+                Tone::Unknown,
+                say!(text, TimelineDuplicated, records = records),
+            ),
             MarkKind::Lost => strong(Tone::Lost, say!(text, TimelineLost, records = records)),
             MarkKind::Leads(epoch) => label(
                 Tone::Leader,

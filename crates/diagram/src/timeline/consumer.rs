@@ -54,6 +54,18 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>, calls: &[Call]) {
                     .push(Mark::of(lane, event, kind, Some(records)));
             }
         }
+        let copy = record
+            .appended
+            .last()
+            .filter(|_| record.duplicated && known.horizon.is_none());
+        if let Some(event) = copy.and_then(|copy| known.event(copy.since.event)) {
+            timeline.marks.push(Mark::of(
+                Lane::Consumer,
+                event,
+                MarkKind::Duplicated,
+                Some(records),
+            ));
+        }
         timeline.sends.push(SendLatency {
             records,
             at: call.at,
@@ -81,7 +93,11 @@ fn add_visibility(
     let readable = hidden
         .end
         .filter(|end| exposure.is_some() || known.covers(*end));
-    let discarded = write.discarded_at().filter(|at| known.covers(*at));
+    // Short of an abort, only the end of the run shows that a record never comes back.
+    let is_final = known.horizon.is_none() || hidden.held_by() == Some(&Blocker::Aborted);
+    let discarded = write
+        .discarded_at()
+        .filter(|at| is_final && known.covers(*at));
     let mark = |at, kind| Mark::new(Lane::Consumer, at, kind, Some(records));
 
     if !known.covers(hidden.start) && readable.is_none() {

@@ -243,6 +243,27 @@ fn the_first_screen_prints_its_story() {
 }
 
 #[test]
+fn a_fetch_wait_and_a_duplicate_are_named() {
+    let lines = lines(
+        &run(include_str!("../../../../scenarios/input-lost-response.hw")),
+        None,
+    );
+    assert_says(&lines, 504, "500 ms later: a waiting fetch returns");
+    assert_says(&lines, 601, "m1 duplicated");
+}
+
+#[test]
+fn a_deposed_leaders_write_is_not_written_off_during_a_question() {
+    let run = run(include_str!("../../../../scenarios/gc-pause.hw"));
+    assert_says(&lines(&run, None), 12_000, "m2 never readable");
+    assert!(
+        !lines(&run, Some(end_of(Millis(12_000))))
+            .concat()
+            .contains("never")
+    );
+}
+
+#[test]
 fn batches_and_retries_are_folded() {
     assert_says(&lines(&run("at 0ms produce 500"), None), 4, "m1–m500 acked");
     let retrying = run("set retries=2147483647\nat 0ms stop 2\nat 10ms stop 3\nat 20ms produce");
