@@ -126,6 +126,19 @@ test("no label is clipped, covered or missing in a sample", async ({ page }) => 
   await expectReadable(page, "scenario=four-toggles&b.eligible.leader.replicas=on");
 });
 
+test("the label check notices text that leaves its lane", async ({ page }) => {
+  await open(page);
+  await timelines(page).evaluate((element) => {
+    for (const label of element.querySelectorAll<HTMLElement>(".tl-label")) label.style.whiteSpace = "nowrap";
+  });
+  expect((await labelFaults(page)).join()).toMatch(/clipped.*overlap/);
+});
+
+test("a rolling restart opens with its rejected write in view", async ({ page }) => {
+  await open(page, "?scenario=rolling-restart&v=1");
+  await expect(timelines(page).getByText("m3 rejected")).toBeInViewport();
+});
+
 for (const [name, query] of [
   ["six replicas", "scenario=four-toggles&replication.factor=6"],
   ["a batch of 500 records", "script=0_produce_500"],

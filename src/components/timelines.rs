@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use highwater_diagram::steps::KEY;
 use highwater_diagram::timeline::Timeline;
-use highwater_diagram::view::Style;
+use highwater_diagram::view::{Panel, Style};
 use highwater_i18n::say;
 use highwater_lab::session::{Session, query};
 use leptos::prelude::*;
@@ -60,7 +60,7 @@ pub fn Timelines(
         <div class="timelines">
             <div class="timelines-bar">
                 <Segmented label=say!(text, TimelineStyle) options=Signal::stored(styles) value=style.into() on_change=choose />
-                <Show when=move || style.get() == Style::Steps fallback=move || say!(text, ChartHint)><StepsKey models /></Show>
+                <Show when=move || style.get() == Style::Steps fallback=move || say!(text, ChartHint)><StepsKey models panels /></Show>
             </div>
             {move || match style.get() {
                 Style::Steps => view! { <StepsView models options editor /> }.into_any(),
@@ -71,12 +71,12 @@ pub fn Timelines(
 }
 
 #[component]
-fn StepsKey(models: Models) -> impl IntoView {
+fn StepsKey(models: Models, panels: Signal<[bool; 3]>) -> impl IntoView {
     let text = use_text();
     let has_causes = move || matches!(&*models.get(), [only] if only.marks.iter().any(|mark| mark.cause.is_some()));
     let entries = KEY.map(|(line, fill, name)| view! { <li><i class=row::cell_class(line, fill) />{text.fill(name, &[])}</li> });
     view! {
-        <ul class="tl-key">
+        <ul class="tl-key" class:tl-no-brokers=move || !panels.get()[Panel::Lag.place()]>
             {entries}
             <li hidden=move || !has_causes()><span class="tl-cause" aria-hidden="true">"1"</span>{say!(text, TimelineKeyCause)}</li>
             <li>{say!(text, TimelineNotToScale)}</li>
