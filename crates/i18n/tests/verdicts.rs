@@ -83,9 +83,19 @@ fn reported_incidents_get_their_answer() {
             "rf2-rolling-upgrade",
             "Writes stopped for 61.6 s … broker 2 was not in the ISR",
         ),
+        ("new-broker-id", "has no leader … waited for broker 1001"),
+        (
+            "reassign-target-dies",
+            "reassignment still waits for broker 3",
+        ),
     ] {
         assert_verdict(&report(name), Severity::Warning, phrases);
     }
+    assert_verdict(
+        &report("wipe-last-isr"),
+        Severity::Loss,
+        "lost its disk … new disk did not trigger an election",
+    );
 }
 
 #[test]
