@@ -1,8 +1,7 @@
 //! Chinese spacing: a space separates a Han character from a Latin letter or digit, but not from another Han character.
 //! Literal message text already includes these spaces; this module handles the boundaries of inserted values.
 
-/// Inserts a space between Han and Latin characters, and removes one between two Han characters. The `*` that marks a
-/// step's verb is ignored when finding neighbours.
+/// Inserts a space between Han and Latin characters, and removes one between two Han characters.
 pub fn spaced(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 8);
     let mut before: Option<char> = None;
@@ -16,9 +15,7 @@ pub fn spaced(text: &str) -> String {
             continue;
         }
         out.push(c);
-        if c != '*' {
-            before = Some(c);
-        }
+        before = Some(c);
     }
     out
 }
@@ -44,7 +41,5 @@ mod tests {
         assert_eq!(spaced("ISR{1, 2}中"), "ISR{1, 2} 中");
         assert_eq!(spaced("消费者"), "消费者");
         assert_eq!(spaced("从 生产者 到 broker 1"), "从生产者到 broker 1");
-        assert_eq!(spaced("*中止* 事务"), "*中止*事务");
-        assert_eq!(spaced("*杀掉* broker 1"), "*杀掉* broker 1");
     }
 }

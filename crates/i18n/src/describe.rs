@@ -8,7 +8,7 @@ use highwater_core::sim::{Impact, RecordVerdict};
 use super::Text;
 use super::arg::record_range;
 use super::because::value;
-pub use super::step::{outcome, step_of_run, step_parts, step_short, step_words, steps};
+pub use super::step::{outcome, step_of_run, step_words, steps};
 use crate::say;
 
 /// Formats a config value. Booleans stay `true` and `false` in every language.

@@ -1,12 +1,11 @@
-//! Describes script steps in three forms: full, split into verb and remainder, and short.
+//! Describes script steps and their outcomes.
 
 use highwater_core::kafka::error::KafkaError;
-use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::value::{AWAIT_LIMIT, Produce, StepOutcome};
 use highwater_core::scenario::{Action, ConfigChange, ElectionKind, Scenario, Step};
 use highwater_core::sim::Run;
 
-use super::arg::{assignment, record_range};
+use super::arg::assignment;
 use super::{Arg, Text};
 use crate::say;
 
@@ -54,72 +53,6 @@ fn new_records(step: &Step) -> u64 {
 
 /// A step in words; `records` are the numbers of the first and the last record that it produces.
 pub fn step_words(text: &Text, action: &Action, records: Option<(u64, u64)>) -> String {
-    with_marked_verb(text, action, records).replace('*', "")
-}
-
-/// Splits a step's description into its leading verb and the rest. If the verb does not come first, as in Korean, the
-/// first part is empty.
-pub fn step_parts(text: &Text, action: &Action, records: Option<(u64, u64)>) -> (String, String) {
-    let words = with_marked_verb(text, action, records);
-    let after_star = words
-        .strip_prefix('*')
-        .and_then(|rest| rest.split_once('*'));
-    match after_star {
-        Some((verb, rest)) => (verb.to_owned(), rest.trim_start().to_owned()),
-        None => (String::new(), words.replace('*', "")),
-    }
-}
-
-/// A step in as few words as possible: `m1`, `kill 1`.
-pub fn step_short(text: &Text, action: &Action, records: Option<(u64, u64)>) -> String {
-    if let Some((first, last)) = records {
-        return record_range(first, last.saturating_sub(first).saturating_add(1));
-    }
-    let words = with_marked_verb(text, action, None);
-    let mut parts = words.split('*');
-    let (before, verb) = (
-        parts.next().unwrap_or_default(),
-        parts.next().unwrap_or_default(),
-    );
-    match broker_of(action) {
-        Some(broker) if before.is_empty() => format!("{verb} {broker}"),
-        Some(broker) => format!("{broker} {verb}"),
-        None => words.replace('*', ""),
-    }
-}
-
-fn broker_of(action: &Action) -> Option<BrokerId> {
-    match action {
-        Action::Fetch { broker, .. }
-        | Action::PauseFetch(broker)
-        | Action::ResumeFetch(broker)
-        | Action::SlowFetch { broker, .. }
-        | Action::LimitFetch { broker, .. }
-        | Action::CatchUp(broker)
-        | Action::Stop(broker)
-        | Action::Kill(broker)
-        | Action::PowerLoss { broker, .. }
-        | Action::Start { broker, .. }
-        | Action::Bounce { broker, .. }
-        | Action::Isolate(broker)
-        | Action::Freeze(broker)
-        | Action::Thaw(broker)
-        | Action::Wipe(broker)
-        | Action::Blackhole(broker)
-        | Action::Heal(broker)
-        | Action::CutController(broker)
-        | Action::HealController(broker)
-        | Action::Fence(broker)
-        | Action::Unfence(broker)
-        | Action::IsrCheck(broker)
-        | Action::AwaitFenced(broker)
-        | Action::AwaitUnfenced(broker) => Some(*broker),
-        _ => None,
-    }
-}
-
-/// Describes a step, with its verb marked as `*verb*`.
-fn with_marked_verb(text: &Text, action: &Action, records: Option<(u64, u64)>) -> String {
     match action {
         Action::Produce(call) => produce(text, call, records),
         Action::Freeze(broker) => say!(text, StepFreeze, broker = *broker),

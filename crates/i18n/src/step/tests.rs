@@ -73,44 +73,13 @@ fn every_action() -> Scenario {
 }
 
 #[test]
-fn every_action_has_words_with_one_verb_in_every_language() {
+fn every_action_is_described_in_every_language() {
     let scenario = every_action();
     for text in every_language() {
-        for (step, words) in scenario.steps.iter().zip(steps(&text, &scenario)) {
-            let marked = with_marked_verb(&text, &step.action, Some((1, 1)));
-            assert_eq!(
-                marked.matches('*').count(),
-                2,
-                "{:?}: {marked}",
-                text.locale()
-            );
-            assert!(!words.is_empty() && !words.contains('*'), "{words}");
-            assert!(!step_short(&text, &step.action, None).is_empty(), "{words}");
-        }
+        let descriptions = steps(&text, &scenario);
+        assert_eq!(descriptions.len(), scenario.steps.len());
+        assert!(!descriptions.contains(&String::new()), "{descriptions:?}");
     }
-}
-
-#[test]
-fn the_verb_comes_first_but_in_korean() {
-    let kill = Action::Kill(BrokerId(3));
-    let said: Vec<_> = every_language()
-        .iter()
-        .map(|text| {
-            let (verb, rest) = step_parts(text, &kill, None);
-            (text.locale(), verb, rest, step_short(text, &kill, None))
-        })
-        .collect();
-    let expect = |locale, verb: &str, rest: &str, short: &str| {
-        (locale, verb.to_owned(), rest.to_owned(), short.to_owned())
-    };
-    assert_eq!(
-        said,
-        [
-            expect(Locale::En, "kill", "broker 3", "kill 3"),
-            expect(Locale::Ko, "", "브로커 3 강제 종료", "3 강제 종료"),
-            expect(Locale::Zh, "强杀", "broker 3", "强杀 3"),
-        ]
-    );
 }
 
 #[test]
