@@ -1,4 +1,4 @@
-//! A broker: its process, its registration, what it knows of the cluster, its replica's log and its role.
+//! A broker's state: process, registration, metadata, log and role.
 
 use super::context::Context;
 use super::follower::Follower;
@@ -7,7 +7,7 @@ use super::leader::Leader;
 use super::log::Log;
 use super::message::{FetchRequest, MetadataImage, Node};
 
-/// Where a broker's process is.
+/// The state of a broker's process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Process {
     /// Not running.
@@ -16,87 +16,90 @@ pub enum Process {
     Registering,
     /// Running and registered.
     Running,
-    /// In controlled shutdown: still serving, waiting for the controller's leave.
+    /// In controlled shutdown: still serving until the controller allows it to stop.
     ShuttingDown,
 }
 
-/// What a broker is for the partition.
+/// A broker's role for the partition.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Role {
     /// No metadata yet, not a replica, or down.
     None,
-    /// It leads.
+    /// The partition's leader.
     Leader(Box<Leader>),
-    /// It follows (or waits for a leader).
+    /// A follower, possibly still waiting for a leader.
     Follower(Follower),
 }
 
 /// A fetch that waits for data (`DelayedFetch`).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ParkedFetch {
-    /// The request.
+    /// The id of the waiting request.
     pub request: MessageId,
-    /// Who asked.
+    /// The follower or consumer that sent the fetch.
     pub from: Node,
-    /// What it asked.
+    /// The request's parameters.
     pub fetch: FetchRequest,
-    /// Since when it waits.
+    /// When the wait began.
     pub since: Millis,
-    /// When it is answered at the latest.
+    /// When the wait expires.
     pub until: Millis,
 }
 
-/// The `replication-offset-checkpoint` file, written every `replica.high.watermark.checkpoint.interval.ms`.
-/// Kept as what the file would hold, so that no timer is needed.
+/// The `replication-offset-checkpoint` file, written every
+/// `replica.high.watermark.checkpoint.interval.ms`. Its content is computed on demand, so no timer
+/// is needed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct HwCheckpoint {
-    /// The HW as of the last writing before the last change.
+    /// The file's content at `changed_at`.
     written: Offset,
-    /// When the HW changed last.
+    /// When the HW last changed.
     changed_at: Millis,
 }
 
 /// A broker.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Broker {
-    /// Its id.
+    /// The broker's `node.id`.
     pub id: BrokerId,
-    /// Its process.
+    /// The state of the broker's process.
     pub process: Process,
-    /// Counts its process starts.
+    /// How many times the broker's process has restarted.
     pub incarnation: u32,
     /// Its broker epoch, once registered.
     pub epoch: Option<BrokerEpoch>,
     /// The epoch in `.kafka_cleanshutdown`, if the file is there.
     pub clean_shutdown: Option<BrokerEpoch>,
-    /// When a fenced restart overrides what the file proves (a script's `clean=`): used at the next registration.
+    /// A script's `clean=` option: forces the next registration to report a clean or unclean
+    /// shutdown, whatever the file says.
     pub registration_override: Option<bool>,
-    /// The metadata it has applied.
+    /// The latest metadata that the broker has applied.
     pub metadata: MetadataImage,
     /// Its replica's log, on disk and in the page cache.
     pub log: Log,
     /// Its HW checkpoint file.
     pub checkpoint: HwCheckpoint,
-    /// Its role.
+    /// The broker's role for the partition.
     pub role: Role,
-    /// Fetches that wait here.
+    /// Fetch requests that are waiting for data.
     pub parked_fetches: Vec<ParkedFetch>,
-    /// How long it waits before each fetch (a script's slow follower).
+    /// The delay before each fetch, set by a script to slow the follower.
     pub fetch_delay: Millis,
-    /// The most records that it takes from one answer (a script's slow follower); none = all.
+    /// The maximum number of records appended per fetch response, set by a script to slow the
+    /// follower.
     pub fetch_limit: Option<u64>,
     /// Registration attempts since the process start.
     pub registration_attempts: u32,
-    /// The registration on its way.
+    /// The registration request in flight.
     pub registration_in_flight: Option<MessageId>,
-    /// The AlterPartition request that is not answered yet (`DefaultAlterPartitionManager.inflightRequest`). It outlives the
-    /// proposal that it carries: until it is answered, or given up, nothing else can be proposed.
+    /// The AlterPartition request in flight (`DefaultAlterPartitionManager.inflightRequest`). It
+    /// blocks new proposals until it completes, even if metadata has replaced its own proposal.
     pub alter_partition_in_flight: Option<MessageId>,
-    /// The heartbeat on its way.
+    /// The heartbeat request in flight.
     pub heartbeat_in_flight: Option<MessageId>,
-    /// Whether it has asked to be unfenced since it registered.
+    /// Whether the broker has asked to be unfenced since it registered.
     pub announced: bool,
-    /// Whether the controller has answered the wish to shut down once.
+    /// Whether the controller has responded to a heartbeat that requested shutdown.
     pub shutdown_heard: bool,
 }
 
@@ -109,7 +112,7 @@ impl HwCheckpoint {
         }
     }
 
-    /// Notes that the HW changes now from `from`.
+    /// Records that the HW is about to change from the value `from`.
     pub fn hw_changes(&mut self, interval: Millis, now: Millis, from: Offset) {
         if self.period(interval, now) > self.period(interval, self.changed_at) {
             self.written = from;
@@ -117,7 +120,7 @@ impl HwCheckpoint {
         self.changed_at = now;
     }
 
-    /// What the file holds now, when the HW is `hw`.
+    /// Returns the checkpointed HW at `now`, given the replica's current `hw`.
     pub fn content(&self, interval: Millis, now: Millis, hw: Offset) -> Offset {
         if self.period(interval, now) > self.period(interval, self.changed_at) {
             hw
@@ -126,7 +129,7 @@ impl HwCheckpoint {
         }
     }
 
-    /// What was last written: all that matters of a broker that is down.
+    /// Returns the stored HW without accounting for later writes. Use it for a stopped broker.
     pub fn written(&self) -> Offset {
         self.written
     }
@@ -137,7 +140,7 @@ impl HwCheckpoint {
 }
 
 impl Broker {
-    /// A broker that runs and is registered, with an empty log and no metadata yet.
+    /// Creates a running, registered broker with an empty log and no metadata.
     pub fn new(id: BrokerId, epoch: BrokerEpoch) -> Broker {
         Broker {
             id,
@@ -167,7 +170,7 @@ impl Broker {
         self.process != Process::Down
     }
 
-    /// The leader's state, when it leads.
+    /// The leader state, if this broker is the leader.
     pub fn leader(&self) -> Option<&Leader> {
         match &self.role {
             Role::Leader(leader) => Some(leader),
@@ -175,7 +178,7 @@ impl Broker {
         }
     }
 
-    /// The leader's state, to change it.
+    /// The mutable leader state, if this broker is the leader.
     pub fn leader_mut(&mut self) -> Option<&mut Leader> {
         match &mut self.role {
             Role::Leader(leader) => Some(leader),
@@ -183,7 +186,7 @@ impl Broker {
         }
     }
 
-    /// The follower's state, when it follows.
+    /// The follower state, if this broker is a follower.
     pub fn follower(&self) -> Option<&Follower> {
         match &self.role {
             Role::Follower(follower) => Some(follower),
@@ -214,7 +217,7 @@ impl Broker {
         self.log.hw()
     }
 
-    /// What its `replication-offset-checkpoint` holds now.
+    /// The HW currently stored in the broker's `replication-offset-checkpoint`.
     pub fn checkpointed_hw(&self, context: &Context<'_>) -> Offset {
         if self.is_up() {
             self.checkpoint.content(
@@ -227,7 +230,7 @@ impl Broker {
         }
     }
 
-    /// The committed ISR that it knows as leader; empty when it does not lead.
+    /// The committed ISR as this broker knows it. Empty if it is not the leader.
     pub fn committed_isr(&self) -> BrokerSet {
         self.leader()
             .map(|l| l.committed_isr.clone())

@@ -5,45 +5,45 @@ use super::ids::{BrokerId, LeaderEpoch, MessageId, Millis, ProducerId, SendId};
 use super::record::{Batch, ProducerStamp};
 use super::settings::Acks;
 
-/// Where a produce call is.
+/// The progress of a produce call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum CallState {
-    /// It waits for a leader, for a free place among the requests in flight, or for its back-off to end.
+    /// Queued until a leader is known, an in-flight slot is free and any back-off has ended.
     Waiting,
-    /// A request is on its way or parked.
+    /// Sent and awaiting a response.
     InFlight(MessageId),
-    /// The producer knows, or has given up.
+    /// Completed, successfully or not.
     Done(Outcome),
 }
 
 /// A produce call of the script.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Call {
-    /// Its number.
+    /// The id of the produce call.
     pub send: SendId,
-    /// When it was made.
+    /// When the call was made.
     pub called_at: Millis,
-    /// The batch; base offset and epoch are the leader's.
+    /// The batch to send. The leader assigns its base offset and epoch.
     pub batch: Batch,
-    /// acks.
+    /// The producer's `acks` setting.
     pub acks: Acks,
     /// The request's timeout.
     pub timeout: Millis,
-    /// The broker that the script named, if it did.
+    /// The broker to send to, if the script overrides the leader lookup.
     pub to: Option<BrokerId>,
-    /// Whether the script chose the sequence number: then it stays.
+    /// Whether the script set the sequence number, in which case the producer never changes it.
     pub own_sequence: bool,
-    /// The attempt that is on its way or was last, from 1; 0 = none yet.
+    /// The number of attempts sent so far.
     pub attempt: u32,
-    /// Attempts that may still follow.
+    /// The remaining retries.
     pub retries_left: u32,
-    /// The earliest instant of the next attempt.
+    /// The earliest time for the next attempt.
     pub not_before: Millis,
-    /// Where it is.
+    /// The call's progress.
     pub state: CallState,
-    /// The index of its idempotent producer.
+    /// The index into `Producer::identities`, for an idempotent call.
     pub(crate) identity: Option<usize>,
-    /// Whether it is a hand-made request with a connection of its own.
+    /// Whether this is a raw request that bypasses the client's queue and has its own connection.
     pub(crate) standalone: bool,
     /// Whether its sequence number has been assigned.
     pub(crate) sequenced: bool,
@@ -59,28 +59,28 @@ pub struct Call {
 /// An idempotent producer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Identity {
-    /// Its id.
+    /// The producer id.
     pub id: ProducerId,
-    /// Its epoch.
+    /// The producer epoch.
     pub epoch: u32,
     /// The next sequence number.
     pub next_sequence: u32,
 }
 
-/// What a produce call asks for.
+/// The parameters of a produce call.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CallSpec {
     /// The number of the first record.
     pub first_record: u64,
-    /// How many records.
+    /// The number of records.
     pub count: u64,
-    /// acks.
+    /// The producer's `acks` setting.
     pub acks: Acks,
     /// The request's timeout.
     pub timeout: Millis,
-    /// The broker that the script named.
+    /// The broker to send to, if the script overrides the leader lookup.
     pub to: Option<BrokerId>,
-    /// The stamp of an idempotent batch.
+    /// The producer id, epoch and sequence number of an idempotent batch.
     pub stamp: Option<ProducerStamp>,
     /// Whether the script chose its sequence number.
     pub own_sequence: bool,

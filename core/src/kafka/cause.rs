@@ -14,25 +14,25 @@ pub struct Cause {
     pub rule: Rule,
     /// The event that triggered it; none at the start of a run.
     pub trigger: Option<EventId>,
-    /// The numbers that the rule looked at, in the order in which it names them.
+    /// The values that the rule read, in the order in which it lists them.
     pub numbers: Vec<Number>,
 }
 
-/// One number that a rule looked at.
+/// One input of a rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Number {
-    /// What it is.
+    /// The quantity that was read.
     #[cfg_attr(feature = "json", serde(flatten))]
     pub quantity: Quantity,
-    /// Its value at that moment.
+    /// The value when the rule read it.
     pub value: Value,
-    /// The event that set it; none = it was so from the start, or is a setting.
+    /// The event that set the value. `None` for a setting or an initial value.
     pub set_by: Option<EventId>,
 }
 
 impl Cause {
-    /// A cause by `rule`, triggered by whatever is being handled.
+    /// Creates a cause for `rule`. The trigger defaults to the message or timer being handled.
     pub fn of(rule: Rule) -> Cause {
         Cause {
             rule,
@@ -41,7 +41,7 @@ impl Cause {
         }
     }
 
-    /// Adds a number that the rule looked at; the recorder fills in which event set it.
+    /// Adds an input of the rule. The recorder fills in the event that set it.
     pub fn number(mut self, quantity: Quantity, value: impl Into<Value>) -> Cause {
         self.numbers.push(Number {
             quantity,
@@ -57,13 +57,13 @@ impl Cause {
         self
     }
 
-    /// As [`Cause::by`], with the answer of a sink that may record nothing.
+    /// Like [`Cause::by`], but keeps the current trigger if `trigger` is `None`.
     pub fn after(mut self, trigger: Option<EventId>) -> Cause {
         self.trigger = trigger.or(self.trigger);
         self
     }
 
-    /// The value of a quantity in this cause, if it was looked at.
+    /// Returns the value of `quantity`, if the rule read it.
     pub fn value(&self, quantity: Quantity) -> Option<&Value> {
         self.numbers
             .iter()
@@ -77,25 +77,25 @@ impl Cause {
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 #[cfg_attr(feature = "json", serde(untagged))]
 pub enum Value {
-    /// An offset; none = unknown (-1).
+    /// An offset, or `None` if unknown (-1).
     Offset(Option<Offset>),
     /// A count or size.
     Count(u64),
-    /// An instant or a duration in ms; none = never.
+    /// A time or duration in milliseconds, or `None` for never.
     Millis(Option<Millis>),
-    /// A leader epoch; none = unknown.
+    /// A leader epoch, if known.
     LeaderEpoch(Option<LeaderEpoch>),
     /// A partition epoch.
     PartitionEpoch(PartitionEpoch),
-    /// A broker epoch; none = not known.
+    /// A broker epoch, if known.
     BrokerEpoch(Option<BrokerEpoch>),
-    /// A broker; none = -1.
+    /// A broker id, or `None` for Kafka's -1.
     Broker(Option<BrokerId>),
     /// A set of brokers.
     Brokers(BrokerSet),
-    /// Yes or no.
+    /// A boolean.
     Flag(bool),
-    /// acks.
+    /// The producer's `acks` setting.
     Acks(Acks),
 }
 
@@ -125,7 +125,8 @@ value_from! {
     Acks => |x| Value::Acks(x);
 }
 
-/// What a number is. The quantities that have an owner are tracked: the recorder knows which event set them last.
+/// A quantity that a rule can read. For those with a [`key`](Quantity::key), the recorder tracks
+/// the event that last set them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 #[cfg_attr(feature = "json", serde(tag = "quantity"))]
@@ -141,18 +142,18 @@ pub enum Quantity {
     Lso(BrokerId),
     /// A follower's LEO as its leader knows it.
     FollowerLeo {
-        /// Who knows it.
+        /// The leader that tracks the follower.
         #[cfg_attr(feature = "json", serde(rename = "broker"))]
         leader: BrokerId,
-        /// Whose LEO.
+        /// The follower.
         follower: BrokerId,
     },
     /// When a follower was last caught up, as its leader knows it.
     LastCaughtUp {
-        /// Who knows it.
+        /// The leader that tracks the follower.
         #[cfg_attr(feature = "json", serde(rename = "broker"))]
         leader: BrokerId,
-        /// Who was caught up.
+        /// The follower.
         follower: BrokerId,
     },
     /// The committed ISR as a leader knows it.
@@ -196,27 +197,27 @@ pub enum Quantity {
     LastContact(BrokerId),
     /// The effective min ISR.
     MinIsr,
-    /// unclean.leader.election.enable.
+    /// `unclean.leader.election.enable`.
     UncleanElection,
     /// The consumer's position.
     ConsumerPosition,
-    /// acks of a request.
+    /// A request's `acks`.
     Acks,
     /// How many replicas there are.
     ReplicationFactor,
     /// The size of an ISR.
     IsrSize,
-    /// replica.lag.time.max.ms.
+    /// `replica.lag.time.max.ms`.
     LagTimeMax,
-    /// broker.session.timeout.ms.
+    /// `broker.session.timeout.ms`.
     SessionTimeout,
     /// The time-out of a request.
     RequestTimeout,
-    /// delivery.timeout.ms.
+    /// `delivery.timeout.ms`.
     DeliveryTimeout,
     /// How long a fetch may wait.
     FetchMaxWait,
-    /// How long something waited or was silent.
+    /// How long a request waited, or a broker was silent.
     Waited,
     /// The wait before the next attempt.
     Backoff,
@@ -230,23 +231,23 @@ pub enum Quantity {
     RequestEpoch,
     /// The last fetched epoch of a request.
     LastFetchedEpoch,
-    /// The epoch of a divergence.
+    /// The epoch in a `divergingEpoch` response.
     DivergingEpoch,
-    /// The end offset of a divergence.
+    /// The end offset in a `divergingEpoch` response.
     DivergingEnd,
-    /// A follower's own end of an epoch.
+    /// The end offset of an epoch in the follower's own log.
     OwnEpochEnd,
     /// A sequence number of a batch.
     Sequence,
     /// The sequence number that was expected.
     ExpectedSequence,
-    /// How many records.
+    /// The number of records.
     Records,
-    /// The attempt of a produce call.
+    /// The attempt number of a produce call.
     Attempt,
-    /// retries.
+    /// The producer's remaining retries.
     Retries,
-    /// An offset up to which a log is kept.
+    /// The LEO that remains after a power loss.
     KeepLeo,
     /// The first unstable offset.
     FirstUnstable,
@@ -255,8 +256,8 @@ pub enum Quantity {
 }
 
 impl Quantity {
-    /// A number for those that events set ([`EventKind::sets`](super::event::EventKind::sets)): numbers are found faster than
-    /// names. None for the others, which are settings, or parts of what is being handled.
+    /// Returns a compact lookup key for a quantity that events set (see
+    /// [`EventKind::sets`](super::event::EventKind::sets)). Settings and request fields have none.
     pub fn key(self) -> Option<u64> {
         // Broker ids are positive Java ints: 31 bits each.
         let of = |kind: u64, broker: BrokerId| Some((kind << 31) | u64::from(broker.0));
@@ -293,7 +294,7 @@ impl Quantity {
 
 macro_rules! rules {
     ($($(#[$doc:meta])* $variant:ident: $source:literal, $kip:expr;)*) => {
-        /// A rule of the protocol (or of the model's outside world), by its source.
+        /// The protocol rule or external action that caused an event.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Rule { $($(#[$doc])* $variant,)* }
 
@@ -324,27 +325,27 @@ rules! {
     Script: "script", None;
     /// The state that the run starts from.
     Start: "start", None;
-    /// A message takes the link's latency.
+    /// A message arrives after the link's latency.
     Link: "link", None;
     /// A link is cut, or the receiver is down.
     LinkBroken: "link", None;
-    /// acks=0: nothing is awaited.
+    /// With `acks=0` no response is sent.
     AcksNone: "ReplicaManager.appendRecords", None;
-    /// acks=1: answered after the leader's own append.
+    /// With `acks=1` the leader responds after its own append.
     AcksLeader: "ReplicaManager.appendRecords", None;
-    /// acks=all: parked until the HW passes the batch.
+    /// With `acks=all` the request waits until the HW passes the batch.
     AcksAll: "ReplicaManager.delayedProduceRequestRequired", None;
     /// The producer sends to the leader it knows.
     ProducerSend: "Sender.sendProduceRequest", None;
-    /// The producer takes an answer.
+    /// The producer handles a response.
     ProducerAnswer: "Sender.completeBatch", None;
     /// The producer sends a batch again.
     ProducerRetry: "Sender.canRetry", None;
-    /// The log lacks what an idempotent producer was told is in it.
+    /// An idempotent producer bumps its epoch because the log lacks records that were acknowledged.
     ProducerEpochBump: "TransactionManager.canRetry", Some(360);
     /// A transaction was open for longer than transaction.timeout.ms.
     TransactionTimeout: "TransactionCoordinator.abortTimedOutTransactions", Some(98);
-    /// The producer hears nothing for request.timeout.ms.
+    /// The producer gets no response within `request.timeout.ms`.
     ProducerRequestTimeout: "NetworkClient.handleTimedOutRequests", None;
     /// A batch is older than delivery.timeout.ms.
     ProducerDeliveryTimeout: "ProducerBatch.hasReachedDeliveryTimeout", Some(91);
@@ -368,7 +369,7 @@ rules! {
     TransactionFenced: "TransactionCoordinator.endTransaction", Some(98);
     /// The partition never joined the transaction, so no marker is written.
     TransactionEmpty: "TransactionManager.nextRequest", Some(98);
-    /// The leader epoch of the consumer's position ends there in the leader's log.
+    /// The consumer checks its position against the end of its leader epoch in the leader's log.
     ConsumerValidation: "SubscriptionState.maybeCompleteValidation", Some(320);
     /// A restarted consumer continues from its committed offset.
     ConsumerCommittedOffset: "ConsumerUtils.refreshCommittedOffsets", Some(320);
@@ -378,59 +379,60 @@ rules! {
     ConsumerRequestTimeout: "NetworkClient.handleTimedOutRequests", None;
     /// The leader appends a batch.
     LeaderAppend: "Partition.appendRecordsToLeader", None;
-    /// The min-ISR gate before an append.
+    /// An `acks=all` write is rejected while the ISR is below min ISR.
     MinIsrGate: "Partition.appendRecordsToLeader", None;
     /// acks must be -1, 0 or 1.
     ValidAcks: "ReplicaManager.isValidRequiredAcks", None;
-    /// Only the leader takes writes.
+    /// Only the leader accepts writes.
     NotLeader: "ReplicaManager.appendToLocalLog", None;
-    /// A retried batch is recognised.
+    /// The leader recognises a retried batch as a duplicate.
     Duplicate: "ProducerStateEntry.findDuplicateBatch", Some(98);
-    /// The sequence number must follow.
+    /// A batch must have the producer's next sequence number.
     SequenceCheck: "ProducerAppendInfo.checkSequence", Some(98);
-    /// The producer epoch must not go back.
+    /// The producer epoch must not decrease.
     ProducerEpochCheck: "ProducerAppendInfo.checkProducerEpoch", Some(98);
     /// The leader's HW: minimum over the maximal ISR and the caught-up eligible replicas.
     LeaderHw: "Partition.maybeIncrementLeaderHW", None;
-    /// The HW stands still below min ISR.
+    /// The HW does not advance while the ISR is below min ISR.
     HwFreeze: "Partition.maybeIncrementLeaderHW", Some(966);
-    /// A parked produce request is looked at again.
+    /// A waiting produce request is rechecked against the HW.
     DelayedProduceCheck: "Partition.checkEnoughReplicasReachOffset", None;
-    /// A parked produce request runs out of time.
+    /// A waiting produce request times out.
     DelayedProduceExpired: "DelayedProduce.onExpiration", None;
-    /// A parked produce request loses its leader.
+    /// A waiting produce request fails because the broker lost leadership.
     DelayedProduceNotLeader: "Partition.checkEnoughReplicasReachOffset", None;
-    /// The ISR is below min after the append.
+    /// The ISR fell below min ISR after the append.
     NotEnoughAfterAppend: "Partition.checkEnoughReplicasReachOffset", None;
-    /// A fetch is read.
+    /// A fetch reads from the log.
     FetchRead: "Partition.readRecords", None;
-    /// A fetch of another leader epoch is refused.
+    /// A fetch with a mismatched leader epoch is rejected.
     FetchEpochCheck: "Partition.checkCurrentLeaderEpoch", Some(320);
-    /// A fetch is asked of a broker that does not lead.
+    /// A fetch is rejected because the broker is not the leader.
     FetchNotLeader: "Partition.getLocalLog", None;
-    /// A fetch outside the log.
+    /// A fetch offset is outside the log.
     FetchOutOfRange: "LocalLog.read", None;
-    /// A fetch whose last epoch does not fit.
+    /// A fetch's last epoch shows that the follower's log diverges from the leader's.
     FetchDiverging: "Partition.readRecords", Some(595);
     /// A fetch without enough data waits.
     DelayedFetch: "DelayedFetch.tryComplete", None;
-    /// A parked fetch runs out of time.
+    /// A waiting fetch reaches its maximum wait time.
     DelayedFetchExpired: "DelayedFetch.onExpiration", None;
-    /// The leader notes where a follower is.
+    /// The leader records a follower's position.
     FollowerState: "Replica.updateFetchStateOrThrow", None;
-    /// The follower was caught up with what the leader had at the previous fetch.
+    /// A follower counts as caught up at its previous fetch, having reached the leader's LEO of
+    /// that time.
     PreviousFetch: "Replica.updateFetchStateOrThrow", None;
-    /// A fetch of an old broker epoch.
+    /// A fetch with a stale broker epoch is rejected.
     FetchBrokerEpoch: "Replica.updateFetchStateOrThrow", Some(903);
     /// Members that are not caught up leave the ISR.
     IsrShrink: "Partition.maybeShrinkIsr", None;
     /// A replica joins the ISR.
     IsrExpand: "Partition.maybeExpandIsr", None;
-    /// The removed count rule.
+    /// A follower leaves the ISR for exceeding `replica.lag.max.messages` (before 0.9).
     LagMessages: "Partition.getOutOfSyncReplicas", Some(16);
-    /// The leader takes the controller's answer.
+    /// The leader handles a successful AlterPartition response.
     AlterPartitionAnswer: "Partition.handleAlterPartitionUpdate", Some(497);
-    /// The leader takes the controller's refusal.
+    /// The leader handles an AlterPartition error.
     AlterPartitionError: "Partition.handleAlterPartitionError", Some(497);
     /// The leader writes the ISR itself (ZooKeeper).
     ZooKeeperIsr: "Partition.maybeShrinkIsr", None;
@@ -446,21 +448,21 @@ rules! {
     FollowerAppend: "ReplicaFetcherThread.processPartitionData", None;
     /// A follower takes the HW from the response.
     FollowerHw: "ReplicaFetcherThread.processPartitionData", None;
-    /// A follower cuts its log where it diverges.
+    /// A follower truncates its log where it diverges.
     FollowerTruncate: "AbstractFetcherThread.getOffsetTruncationState", Some(101);
-    /// A follower cuts its log to its HW.
+    /// A follower truncates its log to its HW.
     TruncateToHw: "AbstractFetcherThread.truncateToHighWatermark", None;
-    /// A follower is out of range.
+    /// A follower resets its fetch offset after OFFSET_OUT_OF_RANGE.
     FollowerOutOfRange: "AbstractFetcherThread.fetchOffsetAndTruncate", None;
     /// A follower backs off.
     FetchBackoff: "AbstractFetcherThread.processFetchRequest", None;
-    /// A truncation begins the wait after an earlier failure anew.
+    /// A truncation restarts the back-off of an earlier failed fetch.
     TruncationDelay: "AbstractFetcherThread.updateFetchOffsetAndMaybeMarkTruncationComplete", None;
-    /// A follower gives up until the epoch moves.
+    /// A follower stops fetching until the leader epoch changes.
     PartitionFenced: "AbstractFetcherThread.onPartitionFenced", None;
-    /// A response that came too late is dropped.
+    /// An outdated response is ignored.
     StaleResponse: "AbstractFetcherThread.processFetchRequest", None;
-    /// A batch of a higher epoch ends the append.
+    /// A follower stops appending at a batch with a newer leader epoch than its own.
     HigherEpochBatch: "UnifiedLog.hasHigherPartitionLeaderEpoch", None;
     /// A log is loaded at start.
     LogLoad: "LogLoader.load", None;
@@ -484,7 +486,7 @@ rules! {
     RegistrationTimeout: "initial.broker.registration.timeout.ms", Some(631);
     /// A broker registers.
     Registration: "ClusterControlManager.registerBroker", Some(631);
-    /// A registration while the old session is valid.
+    /// A registration is rejected because the broker's previous session is still valid.
     DuplicateRegistration: "ClusterControlManager.registerBroker", Some(631);
     /// A registration that proves, or fails to prove, a clean shutdown.
     ShutdownDetection: "ReplicationControlManager.handleBrokerShutdown", Some(966);
@@ -496,11 +498,11 @@ rules! {
     Unfence: "ReplicationControlManager.handleBrokerUnfenced", Some(631);
     /// A broker asks to shut down.
     ControlledShutdown: "ReplicationControlManager.handleBrokerInControlledShutdown", Some(631);
-    /// A broker may stop.
+    /// The controller allows a broker to finish its controlled shutdown.
     ShutdownNow: "BrokerHeartbeatManager.calculateNextBrokerState", Some(631);
     /// The controller validates a proposed ISR.
     AlterPartitionValidation: "ReplicationControlManager.validateAlterPartitionData", Some(497);
-    /// A proposed member may not join.
+    /// A proposed ISR member is not eligible.
     IneligibleReplica: "ReplicationControlManager.validateAlterPartitionData", Some(841);
     /// A leader is chosen from the ISR.
     ElectFromIsr: "PartitionChangeBuilder.electAnyLeader", None;
@@ -512,21 +514,21 @@ rules! {
     ElectUnclean: "PartitionChangeBuilder.electAnyLeader", None;
     /// The preferred leader is chosen.
     ElectPreferred: "PartitionChangeBuilder.electPreferredLeader", None;
-    /// Nobody may lead.
+    /// No replica is eligible to lead.
     ElectNobody: "PartitionChangeBuilder.electLeader", None;
     /// The ELR is filled or emptied.
     TargetElr: "PartitionChangeBuilder.maybePopulateTargetElr", Some(966);
     /// A change of min.insync.replicas clears the ELR.
     ClearElr: "ConfigurationControlManager.createClearElrRecordsAsNeeded", Some(966);
-    /// The timer that looks for unclean elections.
+    /// The controller's periodic check for an unclean election.
     UncleanTimer: "ReplicationControlManager.maybeElectUncleanLeaders", None;
-    /// The timer that looks for preferred leaders.
+    /// The controller's periodic check for a preferred leader election.
     RebalanceTimer: "ReplicationControlManager.maybeBalancePartitionLeaders", None;
     /// An ElectLeaders call.
     ElectLeaders: "ReplicationControlManager.electLeader", None;
     /// A config change.
     AlterConfig: "ConfigurationControlManager.incrementalAlterConfigs", None;
-    /// The consumer reads up to the bound.
+    /// The consumer reads the records that are visible to it.
     ConsumerRead: "Fetcher.collectFetch", None;
     /// The consumer is bounded by the HW.
     ConsumerHw: "Partition.readRecords", None;
@@ -536,13 +538,14 @@ rules! {
     ConsumerReset: "SubscriptionState.maybeSeekUnvalidated", None;
     /// The leader selects the replica that a consumer reads from.
     PreferredReadReplica: "ReplicaManager.findPreferredReadReplica", Some(392);
-    /// The replica that the consumer was sent to lacks the offset: it asks the leader, and resets nothing.
+    /// The consumer's read replica lacks the offset, so the consumer returns to the leader without
+    /// resetting its position.
     ConsumerAsksLeader: "FetchCollector.handleInitializeErrors", Some(392);
-    /// ListOffsets is answered.
+    /// A broker handles ListOffsets.
     ListOffsets: "Partition.fetchOffsetForTimestamp", Some(207);
-    /// OffsetsForLeaderEpoch is answered.
+    /// A broker handles OffsetsForLeaderEpoch.
     EpochEnd: "UnifiedLog.endOffsetForEpoch", Some(101);
-    /// A leader epoch entry is noted.
+    /// An entry is added to the leader epoch cache.
     EpochEntry: "LeaderEpochFileCache.assign", Some(101);
     /// A transaction begins or ends.
     Transaction: "TransactionCoordinator.endTransaction", Some(98);

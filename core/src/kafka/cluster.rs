@@ -13,16 +13,16 @@ use super::producer::Producer;
 use super::settings::{IsrMode, Settings};
 use super::sink::{Sink, Timer};
 
-/// Something that a cluster reacts to.
+/// An input to [`Cluster::step`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Input<'a> {
-    /// A message arrives at a node whose process runs.
+    /// A message arrives at a running node.
     Message {
-        /// Its number.
+        /// The message id.
         id: MessageId,
         /// The message.
         message: &'a Message,
-        /// The body of a `Disconnected` stands for an answer that was sent and lost.
+        /// For [`Body::Disconnected`]: whether a response was sent and then lost.
         response_lost: bool,
     },
     /// A timer is due.
@@ -45,12 +45,12 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// The broker of that id.
+    /// Looks up a broker by id.
     pub fn broker(&self, id: BrokerId) -> Option<&Broker> {
         self.brokers.iter().find(|b| b.id == id)
     }
 
-    /// The broker of that id, to change it.
+    /// Looks up a broker by id, mutably.
     pub fn broker_mut(&mut self, id: BrokerId) -> Option<&mut Broker> {
         self.brokers.iter_mut().find(|b| b.id == id)
     }
@@ -64,7 +64,8 @@ impl Cluster {
         }
     }
 
-    /// The broker that acts as leader: named by the controller, running, and in that epoch.
+    /// Returns the controller's chosen leader, if that broker is running and leads in the current
+    /// epoch.
     pub fn acting_leader(&self) -> Option<&Broker> {
         let broker = self.broker(self.controller.partition.leader?)?;
         let epoch = self.controller.partition.leader_epoch;
@@ -72,7 +73,7 @@ impl Cluster {
             .then_some(broker)
     }
 
-    /// Handles one input at the instant `now`. Never fails: an input that fits nothing has no effect.
+    /// Handles one input at time `now`. An input that no longer applies is ignored.
     pub fn step<S: Sink>(&mut self, now: Millis, input: &Input<'_>, sink: &mut S) {
         match input {
             Input::Message {
@@ -130,7 +131,7 @@ impl Cluster {
         )
     }
 
-    /// Runs `act` on a broker with the context; nothing when there is no such broker.
+    /// Runs `act` on a broker, if it exists.
     pub fn with_broker(
         &mut self,
         now: Millis,

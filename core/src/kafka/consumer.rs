@@ -38,17 +38,17 @@ fn validates(context: &Context<'_>) -> bool {
 /// A consumer of the partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Consumer {
-    /// The next offset it asks for.
+    /// The next offset to fetch.
     pub position: Offset,
-    /// The broker it asks, while it has one.
+    /// The cached leader, if one is reachable.
     pub asks: Option<BrokerId>,
-    /// The replica that the leader sent it to, and until when it goes there.
+    /// The preferred read replica, and when that preference expires.
     pub preferred: Option<(BrokerId, Millis)>,
-    /// A replica lacked the offset: the next request goes to the leader, whoever is preferred.
+    /// Whether the next fetch must go to the leader because a follower lacked the offset.
     pub asks_leader: bool,
-    /// The request on its way.
+    /// The request in flight.
     pub in_flight: Option<MessageId>,
-    /// A timer of an older generation has no effect.
+    /// Incremented to invalidate pending fetch timers.
     pub generation: u32,
     /// The leader epoch of the record before the position.
     pub position_epoch: Option<LeaderEpoch>,
@@ -62,7 +62,7 @@ pub struct Consumer {
     request_expires: Millis,
     /// One timer serves all requests, which keeps idle polling cheap.
     timeout_scheduled: bool,
-    /// A follower has refused to serve it, in a release without follower reads.
+    /// Whether a follower has rejected a fetch, in a release without follower reads.
     leader_only: bool,
     /// The numbers of the records given to the application, as half-open ranges.
     received: Vec<(u64, u64)>,
@@ -74,7 +74,7 @@ impl Consumer {
         self.received.iter().flat_map(|&(first, end)| first..end)
     }
 
-    /// Asks for what follows its position, or waits for a broker that it can ask.
+    /// Sends the next request, or schedules a retry if no suitable broker is reachable.
     pub fn poll<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -101,7 +101,8 @@ impl Consumer {
         match self.preferred {
             Some((_, until)) if context.now >= until => self.preferred = None,
             Some((broker, _)) if !is_up(broker) => {
-                // It cannot be reached: the leader is asked, but who is sent there again tries only so often.
+                // Fall back to the leader, but back off first: it may name the same unreachable
+                // replica again.
                 self.preferred = None;
                 return self.poll_at(context.now.plus(RECONNECT_BACKOFF_MAX), sink);
             }
@@ -215,7 +216,8 @@ impl Consumer {
         );
     }
 
-    /// A fetch was answered, or the connection broke (`response` none). Returns whether it may ask again at once.
+    /// Handles a fetch response, or a disconnection if `response` is `None`. Returns whether to
+    /// poll again immediately.
     pub fn answered<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -242,7 +244,8 @@ impl Consumer {
                 true
             }
             Some(KafkaError::OffsetOutOfRange) if Some(from) != self.asks.map(Node::Broker) => {
-                // It was sent to a replica that lacks the offset: that says nothing about the log.
+                // A follower may simply be behind, so retry at the leader before resetting the
+                // position.
                 self.preferred = None;
                 self.asks_leader = true;
                 let position = self.position;
@@ -271,7 +274,8 @@ impl Consumer {
         }
     }
 
-    /// The leader named the replica to read from (`SubscriptionState.updatePreferredReadReplica`).
+    /// Switches to the read replica that the leader selected
+    /// (`SubscriptionState.updatePreferredReadReplica`).
     fn go_to<S: Sink>(
         &mut self,
         context: &Context<'_>,

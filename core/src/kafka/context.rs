@@ -4,12 +4,12 @@ use super::ids::Millis;
 use super::rules::Rules;
 use super::settings::Settings;
 
-/// The settings and the present.
+/// The settings and the current time.
 #[derive(Clone, Copy, Debug)]
 pub struct Context<'a> {
     /// The settings of the run.
     pub settings: &'a Settings,
-    /// The present, in ms since the start of the run.
+    /// The current time, in milliseconds since the start of the run.
     pub now: Millis,
 }
 

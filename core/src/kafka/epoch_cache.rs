@@ -8,7 +8,7 @@ use super::message::DivergingEpoch;
 pub struct EpochCache(Vec<(LeaderEpoch, Offset)>);
 
 impl EpochCache {
-    /// A cache with these entries, assigned in order; what does not increase drops what was before it.
+    /// Builds a cache by calling [`assign`](Self::assign) for each entry in order.
     pub fn from_entries(entries: impl IntoIterator<Item = (LeaderEpoch, Offset)>) -> EpochCache {
         let mut cache = EpochCache::default();
         for (epoch, start) in entries {
@@ -17,10 +17,11 @@ impl EpochCache {
         cache
     }
 
-    /// Notes that `epoch` begins at `start`; true when an entry was added (`LeaderEpochFileCache.assign`).
+    /// Records that `epoch` begins at `start`, and returns whether an entry was added
+    /// (`LeaderEpochFileCache.assign`).
     ///
-    /// Nothing happens when it is the latest epoch and does not begin earlier than noted. Otherwise the entries that
-    /// contradict the new one (an epoch or a start that is not smaller) go first.
+    /// Does nothing if `epoch` is already the latest and begins at or before `start`. Otherwise
+    /// first removes the entries that would break the order.
     pub fn assign(&mut self, epoch: LeaderEpoch, start: Offset) -> bool {
         if self
             .0
@@ -38,11 +39,11 @@ impl EpochCache {
         true
     }
 
-    /// The largest epoch not above `epoch` and its end offset (exclusive), in a log that ends at `leo`
-    /// (`LeaderEpochFileCache.endOffsetFor`).
+    /// Returns the largest epoch not above `epoch` and its exclusive end offset, in a log that ends
+    /// at `leo` (`LeaderEpochFileCache.endOffsetFor`).
     ///
-    /// Both are none when `epoch` is none or above every entry. For an epoch older than every entry the answer is that
-    /// epoch itself with the start of the first entry.
+    /// Both are `None` if `epoch` is `None` or newer than every entry. An epoch older than every
+    /// entry is returned with the first entry's start offset.
     pub fn end_offset_for(
         &self,
         epoch: impl Into<Option<LeaderEpoch>>,
@@ -72,15 +73,16 @@ impl EpochCache {
         }
     }
 
-    /// Drops the entries that begin at `end` or later (`LeaderEpochFileCache.truncateFromEnd`); where the end is not known, none.
+    /// Removes the entries that begin at or after `end` (`LeaderEpochFileCache.truncateFromEnd`).
+    /// Does nothing for `None`.
     pub fn truncate_from_end(&mut self, end: impl Into<Option<Offset>>) {
         let Some(end) = end.into() else { return };
         let kept = self.0.partition_point(|entry| entry.1 < end);
         self.0.truncate(kept);
     }
 
-    /// Lets the cache begin at `start`: the last entry that begins there or before is kept and now begins at `start`,
-    /// those before it go (`LeaderEpochFileCache.truncateFromStart`). Where the start is not known, nothing changes.
+    /// Makes the epoch that contains `start` begin there, and removes earlier entries
+    /// (`LeaderEpochFileCache.truncateFromStart`). Does nothing for `None`.
     pub fn truncate_from_start(&mut self, start: impl Into<Option<Offset>>) {
         let Some(start) = start.into() else { return };
         let place = self.0.partition_point(|entry| entry.1 <= start);
@@ -100,7 +102,7 @@ impl EpochCache {
         self.0.last().map(|entry| entry.0)
     }
 
-    /// Where an epoch begins, when it is noted.
+    /// The start offset of `epoch`, if it is in the cache.
     pub fn start_of(&self, epoch: LeaderEpoch) -> Option<Offset> {
         let mut entries = self.0.iter();
         entries.find(|entry| entry.0 == epoch).map(|entry| entry.1)
@@ -134,7 +136,7 @@ impl EpochCache {
         self.0[..place].last().map(|entry| entry.0)
     }
 
-    /// The place of the first entry above `epoch`.
+    /// The index of the first entry above `epoch`.
     fn after(&self, epoch: LeaderEpoch) -> usize {
         self.0.partition_point(|entry| entry.0 <= epoch)
     }

@@ -14,17 +14,17 @@ use super::settings::{Acks, Isolation};
 /// An event of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
-    /// Its place in the run.
+    /// The event's index in the run.
     pub id: EventId,
-    /// When.
+    /// When the event happened.
     pub at: Millis,
     /// Its position among the events of that millisecond, from 0.
     pub sequence: u32,
-    /// What happened.
+    /// The kind of event, with its details.
     pub kind: EventKind,
-    /// Why.
+    /// Why the event happened.
     pub cause: Cause,
-    /// Whether it belongs to idle polling and heartbeats: it changed nothing that anybody can see.
+    /// Whether the event is idle polling or a heartbeat, with no visible effect.
     pub idle: bool,
 }
 
@@ -54,7 +54,7 @@ impl Event {
 pub enum Stop {
     /// Controlled shutdown (SIGTERM), clean-shutdown file written.
     Clean,
-    /// SIGKILL: the log stays as it was written (page cache).
+    /// SIGKILL. The whole log survives in the page cache.
     Kill,
     /// The unflushed tail is gone: the log ends at this offset.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::keep"))]
@@ -82,7 +82,7 @@ pub enum Incident {
     LogStartMoved(Offset),
 }
 
-/// What an ISR proposal wants.
+/// The direction of a proposed ISR change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum IsrChange {
@@ -96,7 +96,7 @@ pub enum IsrChange {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum ChangeReason {
-    /// The partition was made.
+    /// The partition was created.
     Created,
     /// The broker's session expired.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
@@ -104,7 +104,7 @@ pub enum ChangeReason {
     /// The broker asked to shut down.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     ControlledShutdown(BrokerId),
-    /// The broker registered again; `clean` = with proof of a clean shutdown.
+    /// The broker registered again.
     Registered {
         /// The broker.
         broker: BrokerId,
@@ -120,17 +120,17 @@ pub enum ChangeReason {
     /// The leader proposed an ISR.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     AlterPartition(BrokerId),
-    /// ElectLeaders, preferred.
+    /// An operator requested a preferred election.
     PreferredElection,
-    /// ElectLeaders, unclean.
+    /// An operator requested an unclean election.
     UncleanElection,
-    /// The timer for unclean elections.
+    /// The controller's periodic check for an unclean election.
     UncleanElectionTimer,
-    /// The timer for preferred leaders.
+    /// The controller's periodic check for a preferred leader election.
     LeaderRebalance,
     /// A change of min.insync.replicas cleared the ELR (ClearElrRecord).
     ElrCleared,
-    /// The script named the winner.
+    /// The script chose the new leader.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     NamedElection(BrokerId),
     /// A reassignment was requested.
@@ -143,7 +143,7 @@ pub enum ChangeReason {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Election {
-    /// The leader field was not touched.
+    /// The leader did not change.
     None,
     /// A member of the target ISR.
     FromIsr,
@@ -153,7 +153,7 @@ pub enum Election {
     LastKnownLeader,
     /// Any acceptable replica (unclean).
     Unclean,
-    /// Nobody may lead.
+    /// No replica is eligible to lead.
     NoLeader,
 }
 
@@ -161,40 +161,40 @@ pub enum Election {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Loss {
-    /// The script lost it.
+    /// The script dropped the message.
     Dropped,
     /// The link is cut.
     LinkCut,
     /// The receiver's process is not running.
     ReceiverDown,
-    /// The sender's process ended before it was sent or answered.
+    /// The sender's process ended with the message still pending.
     ConnectionClosed,
 }
 
-/// Why a response or request was put aside without effect.
+/// Why a message was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Stale {
-    /// The leader epoch moved on since the request.
+    /// The leader epoch has changed since the request.
     LeaderEpoch,
-    /// The fetch offset moved on since the request.
+    /// The fetch offset has changed since the request.
     FetchOffset,
-    /// The partition state object changed since the proposal.
+    /// The leader's partition state has changed since the proposal.
     PartitionState,
-    /// The metadata is not newer than what is applied.
+    /// The metadata is no newer than the broker's.
     Metadata,
-    /// The process was started again since the request.
+    /// The process has restarted since the request.
     Incarnation,
-    /// The producer has an answer, or gave up, already.
+    /// The produce attempt has already completed or been abandoned.
     Attempt,
 }
 
-/// What happened. Offsets named `end`, `leo`, `hw` are exclusive.
+/// The kinds of event. Offsets named `end`, `leo` and `hw` are exclusive.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 #[cfg_attr(feature = "json", serde(tag = "kind", content = "fields"))]
 pub enum EventKind {
-    // --- from outside ---
+    // --- script steps and faults ---
     /// A step of the script was carried out.
     Step {
         /// Its index in the script.
@@ -204,14 +204,14 @@ pub enum EventKind {
     BrokerStopped {
         /// The broker.
         broker: BrokerId,
-        /// How.
+        /// How the process ended.
         how: Stop,
-        /// LEO of what is on its disk afterwards.
+        /// The LEO of the log that remains on disk.
         leo: Offset,
         /// HW of its checkpoint file.
         checkpointed_hw: Offset,
     },
-    /// The process is back; the log was loaded.
+    /// The process restarted and loaded its log.
     BrokerStarted {
         /// The broker.
         broker: BrokerId,
@@ -224,7 +224,8 @@ pub enum EventKind {
         /// Whether a clean-shutdown file was found.
         clean: bool,
     },
-    /// A broker refuses to truncate (0.10: longer than its leader and unclean election is off); its fetcher asks no more.
+    /// A follower ahead of its leader stopped fetching rather than truncate, because unclean
+    /// election is off (up to 2.0.0).
     BrokerExited {
         /// The broker.
         broker: BrokerId,
@@ -243,103 +244,104 @@ pub enum EventKind {
     /// The controller's process ended.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::empty"))]
     ControllerStopped,
-    /// The controller's process is back.
+    /// The controller's process restarted.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::empty"))]
     ControllerStarted,
-    /// A follower's fetching was paused or let go, or a link was cut, healed, slowed, held or released.
+    /// A follower's fetching was paused or resumed, or a link was cut, healed, slowed, held or
+    /// released.
     LinkChanged {
-        /// One end.
+        /// One end of the link.
         from: Node,
-        /// The other end.
+        /// The other end of the link.
         to: Node,
-        /// What is so from now on.
+        /// The link's new state.
         state: LinkState,
     },
     /// A config of the topic was set.
     ConfigSet {
-        /// Kafka's name.
+        /// The config's name in Kafka.
         name: &'static str,
         /// The new value.
         value: Value,
-        /// The answer.
+        /// The controller's response.
         #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::result"))]
         result: Result<(), KafkaError>,
     },
-    /// An ElectLeaders call was answered.
+    /// An ElectLeaders call completed.
     ElectionAnswered {
-        /// The answer.
+        /// The controller's response.
         #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::result"))]
         result: Result<(), KafkaError>,
     },
 
     // --- messages ---
-    /// A message left.
+    /// A message was sent.
     MessageSent {
-        /// Its number; the body is in the run's messages.
+        /// The message's index in the run's list of messages.
         message: MessageId,
     },
     /// A message arrived.
     MessageArrived {
-        /// Its number.
+        /// The message id.
         message: MessageId,
     },
     /// A message did not arrive.
     MessageLost {
-        /// Its number.
+        /// The message id.
         message: MessageId,
-        /// Why.
+        /// Why the message was lost.
         why: Loss,
     },
     /// A message is held back by the script.
     MessageHeld {
-        /// Its number.
+        /// The message id.
         message: MessageId,
     },
     /// A message arrived too late to have an effect.
     MessageIgnored {
-        /// Its number, when it is known.
+        /// The message id, if known.
         message: Option<MessageId>,
-        /// Who ignored it.
+        /// The node that ignored the message.
         by: Node,
-        /// Why.
+        /// Why the message was ignored.
         why: Stale,
     },
 
     // --- producer ---
-    /// The producer was given a batch by the script.
+    /// The script passed a batch to the producer.
     ProduceCalled {
-        /// The call.
+        /// The id of the produce call.
         send: SendId,
-        /// Its records: the number of the first, and how many.
+        /// The number of the first record.
         first_record: u64,
-        /// How many records.
+        /// The number of records.
         count: u64,
-        /// acks of this call.
+        /// The producer's `acks` setting.
         acks: Acks,
     },
-    /// An attempt was sent.
+    /// The producer sent a produce request.
     ProduceSent {
-        /// The call.
+        /// The id of the produce call.
         send: SendId,
-        /// From 1.
+        /// The attempt number, starting at 1.
         attempt: u32,
-        /// To which broker.
+        /// The receiving broker.
         to: BrokerId,
     },
     /// The producer got the outcome of an attempt.
     ProduceAnswered {
-        /// The call.
+        /// The id of the produce call.
         send: SendId,
-        /// From 1.
+        /// The attempt number, starting at 1.
         attempt: u32,
-        /// What it was told.
+        /// The outcome that the producer saw.
         outcome: Outcome,
         /// Whether another attempt follows.
         retry: bool,
     },
-    /// The producer gave up: `delivery.timeout.ms` is over.
+    /// The producer gave up after `delivery.timeout.ms`.
     DeliveryTimedOut {
-        /// The call.
+        /// The id of the produce call.
         send: SendId,
     },
 
@@ -347,32 +349,32 @@ pub enum EventKind {
     ProduceQueued {
         /// The receiver.
         broker: BrokerId,
-        /// The call.
+        /// The id of the produce call.
         send: SendId,
     },
     /// A client's connection closed without failing a send.
     ClientDisconnected {
         /// The producer or the consumer.
         client: Node,
-        /// The other end.
+        /// The broker that the client was connected to.
         broker: BrokerId,
     },
 
     // --- log ---
     /// Records were written at the end of a log: the LEO moved.
     Appended {
-        /// Whose log.
+        /// The broker that hosts the replica.
         broker: BrokerId,
         /// The batch, with its offsets.
         batch: Batch,
-        /// The produce call, at the leader.
+        /// The produce call, if this is the leader's append.
         send: Option<SendId>,
         /// LEO afterwards.
         leo: Offset,
     },
-    /// The log was cut: the LEO moved back.
+    /// A log was truncated.
     Truncated {
-        /// Whose log.
+        /// The broker that hosts the replica.
         broker: BrokerId,
         /// LEO before.
         from: Offset,
@@ -383,36 +385,36 @@ pub enum EventKind {
     },
     /// The HW of a replica changed (a follower's may go down).
     HwChanged {
-        /// Whose.
+        /// The broker that hosts the replica.
         broker: BrokerId,
-        /// Before.
+        /// The previous HW.
         from: Offset,
-        /// Afterwards.
+        /// The new HW.
         to: Offset,
         /// Whether this broker leads.
         leads: bool,
     },
-    /// The leader's HW could not move, and why (told when something would have moved it).
+    /// The leader tried to advance its HW and could not.
     HwHeld {
         /// The leader.
         broker: BrokerId,
-        /// Where it stays.
+        /// The unchanged HW.
         at: Offset,
-        /// What holds it.
+        /// The reason that the HW is blocked.
         why: HwHold,
     },
     /// The LSO of the leader changed.
     LsoChanged {
         /// The leader.
         broker: BrokerId,
-        /// Before.
+        /// The previous LSO.
         from: Offset,
-        /// Afterwards.
+        /// The new LSO.
         to: Offset,
     },
     /// An entry was added to a leader epoch cache.
     EpochAssigned {
-        /// Whose.
+        /// The broker that hosts the replica.
         broker: BrokerId,
         /// The epoch.
         epoch: LeaderEpoch,
@@ -421,84 +423,84 @@ pub enum EventKind {
     },
 
     // --- leader ---
-    /// A batch was refused before it was appended.
+    /// A batch was rejected without being appended.
     AppendRefused {
-        /// The broker that refused.
+        /// The broker that rejected the batch.
         broker: BrokerId,
-        /// The call.
+        /// The id of the produce call.
         send: SendId,
-        /// The answer.
+        /// The error in the response.
         error: KafkaError,
     },
     /// A retried batch was recognised; nothing was appended.
     DuplicateRecognised {
         /// The leader.
         broker: BrokerId,
-        /// The call.
+        /// The id of the produce call.
         send: SendId,
-        /// Where the batch is.
+        /// The base offset of the original batch.
         base: Offset,
-        /// Its end (exclusive).
+        /// The exclusive end offset of the original batch.
         end: Offset,
     },
     /// An acks=all request waits for the HW.
     ProduceParked {
         /// The leader.
         broker: BrokerId,
-        /// The call.
+        /// The id of the produce call.
         send: SendId,
         /// The offset that the HW must reach.
         required: Offset,
-        /// When it times out.
+        /// When the request times out.
         until: Millis,
     },
-    /// The broker answers (or, with acks=0, would have answered) a produce request.
+    /// The broker completed a produce request. With `acks=0` it sends no response.
     ProduceCompleted {
         /// The broker.
         broker: BrokerId,
-        /// The call.
+        /// The id of the produce call.
         send: SendId,
         /// The base offset or the error.
         #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::result"))]
         result: Result<Offset, KafkaError>,
-        /// Whether it waited for its timeout.
+        /// Whether the request timed out.
         timed_out: bool,
     },
     /// A fetch waits at the leader for data.
     FetchParked {
-        /// The broker that was asked.
+        /// The broker that received the fetch.
         broker: BrokerId,
-        /// Who asked.
+        /// The follower or consumer that sent the fetch.
         by: Node,
-        /// The offset asked for.
+        /// The requested offset.
         offset: Offset,
-        /// When it is answered at the latest.
+        /// When the wait expires.
         until: Millis,
     },
-    /// A fetch was answered.
+    /// A broker responded to a fetch.
     FetchServed {
-        /// The broker that was asked.
+        /// The broker that received the fetch.
         broker: BrokerId,
-        /// Who asked.
+        /// The follower or consumer that sent the fetch.
         by: Node,
-        /// The offset asked for.
+        /// The requested offset.
         offset: Offset,
-        /// End of what is returned (exclusive).
+        /// The exclusive end offset of the returned records.
         end: Offset,
-        /// The HW in the answer.
+        /// The HW in the response.
         hw: Offset,
         /// The error, if any.
         error: Option<KafkaError>,
-        /// Whether it diverges.
+        /// Whether the response reports a diverging epoch.
         diverging: bool,
     },
-    /// The leader noted a follower's position.
+    /// The leader recorded a follower's position.
     FollowerStateUpdated {
         /// The leader.
         leader: BrokerId,
         /// The follower.
         follower: BrokerId,
-        /// Its LEO.
+        /// The follower's LEO.
         leo: Offset,
         /// When it was last caught up, if ever.
         last_caught_up: Option<Millis>,
@@ -511,10 +513,10 @@ pub enum EventKind {
         isr: BrokerSet,
         /// Shrink or expand.
         change: IsrChange,
-        /// Who leaves or joins.
+        /// The replicas to remove or add.
         members: BrokerSet,
     },
-    /// The leader learned what became of its proposal.
+    /// The leader received the result of its ISR proposal.
     IsrAnswered {
         /// The leader.
         leader: BrokerId,
@@ -524,7 +526,7 @@ pub enum EventKind {
     },
 
     // --- roles ---
-    /// A broker became leader (or its epoch moved while it led).
+    /// A broker became leader, or stayed leader in a new epoch.
     BecameLeader {
         /// The broker.
         broker: BrokerId,
@@ -536,7 +538,7 @@ pub enum EventKind {
         hw: Offset,
         /// The committed ISR.
         isr: BrokerSet,
-        /// The partition epoch that it leads by.
+        /// The partition epoch.
         partition_epoch: PartitionEpoch,
     },
     /// A leader learned a new ISR from metadata, its epoch unchanged.
@@ -548,44 +550,45 @@ pub enum EventKind {
         /// The partition epoch.
         partition_epoch: PartitionEpoch,
     },
-    /// A broker became follower of a leader (none: nobody leads).
+    /// A broker became a follower.
     BecameFollower {
         /// The broker.
         broker: BrokerId,
-        /// Whom it follows.
+        /// The leader, or `None` if the partition has none.
         leader: Option<BrokerId>,
         /// The leader epoch.
         epoch: LeaderEpoch,
-        /// The partition epoch that it follows by.
+        /// The partition epoch.
         partition_epoch: PartitionEpoch,
     },
     /// A broker applied metadata.
     MetadataApplied {
         /// The broker.
         broker: BrokerId,
-        /// Up to this offset.
+        /// The metadata offset that the broker reached.
         offset: MetadataOffset,
     },
 
     // --- follower ---
-    /// The follower's position did not fit the leader's log.
+    /// A follower computed its truncation point from the leader's epoch information.
     Diverged {
         /// The follower.
         broker: BrokerId,
-        /// The epoch in the leader's answer.
+        /// The epoch in the leader's response.
         epoch: Option<LeaderEpoch>,
-        /// Its end in the leader's answer.
+        /// That epoch's end offset in the leader's log.
         end: Option<Offset>,
-        /// Where the follower cuts its log.
+        /// The offset that the follower truncates to.
         cut: Offset,
     },
-    /// The follower waits before it asks again.
+    /// A follower backs off before its next fetch.
     FetchBackedOff {
         /// The follower.
         broker: BrokerId,
-        /// The error; none = the connection broke, or the log was truncated (the rule tells).
+        /// The error, or `None` after a disconnection or a truncation. The cause's rule
+        /// distinguishes the two.
         error: Option<KafkaError>,
-        /// Until when.
+        /// When the back-off ends.
         until: Millis,
     },
     /// The follower stops fetching until the leader epoch moves (`onPartitionFenced`).
@@ -597,22 +600,22 @@ pub enum EventKind {
     },
 
     // --- controller ---
-    /// The partition's record changed.
+    /// The controller changed the partition's state.
     PartitionChanged {
-        /// Before.
+        /// The previous state.
         before: Box<PartitionState>,
-        /// Afterwards.
+        /// The new state.
         after: Box<PartitionState>,
-        /// Why.
+        /// The reason for the change.
         reason: ChangeReason,
         /// How the leader was chosen.
         election: Election,
     },
-    /// A proposal was refused.
+    /// The controller rejected an ISR proposal.
     AlterPartitionRefused {
         /// The sender.
         broker: BrokerId,
-        /// The answer.
+        /// The error in the response.
         error: KafkaError,
     },
     /// A broker registered.
@@ -628,14 +631,14 @@ pub enum EventKind {
     RegistrationRefused {
         /// The broker.
         broker: BrokerId,
-        /// The answer.
+        /// The error in the response.
         error: KafkaError,
     },
     /// A broker was fenced.
     BrokerFenced {
         /// The broker.
         broker: BrokerId,
-        /// True: its session expired. False: controlled shutdown ended, or it registered anew.
+        /// True if the session expired; false if the broker shut down or registered again.
         session_expired: bool,
     },
     /// A broker was unfenced.
@@ -650,22 +653,22 @@ pub enum EventKind {
     },
 
     // --- consumer ---
-    /// Records were given to the application.
+    /// The consumer delivered records to the application.
     Consumed {
-        /// From this offset.
+        /// The first offset read.
         from: Offset,
-        /// To this offset (exclusive).
+        /// The exclusive end of the offsets read.
         to: Offset,
         /// The broker that served them.
         broker: BrokerId,
         /// Records that were skipped as aborted or as markers.
         skipped: u64,
     },
-    /// The consumer was told an error, or started over.
+    /// The consumer received an error or reset its position.
     ConsumerFailed {
         /// The error.
         error: KafkaError,
-        /// Where it goes on.
+        /// The offset from which the consumer continues.
         position: Offset,
     },
     /// The consumer's position jumped after a validation or a restart.
@@ -682,20 +685,20 @@ pub enum EventKind {
         /// `LogTruncationException` if true, otherwise `OffsetOutOfRangeException`.
         truncated: bool,
     },
-    /// The leader named the replica that the consumer reads from now (KIP-392).
+    /// The leader redirected the consumer to a read replica (KIP-392).
     ConsumerSentTo {
-        /// That replica.
+        /// The read replica.
         broker: BrokerId,
         /// The leader.
         by: BrokerId,
-        /// Then the consumer asks the leader again.
+        /// When the consumer returns to the leader.
         until: Millis,
     },
-    /// A single query of the script was answered.
+    /// A query step of the script completed.
     QueryAnswered {
-        /// The step that asked.
+        /// The index of the query step.
         step: u32,
-        /// The answer.
+        /// The query's result.
         answer: QueryAnswer,
     },
 
@@ -711,14 +714,14 @@ pub enum EventKind {
     },
     /// A transaction began, or ended with a marker being written.
     TransactionChanged {
-        /// Its name in the script.
+        /// The transaction's number in the script.
         transaction: u32,
         /// Began, committed or aborted.
         state: TransactionState,
     },
 }
 
-/// What a link does from now on.
+/// The state of a network link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum LinkState {
@@ -728,16 +731,16 @@ pub enum LinkState {
     Cut,
     /// Messages wait until they are released.
     Held,
-    /// Messages take this long.
+    /// Messages have this latency.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::latency"))]
     Slow(Millis),
     /// A follower's fetch requests are held before they reach the leader.
     FetchPaused,
-    /// They flow again.
+    /// A paused follower's fetch requests reach the leader again.
     FetchResumed,
 }
 
-/// What holds the leader's HW.
+/// The reason that the leader's HW cannot advance.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum HwHold {
@@ -748,82 +751,83 @@ pub enum HwHold {
         /// Effective min ISR.
         min: u32,
     },
-    /// These replicas count and have not fetched further.
+    /// The HW is waiting for these replicas to fetch.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::brokers"))]
     Replicas(BrokerSet),
 }
 
-/// What the producer was told of an attempt.
+/// The outcome of a produce attempt, as the producer sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Outcome {
-    /// Success; the base offset.
+    /// Acknowledged, with the batch's base offset.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::offset"))]
     Ok(Offset),
-    /// An error of the broker.
+    /// Failed with an error.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::error"))]
     Refused(KafkaError),
-    /// `request.timeout.ms` passed at the producer without an answer.
+    /// The producer timed out without a response.
     NoAnswer,
-    /// The connection broke while it waited.
+    /// The connection broke before a response arrived.
     ConnectionClosed,
     /// The known leader's process is dead: nothing was sent.
     LeaderDown,
     /// There is no leader: nothing was sent.
     NoLeader,
-    /// acks=0: no answer is expected.
+    /// Sent with `acks=0`, so no response is expected.
     NoAnswerExpected,
-    /// The script's client closed before the answer came.
+    /// The broker responded, but the response was lost.
     ResponseLost,
 }
 
-/// The answer to a single query of the script.
+/// The result of a script's query step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum QueryAnswer {
-    /// One fetch without waiting.
+    /// The response to a single fetch with no wait time.
     Fetch {
         /// The error.
         error: Option<KafkaError>,
-        /// HW in the answer.
+        /// The HW in the response.
         hw: Offset,
-        /// LSO in the answer.
+        /// The LSO in the response.
         lso: Offset,
-        /// How many aborted transactions it names.
+        /// The number of aborted transactions in the response.
         aborted: u32,
-        /// What was fetched: offset, count, payload and epoch of each batch.
+        /// The returned batches.
         batches: Vec<Batch>,
     },
-    /// ListOffsets(latest).
+    /// The response to ListOffsets for the latest offset.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::latest"))]
     Latest(Result<Offset, KafkaError>),
-    /// OffsetsForLeaderEpoch.
+    /// The response to OffsetsForLeaderEpoch.
     EpochEnd {
         /// The error.
         error: Option<KafkaError>,
         /// The epoch.
         epoch: Option<LeaderEpoch>,
-        /// Its end (exclusive).
+        /// The epoch's exclusive end offset.
         end: Option<Offset>,
     },
-    /// There is no leader to ask, or it is dead.
+    /// The partition has no running leader.
     NoLeader,
 }
 
-/// Where a transaction is.
+/// The state of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum TransactionState {
-    /// It began.
+    /// The transaction is open.
     Began,
-    /// COMMIT was asked for.
+    /// A commit was requested.
     Committed,
-    /// ABORT was asked for.
+    /// An abort was requested.
     Aborted,
 }
 
 impl EventKind {
-    /// Gives `set` the quantities that this event set: later causes that use them point back here.
+    /// Calls `set` for each quantity that this event changes, so that later causes can refer to the
+    /// event.
     pub fn sets(&self, set: impl FnMut(Quantity)) {
         let mut set = set;
         let mut all = |quantities: &[Quantity]| quantities.iter().copied().for_each(&mut set);
@@ -886,7 +890,7 @@ impl EventKind {
         }
     }
 
-    /// The batch's record numbers, when the event is about records of the script: first and count.
+    /// The first record number and the record count, if the event concerns the script's records.
     pub fn records(&self) -> Option<(u64, u64)> {
         match self {
             EventKind::Appended { batch, .. } => match batch.payload {
@@ -927,7 +931,7 @@ fn partition_sets(
     }
 }
 
-/// The consumer's isolation, named in visibility causes.
+/// Returns the `isolation.level` value as Kafka spells it.
 pub fn isolation_name(isolation: Isolation) -> &'static str {
     match isolation {
         Isolation::ReadUncommitted => "read_uncommitted",

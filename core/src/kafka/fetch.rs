@@ -12,12 +12,12 @@ use super::record::Batch;
 use super::settings::{Isolation, IsrMode};
 use super::sink::{Sink, Timer};
 
-/// What a read of the log gave.
+/// The result of reading the log for a fetch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FetchRead {
-    /// The batches up to the bound.
+    /// The batches that the fetcher may see.
     pub batches: Vec<Batch>,
-    /// Where the request's position does not fit.
+    /// Set if the fetcher's log diverges from this one.
     pub diverging: Option<DivergingEpoch>,
     /// HW before this request had any effect.
     pub hw: Offset,
@@ -30,7 +30,7 @@ pub struct FetchRead {
 }
 
 impl Broker {
-    /// A fetch arrives, from a follower or a consumer.
+    /// Handles a fetch request from a follower or a consumer.
     pub fn fetch<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -96,8 +96,8 @@ impl Broker {
             since: context.now,
             until,
         });
-        // The follower's own progress may have moved the HW past what a parked consumer waits for; and the request
-        // itself may be ready already (`DelayedOperationPurgatory.tryCompleteElseWatch`).
+        // This fetch may have advanced the HW and unblocked a waiting consumer, or may itself be
+        // ready by now (`DelayedOperationPurgatory.tryCompleteElseWatch`).
         self.complete_parked_fetches(context, sink);
     }
 
@@ -175,7 +175,7 @@ impl Broker {
         Ok(read)
     }
 
-    /// What a fetch may see: LEO for followers, HW or LSO for consumers (rules 2.2 item 6).
+    /// The exclusive read limit: the LEO for followers, the HW or LSO for consumers (rules 2.2).
     fn bound(&self, fetch: &FetchRequest) -> Offset {
         match (fetch.replica, fetch.isolation) {
             (Some(_), _) => self.log.leo(),
@@ -184,7 +184,7 @@ impl Broker {
         }
     }
 
-    /// `Partition.checkCurrentLeaderEpoch`: an absent epoch is not checked.
+    /// Checks the request's leader epoch, if it has one (`Partition.checkCurrentLeaderEpoch`).
     pub(super) fn check_epoch(&self, asked: Option<LeaderEpoch>) -> Result<(), KafkaError> {
         let local = match &self.role {
             Role::Leader(leader) => leader.epoch,
@@ -198,7 +198,8 @@ impl Broker {
         }
     }
 
-    /// Notes where a follower is, then: ISR expansion, HW, parked requests, in this order (rules 2.3).
+    /// Records a follower's position, then tries to expand the ISR, advance the HW and complete
+    /// waiting requests, in that order (rules 2.3).
     fn note_follower<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -257,7 +258,7 @@ impl Broker {
         Ok(())
     }
 
-    /// Answers a fetch with what was read.
+    /// Sends the fetch response for `read`.
     fn serve<S: Sink>(
         &self,
         request: MessageId,
@@ -365,7 +366,7 @@ impl Broker {
         self.log.aborted_transactions(fetch.fetch_offset, end)
     }
 
-    /// Looks at every parked fetch again (`DelayedFetch.tryComplete`).
+    /// Completes the waiting fetches that are now ready (`DelayedFetch.tryComplete`).
     pub(super) fn complete_parked_fetches<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         if self.parked_fetches.is_empty() {
             return;
@@ -397,7 +398,8 @@ impl Broker {
         }
     }
 
-    /// A parked fetch has waited long enough: it is answered with what there is, and the HW of now (rules 1.4 item 1).
+    /// Completes a fetch whose wait expired, with the available records and the current HW (rules
+    /// 1.4, 2.4).
     pub fn fetch_expires<S: Sink>(
         &mut self,
         request: MessageId,
@@ -422,7 +424,7 @@ impl Broker {
     }
 }
 
-/// The size of batches, as fetch limits count it.
+/// The size of `batches` in bytes, for the fetch size limits.
 fn bytes(batches: &[Batch], context: &Context<'_>) -> u64 {
     let records: u64 = batches
         .iter()

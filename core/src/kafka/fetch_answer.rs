@@ -17,7 +17,7 @@ use super::sink::Sink;
 use super::truncation::truncation_point;
 
 impl Broker {
-    /// A fetch was answered (`AbstractFetcherThread.processFetchRequest`).
+    /// Handles a fetch response (`AbstractFetcherThread.processFetchRequest`).
     pub fn fetch_answered<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -62,7 +62,7 @@ impl Broker {
         }
     }
 
-    /// An answer counts only while the partition's fetch offset and leader epoch are those of its request.
+    /// Whether the follower's fetch offset and leader epoch are unchanged since the request.
     fn fits(&self, response: &FetchResponse) -> bool {
         let Role::Follower(follower) = &self.role else {
             return false;
@@ -73,14 +73,15 @@ impl Broker {
         same_epoch && response.fetch_offset == self.log.leo()
     }
 
-    /// Whether the real answer would not name the partition, so that the follower keeps its HW: nothing is new in it since
-    /// an answer that told of a divergence. Seen on 4.4.0.
+    /// Whether Kafka's incremental fetch response would omit the partition because nothing changed
+    /// since a diverging response. The follower then keeps its old HW. Observed on 4.4.0.
     fn is_left_out(&self, response: &FetchResponse) -> bool {
         let passed_over = self.follower().and_then(|f| f.passed_over_hw);
         response.batches.is_empty() && passed_over == Some(response.high_watermark)
     }
 
-    /// Appends, then takes HW and log start (`ReplicaFetcherThread.processPartitionData`, rules 1.4 items 3 and 5).
+    /// Appends the batches, then adopts the leader's HW and log start
+    /// (`ReplicaFetcherThread.processPartitionData`, rules 1.4).
     fn take_batches<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -144,7 +145,7 @@ impl Broker {
         }
     }
 
-    /// Notes for the checkpoint file that the HW may change now.
+    /// Brings the HW checkpoint up to date before the HW changes.
     fn checkpoint_before_hw(&mut self, context: &Context<'_>) {
         let hw = self.log.hw();
         self.checkpoint
@@ -183,7 +184,7 @@ impl Broker {
         }
     }
 
-    /// Where the leader's epoch ends (before 2.8; rules 6.3).
+    /// Handles an OffsetsForLeaderEpoch response by truncating the log (before 2.8; rules 6.3).
     pub fn epoch_end_answered<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -219,7 +220,8 @@ impl Broker {
         self.ask_leader(context, sink);
     }
 
-    /// The leader's offsets after OFFSET_OUT_OF_RANGE (`fetchOffsetAndTruncate`, rules 6.5).
+    /// Handles the ListOffsets response that follows OFFSET_OUT_OF_RANGE (`fetchOffsetAndTruncate`,
+    /// rules 6.5).
     pub fn list_offsets_answered<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -266,9 +268,9 @@ impl Broker {
         self.ask_leader(context, sink);
     }
 
-    /// 0.10: "Exiting because log truncation is not allowed" (`ReplicaFetcherThread.handleOffsetOutOfRange`). Seen on
-    /// 0.10.2.2: the exit never ends, because its shutdown hook waits for the fetcher that called it; the process stays
-    /// registered, and its fetcher asks no more.
+    /// Models "Exiting because log truncation is not allowed"
+    /// (`ReplicaFetcherThread.handleOffsetOutOfRange`). Observed on 0.10.2.2: the shutdown hook
+    /// deadlocks on the fetcher thread, so the broker stays registered but stops fetching.
     fn exit<S: Sink>(&mut self, leo: Offset, leader_leo: Offset, sink: &mut S) {
         self.set_phase(Phase::Failed);
         sink.event(|| {
@@ -283,7 +285,8 @@ impl Broker {
         });
     }
 
-    /// Cuts the log, and tells it when anything was cut. Epoch entries at or past the new end go in any case.
+    /// Truncates the log, and emits `Truncated` if records were removed. Epoch entries at or after
+    /// the new LEO are always dropped.
     pub(super) fn truncate<S: Sink>(
         &mut self,
         to: Offset,
@@ -339,8 +342,9 @@ impl Broker {
     }
 }
 
-/// What a follower with a limit takes of a batch: records from before the script one by one, others whole, and the
-/// first batch in any case (as with `replica.fetch.max.bytes`).
+/// Returns the part of `batch` that a throttled follower appends. Pre-existing records are split at
+/// `limit`. Other batches are never split, and the first is always accepted, as with
+/// `replica.fetch.max.bytes`.
 fn within(limit: Option<Offset>, first: bool, batch: &Batch) -> Option<Batch> {
     match limit {
         Some(end) if batch.payload == Payload::Before => batch.up_to(end),

@@ -12,14 +12,14 @@ use super::rules::{Rules, Truncation};
 use super::settings::Isolation;
 use super::sink::{Sink, Timer};
 
-/// What the fetcher is doing with the partition.
+/// The state of the follower's fetcher.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
-    /// Nobody to fetch from.
+    /// There is no leader to fetch from.
     Idle,
-    /// Makes its log agree before it fetches: asks the leader where its last epoch ends (before 2.8), or cuts to its HW.
+    /// Truncating before the first fetch, either by leader epoch (before 2.8) or to the HW.
     Truncating,
-    /// Fetches.
+    /// Fetching normally.
     Fetching,
     /// Asks the leader for its offsets after OFFSET_OUT_OF_RANGE.
     OutOfRange,
@@ -30,32 +30,34 @@ pub enum Phase {
 /// A follower's state for the partition.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Follower {
-    /// Whom it follows.
+    /// The leader, or `None` if the partition has none.
     pub leader: Option<BrokerId>,
     /// The leader epoch.
     pub epoch: LeaderEpoch,
     /// The partition epoch.
     pub partition_epoch: PartitionEpoch,
-    /// What the fetcher is doing.
+    /// The state of the follower's fetcher.
     pub phase: Phase,
-    /// The request on its way.
+    /// The request in flight.
     pub in_flight: Option<MessageId>,
-    /// Counts the fetcher's restarts: an answer or timer of an older one has no effect.
+    /// The number of fetcher restarts. Timers from an earlier generation are ignored.
     pub generation: u32,
-    /// Until when it waits before it asks again.
+    /// When the current back-off ends.
     pub backoff_until: Option<Millis>,
-    /// The leader's HW as a diverging answer told it, from which no HW is taken. Until that changes, answers without records
-    /// leave the partition out (KIP-227, `FetchSession.CachedPartition.maybeUpdateResponseData`).
+    /// The HW in the last diverging response, which the follower ignored. Until the leader's HW
+    /// changes, empty responses omit the partition (KIP-227,
+    /// `FetchSession.CachedPartition.maybeUpdateResponseData`).
     pub passed_over_hw: Option<Offset>,
-    /// Whether the delay of a failed fetch is still kept with the partition (`PartitionFetchState.delay`), long after it is
-    /// over: until records come, or the first answer in this leader epoch.
+    /// Whether the partition still stores the back-off of a failed fetch
+    /// (`PartitionFetchState.delay`). Kafka clears it only when records arrive, or at the first
+    /// response in a leader epoch.
     pub keeps_delay: bool,
-    /// Whether an answer came in this leader epoch (`PartitionFetchState.lag` is known).
+    /// Whether a fetch has succeeded in this leader epoch (`PartitionFetchState.lag` is known).
     pub answered: bool,
 }
 
 impl Follower {
-    /// A follower that has not asked anything yet.
+    /// Creates an idle follower.
     pub fn new(partition: &PartitionState, generation: u32) -> Follower {
         Follower {
             leader: partition.leader,
@@ -73,8 +75,8 @@ impl Follower {
 }
 
 impl Broker {
-    /// What a fetcher does first with the partition (`AbstractFetcherThread.partitionFetchState`): fetch at once when the fetch
-    /// itself tells of a divergence and there is an epoch to tell it by, else truncate.
+    /// Chooses a new fetcher's phase (`AbstractFetcherThread.partitionFetchState`). It skips the
+    /// initial truncation if fetch responses can report divergence and the log has an epoch.
     pub(super) fn first_phase(&self, leader: Option<BrokerId>, rules: &Rules) -> Phase {
         match (leader, rules.truncation) {
             (None, _) => Phase::Idle,
@@ -85,8 +87,8 @@ impl Broker {
         }
     }
 
-    /// The truncating step of a follower that need not ask the leader for it: by the old rule, or because it has no epoch
-    /// to ask by, it cuts its log to its HW (`AbstractFetcherThread.truncateToHighWatermark`). True when it did.
+    /// Performs a pending truncation to the HW if the release or the log has no leader epochs
+    /// (`AbstractFetcherThread.truncateToHighWatermark`). Returns whether it did.
     pub fn maybe_truncate<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) -> bool {
         let truncating = self.follower().map(|f| f.phase) == Some(Phase::Truncating);
         let by_hw = context.rules().truncation == Truncation::HighWatermark
@@ -99,7 +101,7 @@ impl Broker {
         true
     }
 
-    /// Notes the HW that was told and not taken; none when the next answer tells of the partition in any case.
+    /// Sets [`Follower::passed_over_hw`].
     pub(super) fn pass_over_hw(&mut self, hw: Option<Offset>) {
         if let Role::Follower(follower) = &mut self.role {
             follower.passed_over_hw = hw;
@@ -136,7 +138,7 @@ impl Broker {
         );
     }
 
-    /// The timer of a back-off or of a slow follower.
+    /// Sends the next request when a back-off or a scripted fetch delay ends.
     pub fn follower_fetch_due<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -154,7 +156,7 @@ impl Broker {
         self.ask_leader(context, sink);
     }
 
-    /// Sends what the phase asks for.
+    /// Sends the leader the request for the current [`Phase`].
     pub fn ask_leader<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         let (id, broker_epoch) = (self.id, self.epoch);
         let settings = context.settings;
@@ -209,7 +211,7 @@ impl Broker {
         follower.backoff_until = None;
     }
 
-    /// Takes the answer's request off the wire; false when the answer is of no use any more.
+    /// Clears the request in flight if it is `request`. Returns false for an outdated response.
     pub(super) fn awaited(&mut self, request: MessageId) -> bool {
         match &mut self.role {
             Role::Follower(follower) if follower.in_flight == Some(request) => {
@@ -220,7 +222,7 @@ impl Broker {
         }
     }
 
-    /// After an error, or a broken connection.
+    /// Delays the next fetch after an error or a disconnection.
     pub(super) fn back_off<S: Sink>(
         &mut self,
         error: Option<KafkaError>,
@@ -233,7 +235,8 @@ impl Broker {
         self.wait_before_fetch(Rule::FetchBackoff, error, context, sink);
     }
 
-    /// An answer was taken; with records, or as the first one, it ends what is left of an earlier failure.
+    /// Records a successful response. The first one, or one with records, clears the stored
+    /// back-off.
     pub(super) fn was_answered(&mut self, with_records: bool) {
         if let Role::Follower(follower) = &mut self.role {
             follower.keeps_delay &= follower.answered && !with_records;
@@ -241,7 +244,7 @@ impl Broker {
         }
     }
 
-    /// The log was truncated: the next fetch, at once or after the wait that begins anew.
+    /// Resumes fetching after a truncation. Since 4.0, a stored back-off is applied again first.
     pub(super) fn ask_after_truncation<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         let delayed = self.follower().is_some_and(|follower| follower.keeps_delay);
         if context.rules().truncation_delays_again && delayed {
@@ -271,7 +274,7 @@ impl Broker {
         self.ask_at(until, sink);
     }
 
-    /// The connection to the leader broke.
+    /// Handles a broken connection to the leader.
     pub fn fetch_disconnected<S: Sink>(
         &mut self,
         context: &Context<'_>,

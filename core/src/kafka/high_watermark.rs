@@ -13,7 +13,8 @@ use super::message::{Body, Node, ProduceResponse};
 use super::sink::Sink;
 
 impl Broker {
-    /// Moves the leader's HW as far as the rules let it, and wakes what waits for it (rules 1.2). True when it moved.
+    /// Advances the leader's HW if possible and completes the requests that waited for it (rules
+    /// 1.2). Returns whether it advanced.
     pub fn try_hw<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) -> bool {
         let Role::Leader(leader) = &self.role else {
             return false;
@@ -73,7 +74,7 @@ impl Broker {
         true
     }
 
-    /// The positions that the HW is the minimum of.
+    /// Builds a cause that lists the LEO of each replica that limits the HW.
     fn hw_cause(&self, leader: &Leader, hw: Offset, context: &Context<'_>) -> Cause {
         let maximal = leader.maximal_isr(context);
         let leo = self.log.leo();
@@ -105,7 +106,7 @@ impl Broker {
         self.tell_lso(lso, sink);
     }
 
-    /// Tells that the LSO moved.
+    /// Emits `LsoChanged` if the LSO differs from `before`.
     pub(super) fn tell_lso<S: Sink>(&self, before: Offset, sink: &mut S) {
         let (lso, hw) = (self.log.lso(), self.log.hw());
         if lso == before {
@@ -126,7 +127,8 @@ impl Broker {
         });
     }
 
-    /// Looks at every parked produce request again (`DelayedProduce.tryComplete`, rules 4.1 item 6).
+    /// Completes the waiting produce requests that the HW has passed (`DelayedProduce.tryComplete`,
+    /// rules 4.1).
     pub(super) fn complete_parked_produce<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         let hw = self.log.hw();
         let min = self.effective_min_isr(context);
@@ -160,7 +162,8 @@ impl Broker {
         leader.parked = parked;
     }
 
-    /// A parked produce request runs out of time: REQUEST_TIMED_OUT; its records stay (rules 4.1 item 7).
+    /// Fails a waiting produce request with REQUEST_TIMED_OUT. Its records stay in the log (rules
+    /// 4.1).
     pub fn produce_expires<S: Sink>(
         &mut self,
         request: MessageId,
@@ -189,7 +192,7 @@ impl Broker {
         answer_produce(id, &produce, produce.result(), true, cause, sink);
     }
 
-    /// Parked produce requests of a leader that leads no more: NOT_LEADER_OR_FOLLOWER.
+    /// Fails a former leader's waiting produce requests with NOT_LEADER_OR_FOLLOWER.
     pub(super) fn refuse_parked_produce<S: Sink>(
         &mut self,
         parked: Vec<ParkedProduce>,
@@ -214,7 +217,7 @@ impl Broker {
     }
 }
 
-/// Answers a parked produce request.
+/// Sends the response to a waiting produce request.
 fn answer_produce<S: Sink>(
     broker: super::ids::BrokerId,
     produce: &ParkedProduce,

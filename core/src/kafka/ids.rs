@@ -57,21 +57,21 @@ number! {
     MessageId(u32)
 }
 number! {
-    /// An event of a run, counted from 0: its place in `Run::events`.
+    /// An index into `Run::events`.
     EventId(u32)
 }
 number! {
-    /// The position of the controller's metadata log that an image was taken at.
+    /// An offset in the controller's metadata log.
     MetadataOffset(u64)
 }
 
 impl Offset {
-    /// The offset `count` records further on; saturates instead of overflowing.
+    /// Adds `count` records, saturating on overflow.
     pub fn plus(self, count: u64) -> Offset {
         Offset(self.0.saturating_add(count))
     }
 
-    /// How many records lie between `earlier` and here; 0 when `earlier` is not earlier.
+    /// The number of records from `earlier` to this offset, saturating at 0.
     pub fn since(self, earlier: Offset) -> u64 {
         self.0.saturating_sub(earlier.0)
     }
@@ -83,7 +83,7 @@ impl Millis {
         Millis(self.0.saturating_add(duration.0))
     }
 
-    /// The duration since `earlier`; 0 when `earlier` is not earlier.
+    /// The duration since `earlier`, saturating at 0.
     pub fn since(self, earlier: Millis) -> Millis {
         Millis(self.0.saturating_sub(earlier.0))
     }
@@ -145,12 +145,12 @@ impl BrokerSet {
         self.0.iter().copied()
     }
 
-    /// How many members there are.
+    /// The number of members.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there is no member.
+    /// Whether the set is empty.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }

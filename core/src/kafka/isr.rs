@@ -1,4 +1,5 @@
-//! The leader's ISR: shrink on its own tick, expand on fetch, AlterPartition in flight (rules 3.2 to 3.4).
+//! The leader's ISR changes: periodic shrinking, expansion on fetch, and AlterPartition requests
+//! (rules 3.2 to 3.4).
 
 use super::broker::{Broker, Role};
 use super::cause::{Cause, Quantity, Rule};
@@ -15,7 +16,8 @@ use super::sink::{Sink, Timer};
 pub const ALTER_PARTITION_RETRY: Millis = Millis(50);
 
 impl Broker {
-    /// The `isr-expiration` task runs (`Partition.maybeShrinkIsr`). Does nothing while a change is in flight.
+    /// Proposes removing lagging followers, as the `isr-expiration` task does
+    /// (`Partition.maybeShrinkIsr`). Does nothing while a change is pending.
     pub fn maybe_shrink_isr<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         let leo = self.log.leo();
         let Role::Leader(leader) = &self.role else {
@@ -59,7 +61,7 @@ impl Broker {
         self.propose(IsrChange::Shrink, isr, out, cause, context, sink);
     }
 
-    /// A follower has fetched: it may join (`Partition.maybeExpandIsr`).
+    /// Proposes adding `follower` to the ISR if it qualifies (`Partition.maybeExpandIsr`).
     pub(super) fn maybe_expand_isr<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -100,8 +102,11 @@ impl Broker {
         );
     }
 
-    /// Proposes this ISR, which leaves out members, whether they lag or not, or takes in one replica that may join.
-    /// False, and nothing is done, when it does not lead, a change is in flight already, or the replica may not join.
+    /// Proposes `isr`, which must either remove members, lagging or not, or add one replica that
+    /// may join.
+    ///
+    /// Returns false and does nothing if `isr` does neither, this broker is not the leader, or a
+    /// change is pending.
     pub fn propose_isr<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -154,7 +159,8 @@ impl Broker {
         });
         let zookeeper = context.rules().controller == ControllerKind::ZooKeeper;
         if self.alter_partition_in_flight.is_some() && !zookeeper {
-            // `DefaultAlterPartitionManager.submit`: the slot is taken by a request whose proposal metadata has replaced.
+            // An earlier request is still in flight, although metadata has replaced its proposal
+            // (`DefaultAlterPartitionManager.submit`).
             return self.alter_partition_failed(KafkaError::OperationNotAttempted, context, sink);
         }
         let Role::Leader(leader) = &mut self.role else {
@@ -169,7 +175,7 @@ impl Broker {
         self.send_alter_partition(sink);
     }
 
-    /// Sends the pending proposal (again).
+    /// Sends or resends the pending ISR proposal.
     fn send_alter_partition<S: Sink>(&mut self, sink: &mut S) {
         let (id, epoch) = (self.id, self.epoch);
         let Role::Leader(leader) = &mut self.role else {
@@ -203,7 +209,7 @@ impl Broker {
         self.alter_partition_in_flight = Some(sent);
     }
 
-    /// The retry timer after a top-level error.
+    /// Resends AlterPartition when the back-off after a top-level error ends.
     pub fn retry_alter_partition<S: Sink>(&mut self, sink: &mut S) {
         let waits = self
             .leader()
@@ -212,16 +218,17 @@ impl Broker {
         if waits {
             self.send_alter_partition(sink);
         } else {
-            // The proposal is gone. Kafka would send it once more, and be refused for its partition epoch.
+            // The proposal was replaced. Kafka would resend it and get a partition epoch error.
             self.alter_partition_in_flight = None;
         }
     }
 
-    /// The controller answered, or the connection broke (`response` none). An answer to a proposal that is not the
-    /// pending one is ignored entirely (rules 3.4: partition state object changed since), but frees the slot.
+    /// Handles an AlterPartition response, or a disconnection if `response` is `None`. A response
+    /// to a replaced proposal is ignored, but allows the next request (rules 3.4).
     ///
-    /// A broken connection and STALE_BROKER_EPOCH concern the whole request: it is sent again after 50 ms without the
-    /// partition hearing of it (`DefaultAlterPartitionManager.handleAlterPartitionResponse`).
+    /// A disconnection or STALE_BROKER_EPOCH is a top-level error: the request is resent after 50
+    /// ms and the proposal stays pending
+    /// (`DefaultAlterPartitionManager.handleAlterPartitionResponse`).
     pub fn alter_partition_answered<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -263,8 +270,8 @@ impl Broker {
         };
         match response.error {
             None => {
-                // An answer that does not fit leaves the proposal pending and counts as a failure; it is told by the error
-                // that says what does not fit.
+                // A success with mismatched epochs counts as a failure and leaves the proposal
+                // pending. Report it with the error for that epoch.
                 let misfit = if response.leader_epoch != leader.epoch {
                     Some(KafkaError::FencedLeaderEpoch)
                 } else if response.partition_epoch < leader.partition_epoch {
@@ -305,7 +312,8 @@ impl Broker {
         }
     }
 
-    /// `Partition.handleAlterPartitionError` (rules 3.4, leader reaction).
+    /// Drops, keeps or resends the proposal, depending on the error
+    /// (`Partition.handleAlterPartitionError`, rules 3.4).
     fn alter_partition_failed<S: Sink>(
         &mut self,
         error: KafkaError,
@@ -335,12 +343,12 @@ impl Broker {
                     pending.stuck = true;
                 }
             }
-            // The same proposal is handed in again at once.
+            // Other errors are retried immediately.
             _ => self.send_alter_partition(sink),
         }
     }
 
-    /// After a committed ISR change: the HW may move, and parked requests are looked at
+    /// Rechecks the HW and the waiting requests after a committed ISR change
     /// (`Partition.handleAlterPartitionUpdate`).
     pub(super) fn isr_changed<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         if !self.try_hw(context, sink) {
@@ -349,7 +357,7 @@ impl Broker {
     }
 }
 
-/// A cause that is made only when events are recorded.
+/// Calls `make` only if the sink records events; otherwise returns a placeholder.
 fn sink_cause<S: Sink>(sink: &S, make: impl FnOnce() -> Cause) -> Cause {
     if sink.records_events() {
         make()
@@ -358,7 +366,8 @@ fn sink_cause<S: Sink>(sink: &S, make: impl FnOnce() -> Cause) -> Cause {
     }
 }
 
-/// Who took the leader's proposal: the controller, or ZooKeeper (rules 5.8).
+/// The rule that committed an ISR proposal: a ZooKeeper write or the controller's response (rules
+/// 5.8).
 fn answered_by(context: &Context<'_>) -> Rule {
     if context.rules().leader_writes_isr() {
         Rule::ZooKeeperIsr

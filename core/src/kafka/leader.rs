@@ -14,24 +14,24 @@ use super::partition::Recovery;
 use super::rules::ControllerKind;
 use crate::kafka::map::Map;
 
-/// A remote replica as its leader sees it (`Replica`, `ReplicaState`). `None` = unknown (-1) or never.
+/// The leader's view of a follower (`Replica`, `ReplicaState`). `None` means unknown (-1) or never.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct FollowerState {
-    /// Its LEO.
+    /// The follower's LEO.
     pub leo: Option<Offset>,
-    /// Its log start.
+    /// The follower's log start offset.
     pub log_start: Option<Offset>,
-    /// When it was last caught up.
+    /// When the follower was last caught up.
     pub last_caught_up: Option<Millis>,
-    /// When it fetched last.
+    /// When the follower last fetched.
     pub last_fetch: Option<Millis>,
-    /// The leader's LEO at that fetch.
+    /// The leader's LEO at the follower's last fetch.
     pub last_fetch_leader_leo: Option<Offset>,
     /// Whether it has fetched from this leader.
     pub fetched: bool,
     /// The HW read for its last fetch; tracked only where a new HW completes a waiting fetch.
     pub last_sent_hw: Offset,
-    /// The broker epoch of its last fetch; none = -1 or not fetched.
+    /// The broker epoch in the follower's last fetch, if it sent one.
     pub broker_epoch: Option<BrokerEpoch>,
 }
 
@@ -42,33 +42,33 @@ pub struct PendingIsr {
     pub change: IsrChange,
     /// The proposed ISR.
     pub isr: BrokerSet,
-    /// The request on its way; none while it waits to be sent (again), or after an answer that leaves it pending.
+    /// The id of the AlterPartition request, or `None` while it waits to be sent or resent.
     pub request: Option<MessageId>,
-    /// The answer left it pending: it waits for metadata and is not sent again.
+    /// Whether an error left the proposal pending until new metadata arrives. It is not resent.
     pub stuck: bool,
 }
 
 /// A produce request that waits for the HW (`DelayedProduce`).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ParkedProduce {
-    /// The request.
+    /// The id of the waiting request.
     pub request: MessageId,
-    /// The call.
+    /// The id of the produce call.
     pub send: SendId,
-    /// The attempt.
+    /// The attempt number, starting at 1.
     pub attempt: u32,
-    /// Where the batch is.
+    /// The batch's base offset.
     pub base: Offset,
     /// The offset that the HW must reach.
     pub required: Offset,
-    /// When it times out.
+    /// When the request times out.
     pub until: Millis,
-    /// How its partition stands.
+    /// The completion status.
     pub status: PartitionStatus,
 }
 
 impl ParkedProduce {
-    /// What its answer says as things stand: the batch's base offset, or the error.
+    /// The result to send if the request completes now: the base offset or an error.
     pub fn result(&self) -> Result<Offset, KafkaError> {
         self.status.error.map_or(Ok(self.base), Err)
     }
@@ -89,16 +89,16 @@ pub struct Leader {
     pub committed_isr: BrokerSet,
     /// The proposal in flight.
     pub pending: Option<PendingIsr>,
-    /// The recovery state that the next AlterPartition tells.
+    /// The recovery state to send in the next AlterPartition.
     pub recovery: Recovery,
-    /// Every other replica.
+    /// The state of each follower.
     pub followers: Map<BrokerId, FollowerState>,
-    /// Produce requests that wait.
+    /// Produce requests that are waiting for the HW.
     pub parked: Vec<ParkedProduce>,
 }
 
 impl Default for FollowerState {
-    /// Nothing is known of it (`ReplicaState.EMPTY`, which has 0 and not -1 for the leader's LEO at the last fetch).
+    /// Matches `ReplicaState.EMPTY`, where `last_fetch_leader_leo` is 0 rather than unknown.
     fn default() -> FollowerState {
         FollowerState {
             leo: None,
@@ -114,7 +114,8 @@ impl Default for FollowerState {
 }
 
 impl FollowerState {
-    /// Whether it is caught up (`ReplicaState.isCaughtUp`, rules 3.1).
+    /// Whether the follower is at the leader's LEO, or was within `lag_time_max`
+    /// (`ReplicaState.isCaughtUp`, rules 3.1).
     pub fn is_caught_up(&self, leader_leo: Offset, now: Millis, lag_time_max: Millis) -> bool {
         self.leo == Some(leader_leo) || self.caught_up_within(now, lag_time_max)
     }
@@ -123,11 +124,13 @@ impl FollowerState {
         self.last_caught_up.is_some_and(|at| now.since(at) <= time)
     }
 
-    /// Notes a fetch (`Replica.updateFetchStateOrThrow`, rules 2.3); true when its LEO changed. `registered` is the broker
-    /// epoch that the leader's metadata has for it.
+    /// Records a fetch and returns whether the follower's LEO changed
+    /// (`Replica.updateFetchStateOrThrow`, rules 2.3). `registered` is the follower's broker epoch
+    /// in the leader's metadata.
     ///
     /// # Errors
-    /// NOT_LEADER_OR_FOLLOWER, with nothing noted, for a fetch of an older broker epoch.
+    ///
+    /// NOT_LEADER_OR_FOLLOWER if the fetch has an older broker epoch. The state is then unchanged.
     pub fn update(
         &mut self,
         fetch: FetchPosition,
@@ -158,7 +161,8 @@ impl FollowerState {
         Ok(changed)
     }
 
-    /// Forgets it at an election (`Replica.resetReplicaState`, rules 6.1): caught up now when in the ISR, else never.
+    /// Resets the state for a new leader epoch. Only an ISR member counts as caught up
+    /// (`Replica.resetReplicaState`, rules 6.1).
     pub fn reset(&mut self, leader_leo: Offset, new_leader: bool, in_isr: bool, now: Millis) {
         self.last_caught_up = in_isr.then_some(now);
         if new_leader {
@@ -175,22 +179,23 @@ impl FollowerState {
     }
 }
 
-/// What a follower's fetch says of its position.
+/// The position that a follower reports in a fetch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FetchPosition {
     /// `fetchOffset`: its LEO.
     pub offset: Offset,
-    /// Its log start.
+    /// The follower's log start offset.
     pub log_start: Offset,
-    /// Its broker epoch; none = -1.
+    /// The follower's broker epoch, if it sent one.
     pub broker_epoch: Option<BrokerEpoch>,
 }
 
 impl Leader {
-    /// The ISR that HW and acks count (`maximalIsr`, rules 1.2): a pending addition counts, a pending removal does too.
+    /// The ISR used for the HW and for acknowledgements (`maximalIsr`, rules 1.2). It includes
+    /// replicas whose addition or removal is pending.
     ///
-    /// With ZooKeeper the write is one step for the leader (`Partition.maybeExpandIsr` holds `leaderIsrUpdateLock` until
-    /// ZooKeeper has answered): nothing is committed by the old ISR while the new one may be in place already.
+    /// Pending additions count with ZooKeeper too: `Partition.maybeExpandIsr` holds
+    /// `leaderIsrUpdateLock` during the write, so nothing commits under the old ISR meanwhile.
     pub fn maximal_isr(&self, context: &Context<'_>) -> BrokerSet {
         let rules = context.rules();
         let counts = rules.maximal_isr || rules.controller == ControllerKind::ZooKeeper;
@@ -202,7 +207,7 @@ impl Leader {
         }
     }
 
-    /// Whether a replica may be in the ISR (`Partition.isReplicaIsrEligible`, rules 3.3 item 2).
+    /// Whether a replica may be in the ISR (`Partition.isReplicaIsrEligible`, rules 3.3).
     pub fn is_eligible(
         &self,
         replica: BrokerId,
@@ -225,7 +230,8 @@ impl Leader {
         state.fetched && state.broker_epoch.is_none_or(|epoch| epoch == image.epoch)
     }
 
-    /// Whether a replica outside the ISR holds the HW back, because it is about to join (rules 1.2 item 2).
+    /// Whether a replica outside the ISR holds the HW back, because it is about to join (rules
+    /// 1.2).
     pub fn counts_outside_isr(
         &self,
         replica: BrokerId,
@@ -238,8 +244,9 @@ impl Leader {
         }) && self.is_eligible(replica, metadata, context)
     }
 
-    /// The HW that the positions allow, and who holds it there; `None` while an unknown position blocks it
-    /// (`Partition.maybeIncrementLeaderHW`). The min-ISR freeze is not looked at here.
+    /// Returns the highest HW that the replicas' LEOs allow, and the followers that limit it
+    /// (`Partition.maybeIncrementLeaderHW`). The HW is `None` if a required LEO is unknown. The
+    /// caller checks min ISR.
     pub fn hw_candidate(
         &self,
         leo: Offset,
@@ -268,8 +275,8 @@ impl Leader {
         (candidate, holders)
     }
 
-    /// ISR members that are not caught up (`Partition.getOutOfSyncReplicas`, rules 3.2). Never the leader itself, and nobody
-    /// while a change is in flight.
+    /// The followers in the ISR that are not caught up (`Partition.getOutOfSyncReplicas`, rules
+    /// 3.2). Empty while a change is pending.
     pub fn out_of_sync(&self, own: BrokerId, leo: Offset, context: &Context<'_>) -> BrokerSet {
         if self.pending.is_some() {
             return BrokerSet::new();
@@ -285,7 +292,8 @@ impl Leader {
                 let idle = context.rules().idle_follower_stays && state.leo == Some(leo);
                 let late = !idle
                     && !state.caught_up_within(context.now, context.settings.replica_lag_time_max);
-                // KIP-16 removed this: so many records behind, however fresh the follower is.
+                // Before KIP-16, a follower too many records behind was removed however recently it
+                // had fetched.
                 let far =
                     by_count.is_some_and(|most| leo.since(state.leo.unwrap_or_default()) > most);
                 late || far
@@ -293,8 +301,8 @@ impl Leader {
             .collect()
     }
 
-    /// Takes it that these followers are not caught up in time: a script that has them removed says that the leader found
-    /// them so. It lasts until they fetch up to the LEO again.
+    /// Marks followers as lagging until they next catch up. Used when a script forces them out of
+    /// the ISR.
     pub fn take_as_late(&mut self, late: &BrokerSet) {
         for follower in late.iter() {
             if let Some(state) = self.followers.get_mut(&follower) {
@@ -321,8 +329,8 @@ impl Leader {
             && (!context.rules().epoch_start_rule || leo >= self.epoch_start)
     }
 
-    /// The broker epoch that AlterPartition gives for a member: of its last fetch, none = -1 for one that has not
-    /// fetched from this leader (`Partition.addBrokerEpochToIsr`).
+    /// The broker epoch to send in AlterPartition for an ISR member. A follower's is taken from its
+    /// last fetch, and is `None` if it has not fetched (`Partition.addBrokerEpochToIsr`).
     pub fn member_epoch(
         &self,
         member: BrokerId,

@@ -22,7 +22,7 @@ pub struct Log {
     producers: ProducerStates,
 }
 
-/// What became of a leader's append.
+/// The result of a leader's append.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Appended {
     /// The batch is in the log.
@@ -31,7 +31,7 @@ pub enum Appended {
     Duplicate {
         /// The base offset of the first append.
         base: Offset,
-        /// Its end offset (exclusive).
+        /// The batch's exclusive end offset.
         end: Offset,
     },
 }
@@ -109,21 +109,24 @@ impl Log {
         &self.producers
     }
 
-    /// Notes that `epoch` begins at `offset`; true when an entry was added (`UnifiedLog.assignEpochStartOffset`).
+    /// Records that `epoch` begins at `offset`, and returns whether an entry was added
+    /// (`UnifiedLog.assignEpochStartOffset`).
     pub fn assign_epoch(&mut self, epoch: LeaderEpoch, offset: Offset) -> bool {
         self.epochs.assign(epoch, offset)
     }
 
-    /// Forgets every epoch, as a log of a version without an epoch cache would.
+    /// Clears the epoch cache, to model a release that has none.
     pub fn clear_epochs(&mut self) {
         self.epochs.clear();
     }
 
-    /// Appends a batch at the LEO as leader of `epoch` (`UnifiedLog.appendAsLeader`); a marker takes one offset.
+    /// Appends a batch at the LEO as leader of `epoch` (`UnifiedLog.appendAsLeader`). A marker
+    /// takes one offset.
     ///
     /// # Errors
-    /// What [`ProducerStates::check`] refuses (for a marker only the epoch is looked at), and INVALID_REQUEST for a batch
-    /// without records or beyond the last offset that there is.
+    ///
+    /// The errors of [`ProducerStates::check`]; for a marker only the producer epoch is checked.
+    /// INVALID_REQUEST if the batch is empty or its offsets overflow.
     pub fn append_leader(
         &mut self,
         count: u64,
@@ -155,9 +158,9 @@ impl Log {
         }
     }
 
-    /// Appends a replicated batch without validating its producer (`UnifiedLog.appendAsFollower`). It may begin after the
-    /// LEO, as in a compacted log. False, and nothing is changed, when it has no records or begins before the LEO
-    /// (`UnexpectedAppendOffsetException`).
+    /// Appends a replicated batch without validating its producer (`UnifiedLog.appendAsFollower`).
+    /// It may begin after the LEO, as in a compacted log. Returns false and changes nothing if the
+    /// batch is empty or begins before the LEO (`UnexpectedAppendOffsetException`).
     pub fn append_follower(&mut self, batch: Batch) -> bool {
         if !self.push(batch) {
             return false;
@@ -167,8 +170,8 @@ impl Log {
         true
     }
 
-    /// Sets the HW, clamped into the log; it may go down, as at a follower (`UnifiedLog.updateHighWatermark`).
-    /// True when it moved.
+    /// Sets the HW, clamped to the log, and returns whether it changed. This can lower it, as
+    /// happens on a follower (`UnifiedLog.updateHighWatermark`).
     pub fn set_hw(&mut self, hw: Offset) -> bool {
         let old = self.hw;
         self.hw = hw.min(self.leo).max(self.log_start);
@@ -176,16 +179,17 @@ impl Log {
         self.hw != old
     }
 
-    /// Raises the HW, up to the LEO at most; never lowers it (`UnifiedLog.maybeIncrementHighWatermark`).
-    /// True when it moved.
+    /// Raises the HW, at most to the LEO, and returns whether it changed
+    /// (`UnifiedLog.maybeIncrementHighWatermark`).
     pub fn raise_hw(&mut self, hw: Offset) -> bool {
         hw > self.hw && self.set_hw(hw)
     }
 
-    /// Cuts the log to end at `to`; true when records went (`UnifiedLog.truncateTo`).
+    /// Truncates the log to end at `to`, and returns whether records were removed
+    /// (`UnifiedLog.truncateTo`).
     ///
-    /// Also when no record goes, epochs that begin at the LEO or later are dropped: a leader that wrote nothing loses its
-    /// entry. Cutting below the HW is allowed and takes the HW along.
+    /// Epoch entries at or after the LEO are always dropped, so a leader that wrote nothing loses
+    /// its entry. Truncating below the HW lowers the HW.
     pub fn truncate_to(&mut self, to: Offset) -> bool {
         if to >= self.leo {
             self.epochs.truncate_from_end(self.leo);
@@ -204,11 +208,12 @@ impl Log {
         *self = Log::new(start);
     }
 
-    /// Lets the log begin at `start`, if that is further on; batches that lie before it go
+    /// Raises the log start to `start` and deletes the batches before it
     /// (`UnifiedLog.maybeIncrementLogStartOffset`).
     ///
     /// # Errors
-    /// OFFSET_OUT_OF_RANGE when `start` lies beyond the HW; nothing is changed.
+    ///
+    /// OFFSET_OUT_OF_RANGE if `start` is above the HW. The log is then unchanged.
     pub fn delete_records(&mut self, start: Offset) -> Result<(), KafkaError> {
         if start > self.hw {
             return Err(KafkaError::OffsetOutOfRange);
@@ -222,10 +227,10 @@ impl Log {
         Ok(())
     }
 
-    /// The log after its process died and loaded it again (`LogLoader.load`); the records from `keep` on, if given, were
-    /// not flushed and are gone. The HW is the checkpointed one, clamped into the log.
+    /// Reloads the log after a crash, with the checkpointed HW clamped to it (`LogLoader.load`). If
+    /// `keep` is set, the records from that offset on are lost.
     ///
-    /// Returns how many epoch entries were forgotten.
+    /// Returns the number of epoch entries dropped.
     pub fn crash(&mut self, checkpointed_hw: Offset, keep: Option<Offset>) -> usize {
         if let Some(keep) = keep {
             self.cut(keep.max(self.log_start));
@@ -233,20 +238,23 @@ impl Log {
         self.reload(checkpointed_hw)
     }
 
-    /// The records from `keep` on were not flushed and are gone from the disk; epoch entries stay until it is loaded.
+    /// Discards the unflushed records from `keep` on. Their epoch entries remain until the log is
+    /// reloaded.
     pub fn lose_tail(&mut self, keep: Offset) {
         self.cut(keep.max(self.log_start));
     }
 
-    /// What a starting process makes of the disk (`LogLoader.load`); returns how many epoch entries were forgotten.
+    /// Reloads the log at startup, and returns the number of epoch entries dropped
+    /// (`LogLoader.load`).
     pub fn load_from_disk(&mut self, checkpointed_hw: Offset) -> u32 {
         u32::try_from(self.reload(checkpointed_hw)).unwrap_or(u32::MAX)
     }
 
-    /// A follower takes its leader's log start, as far as its HW allows (`UnifiedLog.maybeIncrementLogStartOffset`).
+    /// Adopts the leader's log start on a follower, capped at the follower's HW
+    /// (`UnifiedLog.maybeIncrementLogStartOffset`).
     pub fn raise_log_start(&mut self, start: Offset) {
         let start = start.min(self.hw);
-        // It never lies beyond the HW here, so this cannot be refused.
+        // Cannot fail: `start` is at most the HW.
         let _ = self.delete_records(start);
     }
 
@@ -263,7 +271,8 @@ impl Log {
             .collect()
     }
 
-    /// Does what loading does with a log whose batches are given; returns how many epoch entries were forgotten.
+    /// Rebuilds the derived state from the batches, and returns the number of epoch entries
+    /// dropped.
     fn reload(&mut self, checkpointed_hw: Offset) -> usize {
         let known = self.epochs.entries().len();
         self.epochs.truncate_from_end(self.leo);
@@ -273,7 +282,8 @@ impl Log {
         known.saturating_sub(self.epochs.entries().len())
     }
 
-    /// Adds a batch; false when it begins before the LEO, has no records, or ends beyond the last offset.
+    /// Adds a batch. Returns false if it is empty, begins before the LEO, or overflows the offset
+    /// range.
     fn push(&mut self, batch: Batch) -> bool {
         let fits = batch.base >= self.leo
             && batch.count > 0
@@ -285,7 +295,8 @@ impl Log {
         fits
     }
 
-    /// Keeps the batches below `end`; a range that reaches beyond it is split. What then lies before the log start goes.
+    /// Removes the records from `end` on, splitting a batch if needed, and any batch left wholly
+    /// before the log start.
     fn cut(&mut self, end: Offset) {
         let kept = self.batches.partition_point(|batch| batch.base < end);
         self.batches.truncate(kept);

@@ -3,27 +3,27 @@
 
 use std::borrow::Borrow;
 
-/// A map as a list of pairs, ascending by key.
+/// A map stored as a vector sorted by key.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Map<K, V>(Vec<(K, V)>);
 
-/// A set as a list, ascending.
+/// A set stored as a sorted vector.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Set<T>(Vec<T>);
 
-/// A place in a map, taken or free.
+/// An occupied or vacant entry of a [`Map`].
 pub struct Entry<'a, K, V> {
     map: &'a mut Map<K, V>,
     key: K,
 }
 
 impl<'a, K: Ord, V> Entry<'a, K, V> {
-    /// The value there, or `value` put there.
+    /// Returns the entry's value, inserting `value` if it is vacant.
     pub fn or_insert(self, value: V) -> &'a mut V {
         self.map.get_or(self.key, || value)
     }
 
-    /// The value there, or a default one put there.
+    /// Returns the entry's value, inserting the default if it is vacant.
     pub fn or_default(self) -> &'a mut V
     where
         V: Default,
@@ -48,7 +48,7 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        // Keys mostly come in ascending order: then the place is at the end.
+        // Keys are usually inserted in ascending order, so try the end first.
         match self.0.last() {
             Some((last, _)) if last.borrow() < key => Err(self.0.len()),
             _ => self.0.binary_search_by(|(own, _)| own.borrow().cmp(key)),
@@ -64,7 +64,7 @@ impl<K: Ord, V> Map<K, V> {
         self.0.get(place).map(|(_, value)| value)
     }
 
-    /// The value of a key, to change it.
+    /// A mutable reference to the value of a key.
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
@@ -73,7 +73,7 @@ impl<K: Ord, V> Map<K, V> {
         self.0.get_mut(place).map(|(_, value)| value)
     }
 
-    /// Whether the key is there.
+    /// Whether the map contains `key`.
     pub fn contains_key<Q: Ord + ?Sized>(&self, key: &Q) -> bool
     where
         K: Borrow<Q>,
@@ -81,12 +81,12 @@ impl<K: Ord, V> Map<K, V> {
         self.place(key).is_ok()
     }
 
-    /// The place of a key.
+    /// The entry for `key`.
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
         Entry { map: self, key }
     }
 
-    /// Sets the value of a key; the value that was there.
+    /// Inserts a value and returns the previous one.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.place(&key) {
             Ok(place) => self
@@ -100,7 +100,7 @@ impl<K: Ord, V> Map<K, V> {
         }
     }
 
-    /// The value of a key, set to what `make` gives when the key is not there.
+    /// Returns the value of `key`, inserting the result of `make` if it is absent.
     pub fn get_or(&mut self, key: K, make: impl FnOnce() -> V) -> &mut V {
         let place = match self.place(&key) {
             Ok(place) => place,
@@ -112,7 +112,7 @@ impl<K: Ord, V> Map<K, V> {
         &mut self.0[place].1
     }
 
-    /// Removes a key; the value that was there.
+    /// Removes a key and returns its value.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
@@ -131,7 +131,7 @@ impl<K: Ord, V> Map<K, V> {
         self.0.iter().map(|(key, value)| (key, value))
     }
 
-    /// The pairs, to change the values.
+    /// Iterates over the pairs, with mutable values.
     pub fn iter_mut(&mut self) -> impl Iterator<Item = (&K, &mut V)> {
         self.0.iter_mut().map(|(key, value)| (&*key, value))
     }
@@ -146,7 +146,7 @@ impl<K: Ord, V> Map<K, V> {
         self.0.iter().map(|(_, value)| value)
     }
 
-    /// The values, to change them.
+    /// Iterates mutably over the values.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
         self.0.iter_mut().map(|(_, value)| value)
     }
@@ -158,12 +158,12 @@ impl<K: Ord, V> Map<K, V> {
         self.0[from..to].iter().map(|(key, value)| (key, value))
     }
 
-    /// How many pairs.
+    /// The number of entries.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there is none.
+    /// Whether the map is empty.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
@@ -188,12 +188,12 @@ impl<T: Ord> Set<T> {
         }
     }
 
-    /// Whether the member is there.
+    /// Whether the set contains `member`.
     pub fn contains(&self, member: &T) -> bool {
         self.place(member).is_ok()
     }
 
-    /// Adds a member; false when it was there.
+    /// Adds a member. Returns false if it was already present.
     pub fn insert(&mut self, member: T) -> bool {
         match self.place(&member) {
             Ok(_) => false,
@@ -204,7 +204,7 @@ impl<T: Ord> Set<T> {
         }
     }
 
-    /// Removes a member; false when it was not there.
+    /// Removes a member. Returns false if it was absent.
     pub fn remove(&mut self, member: &T) -> bool {
         match self.place(member) {
             Ok(place) => {
@@ -232,17 +232,17 @@ impl<T: Ord> Set<T> {
         self.0.first()
     }
 
-    /// How many members.
+    /// The number of members.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there is none.
+    /// Whether the set is empty.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Takes the least member.
+    /// Removes and returns the smallest member.
     pub fn pop_first(&mut self) -> Option<T> {
         if self.0.is_empty() {
             None
@@ -302,7 +302,7 @@ impl<'a, K: Ord, V> IntoIterator for &'a mut Map<K, V> {
 impl<K: Ord, V> std::ops::Index<&K> for Map<K, V> {
     type Output = V;
 
-    /// The value of a key that is there; panics otherwise (tests use it).
+    /// Panics if `key` is absent.
     fn index(&self, key: &K) -> &V {
         match self.get(key) {
             Some(value) => value,

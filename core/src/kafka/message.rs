@@ -9,35 +9,35 @@ use super::partition::{PartitionState, Recovery};
 use super::record::Batch;
 use super::settings::{Acks, Isolation};
 
-/// A place that messages leave from and arrive at.
+/// A sender or receiver of messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Node {
     /// A broker.
     Broker(BrokerId),
     /// The active controller.
     Controller,
-    /// The producers (all of them share one place).
+    /// The producers, which share one node.
     Producer,
     /// The consumer.
     Consumer,
 }
 
-/// A message on its way.
+/// A message between two nodes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Message {
-    /// Who sent it.
+    /// The sender.
     pub from: Node,
-    /// Who shall receive it.
+    /// The receiver.
     pub to: Node,
-    /// The request that this answers.
+    /// For a response, the id of its request.
     pub reply_to: Option<MessageId>,
-    /// What it says.
+    /// The content of a message.
     #[cfg_attr(feature = "json", serde(flatten))]
     pub body: Body,
 }
 
-/// What a message says.
+/// The content of a message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 #[cfg_attr(feature = "json", serde(tag = "kind", content = "fields"))]
@@ -52,11 +52,11 @@ pub enum Body {
     FetchResponse(FetchResponse),
     /// Follower to leader (truncation before 2.8) or client to broker.
     OffsetsForLeaderEpochRequest(OffsetsForLeaderEpochRequest),
-    /// The answer to it.
+    /// The response to OffsetsForLeaderEpoch.
     OffsetsForLeaderEpochResponse(OffsetsForLeaderEpochResponse),
     /// Follower to leader after OFFSET_OUT_OF_RANGE, or client to broker.
     ListOffsetsRequest(ListOffsetsRequest),
-    /// The answer to it.
+    /// The response to ListOffsets.
     ListOffsetsResponse(ListOffsetsResponse),
     /// Leader to controller.
     AlterPartitionRequest(AlterPartitionRequest),
@@ -70,16 +70,17 @@ pub enum Body {
     HeartbeatRequest(HeartbeatRequest),
     /// Controller to broker.
     HeartbeatResponse(HeartbeatResponse),
-    /// Controller to broker: the metadata log up to an offset (brokers fetch it; told as a push).
+    /// Controller to broker: the metadata up to an offset. Real brokers fetch it; the model pushes
+    /// it.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::image"))]
     Metadata(Box<MetadataImage>),
-    /// The connection broke: the receiver's request got no answer.
+    /// Notifies a requester that the connection broke before the response.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::empty"))]
     Disconnected,
 }
 
 impl Body {
-    /// The produce call of a produce request or of the answer to one.
+    /// The produce call that a produce request or response belongs to.
     pub fn send(&self) -> Option<SendId> {
         match self {
             Body::ProduceRequest(request) => Some(request.send),
@@ -95,23 +96,23 @@ impl Body {
 pub struct ProduceRequest {
     /// The produce call.
     pub send: SendId,
-    /// The attempt, from 1.
+    /// The attempt number, starting at 1.
     pub attempt: u32,
     /// The producer's `acks`.
     pub acks: Acks,
-    /// How long the broker may park it.
+    /// How long the broker may wait for replication.
     pub timeout: Millis,
     /// The batch; its base offset and epoch are set by the leader.
     pub batch: Batch,
 }
 
-/// The answer to a produce request; none is sent for acks=0.
+/// The response to a produce request. None is sent for `acks=0`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct ProduceResponse {
     /// The produce call.
     pub send: SendId,
-    /// The attempt, from 1.
+    /// The attempt number, starting at 1.
     pub attempt: u32,
     /// The base offset of the batch (of the first append, when it was a duplicate), or the error.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::result"))]
@@ -132,9 +133,9 @@ pub struct FetchRequest {
     pub min_bytes: u64,
     /// `partitionMaxBytes`; the first batch is returned even when larger.
     pub max_bytes: u64,
-    /// `isolationLevel`; of no effect for a follower.
+    /// `isolationLevel`. Ignored for a follower.
     pub isolation: Isolation,
-    /// `currentLeaderEpoch`; absent = not checked.
+    /// `currentLeaderEpoch`. `None` skips the epoch check.
     pub current_leader_epoch: Option<LeaderEpoch>,
     /// `fetchOffset`.
     pub fetch_offset: Offset,
@@ -146,7 +147,7 @@ pub struct FetchRequest {
     pub client_metadata: bool,
 }
 
-/// The answer to a fetch.
+/// The response to a fetch.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct FetchResponse {
@@ -154,7 +155,7 @@ pub struct FetchResponse {
     pub error: Option<KafkaError>,
     /// The offset that the request asked for.
     pub fetch_offset: Offset,
-    /// The leader epoch that the request carried (what the follower compares with its own).
+    /// The leader epoch of the request, which the follower uses to detect an outdated response.
     pub request_leader_epoch: Option<LeaderEpoch>,
     /// `highWatermark`, as read before this fetch updated the follower's position.
     pub high_watermark: Offset,
@@ -162,15 +163,17 @@ pub struct FetchResponse {
     pub last_stable_offset: Offset,
     /// `logStartOffset`.
     pub log_start: Offset,
-    /// `divergingEpoch`: the largest epoch not above the asked one, and its end offset (exclusive; none = undefined).
+    /// `divergingEpoch`: the largest epoch not above `lastFetchedEpoch`, and its exclusive end
+    /// offset.
     pub diverging: Option<DivergingEpoch>,
     /// The batches.
     pub batches: Vec<Batch>,
-    /// Base offsets of aborted transactions among them, for read_committed.
+    /// The first offsets of the aborted transactions in `batches`, for `read_committed`.
     pub aborted: Vec<Offset>,
-    /// `preferredReadReplica`: where the consumer shall read instead; then there are no batches (KIP-392).
+    /// `preferredReadReplica`: the broker that the consumer should read from. If set, `batches` is
+    /// empty (KIP-392).
     pub preferred_read_replica: Option<BrokerId>,
-    /// How long the request was parked before this answer.
+    /// How long the request waited at the broker.
     pub parked: Millis,
 }
 
@@ -178,9 +181,9 @@ pub struct FetchResponse {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct DivergingEpoch {
-    /// The epoch; none = undefined (-1).
+    /// The epoch, or `None` if undefined (-1).
     pub epoch: Option<LeaderEpoch>,
-    /// Its end offset (exclusive); none = undefined (-1).
+    /// The epoch's exclusive end offset, or `None` if undefined (-1).
     pub end_offset: Option<Offset>,
 }
 
@@ -190,13 +193,13 @@ pub struct DivergingEpoch {
 pub struct OffsetsForLeaderEpochRequest {
     /// The follower, or none for a client.
     pub replica: Option<BrokerId>,
-    /// `currentLeaderEpoch`; absent = not checked.
+    /// `currentLeaderEpoch`. `None` skips the epoch check.
     pub current_leader_epoch: Option<LeaderEpoch>,
     /// The epoch whose end is asked for.
     pub epoch: LeaderEpoch,
 }
 
-/// The answer to it.
+/// The response to OffsetsForLeaderEpoch.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct OffsetsForLeaderEpochResponse {
@@ -206,7 +209,7 @@ pub struct OffsetsForLeaderEpochResponse {
     pub asked: LeaderEpoch,
     /// The leader epoch that the request carried.
     pub request_leader_epoch: Option<LeaderEpoch>,
-    /// The largest epoch not above the asked one and its end.
+    /// The largest epoch not above the requested one, and its end offset.
     pub answer: DivergingEpoch,
 }
 
@@ -218,11 +221,11 @@ pub struct ListOffsetsRequest {
     pub replica: Option<BrokerId>,
     /// The client's isolation level.
     pub isolation: Isolation,
-    /// `currentLeaderEpoch`; absent = not checked.
+    /// `currentLeaderEpoch`. `None` skips the epoch check.
     pub current_leader_epoch: Option<LeaderEpoch>,
 }
 
-/// The answer to it.
+/// The response to ListOffsets.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct ListOffsetsResponse {
@@ -248,27 +251,28 @@ pub struct AlterPartitionRequest {
     pub leader_epoch: LeaderEpoch,
     /// The partition epoch that the proposal is based on.
     pub partition_epoch: PartitionEpoch,
-    /// The proposed ISR: per member the broker epoch of its last fetch, none = -1 (not checked).
+    /// The proposed ISR, with the broker epoch of each member's last fetch. `None` (-1) skips the
+    /// epoch check.
     pub isr: Vec<(BrokerId, Option<BrokerEpoch>)>,
     /// The leader's recovery state.
     pub recovery: Recovery,
 }
 
-/// The answer to it.
+/// The response to AlterPartition.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct AlterPartitionResponse {
     /// An error of the whole request or of the partition.
     pub error: Option<KafkaError>,
-    /// The controller's state of the partition after it.
+    /// The leader after the request was handled.
     pub leader: Option<BrokerId>,
-    /// Its leader epoch.
+    /// The resulting leader epoch.
     pub leader_epoch: LeaderEpoch,
-    /// Its partition epoch.
+    /// The resulting partition epoch.
     pub partition_epoch: PartitionEpoch,
-    /// Its ISR.
+    /// The resulting ISR.
     pub isr: BrokerSet,
-    /// Its recovery state.
+    /// The resulting recovery state.
     pub recovery: Recovery,
 }
 
@@ -278,13 +282,13 @@ pub struct AlterPartitionResponse {
 pub struct RegistrationRequest {
     /// The broker.
     pub broker: BrokerId,
-    /// Counts the process starts of the broker.
+    /// How many times the broker's process has restarted.
     pub incarnation: u32,
-    /// `previousBrokerEpoch`: from the clean-shutdown file; none = -1.
+    /// `previousBrokerEpoch`, from the clean-shutdown file if there is one.
     pub previous_broker_epoch: Option<BrokerEpoch>,
 }
 
-/// The answer to it.
+/// The response to BrokerRegistration.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct RegistrationResponse {
@@ -309,7 +313,7 @@ pub struct HeartbeatRequest {
     pub want_shut_down: bool,
 }
 
-/// The answer to it.
+/// The response to BrokerHeartbeat.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct HeartbeatResponse {
@@ -321,7 +325,7 @@ pub struct HeartbeatResponse {
     pub should_shut_down: bool,
 }
 
-/// What a broker knows of the cluster at a metadata offset.
+/// A snapshot of the cluster metadata at one offset.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct MetadataImage {
@@ -331,9 +335,9 @@ pub struct MetadataImage {
     pub partition: PartitionState,
     /// The registered brokers, ascending by id.
     pub brokers: Vec<BrokerImage>,
-    /// `min.insync.replicas` as the topic has it.
+    /// The topic's `min.insync.replicas`.
     pub min_insync_replicas: u32,
-    /// `unclean.leader.election.enable` (0.10 followers look at it).
+    /// `unclean.leader.election.enable`, which followers read up to 2.0.0.
     pub unclean_leader_election: bool,
 }
 

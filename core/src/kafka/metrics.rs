@@ -6,24 +6,26 @@ use super::event::{EventKind, IsrChange};
 use super::ids::BrokerId;
 use super::map::Map;
 
-/// `IsrShrinksPerSec`, `IsrExpandsPerSec` and `FailedIsrUpdatesPerSec` of `ReplicaManager`, as counts.
+/// The counts behind `ReplicaManager`'s `IsrShrinksPerSec`, `IsrExpandsPerSec` and
+/// `FailedIsrUpdatesPerSec`.
 ///
-/// They are marked when AlterPartition is answered, so changes that the controller makes by itself are not counted.
-/// They follow from a run's events: no transition looks at them, so they are no part of a broker's state.
+/// They count AlterPartition responses, so they omit changes that the controller makes by itself.
+/// No transition reads them, so they are derived from events rather than stored in the broker.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct IsrMetrics {
     /// Committed removals.
     pub shrinks: u64,
     /// Committed additions.
     pub expands: u64,
-    /// Refused or unusable answers.
+    /// Failed AlterPartition requests.
     pub failures: u64,
-    /// What each leader proposed last.
+    /// Each leader's latest proposal.
     proposed: Map<BrokerId, IsrChange>,
 }
 
 impl IsrMetrics {
-    /// Takes an event of the run, in order (`AlterPartitionListener.markIsrExpand`, `markIsrShrink`, `markFailed`).
+    /// Updates the counts with the next event of the run (`AlterPartitionListener.markIsrExpand`,
+    /// `markIsrShrink`, `markFailed`).
     pub fn note(&mut self, kind: &EventKind) {
         match kind {
             EventKind::IsrProposed { leader, change, .. } => {
@@ -44,18 +46,21 @@ impl IsrMetrics {
 }
 
 impl Broker {
-    /// `UnderMinIsr`: it leads, and the committed ISR is smaller than the effective min ISR (`Partition.isUnderMinIsr`).
+    /// Whether this broker leads with a committed ISR below the effective min ISR
+    /// (`Partition.isUnderMinIsr`).
     pub fn is_under_min_isr(&self, context: &Context<'_>) -> bool {
         self.isr_size()
             .is_some_and(|size| size < self.effective_min_isr(context))
     }
 
-    /// `AtMinIsr`: it leads, and the committed ISR is as small as it may be (`Partition.isAtMinIsr`).
+    /// Whether this broker leads with a committed ISR exactly at the effective min ISR
+    /// (`Partition.isAtMinIsr`).
     pub fn is_at_min_isr(&self, context: &Context<'_>) -> bool {
         self.isr_size() == Some(self.effective_min_isr(context))
     }
 
-    /// `UnderReplicated`: it leads, and a replica is missing from the committed ISR (`Partition.isUnderReplicated`).
+    /// Whether this broker leads with a replica missing from the committed ISR
+    /// (`Partition.isUnderReplicated`).
     pub fn is_under_replicated(&self) -> bool {
         // Replicas that a reassignment is adding do not count (KIP-352).
         let adding = self.metadata.partition.adding.len();
@@ -63,7 +68,7 @@ impl Broker {
             .is_some_and(|leader| leader.committed_isr.len() + adding < leader.replicas.len())
     }
 
-    /// How many members the committed ISR has; none when it does not lead.
+    /// The size of the committed ISR, if this broker is the leader.
     fn isr_size(&self) -> Option<u32> {
         let size = self.leader()?.committed_isr.len();
         Some(u32::try_from(size).unwrap_or(u32::MAX))

@@ -12,11 +12,12 @@ use super::settings::Isolation;
 use super::sink::Sink;
 
 impl Broker {
-    /// OffsetsForLeaderEpoch (`Partition.lastOffsetForLeaderEpoch`). A request is for the leader; a broker that asks itself
-    /// (`only_leader` false) is answered as a follower too.
+    /// Looks up the end offset of an epoch (`Partition.lastOffsetForLeaderEpoch`). With
+    /// `only_leader` false, a follower can do the lookup too.
     ///
     /// # Errors
-    /// Epoch errors and NOT_LEADER_OR_FOLLOWER, in Kafka's order.
+    ///
+    /// Epoch errors, then NOT_LEADER_OR_FOLLOWER.
     pub fn epoch_end(
         &self,
         asked: impl Into<Option<LeaderEpoch>>,
@@ -30,7 +31,7 @@ impl Broker {
         Ok(self.log.epochs().end_offset_for(asked, self.log.leo()))
     }
 
-    /// OffsetsForLeaderEpoch arrives.
+    /// Handles an OffsetsForLeaderEpoch request.
     pub fn offsets_for_leader_epoch<S: Sink>(
         &self,
         context: &Context<'_>,
@@ -96,7 +97,7 @@ impl Broker {
         Ok(self.log.log_start())
     }
 
-    /// ListOffsets arrives.
+    /// Handles a ListOffsets request.
     pub fn list_offsets<S: Sink>(
         &self,
         context: &Context<'_>,

@@ -7,7 +7,7 @@ use super::ids::{BrokerId, BrokerSet, LeaderEpoch, PartitionEpoch};
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 #[cfg_attr(feature = "json", serde(rename_all = "UPPERCASE"))]
 pub enum Recovery {
-    /// The usual state.
+    /// No recovery is pending.
     #[default]
     Recovered,
     /// Set by an unclean election until the new leader's next AlterPartition.
@@ -15,7 +15,7 @@ pub enum Recovery {
 }
 
 impl Recovery {
-    /// Kafka's word.
+    /// The state's name in Kafka.
     pub fn name(self) -> &'static str {
         match self {
             Recovery::Recovered => "RECOVERED",
@@ -24,7 +24,7 @@ impl Recovery {
     }
 }
 
-/// `PartitionRegistration`: what the controller knows of the partition.
+/// The controller's state of the partition (`PartitionRegistration`).
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct PartitionState {
@@ -36,7 +36,7 @@ pub struct PartitionState {
     pub elr: BrokerSet,
     /// Last known ELR: in all released versions at most one entry, the last known leader.
     pub last_known_elr: Vec<BrokerId>,
-    /// The leader; none = -1.
+    /// The leader, or `None` if the partition is offline.
     pub leader: Option<BrokerId>,
     /// The leader epoch.
     pub leader_epoch: LeaderEpoch,

@@ -6,7 +6,7 @@ use super::partition::{PartitionState, Recovery};
 /// `PartitionChangeRecord`: the fields that change; a field that is `None` stays as it was.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PartitionChange {
-    /// The leader. Set, even to the same broker, it bumps the leader epoch.
+    /// The new leader. Setting this field bumps the leader epoch, even if the leader is the same.
     pub leader: Option<Option<BrokerId>>,
     /// The ISR.
     pub isr: Option<BrokerSet>,
@@ -25,12 +25,13 @@ pub struct PartitionChange {
 }
 
 impl PartitionChange {
-    /// `PartitionChangeBuilder.changeRecordIsNoOp`.
+    /// Whether the record changes nothing (`PartitionChangeBuilder.changeRecordIsNoOp`).
     pub fn is_no_op(&self) -> bool {
         *self == PartitionChange::default()
     }
 
-    /// `PartitionRegistration.merge`: partition epoch + 1; leader epoch + 1 exactly when the leader field is set.
+    /// Applies the change (`PartitionRegistration.merge`). Increments the partition epoch, and the
+    /// leader epoch if the leader field is set.
     pub fn merge_into(&self, before: &PartitionState) -> PartitionState {
         let mut after = before.clone();
         after.partition_epoch = before.partition_epoch.next();

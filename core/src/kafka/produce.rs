@@ -15,7 +15,7 @@ use super::settings::Acks;
 use super::sink::{Sink, Timer};
 
 impl Broker {
-    /// A produce request arrives.
+    /// Handles a produce request.
     pub fn produce<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -98,8 +98,8 @@ impl Broker {
         }
     }
 
-    /// The transaction coordinator writes a marker: an ordinary append of one control record with acks=all (rules 7). False
-    /// when the leader refuses it, as the ISR is too small.
+    /// Appends a transaction marker, which the coordinator writes with `acks=all` (rules 7).
+    /// Returns false if this broker is not the leader or is below min ISR.
     pub fn write_marker<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -269,7 +269,8 @@ impl Broker {
         sink.reply(Node::Broker(self.id), Node::Producer, request, body);
     }
 
-    /// Refuses a batch before it is appended. With acks=0 there is no answer: the broker closes the connection.
+    /// Rejects a batch without appending it. With `acks=0` the broker closes the connection instead
+    /// of responding.
     pub(crate) fn refuse_produce<S: Sink>(
         &self,
         request: MessageId,

@@ -64,7 +64,7 @@ pub struct Producer {
     open_from: usize,
 }
 
-/// Whether calls are single requests without a client library, as in the raw recordings.
+/// Whether each call is a single raw request, without the Java client's retries and metadata cache.
 fn is_raw(context: &Context<'_>) -> bool {
     context.settings.producer_metadata == ProducerMetadata::Fresh
 }
@@ -336,7 +336,7 @@ impl Producer {
         &mut self.clients[index]
     }
 
-    /// The incomplete calls of an identity, oldest first.
+    /// The incomplete calls of an idempotent producer, oldest first.
     pub(crate) fn open_calls(&self, identity: usize) -> impl Iterator<Item = &Call> {
         self.calls[self.open_from..]
             .iter()

@@ -19,18 +19,18 @@ pub struct SequencedBatch {
     pub last_sequence: u32,
     /// Its base offset.
     pub base: Offset,
-    /// Its end offset (exclusive).
+    /// The batch's exclusive end offset.
     pub end: Offset,
 }
 
-/// What is known of one producer.
+/// The log's state for one producer.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ProducerEntry {
     /// The producer.
     pub id: ProducerId,
     /// Its epoch, as of its last batch or marker.
     pub epoch: u32,
-    /// Its last batches of that epoch, oldest first, five at most.
+    /// The producer's last five batches in its current epoch, oldest first.
     pub batches: Vec<SequencedBatch>,
     /// The first offset of its open transaction.
     pub open: Option<Offset>,
@@ -52,9 +52,9 @@ pub struct EndedTransaction {
 pub struct ProducerStates {
     /// Ascending by producer id.
     entries: Vec<ProducerEntry>,
-    /// Ended, and the HW has not passed the marker.
+    /// Ended transactions whose marker the HW has not passed.
     unreplicated: Vec<EndedTransaction>,
-    /// Ended with ABORT, by marker offset.
+    /// Aborted transactions, ordered by marker offset.
     aborted: Vec<EndedTransaction>,
 }
 
@@ -69,17 +69,18 @@ impl ProducerStates {
         states
     }
 
-    /// What is known of a producer.
+    /// Looks up a producer's state.
     pub fn entry(&self, id: ProducerId) -> Option<&ProducerEntry> {
         let place = self.place(id).ok()?;
         self.entries.get(place)
     }
 
-    /// Whether a leader may append `count` records with this stamp: none = it may; the offsets (base, end) of the first
-    /// append when it is a retry of a remembered batch.
+    /// Checks a batch before the leader appends it. Returns the original base and end offsets for a
+    /// duplicate, or `None` for a new batch.
     ///
     /// # Errors
-    /// INVALID_PRODUCER_EPOCH, OUT_OF_ORDER_SEQUENCE_NUMBER or INVALID_TXN_STATE; see [`ProducerStates::validate`].
+    ///
+    /// See [`ProducerStates::validate`].
     pub fn check(
         &self,
         stamp: &ProducerStamp,
@@ -133,11 +134,12 @@ impl ProducerStates {
         Ok(())
     }
 
-    /// Whether the epoch is at least the known one, which is all that a marker must fulfil
+    /// Checks the producer epoch, which is the only check for a marker
     /// (`ProducerAppendInfo.checkProducerEpoch`).
     ///
     /// # Errors
-    /// INVALID_PRODUCER_EPOCH when it is older.
+    ///
+    /// INVALID_PRODUCER_EPOCH if it is older than the known one.
     pub fn validate_epoch(&self, stamp: &ProducerStamp) -> Result<(), KafkaError> {
         match self.entry(stamp.id) {
             Some(entry) if stamp.epoch < entry.epoch => Err(KafkaError::InvalidProducerEpoch),
@@ -145,7 +147,8 @@ impl ProducerStates {
         }
     }
 
-    /// Notes a batch that was appended, without validating it (`ProducerStateManager.update`, `completeTxn`).
+    /// Records an appended batch without validating it (`ProducerStateManager.update`,
+    /// `completeTxn`).
     pub fn update(&mut self, batch: &Batch) {
         let Some(stamp) = batch.producer else { return };
         let Some(entry) = self.entry_or_new(&stamp) else {
@@ -156,7 +159,7 @@ impl ProducerStates {
             entry.batches.clear();
         }
         if let Payload::Marker { commit } = batch.payload {
-            // A marker without a transaction before it ends nothing.
+            // Ignore a marker if the producer has no open transaction.
             let Some(first) = entry.open.take() else {
                 return;
             };
@@ -185,13 +188,14 @@ impl ProducerStates {
         }
     }
 
-    /// The HW is now `hw`: ended transactions whose marker lies below it are stable
+    /// Marks the transactions whose marker is below the new HW as stable
     /// (`ProducerStateManager.onHighWatermarkUpdated`).
     pub fn on_high_watermark(&mut self, hw: Offset) {
         self.unreplicated.retain(|ended| ended.marker >= hw);
     }
 
-    /// The log now begins at `start` (`ProducerStateManager.onLogStartOffsetIncremented`).
+    /// Drops the transactions whose marker is below the new log start
+    /// (`ProducerStateManager.onLogStartOffsetIncremented`).
     pub fn on_log_start(&mut self, start: Offset) {
         self.unreplicated.retain(|ended| ended.marker >= start);
         self.aborted.retain(|ended| ended.marker >= start);

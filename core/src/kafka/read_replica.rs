@@ -7,7 +7,7 @@ use super::message::{Body, FetchRequest, FetchResponse, Node};
 use super::settings::Settings;
 use super::sink::Sink;
 
-/// A replica as the leader offers it to the selector (`ReplicaView`).
+/// A candidate for the replica selector (`ReplicaView`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplicaView {
     /// The broker.
@@ -20,9 +20,11 @@ pub struct ReplicaView {
     pub since_caught_up: Millis,
 }
 
-/// The replica that a consumer in `client_rack` reads from (`RackAwareReplicaSelector.select`): the leader if it is in that
-/// rack or nobody is, or the consumer names none; else the most caught-up replica of the rack, which is the one with the
-/// highest LEO, then the one that was caught up last, then the one with the highest id.
+/// Selects the replica for a consumer in `client_rack` (`RackAwareReplicaSelector.select`).
+///
+/// Returns the leader if it is in that rack, the rack has no replica, or no rack is given.
+/// Otherwise ranks the rack's replicas by highest LEO, then most recently caught up, then highest
+/// id.
 pub fn rack_aware(
     leader: BrokerId,
     replicas: &[ReplicaView],
@@ -55,8 +57,9 @@ impl Settings {
 }
 
 impl Broker {
-    /// Where a consumer's fetch is sent instead of being read here: the selected replica, unless that is the leader itself
-    /// (`ReplicaManager.findPreferredReadReplica`). Only a leader redirects, and never to a fenced broker.
+    /// Returns the follower to redirect a consumer to, if any
+    /// (`ReplicaManager.findPreferredReadReplica`). Only a leader redirects, and never to a fenced
+    /// broker.
     pub(super) fn preferred_read_replica(
         &self,
         fetch: &FetchRequest,
@@ -80,7 +83,7 @@ impl Broker {
         (selected != self.id).then_some(selected)
     }
 
-    /// Answers without reading: the consumer shall ask `replica`.
+    /// Sends an empty response that redirects the consumer to `replica`.
     pub(super) fn send_elsewhere<S: Sink>(
         &self,
         request: MessageId,
@@ -106,8 +109,8 @@ impl Broker {
         sink.reply(Node::Broker(self.id), from, request, answer);
     }
 
-    /// What the leader offers the selector for a fetch from `offset`: itself, and the ISR members that have that offset
-    /// (`ReplicaManager.findPreferredReadReplica`). Empty when it does not lead.
+    /// The candidates for a fetch at `offset`: the leader and the ISR members that have that offset
+    /// (`ReplicaManager.findPreferredReadReplica`). Empty on a follower.
     pub fn read_replicas(
         &self,
         offset: Offset,

@@ -5,15 +5,15 @@ use super::ids::{BrokerId, BrokerSet};
 /// Which replicas must be in the ISR for a reassignment to complete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Completion {
-    /// The added ones.
+    /// The added replicas.
     Added,
     /// All target replicas.
     Targets,
-    /// The added ones, and all target replicas if the replication factor falls.
+    /// The added replicas, and all target replicas if the replication factor falls.
     TargetsIfShrinking,
 }
 
-/// What a completed reassignment leaves.
+/// The assignment and ISR after a reassignment completes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CompletedReassignment {
     /// The new assignment, in order.
@@ -22,9 +22,11 @@ pub struct CompletedReassignment {
     pub isr: BrokerSet,
 }
 
-/// `PartitionReassignmentReplicas.maybeCompleteReassignment`: complete when all added replicas are in the ISR, someone
-/// who stays is in the ISR, and, when there will be fewer replicas than before it began, all of them are in the ISR.
-/// `None` when nothing is being reassigned, or not complete.
+/// Completes a reassignment if it is ready
+/// (`PartitionReassignmentReplicas.maybeCompleteReassignment`).
+///
+/// The ISR must contain every added replica and at least one target replica. If the replication
+/// factor falls, it must contain every target replica.
 pub fn maybe_complete_reassignment(
     replicas: &[BrokerId],
     adding: &[BrokerId],

@@ -2,7 +2,7 @@
 
 use super::ids::{LeaderEpoch, Offset, ProducerId};
 
-/// What an idempotent producer stamps on a batch (KIP-98).
+/// The batch header fields of an idempotent producer (KIP-98).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct ProducerStamp {
@@ -20,7 +20,7 @@ pub struct ProducerStamp {
 const SEQUENCES: u64 = 1 << 31;
 
 impl ProducerStamp {
-    /// The stamp of the record `records` further on in the same batch, or of the batch after it.
+    /// Advances the sequence number by `records`, wrapping as Kafka does.
     pub fn advanced(self, records: u64) -> ProducerStamp {
         let sequence = (u64::from(self.first_sequence) + records % SEQUENCES) % SEQUENCES;
         ProducerStamp {
@@ -31,11 +31,11 @@ impl ProducerStamp {
     }
 }
 
-/// What the records of a batch are.
+/// The content of a batch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Payload {
-    /// The records m*first*, m*first+1*, … of the script.
+    /// Consecutive records produced by the script, which names them m1, m2 and so on.
     Records {
         /// The number of the first record, from 1.
         first: u64,
@@ -45,7 +45,7 @@ pub enum Payload {
         /// COMMIT (true) or ABORT.
         commit: bool,
     },
-    /// Records that were there before the script began, known only as a range of an epoch.
+    /// Records that existed before the script began. Only their offsets and epoch are known.
     Before,
 }
 
@@ -59,9 +59,9 @@ pub struct Batch {
     pub count: u64,
     /// The leader epoch it was appended in.
     pub epoch: LeaderEpoch,
-    /// The producer's stamp, when it is idempotent or transactional.
+    /// The producer id, epoch and sequence number, if the batch is idempotent or transactional.
     pub producer: Option<ProducerStamp>,
-    /// What its records are.
+    /// The content of a batch.
     pub payload: Payload,
 }
 
@@ -77,9 +77,10 @@ impl Batch {
         Some(stamp.advanced(self.count.saturating_sub(1)).first_sequence)
     }
 
-    /// The part before `end` (exclusive); none when nothing is left.
+    /// Returns the part before `end`, or `None` if that is empty.
     ///
-    /// Kafka's batches are never split; the model's can be, because a range of one epoch may stand for many batches.
+    /// Kafka never splits a batch. The model can, because one of its batches may represent many
+    /// real ones.
     pub fn up_to(&self, end: Offset) -> Option<Batch> {
         let count = end.since(self.base).min(self.count);
         (count > 0).then_some(Batch { count, ..*self })

@@ -14,8 +14,9 @@ use super::sink::Sink;
 use crate::kafka::map::Map;
 
 impl Broker {
-    /// Applies metadata that arrived. Older metadata has no effect. A broker that is registering keeps it until it is
-    /// registered: the replica manager hears of metadata only once the broker has seen its own registration.
+    /// Applies a metadata image, unless it is outdated. A registering broker only stores it,
+    /// because Kafka passes metadata to the replica manager after the broker has seen its own
+    /// registration.
     pub fn apply_metadata<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -53,8 +54,9 @@ impl Broker {
         if changed && !partition.replicas.contains(&self.id) {
             self.delete_replica(context, sink);
         } else if changed {
-            // The topic's change is applied before its config: the HW is looked at with the old min ISR, and a lowered
-            // one takes effect at the next append or fetch (rules 5.7, seen on real clusters).
+            // Kafka applies the partition change before the config change. The HW is therefore
+            // checked with the old min ISR, and a lower one takes effect at the next append or
+            // fetch. Observed on real clusters.
             if !first {
                 self.metadata.min_insync_replicas = known.min_insync_replicas;
             }
@@ -71,7 +73,8 @@ impl Broker {
         }
     }
 
-    /// `Partition.makeLeader`; true when this broker was not the leader before.
+    /// Makes this broker the leader (`Partition.makeLeader`). Returns true if it was not the leader
+    /// before.
     pub fn make_leader<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -139,7 +142,7 @@ impl Broker {
         }
     }
 
-    /// A newer leader epoch: where it starts is noted before anything is written, and nobody's position is known.
+    /// Starts a new leader epoch: records its start offset and resets the follower states.
     fn begin_epoch<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -189,7 +192,8 @@ impl Broker {
         }
     }
 
-    /// `Partition.makeFollower`; true when the leader epoch is newer, which restarts the fetcher.
+    /// Makes this broker a follower (`Partition.makeFollower`). Returns true if the leader epoch is
+    /// newer, which restarts the fetcher.
     pub fn make_follower<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -229,8 +233,8 @@ impl Broker {
         newer
     }
 
-    /// The fetcher gets the partition (`AbstractFetcherThread.addPartitions`); with the leader and the leader epoch that it
-    /// has already it keeps its state. True when it starts anew.
+    /// Restarts the fetcher unless the leader and leader epoch are unchanged, and returns whether
+    /// it did (`AbstractFetcherThread.addPartitions`).
     pub fn follow(&mut self, partition: &PartitionState, rules: &Rules) -> bool {
         let newer = self.is_newer_epoch(partition);
         let stops = self.stops_fetching(partition, rules);
@@ -256,15 +260,16 @@ impl Broker {
 }
 
 impl Broker {
-    /// Whether the fetcher is stopped: in controlled shutdown a replica that is out of the ISR fetches no more, so a leader that
-    /// goes keeps what its successor does not have (KIP-841, 3.3; `ReplicaManager.applyLocalFollowersDelta`).
+    /// Whether to stop fetching because this broker is shutting down and out of the ISR. A
+    /// departing leader therefore keeps records that its successor lacks (KIP-841, 3.3;
+    /// `ReplicaManager.applyLocalFollowersDelta`).
     fn stops_fetching(&self, partition: &PartitionState, rules: &Rules) -> bool {
         self.process == Process::ShuttingDown
             && rules.fenced_kept_out_of_isr
             && !partition.isr.contains(self.id)
     }
 
-    /// The leader and partition epoch that it has for the partition; none before the first metadata.
+    /// The broker's current leader epoch and partition epoch, if it has a role.
     fn known_epochs(&self) -> Option<(LeaderEpoch, PartitionEpoch)> {
         match &self.role {
             Role::Leader(leader) => Some((leader.epoch, leader.partition_epoch)),
@@ -273,8 +278,8 @@ impl Broker {
         }
     }
 
-    /// A change with a lower partition epoch is ignored; an equal one is not, because the answer to an AlterPartition may
-    /// have brought it before.
+    /// Whether `partition` is outdated. An equal partition epoch is accepted, because an
+    /// AlterPartition response can deliver the epoch before the metadata does.
     fn knows_newer(&self, partition: &PartitionState) -> bool {
         self.known_epochs()
             .is_some_and(|(_, known)| partition.partition_epoch < known)

@@ -8,26 +8,27 @@ use super::rules::{ControllerKind, Rules, Version};
 /// Java's `Integer.MAX_VALUE`.
 const UNLIMITED_RETRIES: u32 = i32::MAX.unsigned_abs();
 
-/// How many answers a producer waits for (`acks`).
+/// The producer's `acks` setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Acks {
-    /// `0`: no answer is awaited.
+    /// `0`: the producer expects no response.
     #[cfg_attr(feature = "json", serde(rename = "0"))]
     None,
-    /// `1`: the leader's own append.
+    /// `1`: acknowledged after the leader's append.
     #[cfg_attr(feature = "json", serde(rename = "1"))]
     Leader,
-    /// `all` (-1): the HW passed the batch.
+    /// `all` (-1): acknowledged after the HW passes the batch.
     #[cfg_attr(feature = "json", serde(rename = "all"))]
     All,
 }
 
 impl Acks {
-    /// The value of a produce request's `acks` field (`ReplicaManager.isValidRequiredAcks`).
+    /// Parses a produce request's `acks` field (`ReplicaManager.isValidRequiredAcks`).
     ///
     /// # Errors
-    /// INVALID_REQUIRED_ACKS for all but -1, 0 and 1; it comes before every other check.
+    ///
+    /// INVALID_REQUIRED_ACKS unless the value is -1, 0 or 1. Kafka checks this first.
     pub fn from_wire(acks: i64) -> Result<Acks, KafkaError> {
         match acks {
             -1 => Ok(Acks::All),
@@ -74,34 +75,34 @@ pub enum FetchMode {
 pub enum IsrMode {
     /// The `isr-expiration` task shrinks the ISR, an accepted fetch expands it.
     Auto,
-    /// No leader proposes a change except in a `propose-isr` step, which makes it send the real AlterPartition.
+    /// Leaders send AlterPartition only in a `propose-isr` step.
     Manual,
 }
 
 /// How the producer finds the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ProducerMetadata {
-    /// As the Java client: it keeps the leader it knows until an error or a broken connection, and a batch without a
-    /// usable leader waits until `delivery.timeout.ms`.
+    /// Like the Java client: caches the leader until an error or a disconnection. A batch with no
+    /// reachable leader waits until `delivery.timeout.ms`.
     Cached,
-    /// As the raw clients of the recordings: the leader is looked up at the controller before every request, and a
-    /// request that cannot be sent fails at once.
+    /// Like the recordings' raw clients: asks the controller for the leader before every request,
+    /// and fails immediately if it cannot send.
     Fresh,
 }
 
 /// Which values apply to the settings that a script leaves out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Defaults {
-    /// The lab's, which are the same for every release.
+    /// The lab's defaults, which are the same for every release.
     Lab,
-    /// The chosen release's own.
+    /// The chosen Kafka release's defaults.
     Kafka,
 }
 
 /// The settings of a run. Defaults are [`Settings::default`], which is how the lab starts.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Settings {
-    /// The Kafka version that chose [`Settings::rules`].
+    /// The Kafka release line from which [`Settings::rules`] is derived.
     pub version: Version,
     /// The patch number, where it changes the rules; see [`Release`].
     pub patch: Option<u32>,
@@ -109,21 +110,22 @@ pub struct Settings {
     pub unknown_line: Option<(u32, u32)>,
     /// Which defaults apply.
     pub defaults: Defaults,
-    /// The rules in force: those of the version, unless single ones were switched.
+    /// The release's rules, with any overrides from the script.
     pub rules: Rules,
     /// All brokers of the cluster, ascending; contains every replica.
     pub brokers: Vec<BrokerId>,
-    /// The partition's replicas in assignment order; the first is the preferred leader. 1 to 6.
+    /// The partition's 1 to 6 replicas in assignment order. The first is the preferred leader.
     pub replicas: Vec<BrokerId>,
-    /// `acks` of a produce step that names none.
+    /// The default `acks` for produce steps.
     pub acks: Acks,
     /// `min.insync.replicas`, as configured (not capped).
     pub min_insync_replicas: u32,
     /// `unclean.leader.election.enable`.
     pub unclean_leader_election: bool,
-    /// `eligible.leader.replicas.version` = 1.
+    /// Whether ELR is requested (`eligible.leader.replicas.version=1`).
     pub elr: bool,
-    /// `enable.idempotence` as asked for; in force only with acks=all and retries > 0.
+    /// `enable.idempotence` as configured. See [`Settings::idempotence_in_force`] for the effective
+    /// value.
     pub idempotence: bool,
     /// Idempotence is on only by Kafka's default, so a conflicting setting turns it off without an error.
     pub idempotence_by_default: bool,
@@ -143,7 +145,8 @@ pub struct Settings {
     pub producer_metadata: ProducerMetadata,
     /// `replica.lag.time.max.ms`.
     pub replica_lag_time_max: Millis,
-    /// How far every broker's `isr-expiration` tick, which comes each half of the lag time, is shifted towards the start.
+    /// How much earlier each broker's `isr-expiration` task runs. Its period is half of
+    /// `replica.lag.time.max.ms`.
     pub isr_tick_phase: Millis,
     /// `replica.fetch.wait.max.ms`.
     pub replica_fetch_wait_max: Millis,
@@ -165,9 +168,9 @@ pub struct Settings {
     pub auto_leader_rebalance: bool,
     /// `leader.imbalance.check.interval.seconds`, in ms.
     pub leader_imbalance_check_interval: Millis,
-    /// One way, of every link that no step slowed.
+    /// The default one-way latency of a link.
     pub link_latency: Millis,
-    /// From the controller's write until a broker has applied it.
+    /// The delay between a controller write and a broker applying it.
     pub metadata_latency: Millis,
     /// The consumer's `isolation.level`.
     pub isolation: Isolation,
@@ -185,26 +188,26 @@ pub struct Settings {
     pub transaction_timeout: Millis,
     /// `transaction.abort.timed.out.transaction.cleanup.interval.ms`.
     pub transaction_cleanup_interval: Millis,
-    /// The broker that the consumer reads from whatever the leader says, when not the leader.
+    /// Forces the consumer to read from this broker, bypassing the leader's replica selection.
     pub consumer_reads_from: Option<BrokerId>,
-    /// `broker.rack` of those that have one, by id. Where any is set, the brokers select by rack (KIP-392,
-    /// `replica.selector.class` = `RackAwareReplicaSelector`).
+    /// The `broker.rack` of each broker that has one. Setting any enables
+    /// `RackAwareReplicaSelector` (KIP-392).
     pub broker_racks: Vec<(BrokerId, String)>,
-    /// The consumer's `client.rack`; empty = none.
+    /// The consumer's `client.rack`, or empty if unset.
     pub client_rack: String,
-    /// Bytes that one record counts for in fetch sizes.
+    /// The size of one record in bytes, for the fetch size limits.
     pub record_bytes: u64,
     /// Whether followers fetch by themselves.
     pub fetch_mode: FetchMode,
     /// Whether leaders propose ISR changes by themselves.
     pub isr_mode: IsrMode,
-    /// How long nothing may have changed before a step that waits for rest goes on.
+    /// How long the cluster must be quiet to count as settled, which a `then` step waits for.
     pub settle: Millis,
 }
 
 impl Default for Settings {
-    /// The lab's start: Kafka 4.4, RF 3, min.insync.replicas 2, acks all, unclean election off, ELR on, retries 0,
-    /// idempotence off, 1 ms per hop, everything else at Kafka's default.
+    /// The lab's defaults: Kafka 4.4, RF 3, min.insync.replicas 2, acks all, unclean election off,
+    /// ELR on, retries 0, idempotence off, 1 ms per hop, everything else at Kafka's default.
     fn default() -> Settings {
         let replicas: Vec<BrokerId> = (1..=3).map(BrokerId).collect();
         Settings {
@@ -262,12 +265,12 @@ impl Default for Settings {
 }
 
 impl Settings {
-    /// The settings with the rules of `version` (single switched rules are forgotten).
+    /// Switches to the rules of `version`, discarding any rule overrides.
     pub fn with_version(self, version: Version) -> Settings {
         self.with_release(version.into())
     }
 
-    /// The settings with the rules of `release`.
+    /// Switches to the rules of `release`, discarding any rule overrides.
     pub fn with_release(self, release: Release) -> Settings {
         Settings {
             version: release.version,
@@ -350,7 +353,7 @@ impl Settings {
         baseline
     }
 
-    /// Moves each setting that has its value in `old` to its value in the current baseline.
+    /// Updates the settings that still have their `old` default to the current default.
     pub(crate) fn follow_baseline(&mut self, old: &Settings) {
         let new = self.baseline();
         macro_rules! follow {
@@ -380,12 +383,13 @@ impl Settings {
         }
     }
 
-    /// ELR in force: asked for, and the version has it. Only KRaft's controller keeps one (`PartitionChangeBuilder`).
+    /// Whether ELR is in effect: it is requested, the release has it, and the controller is KRaft
+    /// (`PartitionChangeBuilder`).
     pub fn elr_enabled(&self) -> bool {
         self.elr && self.rules.elr_available && self.rules.controller == ControllerKind::KRaft
     }
 
-    /// Idempotence in force: switched off by acks other than all, or by retries=0
+    /// Whether idempotence is in effect, which requires `acks=all` and `retries` above 0
     /// (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
     pub fn idempotence_in_force(&self) -> bool {
         let gives_way =

@@ -6,31 +6,31 @@ use super::event::EventKind;
 use super::ids::{BrokerId, EventId, MessageId, Millis, SendId};
 use super::message::{Body, Message, MetadataImage, Node};
 
-/// A timer that a transition asks for.
+/// A timer that a transition can schedule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A parked produce request times out.
+    /// A waiting produce request times out.
     ProduceExpires {
         /// The leader.
         broker: BrokerId,
-        /// The request.
+        /// The id of the waiting request.
         request: MessageId,
     },
-    /// A parked fetch is answered with what there is.
+    /// A waiting fetch reaches its maximum wait time.
     FetchExpires {
-        /// The broker that was asked.
+        /// The broker that received the fetch.
         broker: BrokerId,
-        /// The request.
+        /// The id of the waiting request.
         request: MessageId,
     },
     /// `isr-expiration` runs on a broker.
     IsrTick {
         /// The broker.
         broker: BrokerId,
-        /// The process start it belongs to.
+        /// The broker's incarnation when the timer was set. A restart invalidates the timer.
         incarnation: u32,
     },
-    /// A follower asks (again).
+    /// A follower sends its next request.
     FollowerFetch {
         /// The follower.
         broker: BrokerId,
@@ -41,81 +41,81 @@ pub enum Timer {
     Heartbeat {
         /// The broker.
         broker: BrokerId,
-        /// The process start it belongs to.
+        /// The broker's incarnation when the timer was set. A restart invalidates the timer.
         incarnation: u32,
     },
-    /// A broker tries to register (again).
+    /// A broker retries its registration.
     Register {
         /// The broker.
         broker: BrokerId,
-        /// The process start it belongs to.
+        /// The broker's incarnation when the timer was set. A restart invalidates the timer.
         incarnation: u32,
     },
     /// A starting broker stops trying to register.
     RegistrationTimeout {
         /// The broker.
         broker: BrokerId,
-        /// The process start it belongs to.
+        /// The broker's incarnation when the timer was set. A restart invalidates the timer.
         incarnation: u32,
     },
-    /// A broker sends its AlterPartition (again).
+    /// A broker retries its AlterPartition request.
     AlterPartition {
         /// The broker.
         broker: BrokerId,
-        /// The process start it belongs to.
+        /// The broker's incarnation when the timer was set. A restart invalidates the timer.
         incarnation: u32,
     },
     /// The controller looks for expired sessions.
     SessionCheck,
-    /// The controller looks for unclean elections.
+    /// The controller's periodic check for an unclean election.
     UncleanElection,
-    /// The controller looks for preferred leaders.
+    /// The controller's periodic check for a preferred leader election.
     LeaderRebalance,
     /// The producer sends a batch again.
     ProducerRetry {
-        /// The call.
+        /// The id of the produce call.
         send: SendId,
-        /// The attempt to come.
+        /// The attempt number when the retry was scheduled.
         attempt: u32,
     },
-    /// The producer hears nothing for request.timeout.ms.
+    /// A produce request reaches `request.timeout.ms`.
     ProducerRequestTimeout {
-        /// The call.
+        /// The id of the produce call.
         send: SendId,
-        /// The attempt.
+        /// The attempt number, starting at 1.
         attempt: u32,
     },
-    /// delivery.timeout.ms is over.
+    /// A batch reaches `delivery.timeout.ms`.
     ProducerDeliveryTimeout {
-        /// The call.
+        /// The id of the produce call.
         send: SendId,
     },
     /// The clients refresh their metadata (`metadata.max.age.ms`).
     ClientMetadata,
     /// The consumer checks whether its request has timed out.
     ConsumerRequestTimeout,
-    /// The consumer asks (again).
+    /// The consumer sends its next request.
     ConsumerFetch {
         /// A timer of an older generation is ignored.
         generation: u32,
     },
 }
 
-/// Where outputs go.
+/// Receives the messages, timers and events that transitions produce.
 pub trait Sink {
     /// Whether events are recorded at all.
     fn records_events(&self) -> bool {
         false
     }
 
-    /// Records an event; `make` is not called by a sink that records none.
-    /// Returns its id, or `None` when nothing is recorded.
+    /// Records an event and returns its id. A sink that ignores events returns `None` without
+    /// calling `make`.
     fn event(&mut self, make: impl FnOnce() -> (EventKind, Cause)) -> Option<EventId>;
 
-    /// Sends a message; it gets its id here.
+    /// Sends a message and returns its new id.
     fn send(&mut self, message: Message) -> MessageId;
 
-    /// Asks for a timer at an instant (not before the present).
+    /// Schedules a timer for `at`, which must not be in the past.
     fn timer(&mut self, at: Millis, timer: Timer);
 
     /// Sends `body` from `from` to `to` as a new request.
@@ -128,13 +128,14 @@ pub trait Sink {
         })
     }
 
-    /// Publishes metadata to a broker; `make` is not called by a sink that brings it there in another way.
+    /// Publishes metadata to a broker. A sink that delivers metadata itself can override this and
+    /// skip `make`.
     fn metadata(&mut self, broker: BrokerId, make: impl FnOnce() -> MetadataImage) {
         let body = Body::Metadata(Box::new(make()));
         self.request(Node::Controller, Node::Broker(broker), body);
     }
 
-    /// Sends `body` as the answer to `request`.
+    /// Sends `body` as the response to `request`.
     fn reply(&mut self, from: Node, to: Node, request: MessageId, body: Body) -> MessageId {
         self.send(Message {
             from,

@@ -20,12 +20,12 @@ pub enum ConfigChange {
     UncleanLeaderElection(bool),
 }
 
-/// Which election is asked for.
+/// The kind of election that an operator or a script requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ElectionKind {
-    /// ElectLeaders, preferred.
+    /// ElectLeaders with the preferred election type.
     Preferred,
-    /// ElectLeaders, unclean.
+    /// ElectLeaders with the unclean election type.
     Unclean,
     /// A clean election of that broker (a member of the ISR, or of the ELR when the ISR is empty).
     Named(BrokerId),

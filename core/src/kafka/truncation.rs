@@ -4,16 +4,17 @@ use super::epoch_cache::EpochCache;
 use super::ids::Offset;
 use super::message::DivergingEpoch;
 
-/// What a follower does with its log.
+/// A follower's truncation decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Truncate {
-    /// The offset to cut to; it is the new LEO.
+    /// The offset to truncate to, which becomes the LEO.
     pub to: Offset,
-    /// False when the follower does not know the leader's epoch: it goes to a lower one of its own and asks again.
+    /// False if the follower lacks the leader's epoch. It then truncates to the end of an earlier
+    /// epoch and asks again.
     pub completed: bool,
 }
 
-/// Where to cut a log that ends at `leo`, whose epochs are `own`, when the leader answered `answer`
+/// Computes the truncation point from the leader's `answer` and the follower's `own` epoch cache
 /// (`AbstractFetcherThread.getOffsetTruncationState`).
 pub fn truncation_point(
     answer: DivergingEpoch,
@@ -29,7 +30,7 @@ pub fn truncation_point(
     )
 }
 
-/// The same, when the follower's own end of the answered epoch is known already.
+/// Like [`truncation_point`], given the follower's own lookup of the epoch in `answer`.
 pub fn decide(
     answer: DivergingEpoch,
     own: DivergingEpoch,
@@ -41,12 +42,12 @@ pub fn decide(
         completed: true,
     };
     let Some(end) = answer.end_offset else {
-        // The leader knows no epoch at all.
+        // The leader could not resolve the requested epoch.
         return completed(fetch_offset);
     };
     let (Some(epoch), Some(own_epoch), Some(own_end)) = (answer.epoch, own.epoch, own.end_offset)
     else {
-        // An answer without an epoch (KIP-101), or a follower that keeps none.
+        // The response has no epoch (KIP-101), or the follower cannot resolve it.
         return completed(end.min(leo));
     };
     if own_epoch != epoch {

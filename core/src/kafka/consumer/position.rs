@@ -60,7 +60,8 @@ impl Consumer {
         ))
     }
 
-    /// Notes the leader's epoch; under a new one the position has to be validated (`maybeValidatePosition`).
+    /// Records the leader epoch. A new epoch requires the position to be validated
+    /// (`maybeValidatePosition`).
     pub(super) fn note_leader_epoch(&mut self, epoch: LeaderEpoch, context: &Context<'_>) {
         if self.leader_epoch.replace(epoch) != Some(epoch) {
             self.preferred = None;
@@ -108,7 +109,8 @@ impl Consumer {
         true
     }
 
-    /// Applies `auto.offset.reset`; `truncated` tells a failed validation from an offset out of range.
+    /// Applies `auto.offset.reset`. `truncated` is true after a failed validation, and false for an
+    /// offset out of range.
     pub(super) fn begin_reset<S: Sink>(
         &mut self,
         truncated: bool,

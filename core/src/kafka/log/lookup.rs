@@ -6,11 +6,11 @@ use crate::kafka::record::{Batch, Payload};
 use core::ops::Range;
 
 impl Log {
-    /// What a fetch from `from` returns (`LocalLog.read`): batches up to `bound` (exclusive), as many as fit `max_bytes`
-    /// when a record takes `record_bytes`, and at least one even when it is larger (`minOneMessage`).
+    /// Reads the batches in `from..bound` that fit in `max_bytes`, at `record_bytes` per record
+    /// (`LocalLog.read`). The first is returned whatever its size (`minOneMessage`).
     ///
-    /// Where `from` or `bound` lies inside a batch, only the part between them is returned: a batch may be a range that
-    /// stands for many of Kafka's. Nothing is returned for a `from` outside the log.
+    /// Batches are split at `from` and `bound`, because one model batch can represent many real
+    /// ones. Returns nothing if `from` is outside the log.
     pub fn read(
         &self,
         from: Offset,
@@ -50,12 +50,12 @@ impl Log {
         self.batch_at(offset).map(|batch| batch.epoch)
     }
 
-    /// Where the script's record m*number* is first found, at or after the log start.
+    /// The first offset that holds the script's record `number`.
     pub fn contains_record(&self, number: u64) -> Option<Offset> {
         self.offsets_of_record(number).next()
     }
 
-    /// Every offset at which the script's record m*number* is found: more than one when a retry was not recognised.
+    /// Every offset that holds the script's record `number`. A retry can cause more than one.
     pub fn offsets_of_record(&self, number: u64) -> impl Iterator<Item = Offset> + '_ {
         self.batches.iter().filter_map(move |batch| {
             let Payload::Records { first } = batch.payload else {
@@ -86,14 +86,14 @@ impl Log {
         }
     }
 
-    /// The batches from the one that ends after `offset`.
+    /// The batches that end after `offset`.
     fn batches_after(&self, offset: Offset) -> &[Batch] {
         let place = self.batches.partition_point(|batch| batch.end() <= offset);
         self.batches.get(place..).unwrap_or_default()
     }
 }
 
-/// Two logs side by side, from an offset on.
+/// An iterator over the offset ranges in which two logs differ.
 struct Differences<'a> {
     mine: &'a [Batch],
     theirs: &'a [Batch],
@@ -108,8 +108,8 @@ impl Iterator for Differences<'_> {
         while self.at < self.end {
             let at = self.at;
             let begun = |batches: &[Batch]| batches.first().copied().filter(|b| b.base <= at);
-            // Within an overlap of two batches, or of a batch and a gap, everything goes up by one an offset, so one look
-            // at its first offset is enough.
+            // Record and sequence numbers increase with the offset, so comparing the first offset
+            // of an overlap decides all of it.
             let (differs, end) = match (begun(self.mine), begun(self.theirs)) {
                 (Some(left), Some(right)) => {
                     (!left.agrees_at(&right, at), left.end().min(right.end()))
@@ -133,12 +133,12 @@ impl Iterator for Differences<'_> {
     }
 }
 
-/// Where the first batch begins, if that is before `end`.
+/// The base offset of the first batch, capped at `end`.
 fn goes_on(batches: &[Batch], end: Offset) -> Offset {
     batches.first().map_or(end, |batch| batch.base.min(end))
 }
 
-/// Without its first batch, when that ends at or before `offset`.
+/// Skips the first batch if it ends at or before `offset`.
 fn after(batches: &[Batch], offset: Offset) -> &[Batch] {
     match batches {
         [first, rest @ ..] if first.end() <= offset => rest,

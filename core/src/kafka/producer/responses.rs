@@ -169,7 +169,7 @@ impl Producer {
         }
     }
 
-    /// Gives up on a batch that has expired, whatever becomes of its records.
+    /// Fails an expired batch. Its records may still be committed.
     pub fn delivery_timed_out<S: Sink>(
         &mut self,
         context: &Context<'_>,
