@@ -31,17 +31,17 @@ use crate::sim::{Instant, Run};
 /// Everything that an operator would see at an instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct View {
-    /// The answer to `kafka-topics.sh --describe`.
+    /// The output of `kafka-topics.sh --describe`.
     pub described: Described,
     /// The files in the log directories, by broker.
     pub files: Vec<File>,
     /// The lines of all logs up to the instant, in the order in which they were written.
     pub lines: Vec<Line>,
-    /// The metrics that are not what they were at the start of the run.
+    /// The metrics that have changed since the start of the run.
     pub moved: Vec<Moved>,
 }
 
-/// What an operator would see of `topic` at an instant of a run.
+/// Builds the operator's view of `topic` at an instant of a run.
 pub fn view(run: &Run, instant: Instant, topic: &Topic) -> View {
     let state = run.at(instant);
     let happened = run.events_before(instant);

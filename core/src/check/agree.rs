@@ -10,18 +10,19 @@ use crate::kafka::partition::PartitionState;
 use crate::scenario::value::Scenario;
 use crate::sim::{Instant, Run};
 
-/// Where scenario and search differ first.
+/// The first difference between a counterexample and the run of its exported scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// After how many events.
+    /// The number of events before the difference appears.
     pub events: usize,
-    /// What is different.
+    /// A description of the difference.
     pub what: String,
 }
 
 impl Counterexample {
-    /// Where a run of an exported scenario differs from the search: logs, HWs, who runs and who leads, the controller's
-    /// record, who may lead, and what the producer was told, after each event.
+    /// Compares a run of the exported scenario with this counterexample after each event: logs,
+    /// HWs, processes, roles, partition state, fenced brokers and acknowledged records. Returns the
+    /// first difference.
     pub fn difference(&self, scenario: &Scenario, run: &Run) -> Option<Difference> {
         let period = period(&scenario.settings);
         for (place, snapshot) in self.snapshots.iter().enumerate() {
@@ -42,7 +43,7 @@ impl Counterexample {
     }
 }
 
-/// What is different between the search's machines and the lab's.
+/// Describes the first difference between a search snapshot and the simulated cluster.
 fn differs(snapshot: &Snapshot, cluster: &Cluster) -> Option<String> {
     let told = |what: &str, searched: String, found: String| {
         (searched != found).then(|| format!("{what}: the search has {searched}, the lab {found}"))
@@ -60,7 +61,7 @@ fn differs(snapshot: &Snapshot, cluster: &Cluster) -> Option<String> {
             records.join(" ")
         };
         let epochs = |b: &crate::kafka::broker::Broker| format!("{:?}", b.log.epochs().entries());
-        // What a power loss cut is not below the HW of anybody: loading the log will say so.
+        // After a power loss the HW can exceed the LEO until the log is reloaded, so clamp it.
         let hw = |b: &crate::kafka::broker::Broker| b.hw().min(b.leo()).to_string();
         let role = |b: &crate::kafka::broker::Broker| match (b.leader(), b.follower()) {
             (Some(leader), _) => format!("leads {} with {}", leader.epoch, leader.committed_isr),
@@ -106,7 +107,7 @@ fn differs(snapshot: &Snapshot, cluster: &Cluster) -> Option<String> {
     })
 }
 
-/// What is different between the records that the search and the lab had confirmed by then.
+/// Compares the snapshot's acknowledged records with those that the run acknowledged up to `by`.
 fn answers_differ(snapshot: &Snapshot, run: &Run, by: Millis) -> Option<String> {
     let mut first_of = Map::new();
     let mut acked = Set::new();

@@ -11,11 +11,11 @@ use crate::kafka::ids::{MessageId, Millis};
 use crate::kafka::message::Body;
 use crate::kafka::topic::ElectionKind;
 
-/// The most heartbeats that a controlled shutdown takes.
+/// An upper bound on the heartbeats in one controlled shutdown.
 const MOST_HEARTBEATS: usize = 8;
 
 impl World {
-    /// A request of a broker reaches the controller.
+    /// Delivers a broker's request to the controller.
     pub(super) fn decide(
         &self,
         controller: &mut Controller,
@@ -28,7 +28,8 @@ impl World {
         controller.handle(&settings.rules, settings, NOW, id, broker.id, body, outbox);
     }
 
-    /// The outcomes of an event, one for each order of the replicas that makes a difference.
+    /// Computes an event's distinct outcomes by letting each replica come first in the election
+    /// order. Returns their start index and count in `decisions`.
     fn outcomes(
         &mut self,
         key: u64,
@@ -59,7 +60,7 @@ impl World {
             if !self.decisions[first..].contains(&decision) {
                 self.decisions.push(decision);
             }
-            // Only an election looks at the order of the replicas, and each begins a leader epoch.
+            // Replica order matters only in an election, and every election starts a leader epoch.
             if !elected {
                 break;
             }
@@ -69,7 +70,7 @@ impl World {
         found
     }
 
-    /// The session of a dead broker expires.
+    /// Expires the session of a stopped broker.
     pub fn session_expires(&mut self, controller: u32, place: u8) -> (u32, u32) {
         let key = key(Kind::SessionExpires, controller, 0, place);
         self.outcomes(key, None, controller, |world, _, deciding, outbox| {
@@ -83,7 +84,7 @@ impl World {
         })
     }
 
-    /// The controller ends the session of a live broker.
+    /// Fences a running broker.
     pub fn fence(&mut self, controller: u32, place: u8) -> (u32, u32) {
         let key = key(Kind::Fence, controller, 0, place);
         self.outcomes(key, None, controller, |world, _, deciding, outbox| {
@@ -95,7 +96,7 @@ impl World {
         })
     }
 
-    /// A fenced broker that lives is let back by its next heartbeat.
+    /// Unfences a running broker with its next heartbeat.
     pub fn unfence(&mut self, broker: u32, controller: u32) -> (u32, u32) {
         let key = key(Kind::Unfence, broker, controller, 0);
         self.outcomes(
@@ -111,7 +112,7 @@ impl World {
         )
     }
 
-    /// Leadership is moved to the broker at `place`.
+    /// Moves leadership to the replica at `place`.
     pub fn move_leader(&mut self, controller: u32, place: u8) -> (u32, u32) {
         let key = key(Kind::Move, controller, 0, place);
         self.outcomes(key, None, controller, |world, _, deciding, outbox| {
@@ -123,7 +124,8 @@ impl World {
         })
     }
 
-    /// A process starts: it loads its log, registers, reads the newest metadata and is unfenced.
+    /// Restarts a broker, which loads its log, registers, reads the latest metadata and is
+    /// unfenced.
     pub fn restart(&mut self, broker: u32, controller: u32) -> (u32, u32) {
         let key = key(Kind::Restart, broker, controller, 0);
         self.outcomes(
@@ -151,7 +153,7 @@ impl World {
         )
     }
 
-    /// A controlled shutdown, to its end.
+    /// Runs a controlled shutdown to completion.
     pub fn clean_shutdown(&mut self, broker: u32, controller: u32) -> (u32, u32) {
         let key = key(Kind::Clean, broker, controller, 0);
         self.outcomes(
@@ -175,9 +177,9 @@ impl World {
         )
     }
 
-    /// The heartbeat that is on its way reaches the controller, and its answer the broker.
+    /// Delivers the pending heartbeat to the controller, and the response to the broker.
     fn heartbeat(&self, broker: &mut Broker, controller: &mut Controller, outbox: &mut Outbox) {
-        // A follower that has just begun to fetch has a request on its way, too: fetching is an event of its own.
+        // Skip any fetch request from a new follower, because fetching is a separate event.
         let is_heartbeat = |body: &Body| matches!(body, Body::HeartbeatRequest(_));
         let request = core::iter::from_fn(|| outbox.take()).find(|(_, m)| is_heartbeat(&m.body));
         let Some((id, request)) = request else {

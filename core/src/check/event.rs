@@ -5,17 +5,17 @@ use core::fmt;
 use super::question::Fault;
 use crate::kafka::ids::BrokerId;
 
-/// What a search can do next (the actions of the reference). Brokers are places among the replicas, from 0.
+/// An action of the search. Brokers are identified by their index in the replica list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Act {
     Produce,
     Retry(u8),
     Fetch,
     FetchLost,
-    /// The leader proposes a change of that replica's membership.
+    /// The leader proposes adding this replica to the ISR, or removing it.
     ChangeIsr(u8),
     ChangeIsrLost(u8),
-    /// It reads the history up to that place.
+    /// The broker applies the partition history up to this position.
     Learn(u8),
     Clean,
     Crash,
@@ -28,7 +28,8 @@ pub(super) enum Act {
     BouncePower(u8),
 }
 
-/// An event: who, what, and which outcome where an election may have several winners.
+/// An event: the acting replica, its action, and which outcome to take if an election has several
+/// possible winners.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Choice {
     pub place: u8,
@@ -58,7 +59,7 @@ impl Act {
         }
     }
 
-    /// The fault that it is, if it is one.
+    /// The fault that this action injects, if any.
     pub fn fault(self) -> Option<Fault> {
         Some(match self {
             Act::Retry(_) => Fault::Retry,
@@ -77,7 +78,7 @@ impl Act {
 }
 
 impl Choice {
-    /// 4 bits kind, 3 bits place, 5 bits argument, 3 bits outcome.
+    /// Packs the choice as 4 bits of kind, 3 of replica index, 5 of argument and 3 of outcome.
     pub fn pack(self) -> u16 {
         let (kind, argument) = self.act.parts();
         kind | u16::from(self.place) << 4
@@ -116,15 +117,15 @@ impl Choice {
 /// A request of a follower's fetcher.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Asked {
-    /// Where its last epoch ends.
+    /// OffsetsForLeaderEpoch, to find where the follower's last epoch ends.
     EpochEnd,
     /// A fetch.
     Fetch,
-    /// The leader's offsets, after OFFSET_OUT_OF_RANGE.
+    /// ListOffsets, after OFFSET_OUT_OF_RANGE.
     Offsets,
 }
 
-/// An event of a counterexample, with what it did.
+/// An event in a counterexample.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CheckEvent {
     /// A record is produced to a broker that believes it leads.
@@ -134,7 +135,7 @@ pub enum CheckEvent {
         /// The record's number, from 1.
         record: u8,
     },
-    /// The producer sends it again.
+    /// The producer retries a record.
     Retry {
         /// The broker.
         broker: BrokerId,
@@ -145,38 +146,38 @@ pub enum CheckEvent {
     Fetch {
         /// The follower.
         broker: BrokerId,
-        /// Whom it asks.
+        /// The broker that it fetches from.
         leader: BrokerId,
-        /// The answer is lost.
+        /// Whether the response is lost.
         lost: bool,
-        /// The requests that it sends, in order.
+        /// The requests that the follower sends, in order.
         asked: Vec<Asked>,
     },
-    /// The leader proposes an ISR without a member, or with one more.
+    /// The leader proposes adding or removing one ISR member.
     ChangeIsr {
         /// The leader.
         leader: BrokerId,
-        /// Who leaves or joins.
+        /// The replica to add or remove.
         replica: BrokerId,
-        /// Whether it joins.
+        /// True for an addition, false for a removal.
         joins: bool,
-        /// The answer is lost.
+        /// Whether the response is lost.
         lost: bool,
     },
     /// A broker reads metadata.
     Learn {
         /// The broker.
         broker: BrokerId,
-        /// The leader that the record names.
+        /// The leader in that metadata.
         leader: Option<BrokerId>,
-        /// Its leader epoch (Kafka's, from 0).
+        /// The leader epoch in that metadata, starting at 0.
         epoch: u8,
     },
     /// A process ends.
     Stop {
         /// The broker.
         broker: BrokerId,
-        /// How.
+        /// How the process ends.
         how: StopKind,
     },
     /// A process starts, registers and is unfenced.
@@ -189,27 +190,27 @@ pub enum CheckEvent {
         /// The broker.
         broker: BrokerId,
     },
-    /// It is let back.
+    /// A fenced broker is unfenced.
     Unfence {
         /// The broker.
         broker: BrokerId,
     },
-    /// Leadership is moved to it.
+    /// Leadership moves to a broker without a failure.
     Move {
         /// The broker.
         broker: BrokerId,
     },
-    /// Its process restarts unnoticed.
+    /// A broker restarts without the controller noticing.
     Bounce {
         /// The broker.
         broker: BrokerId,
-        /// The records that are left; none = all.
+        /// The number of records that survive, or `None` if all do.
         keep: Option<u8>,
     },
 }
 
 impl CheckEvent {
-    /// Whether it counts against a budget of faults.
+    /// Whether the event counts against the fault budget.
     pub fn is_fault(&self) -> bool {
         match self {
             CheckEvent::Retry { .. }
@@ -233,7 +234,7 @@ pub enum StopKind {
     Clean,
     /// Killed; the page cache survives.
     Crash,
-    /// Only so many records are left.
+    /// A power loss that leaves this many records in the log.
     PowerLoss(u8),
 }
 

@@ -5,12 +5,12 @@ use super::question::Fault;
 use super::state::{CONFLICT, DUPLICATE, EPOCH_BACK, NOWHERE, State, TWO_LEADERS};
 use super::world::{Effect, World};
 
-/// Which bounds kept an event from happening.
+/// The bounds that prevented at least one event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct BoundsHit {
-    /// A record more could have been produced.
+    /// The record limit prevented a write.
     pub records: bool,
-    /// An event would have begun one leader epoch more.
+    /// The epoch limit prevented a new leader epoch.
     pub epochs: bool,
     /// Some broker lagged behind by more partition records than a state can hold.
     pub history: bool,
@@ -25,8 +25,8 @@ pub(super) struct Expansion<'a> {
     pub found: &'a mut Successors,
 }
 
-/// Successors of a state, each with the event that leads to it. They are built where they stay: copying states is a good
-/// part of what a search does, of wasm more than of anything else.
+/// The successors of a state, each with the event that leads to it. They are built in place,
+/// because copying states is a large part of the search time, especially in wasm.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Successors {
     slots: Vec<(Choice, State)>,
@@ -46,7 +46,7 @@ impl Successors {
         &mut self.slots[..self.count]
     }
 
-    /// One more, so far the same as the state that it follows.
+    /// Adds a copy of `state` for the caller to turn into a successor.
     pub fn add(&mut self, choice: Choice, state: &State) -> &mut State {
         if self.count == self.slots.len() {
             self.slots.push((choice, *state));
@@ -58,7 +58,7 @@ impl Successors {
         after
     }
 
-    /// The event cannot happen after all.
+    /// Discards the last successor, whose event turned out to be impossible.
     fn take_back(&mut self) {
         self.count -= 1;
     }
@@ -243,7 +243,7 @@ impl Expansion<'_> {
         }
     }
 
-    /// An event in which the controller decides, once for each outcome.
+    /// Adds one successor for each outcome of an event that involves the controller.
     fn process(&mut self, place: u8, act: Act) {
         let broker = self.state.brokers[usize::from(place)];
         let controller = self.state.controller;
@@ -295,7 +295,7 @@ impl Expansion<'_> {
         }
     }
 
-    /// A successor that an event of the broker at `place` leads to, with nothing changed yet.
+    /// Starts a successor for an action of the replica at `place`, as a copy of the current state.
     fn add(&mut self, place: u8, act: Act) -> &mut State {
         let choice = Choice {
             place,
@@ -305,7 +305,7 @@ impl Expansion<'_> {
         self.found.add(choice, self.state)
     }
 
-    /// What the event makes of the machine at `changed`, which the effect's first number is of.
+    /// Applies `effect` to replica `changed` in the last successor, and finishes that successor.
     fn replica(&mut self, changed: u8, effect: Effect) {
         if let Some((_, after)) = self.found.found_mut().last_mut() {
             after.brokers[usize::from(changed)] = effect.first;
@@ -314,7 +314,8 @@ impl Expansion<'_> {
         self.finish();
     }
 
-    /// Counts the fault, if the last event is one, and brings the state after it into its one form.
+    /// Charges any fault to the budget, then normalises the last successor and updates its history
+    /// variables.
     fn finish(&mut self) {
         let Some((choice, after)) = self.found.found_mut().last_mut() else {
             return;
@@ -340,7 +341,7 @@ fn registration_ends(world: &mut World, place: u8, after: &mut State) {
     }
 }
 
-/// Looks at what leaders expose now that they did not before, and at epochs.
+/// Updates the history variables with newly visible records and leader epoch violations.
 fn ghosts(world: &mut World, before: &State, after: &mut State) {
     for place in 0..world.ids.len() {
         let (old, new) = (before.brokers[place], after.brokers[place]);
@@ -367,7 +368,7 @@ fn ghosts(world: &mut World, before: &State, after: &mut State) {
     }
 }
 
-/// A leader shows the records below its HW.
+/// Marks the records below a leader's HW as visible, and flags conflicts and duplicates.
 fn expose(world: &mut World, after: &mut State, leader: u32) {
     let view = world.view(leader);
     let exposed = &view.log[..usize::from(view.hw).min(view.log.len())];

@@ -14,7 +14,7 @@ use crate::kafka::settings::{FetchMode, IsrMode, ProducerMetadata, Settings};
 use crate::scenario::value::{Action, ElectionKind, Produce, Scenario, Step, When};
 use crate::sim::run;
 
-/// The lag time of an exported scenario: the waits between its steps are longer.
+/// `replica.lag.time.max.ms` in an exported scenario. It is shorter than the gap between events.
 const LAG_TIME: Millis = Millis(1_000);
 /// The latency of every link of an exported scenario.
 const LATENCY: Millis = Millis(1);
@@ -22,11 +22,12 @@ const LATENCY: Millis = Millis(1);
 const PATIENCE: Millis = Millis(86_400_000);
 
 impl Counterexample {
-    /// The scenario that replays it in the lab, with the order of replicas in which its elections have these winners. Every
-    /// order is tried; the lab's state after every event was compared with the search's.
+    /// Exports the counterexample as a scenario. Replica order decides elections, so this tries
+    /// each order until the simulated run matches the search after every event.
     ///
     /// # Errors
-    /// The difference of the order that came furthest, when none replays it.
+    ///
+    /// If no order matches, the first difference of the order that matched longest.
     pub fn scenario(&self, question: &Question) -> Result<Scenario, Difference> {
         let mut furthest = Difference {
             events: 0,
@@ -83,7 +84,7 @@ impl Counterexample {
     }
 }
 
-/// The settings of the question with the conventions of the search.
+/// The question's settings, adjusted so that the simulator follows the search's conventions.
 fn settings(question: &Question, order: Vec<BrokerId>) -> Settings {
     let asked = &question.settings;
     let stamped = asked.idempotence && question.faults.allows(super::question::Fault::Retry);
@@ -111,7 +112,8 @@ fn settings(question: &Question, order: Vec<BrokerId>) -> Settings {
     }
 }
 
-/// From one event to the next: longer than anything that has to pass in between.
+/// The gap between exported events. It exceeds the session timeout, the lag time, and the
+/// checkpoint and heartbeat intervals.
 pub(super) fn period(settings: &Settings) -> Millis {
     let session = settings.session_timeout.0 + settings.session_timeout.0 / 8;
     let longest = session
@@ -121,7 +123,7 @@ pub(super) fn period(settings: &Settings) -> Millis {
     Millis((longest / 1_000 + 2) * 1_000)
 }
 
-/// Every order of a list.
+/// All permutations of `list`.
 fn orders(list: &[BrokerId]) -> Vec<Vec<BrokerId>> {
     let mut found = vec![Vec::new()];
     for _ in 0..list.len() {
@@ -137,13 +139,13 @@ fn orders(list: &[BrokerId]) -> Vec<Vec<BrokerId>> {
     found
 }
 
-/// What brokers know of a metadata image that waits for them.
+/// The leader epoch and ISR of a metadata image that has not been delivered yet.
 type Waiting = (LeaderEpoch, BrokerSet);
 
 struct Writer {
     period: Millis,
     steps: Vec<Step>,
-    /// The images that are held before each broker.
+    /// The undelivered metadata images for each broker.
     waiting: Vec<(BrokerId, Vec<Waiting>)>,
     /// Brokers whose next registration is a clean one.
     clean: BrokerSet,
@@ -158,7 +160,7 @@ impl Writer {
         });
     }
 
-    /// The controller publishes its state so many times.
+    /// Queues `times` metadata images of `partition` for every broker.
     fn published(&mut self, times: usize, partition: &PartitionState) {
         for (_, waiting) in &mut self.waiting {
             for _ in 0..times {
@@ -179,14 +181,16 @@ impl Writer {
                 ..
             } => self.fetch(at, broker, lost, asked),
             CheckEvent::ChangeIsr { leader, lost, .. } => {
-                // What the controller wrote about brokers alone reaches the leader first: it knows every partition record.
+                // A proposing leader has every partition record already. Deliver the remaining
+                // broker records too.
                 self.deliver_all(Millis(at.0 - 20), leader);
                 if lost {
                     self.step(at, Action::LoseAlterPartitionResponse(leader));
                 }
                 self.step(at, Action::ProposeIsr(partition.isr.clone()));
                 if lost {
-                    // The next attempt is answered: the proposal is stale, and waits for metadata.
+                    // Let the retry through. It is rejected as stale, and the proposal then waits
+                    // for metadata.
                     let later = Millis(at.0 + 20);
                     self.step(later, Action::ReleaseAlterPartition(leader));
                 }
@@ -242,8 +246,9 @@ impl Writer {
         self.step(at, Action::Produce(produce));
     }
 
-    /// A round lets through what comes before a fetch, then the fetch. What comes after the last fetch, to cut the log, is
-    /// stopped before the next fetch, which is an event of its own.
+    /// Writes one `fetch` step per fetch request, covering the truncation requests before it. If
+    /// the event ends with a truncation, a `check` step interrupts the round before the next fetch,
+    /// which is a separate event.
     fn fetch(&mut self, at: Millis, broker: BrokerId, lost: bool, asked: &[Asked]) {
         let rounds = asked.split_inclusive(|request| *request == Asked::Fetch);
         for (place, round) in rounds.enumerate() {
@@ -281,7 +286,7 @@ impl Writer {
             .iter()
             .rposition(wanted)
             .map_or(0, |place| place + 1);
-        // A leader that missed its dismissal hears of it first.
+        // A leader that missed its demotion applies that change first.
         let led = find(before).and_then(|b| b.leader().map(|leader| leader.epoch));
         let dismissed = match led {
             Some(old) if leads && old < epoch => {
@@ -333,8 +338,8 @@ impl Writer {
             },
             StopKind::Crash => Action::Kill(broker),
             StopKind::Clean if !leads => Action::Stop(broker),
-            // A leader's controlled shutdown waits until every live broker has read who leads now, and metadata is held: it
-            // is killed, and its next registration is a clean one.
+            // A leader's controlled shutdown would wait forever for the held metadata to reach the
+            // other brokers. Kill it instead, and mark its next registration as clean.
             StopKind::Clean => {
                 self.clean.insert(broker);
                 Action::Kill(broker)
@@ -369,7 +374,7 @@ impl Writer {
         );
         let later = Millis(at.0 + self.period.0 / 2);
         self.step(later, Action::HoldMetadata(broker));
-        // It registers, and it is unfenced.
+        // One image for the registration and one for the unfencing.
         self.published(2, partition);
         if let Some((_, waiting)) = self.waiting.iter_mut().find(|(id, _)| *id == broker) {
             waiting.clear();

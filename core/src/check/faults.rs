@@ -15,52 +15,56 @@ use crate::kafka::rules::{ControllerKind, Rules, Truncation};
 use crate::kafka::settings::Settings;
 use crate::scenario::{Action, ConfigChange, Scenario};
 
-/// What happened so far that a guarantee may depend on.
+/// The faults so far in a run that can void a guarantee.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Faults {
-    /// The run begins in a state that the script made up: nothing can be said of what was promised before.
+    /// The script has a start section, so nothing is known about the earlier history.
     pub start_section: bool,
-    /// It begins with a leader and a last known leader at once, which every change of a partition that has a leader ends
-    /// (`PartitionChangeBuilder.maybeUpdateLastKnownLeader`).
+    /// The initial state has both a leader and a last known leader. Kafka clears the latter at the
+    /// next change (`PartitionChangeBuilder.maybeUpdateLastKnownLeader`).
     pub leads_and_is_remembered: bool,
     /// The leader epoch that the run began with.
     pub first_epoch: LeaderEpoch,
-    /// The controller named a leader (or none) anew.
+    /// The leader epoch has changed.
     pub leader_moved: bool,
     /// A process ended, cleanly or not.
     pub stopped: bool,
-    /// Shutdowns that are unclean to the controller: killed, without power, or registered without proof.
+    /// The number of unclean shutdowns: kills, power losses and registrations without proof of a
+    /// clean shutdown.
     pub unclean_shutdowns: u32,
     /// A log lost records that were not flushed.
     pub tail_lost: bool,
-    /// A process lost records and came back unnoticed, as before broker registrations (golden row R21).
+    /// A broker lost records and restarted without the controller noticing (golden row R21).
     pub lost_unnoticed: bool,
-    /// The leader did: it goes on in the same leader epoch with a shorter log, so that this epoch has two histories, and no
-    /// comparison of epochs tells a follower to cut what it took from the first (golden row R21 bounces followers only).
+    /// The leader lost records and restarted unnoticed. Its epoch then has two histories, which
+    /// epoch-based truncation cannot distinguish. Golden row R21 covers only followers.
     pub leader_lost_unnoticed: bool,
-    /// A process came back unnoticed: a leader forgets the proposal that the controller may have accepted.
+    /// A broker restarted unnoticed. A leader then forgets an ISR proposal that the controller may
+    /// have accepted.
     pub bounced: bool,
-    /// A registration proved a clean shutdown that was none.
+    /// The script forced a registration to claim a clean shutdown.
     pub false_proof: bool,
-    /// A replica outside ISR and ELR was elected: `unclean.leader.election.enable`, or asked for by hand.
+    /// A replica outside the ISR and ELR was elected, automatically or by an operator.
     pub unclean_election: bool,
     /// The last known leader was elected.
     pub last_known_leader_elected: bool,
-    /// The script put an ISR in place that the leader had not proposed.
+    /// The script forced an ISR change.
     pub isr_forced: bool,
     /// `min.insync.replicas` was changed.
     pub min_isr_changed: bool,
-    /// Metadata may reach a leader later than the answer to a proposal that was made after it. Metadata of an equal
-    /// partition epoch is accepted and drops the proposal in flight (`Partition.makeLeader`, `updateAssignmentAndIsr`), which
-    /// the controller may have accepted: for a moment the leader counts a smaller ISR than the controller has.
+    /// Metadata can be overtaken by an AlterPartition response. Late metadata with an equal
+    /// partition epoch drops the leader's next proposal (`Partition.makeLeader`,
+    /// `updateAssignmentAndIsr`), so its ISR can briefly be smaller than the controller's.
     pub metadata_late: bool,
     /// The smallest effective min ISR that was ever in force.
     pub least_min_isr: u32,
     /// A batch was sent again.
     pub sent_again: bool,
-    /// A produce call named its producer, or was not idempotent where others are.
+    /// A produce step used a named producer or different `acks`, so the default producer's
+    /// idempotence may not cover it.
     pub own_producer: bool,
-    /// A produce call named its own sequence number: a broker that saw it before answers "success" for another batch.
+    /// A produce step set its own sequence number, so a broker may acknowledge it as a duplicate of
+    /// a different batch.
     pub own_sequence: bool,
     crashed: BrokerSet,
     /// Retention ran, and may have deleted the batches by which a replica recognises a retry.
@@ -69,7 +73,7 @@ pub struct Faults {
 }
 
 impl Faults {
-    /// None yet.
+    /// Creates the tracker for a run's initial state.
     pub fn new(scenario: &Scenario, cluster: &Cluster) -> Faults {
         let (settings, partition) = (&scenario.settings, &cluster.controller.partition);
         Faults {
@@ -100,7 +104,7 @@ impl Faults {
         }
     }
 
-    /// Notes an event of the run.
+    /// Records any fault that `event` represents.
     pub fn note(&mut self, scenario: &Scenario, event: &Event) {
         match &event.kind {
             EventKind::Step { step } => {
@@ -159,7 +163,7 @@ impl Faults {
         }
     }
 
-    /// An unclean registration: of a process that crashed (counted then), or of one that had other reasons.
+    /// Counts an unclean registration, unless the broker's crash was already counted.
     fn note_unproved(&mut self, broker: BrokerId) {
         if !self.crashed.remove(broker) {
             self.unclean_shutdowns = self.unclean_shutdowns.saturating_add(1);
@@ -210,7 +214,8 @@ impl Faults {
     }
 }
 
-/// The properties that must hold under these settings after these faults; `ghosts` tells what was acknowledged how.
+/// The properties that must hold under these settings after these faults. `ghosts` shows whether
+/// any record was acknowledged with `acks=1`.
 pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> PropertySet {
     let mut must: PropertySet = [
         // `PartitionChangeBuilder` elects from the target ISR, or makes the winner the ISR; no golden row breaks it.
@@ -223,22 +228,23 @@ pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> Prope
     .into_iter()
     .collect();
     if faults.start_section {
-        // The script may begin with logs that no run of Kafka leads to.
+        // A start section can describe logs that Kafka could never produce.
         if faults.leads_and_is_remembered && !settings.rules.last_known_leader_must_be_live {
-            // 4.0 "elects" the last known leader without a look whether it may lead (KAFKA-19522): who leads already goes on,
-            // with an ISR that it was just taken out of.
+            // Kafka 4.0 elects the last known leader even if it is fenced (KAFKA-19522), so a
+            // leader can keep leading after its removal from the ISR.
             must.remove(Property::LeaderInIsr);
         }
         return must;
     }
     if !faults.leader_moved && !faults.stopped && !faults.isr_forced {
-        // One leader that nothing ever took the place of: no log but its own decides, under any version's rules.
+        // With a single leader that never stopped, no release can lose or rewrite records.
         must = PropertySet::all();
         if !faults.counts_the_electable(settings) {
             must.remove(Property::EffIsrSuperset);
         }
     } else if guards_log(&settings.rules) {
-        // Epochs along a log: broken in R17 only, which has no fencing (KIP-320).
+        // Only golden row R17, which lacks epoch fencing (KIP-320), lets epochs decrease along a
+        // log.
         if !faults.leader_lost_unnoticed {
             must.insert(Property::LogEpochsMonotone);
         }
@@ -251,7 +257,7 @@ pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> Prope
         }
     }
     if ghosts.acked_by_leader_alone {
-        // R1, R1b: acks=1 acknowledges what only the leader has.
+        // With `acks=1`, an acknowledged record may exist only on the leader (golden rows R1, R1b).
         must.remove(Property::CandidatesComplete);
         if faults.leader_moved || faults.stopped {
             must.remove(Property::AckedDurable);
@@ -259,19 +265,19 @@ pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> Prope
         }
     }
     if faults.own_sequence {
-        // Rules 4.3: an equal first and last sequence number is taken for the same batch.
+        // A different batch with the same sequence range is mistaken for a duplicate (rules 4.3).
         must.remove(Property::AckedDurable);
         must.remove(Property::AckedSomewhere);
         must.remove(Property::CandidatesComplete);
     }
     if !appends_once(settings, faults) {
-        // R22: a retry without idempotence is appended again (rules 4.2).
+        // A retry without idempotence is appended again (rules 4.2, golden row R22).
         must.remove(Property::NoDupVisible);
     }
     must
 }
 
-/// What is kept as long as no record that counts is lost.
+/// The properties that hold as long as no committed record is lost.
 fn kept() -> PropertySet {
     [
         Property::AckedDurable,
@@ -286,9 +292,9 @@ fn kept() -> PropertySet {
     .collect()
 }
 
-/// Whether every rule is in force that some golden row needs: without KIP-279 R15 and R16, without the epoch at election
-/// R16c, without fencing R17, without the epoch start rule R18, without broker epochs R19, without the maximal ISR R20
-/// break something. The ZooKeeper era (before 2.8 here) had none of them; 2.8 to 3.4 lacked broker epochs.
+/// Whether all the rules that keep logs consistent are on, as they are since 3.5. The golden rows
+/// show a violation without each: KIP-279 (R15, R16), recording the epoch at election (R16c), epoch
+/// fencing (R17), the epoch start rule (R18), broker epochs (R19) and the maximal ISR (R20).
 fn guards_log(rules: &Rules) -> bool {
     let by_epoch = matches!(
         rules.truncation,
@@ -304,26 +310,28 @@ fn guards_log(rules: &Rules) -> bool {
         && rules.controller == ControllerKind::KRaft
 }
 
-/// Whether no fault so far can have cost a committed record.
+/// Whether every committed record is guaranteed to have survived the faults so far.
 fn nothing_lost(settings: &Settings, faults: &Faults) -> bool {
     if faults.unclean_election || faults.isr_forced {
-        // R12, R14: an unclean election takes the log of whoever is there.
+        // An unclean election can choose a replica that lacks committed records (golden rows R12,
+        // R14).
         return false;
     }
     if settings.elr_enabled() && (faults.min_isr_changed || !settings.rules.hw_gated_by_min_isr) {
-        // The second reason of the gate: a leader below min ISR would show what electable members lack. A leader that has
-        // yet to hear of a larger min ISR is such a leader: it confirms alone while the controller keeps an ELR. And every
-        // change empties the ELR (trace `min-isr-change-leaderless`).
+        // ELR relies on the HW stopping below min ISR; otherwise the leader commits records that
+        // ELR members lack. A leader that has not yet learned of a higher min ISR does the same.
+        // Changing min ISR also clears the ELR (recording `min-isr-change-leaderless`).
         return false;
     }
     if !faults.tail_lost && !faults.lost_unnoticed {
-        // R2, R4, R7c: crashes of any number lose nothing while the page cache survives. R8: without a lost tail the
-        // last known leader has everything that was acknowledged.
+        // Crashes lose nothing while the page cache survives (golden rows R2, R4, R7c). The last
+        // known leader then has every acknowledged record (R8).
         return true;
     }
-    // R7, R7b, R8: ELR tolerates min ISR - 1 unclean shutdowns, lossy or not; R9 and R10 show that it is not one more,
-    // R3 and R5 that nothing is tolerated without it, R11 that readers need the HW's gate, R21 that the controller must
-    // notice. A false proof of a clean shutdown keeps a broker in the ELR that lost its tail (KIP-966).
+    // ELR tolerates min ISR - 1 unclean shutdowns (golden rows R7, R7b, R8), but no more (R9, R10).
+    // Without ELR, one is enough to lose records (R3, R5). The HW must stop below min ISR (R11),
+    // and the controller must notice each restart (R21). A false claim of a clean shutdown keeps a
+    // broker in the ELR although it lost records (KIP-966).
     let counts_shutdowns = settings.elr_enabled()
         && settings.rules.hw_gated_by_min_isr
         && settings.rules.unclean_registration_leaves_elr;
@@ -333,8 +341,9 @@ fn nothing_lost(settings: &Settings, faults: &Faults) -> bool {
         && faults.unclean_shutdowns < faults.least_min_isr
 }
 
-/// Whether a record is appended at most once: nothing is sent twice, or the brokers recognise it (KIP-98). A producer
-/// state that lost its tail recognises less, and so do more than five requests in flight (rules 4.3).
+/// Whether each record is appended at most once, because nothing is retried or brokers detect
+/// duplicates (KIP-98). Detection can fail after lost records, or with more than five requests in
+/// flight (rules 4.3).
 fn appends_once(settings: &Settings, faults: &Faults) -> bool {
     if !faults.sent_again {
         return true;
@@ -349,8 +358,9 @@ fn appends_once(settings: &Settings, faults: &Faults) -> bool {
 }
 
 impl Faults {
-    /// Whether the leader counts everybody that the controller may elect: it has the same min ISR all the time, counts
-    /// proposed members (KIP-497; R20 shows what happens without), and no old metadata makes it forget them.
+    /// Whether the leader's maximal ISR must include every electable replica. That needs a constant
+    /// min ISR, pending additions that count (KIP-497, golden row R20), and no restart or late
+    /// metadata that drops a proposal.
     fn counts_the_electable(&self, settings: &Settings) -> bool {
         let rules = &settings.rules;
         !self.min_isr_changed

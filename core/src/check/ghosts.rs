@@ -10,25 +10,26 @@ use crate::kafka::log::Log;
 use crate::kafka::settings::Acks;
 use std::collections::BTreeMap;
 
-/// The ghosts of a run.
+/// A run's history variables ("ghosts"): facts about the past that properties need and the cluster
+/// does not store.
 #[derive(Clone, Debug, Default)]
 pub struct Ghosts {
-    /// The records whose producer was told "success" (never those of acks=0, which is told nothing).
+    /// The acknowledged records. Those sent with `acks=0` are never acknowledged.
     pub acked: Intervals,
     /// The records that retention deleted, which no replica has to keep.
     pub deleted: Intervals,
-    /// Some of them with acks=1.
+    /// Whether any record was acknowledged with `acks=1`.
     pub acked_by_leader_alone: bool,
-    /// The longest sequence of records that leaders exposed below their HWs. A leader is whoever believes to be one:
-    /// a leader that was replaced and has not heard of it is read, too.
+    /// The longest sequence of records that was below a leader's HW. A replaced leader counts until
+    /// it learns of the change, because consumers can still read from it.
     pub visible: Log,
-    /// Another record was exposed at an offset that was visible before.
+    /// Two different records were visible at the same offset.
     pub conflict: bool,
     /// A record was visible at two offsets.
     pub duplicate: bool,
     /// Two brokers led in one leader epoch.
     pub two_leaders: bool,
-    /// A running broker's leader epoch went back.
+    /// A running broker's leader epoch decreased.
     pub epoch_went_back: bool,
     /// The numbers of the visible records.
     seen: Intervals,
@@ -37,14 +38,14 @@ pub struct Ghosts {
 }
 
 impl Ghosts {
-    /// The ghosts of a run that begins in this state: what its leader exposes then was visible.
+    /// Creates the history for an initial state. Records below the leader's HW count as visible.
     pub fn new(cluster: &Cluster) -> Ghosts {
         let mut ghosts = Ghosts::default();
         ghosts.look(cluster);
         ghosts
     }
 
-    /// Notes what the producer was told.
+    /// Records the acknowledgement or the deletion by retention that `event` reports, if any.
     pub fn hear(&mut self, cluster: &Cluster, event: &Event) {
         if let EventKind::Incident {
             what: Incident::LogStartMoved(start),
@@ -80,7 +81,7 @@ impl Ghosts {
         }
     }
 
-    /// Notes what the state shows.
+    /// Records the visible records, leaders and leader epochs of the current state.
     pub fn look(&mut self, cluster: &Cluster) {
         for broker in &cluster.brokers {
             if !broker.is_up() {
@@ -109,7 +110,7 @@ impl Ghosts {
         *known = (broker.incarnation, epoch);
     }
 
-    /// A leader shows its log up to its HW.
+    /// Marks a leader's records below its HW as visible.
     fn expose(&mut self, log: &Log) {
         if self.visible.batches().is_empty() && self.visible.leo() < log.log_start() {
             self.visible = Log::new(log.log_start());

@@ -6,7 +6,8 @@ use super::observer::{Observer, Violation, may_matter};
 use crate::kafka::event::Event;
 use crate::sim::Simulation;
 
-/// Watches a run; give it every state, the first one included.
+/// Checks a run's invariants and properties. Call [`Guard::look`] with every state, including the
+/// first.
 #[derive(Clone, Debug, Default)]
 pub struct Guard {
     observer: Option<Observer>,
@@ -15,7 +16,7 @@ pub struct Guard {
 }
 
 impl Guard {
-    /// Looks at the state after one more thing happened; `events` are all events of the run so far.
+    /// Checks the next state. `events` holds all events of the run so far.
     pub fn look(&mut self, simulation: &Simulation, events: &[Event]) {
         match &mut self.observer {
             None => self.observer = Some(Observer::new(simulation, events)),
@@ -23,8 +24,9 @@ impl Guard {
         }
         let fresh = events.get(self.seen..).unwrap_or_default();
         if self.broken.is_none() && fresh.iter().any(may_matter) {
-            // A leader that lost its tail and leads the same epoch again notes a start of the epoch that its next leader
-            // does not know, and forgets older entries when it fetches what it lost (`LeaderEpochFileCache.assign`).
+            // A leader that loses records and resumes the same epoch records a second start for it.
+            // Refetching those records later drops older cache entries
+            // (`LeaderEpochFileCache.assign`), so the epoch cache cannot be checked.
             let lost = self.observer.as_ref().map(Observer::faults);
             let made_up = simulation.scenario.start.is_some()
                 || lost.is_some_and(|faults| faults.lost_unnoticed);
@@ -39,10 +41,11 @@ impl Guard {
         self.seen = events.len();
     }
 
-    /// The violations that settings and faults allow: findings, each property where it broke first.
+    /// Returns the first violation of each property that the settings and faults do not guarantee.
     ///
     /// # Errors
-    /// What must not be: an invariant or a property that was broken although nothing allows it, in words.
+    ///
+    /// Describes a violated invariant or guaranteed property, which is a bug in the model.
     pub fn findings(&self) -> Result<Vec<Violation>, String> {
         if let Some(broken) = &self.broken {
             return Err(broken.clone());

@@ -4,18 +4,19 @@
 use core::borrow::Borrow;
 use core::hash::{Hash, Hasher};
 
-/// A fast hasher without a secret: the same on every platform for the types that are hashed here.
+/// A fast, unseeded hasher that gives the same result on every platform for the types used here.
 #[derive(Default)]
 struct Folding(u64);
 
-/// Mixes 64 bits so that each input bit reaches every output bit; one to one. Only 64-bit products: wasm has no wider ones.
+/// A bijective 64-bit mixing function. It uses only 64-bit multiplication, the widest that wasm
+/// has.
 pub(super) fn mix(value: u64) -> u64 {
     let once = (value ^ (value >> 32)).wrapping_mul(0xD6E8_FEB8_6659_FD93);
     let twice = (once ^ (once >> 32)).wrapping_mul(0xD6E8_FEB8_6659_FD93);
     twice ^ (twice >> 32)
 }
 
-/// Where a key of a table goes: enough for keys that are small numbers side by side.
+/// A cheap hash for table keys, which are small numbers packed together.
 fn spread(key: u64) -> usize {
     let product = key.wrapping_mul(0x9E37_79B9_7F4A_7C15);
     (product ^ (product >> 32)) as usize
@@ -56,11 +57,11 @@ fn hash_of<T: Hash + ?Sized>(value: &T) -> u64 {
     hasher.finish()
 }
 
-/// Values by number.
+/// Stores each distinct value once and assigns it a sequential id.
 #[derive(Clone, Debug)]
 pub(super) struct Interner<T> {
     items: Vec<T>,
-    /// Number + 1 of the value that lies there; 0 = free. The length is a power of two.
+    /// An open-addressing table of id + 1, where 0 marks a free slot. Its length is a power of two.
     slots: Vec<u32>,
 }
 
@@ -72,7 +73,7 @@ impl<T: Hash + Eq> Interner<T> {
         }
     }
 
-    /// The number of a value, and whether it is new.
+    /// Returns the id of `value`, and whether it is new.
     pub fn number(&mut self, value: T) -> (u32, bool) {
         match self.find(&value) {
             Ok(number) => (number, false),
@@ -80,7 +81,7 @@ impl<T: Hash + Eq> Interner<T> {
         }
     }
 
-    /// The number of a borrowed value, and whether it is new: only then it is copied.
+    /// Returns the id of a borrowed value, and whether it is new. Copies it only if it is new.
     pub fn number_of<Q>(&mut self, value: &Q) -> (u32, bool)
     where
         Q: Hash + Eq + ?Sized,
@@ -92,7 +93,7 @@ impl<T: Hash + Eq> Interner<T> {
         }
     }
 
-    /// The number of a value, or the slot for it.
+    /// Returns the id of `value`, or the free slot where it belongs.
     fn find<Q>(&mut self, value: &Q) -> Result<u32, usize>
     where
         Q: Hash + Eq + ?Sized,
@@ -121,7 +122,7 @@ impl<T: Hash + Eq> Interner<T> {
         number
     }
 
-    /// The value of that number.
+    /// Looks up a value by id.
     pub fn get(&self, number: u32) -> &T {
         &self.items[number as usize]
     }
@@ -130,7 +131,7 @@ impl<T: Hash + Eq> Interner<T> {
         self.items.len()
     }
 
-    /// The bytes of table and values, without what the values point to.
+    /// Memory use in bytes, excluding the values' own heap allocations.
     pub fn bytes(&self) -> usize {
         self.slots.capacity() * 4 + self.items.capacity() * size_of::<T>()
     }
@@ -148,7 +149,7 @@ impl<T: Hash + Eq> Interner<T> {
     }
 }
 
-/// From 64-bit keys, none of them 0, to small values.
+/// A hash table from nonzero 64-bit keys to small values.
 #[derive(Clone, Debug)]
 pub(super) struct Table<V> {
     slots: Vec<(u64, V)>,
@@ -178,7 +179,7 @@ impl<V: Copy + Default> Table<V> {
         }
     }
 
-    /// Adds a key that is not there.
+    /// Inserts a key, which must not be present.
     pub fn insert(&mut self, key: u64, value: V) {
         if self.used * 3 >= self.slots.len() * 2 {
             let size = self.slots.len() * 2;

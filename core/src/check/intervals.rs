@@ -3,12 +3,12 @@
 use crate::kafka::log::Log;
 use crate::kafka::record::{Batch, Payload};
 
-/// Record numbers as ranges `first..end`, ascending, disjoint, with gaps between them.
+/// A set of record numbers, stored as sorted half-open ranges that neither overlap nor touch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Intervals(Vec<(u64, u64)>);
 
 impl Intervals {
-    /// Adds `first..end`; true when none of it was there.
+    /// Adds `first..end`. Returns true if all of those numbers are new.
     pub fn insert(&mut self, first: u64, end: u64) -> bool {
         if first >= end {
             return true;
@@ -24,7 +24,7 @@ impl Intervals {
         fresh
     }
 
-    /// The script's records of a batch, if it has any.
+    /// The range of script record numbers in a batch, if it has any.
     pub fn of_batch(batch: &Batch) -> Option<(u64, u64)> {
         match batch.payload {
             Payload::Records { first } => Some((first, first.saturating_add(batch.count))),
@@ -51,7 +51,7 @@ impl Intervals {
         }
     }
 
-    /// The first number of `wanted` that is not here.
+    /// The first number in `wanted` that this set lacks.
     pub fn first_missing(&self, wanted: &Intervals) -> Option<u64> {
         wanted.0.iter().find_map(|&(first, end)| {
             let place = self.0.partition_point(|range| range.1 <= first);
@@ -62,7 +62,7 @@ impl Intervals {
         })
     }
 
-    /// Whether there is no number.
+    /// Whether the set is empty.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
@@ -74,7 +74,7 @@ mod tests {
 
     #[test]
     fn it_is_the_set_of_the_numbers_put_into_it() {
-        // Every order of a few ranges against a plain list of numbers.
+        // Insert the ranges in each rotation, and compare with a plain array.
         let ranges = [(1, 3), (3, 5), (8, 9), (4, 9), (2, 2), (0, 1), (20, 22)];
         for rotation in 0..ranges.len() {
             let mut set = Intervals::default();

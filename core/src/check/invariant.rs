@@ -7,9 +7,8 @@ use crate::kafka::leader::Leader;
 use crate::kafka::log::Log;
 use crate::kafka::rules::LastKnownLeader;
 
-/// The first invariant that is false, in words for whoever repairs the model.
-/// `made_up` = the run began in a state of the script, or a process lost records and came back unnoticed: epochs need not
-/// fit.
+/// Describes the first violated invariant, if any. `made_up` skips the epoch cache and ELR checks,
+/// which a start section or an unnoticed loss of records can break.
 pub fn broken_invariant(cluster: &Cluster, made_up: bool) -> Option<String> {
     of_partition(cluster, made_up).or_else(|| {
         cluster.brokers.iter().find_map(|broker| {
@@ -19,7 +18,7 @@ pub fn broken_invariant(cluster: &Cluster, made_up: bool) -> Option<String> {
     })
 }
 
-/// Looks at one condition after another.
+/// Returns the message of the first false condition.
 macro_rules! first_false {
     ($($holds:expr => $($words:expr),+;)*) => {{
         $(if !$holds {
@@ -33,7 +32,8 @@ fn of_partition(cluster: &Cluster, made_up: bool) -> Option<String> {
     let partition = &cluster.controller.partition;
     let replica = |broker| partition.replicas.contains(&broker);
     let overlap = partition.isr.iter().find(|b| partition.elr.contains(*b));
-    // Without the last known leader's election it is a list of members (`useLastKnownLeaderInBalancedRecovery=false`).
+    // With last known leader election off, the last known ELR can have several members
+    // (`useLastKnownLeaderInBalancedRecovery=false`).
     let many_remembered = cluster.settings.rules.last_known_leader == LastKnownLeader::Off;
     first_false! {
         partition.isr.iter().all(replica) => "ISR {} is not among the replicas", partition.isr;
@@ -82,7 +82,8 @@ fn of_log(log: &Log, up: bool, made_up: bool) -> Option<String> {
     let sorted = batches
         .windows(2)
         .all(|pair| pair[0].epoch <= pair[1].epoch);
-    // A log whose epochs go back (unfenced versions) has a cache that forgot, as Kafka's does.
+    // Without epoch fencing, epochs can decrease along a log. The cache then drops entries, as
+    // Kafka's does.
     let strange = batches.iter().find(|batch| {
         batch.base >= start && log.epochs().epoch_for_offset(batch.base) != Some(batch.epoch)
     });

@@ -10,20 +10,20 @@ use crate::kafka::ids::{EventId, Millis};
 use crate::scenario::Scenario;
 use crate::sim::{EVENT_LIMIT, Run, Simulation, run_watched};
 
-/// A property that a run violated, at the first step that did.
+/// The first violation of a property in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// Which.
+    /// The violated property.
     pub property: Property,
-    /// When.
+    /// The time of the violation.
     pub at: Millis,
-    /// The last event that had happened; none = the state the run began with.
+    /// The last event before the violation was detected, or `None` for the initial state.
     pub event: Option<EventId>,
-    /// Settings and faults allow it: a finding. Otherwise the model is wrong.
+    /// Whether the settings and faults permit the violation. If not, the model has a bug.
     pub allowed: bool,
 }
 
-/// Watches a run.
+/// Tracks the property violations in a run.
 #[derive(Clone, Debug)]
 pub struct Observer {
     ghosts: Ghosts,
@@ -34,7 +34,7 @@ pub struct Observer {
 }
 
 impl Observer {
-    /// One that has seen the state a run begins with; the events so far belong to it.
+    /// Creates an observer and checks the run's initial state, which `events` set up.
     pub fn new(simulation: &Simulation, events: &[Event]) -> Observer {
         let cluster = &simulation.cluster;
         let mut observer = Observer {
@@ -48,10 +48,9 @@ impl Observer {
         observer
     }
 
-    /// Looks at the state after one more thing happened; `events` are all events of the run so far.
+    /// Checks the next state. `events` holds all events of the run so far.
     ///
-    /// Nothing that a property speaks of changes without an event that is more than idle polling, so only those lead to a
-    /// closer look (a test looks every time, and sees no more).
+    /// Idle polling cannot affect a property, so the check is skipped if all new events are idle.
     pub fn look(&mut self, simulation: &Simulation, events: &[Event]) {
         let fresh = events.get(self.seen..).unwrap_or_default();
         let first = self.seen == 0;
@@ -61,7 +60,7 @@ impl Observer {
         }
     }
 
-    /// Looks at the state whatever happened; `fresh` are the events since the last look.
+    /// Checks the state unconditionally. `fresh` holds the events since the last check.
     pub fn look_closely(&mut self, simulation: &Simulation, fresh: &[Event]) {
         let cluster = &simulation.cluster;
         for event in fresh {
@@ -87,7 +86,7 @@ impl Observer {
         self.broken = self.broken.union(new);
     }
 
-    /// The violations so far: one for each property, where it was violated first.
+    /// The first violation of each property so far.
     pub fn violations(&self) -> &[Violation] {
         &self.violations
     }
@@ -97,12 +96,12 @@ impl Observer {
         must_hold(&cluster.settings, &self.faults, &self.ghosts)
     }
 
-    /// What went wrong from outside so far.
+    /// The faults injected so far.
     pub fn faults(&self) -> &Faults {
         &self.faults
     }
 
-    /// What is remembered along the run.
+    /// The run's history variables.
     pub fn ghosts(&self) -> &Ghosts {
         &self.ghosts
     }
@@ -113,7 +112,7 @@ pub(super) fn may_matter(event: &Event) -> bool {
     !event.idle || matches!(event.kind, EventKind::MetadataApplied { .. })
 }
 
-/// Runs a scenario under observation.
+/// Runs a scenario and checks the properties after every step.
 pub fn observe(scenario: &Scenario) -> (Run, Observer) {
     let mut observer = None;
     let run = run_watched(

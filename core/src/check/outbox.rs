@@ -1,4 +1,4 @@
-//! The sink of the checker: it keeps messages, notes acknowledgements, and records no event.
+//! The checker's sink. It queues messages, tracks acknowledgements and ignores events and timers.
 
 use crate::kafka::cause::Cause;
 use crate::kafka::event::EventKind;
@@ -6,26 +6,27 @@ use crate::kafka::ids::{BrokerId, EventId, MessageId, Millis};
 use crate::kafka::message::{Body, Message, MetadataImage};
 use crate::kafka::sink::{Sink, Timer};
 
-/// Requests that are parked carry the record's number as theirs; those of one event begin here.
+/// The first message id within an event. Lower ids are reserved for produce requests, which use
+/// their record number.
 const FIRST_MESSAGE: u32 = 1_000;
 
-/// What the transitions of one event put out.
+/// The output of the transitions in one search event.
 #[derive(Debug, Default)]
 pub(super) struct Outbox {
-    /// Requests and answers that are not delivered yet, in order.
+    /// Undelivered messages, oldest first.
     messages: Vec<(MessageId, Message)>,
     sent: u32,
-    /// Records that a broker confirmed to the producer: bit n - 1 is record n.
+    /// The acknowledged records. Bit n - 1 represents record n.
     pub acked: u32,
 }
 
 impl Outbox {
-    /// The oldest message that is not delivered yet.
+    /// Removes and returns the oldest undelivered message.
     pub fn take(&mut self) -> Option<(MessageId, Message)> {
         (!self.messages.is_empty()).then(|| self.messages.remove(0))
     }
 
-    /// The oldest message that is not delivered yet, to look at.
+    /// The oldest undelivered message.
     pub fn peek(&self) -> Option<&Message> {
         self.messages.first().map(|(_, message)| message)
     }
@@ -50,7 +51,7 @@ impl Sink for Outbox {
         id
     }
 
-    /// A broker learns a partition record by an event of its own.
+    /// Does nothing: applying metadata is a separate search event.
     fn metadata(&mut self, _broker: BrokerId, _make: impl FnOnce() -> MetadataImage) {}
 
     fn timer(&mut self, _at: Millis, _timer: Timer) {}

@@ -23,7 +23,7 @@ use crate::kafka::record::{Batch, Payload, ProducerStamp};
 /// A packed broker.
 pub(super) type Packed = Box<[u8]>;
 
-/// The broker epoch of a registration that is not in force any more.
+/// The broker epoch that represents any outdated registration.
 const OLD_EPOCH: BrokerEpoch = BrokerEpoch(0);
 const PHASES: [Phase; 5] = [
     Phase::Idle,
@@ -33,10 +33,10 @@ const PHASES: [Phase; 5] = [
     Phase::Failed,
 ];
 
-/// The bit beside a follower's phase that says that an HW follows.
+/// The bit in a follower's phase byte that is set when the next byte holds `passed_over_hw`.
 const PASSED_OVER: u8 = 3;
 
-/// An offset as it is packed; logs are never longer than records and retries.
+/// Narrows an offset to a byte. The bounds on records and retries keep logs short enough.
 fn small(offset: Offset) -> u8 {
     u8::try_from(offset.0).unwrap_or(u8::MAX)
 }
@@ -126,7 +126,7 @@ impl Reader<'_> {
     }
 }
 
-/// The broker that was packed.
+/// Rebuilds a broker from its packed form.
 pub(super) fn unpack(world: &World, packed: &[u8]) -> Broker {
     let mut from = Reader(packed.iter());
     let place = from.byte();
@@ -157,10 +157,10 @@ pub(super) fn unpack(world: &World, packed: &[u8]) -> Broker {
                 phase: phase.unwrap_or(Phase::Idle),
                 in_flight: None,
                 generation: 0,
-                // It asks when its fetch event comes.
+                // An expired back-off lets the next fetch event send a request.
                 backoff_until: Some(Millis(0)),
                 passed_over_hw: passed_over.then(|| offset(from.byte())),
-                // There is no time in the checker.
+                // The checker does not model delays.
                 keeps_delay: false,
                 answered: true,
             })
@@ -189,7 +189,8 @@ fn unpack_log(world: &World, from: &mut Reader<'_>) -> Log {
         })
         .collect();
     let mut log = Log::load(batches, EpochCache::default(), hw);
-    // Loading forgets an epoch that begins at the LEO: its leader has it in memory.
+    // `Log::load` drops an epoch that begins at the LEO, but a running leader keeps it. Restore the
+    // cache separately.
     log.clear_epochs();
     for _ in 0..from.byte() {
         let number = epoch(from.byte());
@@ -262,7 +263,7 @@ fn unpack_leader(world: &World, own: BrokerId, from: &mut Reader<'_>) -> Leader 
     }
 }
 
-/// A leader learns nothing of it, but the registration of its follower is not in force any more.
+/// Marks the broker epoch that `leader` last saw from `follower` as outdated.
 pub(super) fn registration_ends(leader: &mut Broker, follower: BrokerId) {
     if let Some(state) = leader
         .leader_mut()
@@ -272,7 +273,7 @@ pub(super) fn registration_ends(leader: &mut Broker, follower: BrokerId) {
     }
 }
 
-/// The stamp of record `number` of the one idempotent producer.
+/// The producer stamp for record `number`. The search has a single idempotent producer.
 pub(super) fn stamp(number: u8) -> ProducerStamp {
     ProducerStamp {
         id: ProducerId(1),

@@ -1,4 +1,4 @@
-//! The named properties as predicates over a state and its ghosts.
+//! The named properties as predicates over a cluster state and its history variables.
 
 use super::ghosts::Ghosts;
 use super::intervals::Intervals;
@@ -67,7 +67,7 @@ pub fn violated(cluster: &Cluster, ghosts: &Ghosts) -> PropertySet {
     broken
 }
 
-/// The properties of the acting leader's log, HW and ISR.
+/// Checks the properties that concern the acting leader's log, HW and ISR.
 fn of_acting_leader(
     cluster: &Cluster,
     broker: &Broker,
@@ -117,7 +117,8 @@ fn somewhere(held: &[(&Broker, Intervals)]) -> Intervals {
     all
 }
 
-/// Whether it may be elected as it is: in ISR or ELR, running as the process that is registered, and not fenced.
+/// Whether `broker` could be elected now: it is in the ISR or ELR, running, currently registered
+/// and unfenced.
 fn is_live_candidate(cluster: &Cluster, broker: &Broker) -> bool {
     let partition = &cluster.controller.partition;
     let member = partition.isr.contains(broker.id) || partition.elr.contains(broker.id);

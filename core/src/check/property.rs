@@ -4,23 +4,23 @@ use core::fmt;
 
 macro_rules! properties {
     ($($(#[$doc:meta])* $variant:ident = $name:literal $meaning:literal;)*) => {
-        /// A property of a state, or of the way to it, that a run is held against.
+        /// A safety property of a state or its history.
         ///
-        /// The *acting leader* is the broker that the newest partition record names, whose process runs and which is in
-        /// that record's leader epoch already.
+        /// The *acting leader* is the controller's chosen leader, provided that it is running and
+        /// has entered the current leader epoch.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Property { $($(#[$doc])* $variant,)* }
 
         impl Property {
-            /// Every property, in the order of the reference.
+            /// Every property, in declaration order.
             pub const ALL: [Property; [$(Property::$variant),*].len()] = [$(Property::$variant,)*];
 
-            /// The name that reports, goldens and links write.
+            /// The name used in reports, test cases and links.
             pub fn name(self) -> &'static str {
                 match self { $(Property::$variant => $name,)* }
             }
 
-            /// What it says, in one line.
+            /// A one-sentence definition.
             pub fn meaning(self) -> &'static str {
                 match self { $(Property::$variant => $meaning,)* }
             }
@@ -29,52 +29,57 @@ macro_rules! properties {
 }
 
 properties! {
-    /// The headline: what a producer was told is there is there, at whoever leads.
+    /// The leader has every acknowledged record. This is the main durability guarantee.
     AckedDurable = "AckedDurable"
         "There is no acting leader, or every acknowledged record is in its log.";
-    /// False means that the record cannot be brought back, not even by hand.
+    /// Some replica has each acknowledged record. After a violation, even manual recovery is
+    /// impossible.
     AckedSomewhere = "AckedSomewhere"
         "Every acknowledged record is in the log of some replica, running or not.";
-    /// An early warning: it breaks an event or two before [`Property::AckedDurable`].
+    /// Every live ISR and ELR member has every acknowledged record. It typically fails shortly
+    /// before [`Property::AckedDurable`].
     CandidatesComplete = "CandidatesComplete"
         "Every live member of the controller's ISR and ELR has every acknowledged record.";
-    /// Covers the readers of records that were acknowledged by the leader alone, too.
+    /// The leader has every record that consumers could ever read, including those written with
+    /// `acks=1`.
     VisibleSurvives = "VisibleSurvives"
         "There is no acting leader, or its log begins with everything that was ever visible.";
-    /// Once broken it stays broken: a reader has seen two different records at one offset.
+    /// Consumers never see two different records at one offset.
     ReadStable = "ReadStable"
         "No leader ever exposed another record at an offset that was visible before.";
-    /// False means that the logs diverge where nobody will ever look again.
+    /// Replicas agree below their HWs. Replication never repairs such a divergence.
     LogsAgreeBelowHw = "LogsAgreeBelowHW"
         "Any two replicas hold the same records below both of their HWs.";
     /// The record batches of a log never go back to an older leader epoch.
     LogEpochsMonotone = "LogEpochsMonotone"
         "Leader epochs never decrease along a log.";
-    /// The honest form of "what was visible stays visible".
+    /// Once a leader's HW reaches the start of its epoch, it covers every record that was ever
+    /// visible.
     AppliedHwMonotone = "AppliedHwMonotone"
         "There is no acting leader, or its HW is below its epoch's start, or it covers everything that was ever visible.";
-    /// Expected to fail at any hand-over to a follower that had not heard of the last HW: temporary, not a loss.
+    /// The leader's HW covers every record that was ever visible. This fails temporarily, without
+    /// data loss, when a follower with an older HW is elected.
     NaiveHwMonotone = "NaiveHwMonotone"
         "There is no acting leader, or its HW covers everything that was ever visible.";
-    /// What makes an advancing HW safe: nobody who may be elected is left out of the count.
+    /// The HW waits for every replica that the controller could elect.
     EffIsrSuperset = "EffIsrSuperset"
         "The acting leader's ISR is below the min ISR, or its maximal ISR contains the controller's ISR and ELR.";
-    /// The controller never names a leader that it does not count as in sync.
+    /// The controller's leader is always in its ISR.
     LeaderInIsr = "LeaderInIsr"
         "The controller names no leader, or one that is in its ISR.";
-    /// Once broken it stays broken: a reader has seen one send twice.
+    /// Consumers never see the same record at two offsets.
     NoDupVisible = "NoDupVisible"
         "No record was ever visible at two offsets.";
-    /// By the controller's own epochs; once broken it stays broken.
+    /// No two brokers ever lead in the same leader epoch.
     OneLeaderPerEpoch = "OneLeaderPerEpoch"
         "No two brokers ever led in the same leader epoch.";
-    /// Per broker, while its process runs; once broken it stays broken.
+    /// A broker's leader epoch never decreases while its process runs.
     EpochMonotone = "EpochMonotone"
         "The leader epoch that a running broker knows never goes back.";
 }
 
 impl Property {
-    /// The property of that name; capitals do not matter.
+    /// Looks up a property by name, ignoring case.
     pub fn from_name(name: &str) -> Option<Property> {
         Property::ALL
             .into_iter()
@@ -97,10 +102,10 @@ impl fmt::Display for Property {
 pub struct PropertySet(u16);
 
 impl PropertySet {
-    /// None of them.
+    /// The empty set.
     pub const EMPTY: PropertySet = PropertySet(0);
 
-    /// All of them.
+    /// The set of all properties.
     pub fn all() -> PropertySet {
         Property::ALL.into_iter().collect()
     }
@@ -110,7 +115,7 @@ impl PropertySet {
         self.0 & property.bit() != 0
     }
 
-    /// Whether there is no member.
+    /// Whether the set is empty.
     pub fn is_empty(self) -> bool {
         self.0 == 0
     }
@@ -125,12 +130,12 @@ impl PropertySet {
         self.0 &= !property.bit();
     }
 
-    /// The members of either.
+    /// The members of either set.
     pub fn union(self, other: PropertySet) -> PropertySet {
         PropertySet(self.0 | other.0)
     }
 
-    /// The members of both.
+    /// The members of both sets.
     pub fn intersection(self, other: PropertySet) -> PropertySet {
         PropertySet(self.0 & other.0)
     }
@@ -140,7 +145,7 @@ impl PropertySet {
         PropertySet(self.0 & !other.0)
     }
 
-    /// The members in the order of the reference.
+    /// The members, in the order of [`Property::ALL`].
     pub fn iter(self) -> impl Iterator<Item = Property> {
         Property::ALL
             .into_iter()

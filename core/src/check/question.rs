@@ -6,7 +6,7 @@ use crate::kafka::settings::Settings;
 /// A kind of fault that a search may inject; a kind without a budget does not happen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Fault {
-    /// A process dies; what it wrote stays (page cache). The controller notices at once.
+    /// A process dies, and its log survives in the page cache. The controller notices immediately.
     Crash,
     /// A process dies and an unflushed suffix of its log, of any length, is gone.
     PowerLoss,
@@ -14,17 +14,17 @@ pub enum Fault {
     CleanShutdown,
     /// The controller ends the session of a live broker.
     Fence,
-    /// A follower's process restarts and nobody notices.
+    /// A follower restarts without the controller noticing.
     Bounce,
-    /// The same, and an unflushed suffix of its log is gone.
+    /// Like `Bounce`, but the follower also loses an unflushed suffix of its log.
     BouncePowerLoss,
     /// Leadership is moved to another ISR member without a failure.
     Move,
-    /// The producer sends a record again that it has no answer for.
+    /// The producer resends an unacknowledged record.
     Retry,
-    /// The answer to a fetch is lost.
+    /// A fetch response is lost.
     LostFetchResponse,
-    /// The answer to an AlterPartition is lost.
+    /// An AlterPartition response is lost.
     LostAlterPartitionResponse,
 }
 
@@ -43,7 +43,7 @@ impl Fault {
         Fault::LostAlterPartitionResponse,
     ];
 
-    /// The name that questions and goldens write.
+    /// The name used in fault lists and test cases.
     pub fn name(self) -> &'static str {
         match self {
             Fault::Crash => "crash",
@@ -59,7 +59,7 @@ impl Fault {
         }
     }
 
-    /// The kind of that name; a short one (`power`, `clean`) does as well.
+    /// Looks up a fault by its name or a short form such as `power` or `clean`.
     pub fn from_name(name: &str) -> Option<Fault> {
         let name = name.to_ascii_lowercase().replace('-', "_");
         let short = match name.as_str() {
@@ -78,12 +78,12 @@ impl Fault {
     }
 }
 
-/// What of a list of faults cannot be read.
+/// An error in a list of faults.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NoBudget {
-    /// There is no such kind of fault ([`Fault::name`]).
+    /// An unknown fault name. See [`Fault::name`].
     Kind(String),
-    /// For this kind something else was found than a number from 0 to [`Budget::MOST`] or `unbounded`.
+    /// A fault name and its invalid count, which must be 0 to [`Budget::MOST`] or `unbounded`.
     Times(String, String),
 }
 
@@ -92,17 +92,19 @@ pub enum NoBudget {
 pub struct Budget(u64);
 
 impl Budget {
-    /// The largest budget that is a number.
+    /// The largest finite count.
     pub const MOST: u8 = 14;
     const UNBOUNDED: u64 = 15;
 
     /// No fault at all.
     pub const NONE: Budget = Budget(0);
 
-    /// Reads a list such as `crash=1,power=2,fence=unbounded`: a kind alone is one, and nothing is no fault.
+    /// Parses a list such as `crash=1,power=2,fence=unbounded`. A name without a count means 1, and
+    /// an empty list allows no faults.
     ///
     /// # Errors
-    /// The first kind or number that cannot be read.
+    ///
+    /// The first invalid name or count.
     pub fn read(list: &str) -> Result<Budget, NoBudget> {
         let mut faults = Budget::NONE;
         for item in list.split(',').filter(|item| !item.is_empty()) {
@@ -117,17 +119,17 @@ impl Budget {
         Ok(faults)
     }
 
-    /// Sets a budget; more than [`Budget::MOST`] counts as that.
+    /// Allows `fault` up to `times` times, capped at [`Budget::MOST`].
     pub fn with(self, fault: Fault, times: u8) -> Budget {
         self.put(fault, u64::from(times.min(Budget::MOST)))
     }
 
-    /// Lets a kind happen any number of times.
+    /// Allows `fault` any number of times.
     pub fn with_unbounded(self, fault: Fault) -> Budget {
         self.put(fault, Budget::UNBOUNDED)
     }
 
-    /// The budget: none = any number of times.
+    /// How often `fault` is allowed, or `None` if it is unbounded.
     pub fn budget(self, fault: Fault) -> Option<u8> {
         let left = self.left(fault);
         (left != Budget::UNBOUNDED).then_some(left as u8)
@@ -138,7 +140,7 @@ impl Budget {
         self.left(fault) > 0
     }
 
-    /// What is left after one fault of that kind.
+    /// The budget that remains after one occurrence of `fault`.
     pub(super) fn after(self, fault: Fault) -> Budget {
         match self.left(fault) {
             0 | Budget::UNBOUNDED => self,
@@ -163,46 +165,47 @@ impl Budget {
     }
 }
 
-/// What makes the space finite.
+/// The limits that keep the state space finite.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Bounds {
-    /// How many records are produced at most.
+    /// The maximum number of records produced.
     pub records: u8,
-    /// How many leader epochs there are at most, the first one included.
+    /// The maximum number of leader epochs, including the first.
     pub epochs: u8,
 }
 
 impl Bounds {
-    /// The most records that a question may have.
+    /// The largest valid value of `records`.
     pub const MOST_RECORDS: u8 = 8;
-    /// The most leader epochs that a question may have.
+    /// The largest valid value of `epochs`.
     pub const MOST_EPOCHS: u8 = 15;
 }
 
-/// A question for the checker.
+/// The input of a search: can these faults violate these properties under these settings?
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
-    /// The settings: replicas, acks, min ISR, unclean election, ELR, idempotence, rules. Times do not matter, and brokers
-    /// that are no replicas do not take part.
+    /// The settings to check. Durations and brokers without a replica are ignored.
     pub settings: Settings,
     /// How often each kind of fault may happen.
     pub faults: Budget,
-    /// What makes the space finite.
+    /// The limits that keep the state space finite.
     pub bounds: Bounds,
-    /// The properties that are looked at; the search ends when each is violated, or the space is exhausted.
+    /// The properties to check. The search ends when all are violated or no states remain.
     pub properties: PropertySet,
-    /// Whether states that differ only in the names of brokers count as one. Verdicts and lengths are the same.
+    /// Whether to merge states that differ only by a permutation of brokers. Results and
+    /// counterexample lengths are unaffected.
     pub symmetry: bool,
-    /// How many faults may happen altogether; none = what the budgets allow. Asked with 0, 1, 2 … it gives the fewest.
+    /// An optional limit on the total number of faults. Raise it from 0 to find the fewest faults
+    /// that cause a violation.
     pub most_faults: Option<u8>,
 }
 
-/// Why a question cannot be asked.
+/// The error for a [`Question`] outside the checker's limits.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unaskable {
-    /// What was found.
+    /// The invalid value.
     pub found: String,
-    /// What was expected.
+    /// A description of the valid values.
     pub expected: &'static str,
 }
 
@@ -215,7 +218,8 @@ impl core::fmt::Display for Unaskable {
 }
 
 impl Question {
-    /// The question with nothing but settings: one record, three epochs, no fault, every property.
+    /// Creates a question with the defaults: one record, three epochs, no faults and every
+    /// property.
     pub fn of(settings: Settings) -> Question {
         Question {
             settings,
@@ -230,10 +234,12 @@ impl Question {
         }
     }
 
-    /// Whether it can be asked.
+    /// Checks that the question is within the checker's limits.
     ///
     /// # Errors
-    /// What was found and what was expected: 1 to 5 replicas, 1 to 8 records, 1 to 15 epochs, KRaft, logs that end.
+    ///
+    /// Fails unless it has 1 to 5 replicas, 1 to 8 records, 1 to 15 epochs, a KRaft controller and
+    /// at least one property. Unbounded retries also require idempotence.
     pub fn validate(&self) -> Result<(), Unaskable> {
         let wrong = |found: String, expected| Err(Unaskable { found, expected });
         let replicas = self.settings.replicas.len();

@@ -12,12 +12,12 @@ use crate::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use crate::kafka::settings::Settings;
 use crate::scenario::{Action, Scenario, Step, When};
 
-/// SplitMix64 (Steele, Lea, Flood 2014): short, without state beyond one number, good enough to choose with.
+/// The SplitMix64 pseudorandom generator (Steele, Lea and Flood, 2014).
 #[derive(Clone, Debug)]
 pub struct Random(u64);
 
 impl Random {
-    /// The sequence of that seed.
+    /// Creates a generator from a seed.
     pub fn new(seed: u64) -> Random {
         Random(seed)
     }
@@ -31,23 +31,23 @@ impl Random {
         z ^ (z >> 31)
     }
 
-    /// A number below `bound`; 0 when that is 0.
+    /// A number in `0..bound`, or 0 if `bound` is 0.
     pub fn below(&mut self, bound: u64) -> u64 {
         self.next_number() % bound.max(1)
     }
 
-    /// True once in so many times.
+    /// Returns true with probability `1 / times`.
     pub fn once_in(&mut self, times: u64) -> bool {
         self.below(times) == 0
     }
 
-    /// One of these; none of an empty list.
+    /// A random item, or `None` if `items` is empty.
     pub fn pick<T: Copy>(&mut self, items: &[T]) -> Option<T> {
         let place = self.below(items.len() as u64);
         items.get(usize::try_from(place).unwrap_or(0)).copied()
     }
 
-    /// One of these, the first of an empty list's default.
+    /// A random item, or the default value if `items` is empty.
     fn one_of<T: Copy + Default>(&mut self, items: &[T]) -> T {
         self.pick(items).unwrap_or_default()
     }
@@ -61,19 +61,19 @@ impl Random {
     }
 }
 
-/// What a scenario being made knows of itself.
+/// The generator's state while it builds one scenario.
 struct Draft {
     random: Random,
     settings: Settings,
-    /// Named produce calls and their records.
+    /// The name and record count of each named produce call.
     named: Vec<(String, u64)>,
     /// Records sent so far.
     sent: u64,
-    /// No log can be longer.
+    /// An upper bound on every replica's LEO.
     longest: u64,
     /// Whether a transaction is open.
     transaction: bool,
-    /// The brokers that a step took down and none brought back.
+    /// The brokers that the steps so far leave stopped.
     down: BrokerSet,
     /// Steps that end the incidents in progress.
     remedies: Vec<Action>,
@@ -85,7 +85,7 @@ impl Draft {
         self.random.one_of(&replicas)
     }
 
-    /// A broker that runs, as far as the script tells; any one when none does.
+    /// A random replica that the script has not stopped, or any replica if all are stopped.
     fn running(&mut self) -> BrokerId {
         let up: Vec<BrokerId> = self
             .settings
@@ -131,7 +131,7 @@ impl Draft {
     }
 }
 
-/// The scenario of a seed. It is always valid: what the language refuses is not made.
+/// Generates the scenario for `seed`. The result is always valid.
 pub fn scenario(seed: u64) -> Scenario {
     let mut random = Random::new(seed);
     let settings = setting::settings(&mut random);

@@ -1,5 +1,6 @@
-//! Replica events (append, fetch, metadata, ISR changes), applied through the model's transitions. Results are memoized
-//! by participants, so a transition runs once per pair of machine states instead of once per search state.
+//! Replica events (append, fetch, metadata, ISR changes), applied through the model's transitions.
+//! Results are memoized by participants, so a transition runs once per pair of broker states
+//! instead of once per search state.
 
 use super::event::Asked;
 use super::outbox::Outbox;
@@ -10,10 +11,10 @@ use crate::kafka::ids::{MessageId, Millis, Offset, SendId};
 use crate::kafka::message::{Body, FetchResponse, Message, ProduceRequest};
 use crate::kafka::record::{Batch, Payload};
 
-/// The most exchanges that one fetch event may take: a truncation asks once for each epoch at most.
+/// An upper bound on the round trips in one fetch event. Truncation needs at most one per epoch.
 const MOST_EXCHANGES: usize = 40;
 
-/// The kinds of events, for the keys of what is remembered.
+/// The event kind in a memoization key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Produce = 1,
@@ -33,7 +34,7 @@ pub(super) enum Kind {
     Move,
 }
 
-/// A key: kind, two machines or values, an argument.
+/// Packs a memoization key from an event kind, two state ids or values, and an argument.
 pub(super) fn key(kind: Kind, first: u32, second: u32, argument: u8) -> u64 {
     (kind as u64) << 58
         | u64::from(first & 0x3FF_FFFF) << 32
@@ -55,7 +56,7 @@ impl World {
         effect
     }
 
-    /// A broker of its own: `act` changes a copy; nothing when it is as before.
+    /// Applies `act` to a copy of one broker. Returns `None` if its state is unchanged.
     fn alone(
         &mut self,
         broker: u32,
@@ -72,7 +73,7 @@ impl World {
         })
     }
 
-    /// Record `number` (again) as a batch of its own at a broker that believes it leads.
+    /// Sends record `number` as a single batch to a broker that believes it leads.
     pub fn produce(&mut self, broker: u32, number: u8) -> Option<Effect> {
         self.remembered(key(Kind::Produce, broker, 0, number), |world| {
             let send = SendId(u32::from(number));
@@ -97,8 +98,8 @@ impl World {
         })
     }
 
-    /// A partition record reaches a live broker. A leader that `missed` its dismissal hears of it first: nobody leads in
-    /// between, so it gives up its waiting requests and the positions that it knew.
+    /// Applies a partition record to a running broker. A leader that `missed` its demotion first
+    /// applies a leaderless record, which drops its waiting requests and follower positions.
     pub fn learn(&mut self, broker: u32, record: Record, missed: bool) -> Option<Effect> {
         let leads = self.view(broker).leads;
         let missed = missed && leads && record.epoch() > 0;
@@ -114,7 +115,7 @@ impl World {
                 }
                 copy.apply_metadata(&world.context(), &image, outbox);
             });
-            // Its position moves even when nothing else does.
+            // The broker's position in the history advances even if its state is unchanged.
             effect.or(Some(Effect {
                 first: broker,
                 second: 0,
@@ -123,7 +124,7 @@ impl World {
         })
     }
 
-    /// The process ends; `keep` = the records that a power loss leaves.
+    /// Crashes a broker. For a power loss, `keep` is the number of records that survive.
     pub fn stop(&mut self, broker: u32, keep: Option<u8>) -> Option<Effect> {
         let argument = keep.map_or(0, |keep| keep + 1);
         self.remembered(key(Kind::Stop, broker, 0, argument), |world| {
@@ -134,7 +135,8 @@ impl World {
         })
     }
 
-    /// The process stops and starts unnoticed, at the record that it knew.
+    /// Restarts a broker without the controller noticing. It resumes from the partition `record`
+    /// that it last applied.
     pub fn bounce(&mut self, broker: u32, record: Record, keep: Option<u8>) -> Option<Effect> {
         let argument = keep.map_or(0, |keep| keep + 1);
         let key = key(Kind::Bounce, broker, u32::from(record.0), argument);
@@ -148,7 +150,8 @@ impl World {
         })
     }
 
-    /// The registration of the broker at `place` is over: leaders know its position under an old broker epoch (KIP-903).
+    /// Marks the broker epoch that a leader holds for the replica at `place` as outdated (KIP-903).
+    /// Returns the leader's new state id.
     pub fn forget(&mut self, broker: u32, place: u8) -> u32 {
         let id = self.ids[usize::from(place)];
         let effect = self.remembered(key(Kind::Forget, broker, 0, place), |world| {
@@ -157,8 +160,9 @@ impl World {
         effect.map_or(broker, |effect| effect.first)
     }
 
-    /// A follower fetches. Exchanges before it, to truncate, belong to it; when they cut the log, that is all of it.
-    /// With `lost` the answer is lost; a fetch that would only truncate cannot be lost.
+    /// Runs one fetch event, including the truncation requests before the fetch. If they remove
+    /// records, the event ends there. `lost` drops the fetch response, and cannot apply to an event
+    /// that only truncates.
     pub fn fetch(&mut self, leader: u32, follower: u32, lost: bool) -> Option<Effect> {
         let kind = if lost { Kind::FetchLost } else { Kind::Fetch };
         self.remembered(key(kind, leader, follower, 0), |world| {
@@ -176,7 +180,8 @@ impl World {
         })
     }
 
-    /// The requests of one fetch event and their answers; none when it cannot happen.
+    /// Exchanges the requests and responses of one fetch event. Returns `None` if the event is
+    /// impossible.
     pub fn exchange(
         &self,
         leading: &mut Broker,
@@ -233,7 +238,7 @@ impl World {
         }
     }
 
-    /// Hands an answer to the follower; true when it was that of a fetch that lined up.
+    /// Delivers a response to the follower. Returns true for a successful, non-diverging fetch.
     fn answer(
         &self,
         following: &mut Broker,
@@ -266,9 +271,9 @@ impl World {
         }
     }
 
-    /// The leader proposes that the replica at `place` leaves the ISR, or joins it; with `lost` it does not hear the answer.
-    /// Nothing when the leader would not propose it or the controller refuses. The effect's second machine is the
-    /// controller.
+    /// Makes the leader propose adding or removing the replica at `place`; `lost` drops the
+    /// response. Returns `None` if the leader or the controller rejects the change.
+    /// `Effect::second` is the controller's new state.
     pub fn change_isr(
         &mut self,
         broker: u32,

@@ -7,19 +7,19 @@ use crate::kafka::partition::{PartitionState, Recovery};
 use crate::kafka::rules::LastKnownLeader;
 use crate::kafka::settings::Settings;
 
-/// The present of every event: later than anything that was noted.
+/// The time of every event. It is so late that every stored timestamp has expired.
 pub(super) const NOW: Millis = Millis(1 << 50);
-/// The partition epoch of a machine that knows the newest record of its position.
+/// The value to which the current partition epoch is normalised between events.
 pub(super) const AT_REST: PartitionEpoch = PartitionEpoch(100);
-/// The same as a metadata offset.
+/// The value to which the current metadata offset is normalised between events.
 pub(super) const OFFSET_AT_REST: MetadataOffset = MetadataOffset(100);
 
-/// The broker epoch of the registration in force.
+/// The normalised epoch of a broker's current registration.
 pub(super) fn current_epoch(broker: BrokerId) -> BrokerEpoch {
     BrokerEpoch(u64::from(broker.0) + 1)
 }
 
-/// The metadata of a broker at rest; the partition's part is given when it is applied.
+/// A normalised metadata image for `partition`, with every broker active.
 pub(super) fn image(settings: &Settings, partition: PartitionState) -> MetadataImage {
     let brokers = settings.brokers.iter().map(|&id| BrokerImage {
         id,
@@ -36,7 +36,8 @@ pub(super) fn image(settings: &Settings, partition: PartitionState) -> MetadataI
     }
 }
 
-/// The replicas in ascending order: a winner of an election is chosen by the order that an event is given.
+/// A partition with only its replicas set, in ascending order. Events reorder them to choose an
+/// election's winner.
 pub(super) fn blank_partition(settings: &Settings) -> PartitionState {
     PartitionState {
         replicas: settings.replicas.clone(),
@@ -45,7 +46,7 @@ pub(super) fn blank_partition(settings: &Settings) -> PartitionState {
     }
 }
 
-/// Brings the controller to rest.
+/// Normalises the controller's counters and timestamps, so that equivalent states compare equal.
 pub(super) fn controller(settings: &Settings, controller: &mut Controller) {
     controller.offset = OFFSET_AT_REST;
     let partition = &mut controller.partition;
@@ -69,7 +70,8 @@ pub(super) fn controller(settings: &Settings, controller: &mut Controller) {
     }
 }
 
-/// The settings of the search: those of the question, with every wait set to what the conventions say.
+/// The question's settings, adjusted for the search: immediate fetches, and no automatic retries,
+/// ISR changes or rebalancing.
 pub(super) fn settings(asked: &Settings, stamped: bool) -> Settings {
     let mut replicas = asked.replicas.clone();
     replicas.sort_unstable();

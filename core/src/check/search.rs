@@ -13,55 +13,55 @@ use super::world::{MOST_REPLICAS, Record, World};
 /// A violation that a search found.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Found {
-    /// The property.
+    /// The violated property.
     pub property: Property,
-    /// The length of a shortest way to a violation, in events.
+    /// The number of events in a shortest counterexample.
     pub length: u32,
-    /// The number of the state.
+    /// The index of the violating state.
     pub(super) state: u32,
 }
 
-/// How far a search is.
+/// The progress of the search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     /// Distinct states.
     pub states: u64,
-    /// Successors that were looked at, distinct or not.
+    /// Successors generated, including duplicates.
     pub generated: u64,
     /// States that were expanded.
     pub expanded: u64,
-    /// Events from the start to the states that are being expanded.
+    /// The depth of the current level, in events from the initial state.
     pub depth: u32,
     /// States that wait to be expanded.
     pub queue: u64,
-    /// The most states of one level.
+    /// The number of states in the largest level.
     pub widest: u64,
     /// Bytes in use.
     pub bytes: u64,
-    /// The most bytes that were in use.
+    /// Peak memory use in bytes.
     pub peak_bytes: u64,
     /// Whether the search is over.
     pub done: bool,
 }
 
-/// What a search has to say about one property.
+/// The result of a search for one property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Answer {
-    /// It is violated; no way is shorter than this.
+    /// The property is violated.
     Violated {
-        /// In events.
+        /// The number of events in a shortest counterexample.
         length: u32,
     },
-    /// It holds: no event within bounds and budgets leads out of the states that were seen.
+    /// The property holds in every state reachable within the bounds and the fault budget.
     Holds {
-        /// The length of the longest shortest way to a state.
+        /// The greatest distance from the initial state to a reachable state, in events.
         diameter: u32,
-        /// The bounds that kept events from happening.
+        /// The bounds that prevented at least one event.
         hit: BoundsHit,
     },
-    /// Nobody knows: the search has not ended. No way up to this length violates it.
+    /// No violation was found, but the search is incomplete or did not check this property.
     Unknown {
-        /// In events.
+        /// The depth searched so far, in events.
         none_up_to: u32,
     },
 }
@@ -74,7 +74,7 @@ pub struct Checker {
     pub(super) start: State,
     pub(super) symmetry: Option<Symmetry>,
     seen: Fingerprints,
-    /// By state number: the state before, and the event.
+    /// The index of each state's predecessor. `events` holds the event between them.
     parents: Column<u32>,
     events: Column<u16>,
     level: Queue,
@@ -92,9 +92,10 @@ pub struct Checker {
 }
 
 impl Checker {
-    /// A search that has not looked at anything but the start.
+    /// Creates a search that has visited only the initial state.
     ///
     /// # Errors
+    ///
     /// See [`Question::validate`].
     pub fn new(question: Question) -> Result<Checker, Unaskable> {
         question.validate()?;
@@ -148,7 +149,7 @@ impl Checker {
         Ok(checker)
     }
 
-    /// Expands up to `most` states; how far the search is then.
+    /// Expands up to `most` states and returns the progress.
     pub fn advance(&mut self, most: u64) -> Progress {
         let mut left = most;
         while left > 0 && !self.progress.done {
@@ -170,12 +171,12 @@ impl Checker {
         self.progress
     }
 
-    /// How far it is.
+    /// The progress of the search.
     pub fn progress(&self) -> Progress {
         self.progress
     }
 
-    /// The question.
+    /// The question being checked.
     pub fn question(&self) -> &Question {
         &self.question
     }
@@ -185,7 +186,7 @@ impl Checker {
         &self.found
     }
 
-    /// What is known of a property.
+    /// The result so far for `property`.
     pub fn answer(&self, property: Property) -> Answer {
         if let Some(found) = self.found.iter().find(|f| f.property == property) {
             return Answer::Violated {
@@ -208,7 +209,7 @@ impl Checker {
         self.level.is_empty() && self.next_level.is_empty() && !self.hit.history
     }
 
-    /// The bounds that kept events from happening.
+    /// The bounds that prevented at least one event.
     pub fn bounds_hit(&self) -> BoundsHit {
         self.hit
     }
@@ -256,8 +257,8 @@ impl Checker {
         }
     }
 
-    /// Takes states in, by their representatives. The fingerprints of all are found before one of them is looked up: the set
-    /// is larger than any cache, and so the memory fetches them side by side.
+    /// Canonicalises and visits a batch of successors. The fingerprint set exceeds the CPU cache,
+    /// so all their slots are prefetched first to overlap the cache misses.
     fn enter_all(&mut self, states: &mut Successors, parent: u32) {
         let mut prints = std::mem::take(&mut self.prints);
         prints.clear();
@@ -277,7 +278,7 @@ impl Checker {
         self.prints = prints;
     }
 
-    /// Takes a state in, unless it was seen.
+    /// Queues a new state and checks its properties. Ignores a state that was seen before.
     fn enter(&mut self, state: &State, print: u64, parent: u32, event: Choice) {
         if !self.seen.insert(print) {
             return;
@@ -310,7 +311,7 @@ impl Checker {
         }
     }
 
-    /// Goes on to the next level, or ends.
+    /// Moves to the next level, or finishes the search if it is empty.
     fn next(&mut self) {
         self.measure();
         if self.next_level.is_empty() {

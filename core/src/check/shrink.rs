@@ -36,7 +36,7 @@ pub fn shrink(
     }
 }
 
-/// Leaves out runs of steps: half of them, then quarters, and in the end single ones. And the start section.
+/// Tries removing the start section, then chunks of steps, halving the chunk size down to one.
 fn drop_steps(best: &mut Scenario, attempt: &mut impl FnMut(&Scenario, &mut Scenario) -> bool) {
     let mut without = best.clone();
     without.start = None;
@@ -167,7 +167,7 @@ fn simpler_actions(action: &Action) -> Vec<Action> {
     }
 }
 
-/// The call with one option less, or with one record.
+/// Simpler variants of a produce call, with fewer options or a single record.
 fn simpler_calls(call: &Produce) -> Vec<Produce> {
     let plain = Produce {
         records: call.records,

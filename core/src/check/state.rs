@@ -1,57 +1,58 @@
-//! A search state: interned machine ids, each broker's position in the controller's history, and the ghost variables
-//! that properties need.
+//! A search state: interned broker and controller states, each broker's position in the partition
+//! history, and the history variables that properties need.
 
 use super::intern::mix;
 use super::question::Budget;
 use super::world::{MOST_REPLICAS, Record, World};
 
-/// The most records of the controller's history that any live broker has still to learn. A state with more is not followed,
-/// and the search says that this bound was hit.
+/// The maximum length of a state's partition history. A state that needs more is dropped, and the
+/// search reports that it hit this bound.
 pub(super) const MOST_HISTORY: usize = 20;
 
-/// The position of a broker that is down.
+/// The history position of a stopped broker.
 pub(super) const NOWHERE: u8 = u8::MAX;
 
-/// Another record was exposed at an offset that was visible before.
+/// Two different records were visible at the same offset.
 pub(super) const CONFLICT: u8 = 1;
 /// A record was exposed at two offsets.
 pub(super) const DUPLICATE: u8 = 2;
 /// Two brokers led in the same leader epoch.
 pub(super) const TWO_LEADERS: u8 = 4;
-/// The leader epoch of a running broker went back.
+/// A running broker's leader epoch decreased.
 pub(super) const EPOCH_BACK: u8 = 8;
 
-/// A state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct State {
     pub brokers: [u32; MOST_REPLICAS],
     pub controller: u32,
-    /// The longest sequence of records that was ever exposed, by number.
+    /// The interned id of the longest record sequence that was ever visible.
     pub visible: u32,
-    /// Records that were confirmed to the producer, as a mask.
+    /// The acknowledged records. Bit n - 1 represents record n.
     pub acked: u32,
-    /// What is left of the budgets.
+    /// The remaining budget for each fault.
     pub faults: Budget,
-    /// How many faults may still happen altogether; 255 = as the budgets say.
+    /// The remaining total number of faults, or 255 for no limit.
     pub faults_left: u8,
     /// The next record's number.
     pub next: u8,
-    /// What has happened once and for all.
+    /// Past violations, such as [`CONFLICT`]. These bits are never cleared.
     pub flags: u8,
-    /// Which record of the history each broker has read.
+    /// For each broker, the index in `history` of the last record that it applied.
     pub positions: [u8; MOST_REPLICAS],
-    /// The history, oldest first; the last one is the controller's.
+    /// The partition records that are still relevant, oldest first. The last is the controller's
+    /// current one.
     pub history: [Record; MOST_HISTORY],
     pub length: u8,
 }
 
-/// The words of a state in a frontier: what stays of it, packed.
+/// A state serialized for the search queue.
 pub(super) type Words = Vec<u32>;
 
-/// Where the two halves of a fingerprint begin.
+/// The seed of the two hashes that form a fingerprint.
 const SEED: u64 = 0x9AE1_6A3B_2F90_404F;
 
-/// Takes 64 bits more into a half of a fingerprint. One to one, and of 64-bit products only: wasm has no wider ones.
+/// Mixes 64 more bits into a hash. It is bijective, and uses only 64-bit multiplication, the widest
+/// that wasm has.
 fn step(hash: u64, bits: u64) -> u64 {
     let product = (hash.rotate_left(23) ^ bits).wrapping_mul(0xD6E8_FEB8_6659_FD93);
     product ^ (product >> 32)
@@ -69,7 +70,7 @@ impl State {
             .unwrap_or_default()
     }
 
-    /// The controller writes a record; false when there is no room for it.
+    /// Appends a partition record to the history. Returns false if the history is full.
     pub fn push(&mut self, record: Record) -> bool {
         match self.history.get_mut(usize::from(self.length)) {
             Some(free) => {
@@ -81,7 +82,8 @@ impl State {
         }
     }
 
-    /// Whether the broker at `place` may stop at that record: it leads there, or no other record of that epoch follows.
+    /// Whether the record at `position` matters to the replica at `place`: it names that replica as
+    /// leader, or is the last of its epoch.
     pub fn is_target(&self, place: u8, position: u8) -> bool {
         let record = self.record(position);
         let last_of_epoch =
@@ -89,12 +91,12 @@ impl State {
         last_of_epoch || record.leader() == Some(place)
     }
 
-    /// Brings the history into one form: followers skip records that change nothing for them, what nobody has still to
-    /// learn goes, and an ISR stays only where its leader has still to learn it.
+    /// Puts the history in canonical form. Followers skip records that do not affect them, records
+    /// that no broker needs are dropped, and an ISR is kept only until its leader has applied it.
     pub fn normalise(&mut self, world: &World) {
         let newest = self.newest();
         let (last, led) = self.targets();
-        // By leader as a record names it, 0 = nobody: the records that this one has still to learn.
+        // A mask of the records that each replica has yet to apply, indexed by replica index + 1.
         let mut learnable = [0_u32; 8];
         let mut wanted = 1 << newest;
         for place in 0..world.ids.len() {
@@ -104,7 +106,7 @@ impl State {
             }
             let targets = last | led[place + 1];
             let from = self.positions[place].min(newest);
-            // The newest record is a target of everybody.
+            // There is always a next target, because the newest record is one for every broker.
             let at = u32::from(from) + (targets >> from).trailing_zeros();
             self.positions[place] = at as u8;
             learnable[place + 1] = targets & !((2 << at) - 1);
@@ -124,7 +126,7 @@ impl State {
             };
             length += 1;
         }
-        // What is not in use has one form, too: states are compared and hashed as they are.
+        // Clear the unused slots, because states are compared and hashed whole.
         for record in &mut self.history[length..usize::from(self.length)] {
             *record = Record::default();
         }
@@ -136,8 +138,8 @@ impl State {
         self.length = length as u8;
     }
 
-    /// As masks of positions: the records that are the last ones of their epochs, and by leader, as a record names it, those
-    /// that name it (see [`State::is_target`]).
+    /// Computes [`State::is_target`] as masks of history positions: the last record of each epoch,
+    /// and the records that each replica leads, indexed by replica index + 1.
     fn targets(&self) -> (u32, [u32; 8]) {
         let mut last = 1 << self.newest();
         let mut led = [0_u32; 8];
@@ -152,7 +154,8 @@ impl State {
         (last, led)
     }
 
-    /// 64 bits that stand for a normalised state; equal for different ones with a chance of n² / 2⁶⁵ among n states.
+    /// A 64-bit hash of a normalised state. Among n states, the chance of a collision is about n² /
+    /// 2⁶⁵.
     pub fn fingerprint(&self) -> u64 {
         let both = |low: u32, high: u32| u64::from(low) | u64::from(high) << 32;
         let [first, second, third, fourth, fifth] = self.brokers;
@@ -176,14 +179,15 @@ impl State {
             | u32::from(self.faults_left) << 24
     }
 
-    /// The positions in 5 bits each: 255 becomes 31, and a history is shorter than that.
+    /// Packs the history positions in 5 bits each. A stopped broker's becomes 31, which no history
+    /// reaches.
     fn places(&self, replicas: usize) -> u32 {
         self.positions[..replicas]
             .iter()
             .fold(0, |word, position| word << 5 | u32::from(position & 31))
     }
 
-    /// Appends the state to a frontier.
+    /// Serializes the state onto the end of `to`.
     pub fn write(&self, replicas: usize, to: &mut Words) {
         let bits = self.faults.bits();
         to.extend_from_slice(&[
@@ -202,7 +206,7 @@ impl State {
         }
     }
 
-    /// Reads the state that begins there, and how many words it has.
+    /// Deserializes the state at the start of `from`, and returns it with its length in words.
     pub fn read(replicas: usize, from: &[u32]) -> (State, usize) {
         let word = |place: usize| from.get(place).copied().unwrap_or(0);
         let head = word(0);

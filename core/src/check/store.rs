@@ -1,9 +1,9 @@
 //! Storage for millions of search states. It grows in small chunks to keep peak memory close to actual use.
 
-/// How many parts the set of fingerprints has. Each grows for itself.
+/// The number of shards in the fingerprint set. Each grows independently.
 const PARTS: usize = 64;
 
-/// A set of fingerprints: 8 bytes each, and a quarter to two fifths of free room.
+/// A hash set of 8-byte fingerprints, kept 60 to 75% full.
 #[derive(Clone, Debug)]
 pub(super) struct Fingerprints {
     parts: Vec<Part>,
@@ -11,7 +11,7 @@ pub(super) struct Fingerprints {
 
 #[derive(Clone, Debug)]
 struct Part {
-    /// 0 = free.
+    /// An open-addressing table in which 0 marks a free slot.
     slots: Vec<u64>,
     used: usize,
 }
@@ -19,7 +19,7 @@ struct Part {
 impl Fingerprints {
     pub fn new() -> Fingerprints {
         let part = |place: usize| Part {
-            // Of different lengths, so that they do not all grow at the same time.
+            // Stagger the sizes so that the shards do not all grow at once.
             slots: vec![0; 48 + place / 4],
             used: 0,
         };
@@ -28,7 +28,7 @@ impl Fingerprints {
         }
     }
 
-    /// Adds a fingerprint; false when it was there.
+    /// Adds a fingerprint. Returns false if it was already present.
     pub fn insert(&mut self, fingerprint: u64) -> bool {
         let fingerprint = fingerprint.max(1);
         let part = &mut self.parts[(fingerprint >> 58) as usize];
@@ -44,7 +44,7 @@ impl Fingerprints {
         true
     }
 
-    /// What lies where a fingerprint is looked for first, so that it is near when it is looked for.
+    /// Reads a fingerprint's first slot, to prefetch it into the CPU cache.
     pub fn touch(&self, fingerprint: u64) -> u64 {
         let fingerprint = fingerprint.max(1);
         let part = &self.parts[(fingerprint >> 58) as usize];
@@ -60,12 +60,13 @@ impl Fingerprints {
 }
 
 impl Part {
-    /// Where a fingerprint is looked for first: 32 bits of it, scaled to the length, which is no power of two.
+    /// The first slot to probe. Scales the low 32 bits to the table length, which need not be a
+    /// power of two.
     fn home(&self, fingerprint: u64) -> usize {
         (((fingerprint & 0xFFFF_FFFF) * self.slots.len() as u64) >> 32) as usize
     }
 
-    /// Where a fingerprint is, or where it would be put.
+    /// The slot that holds `fingerprint`, or the free slot where it belongs.
     fn find(&self, fingerprint: u64) -> usize {
         let length = self.slots.len();
         let mut place = self.home(fingerprint);
@@ -88,10 +89,11 @@ impl Part {
     }
 }
 
-/// Half a megabyte: in wasm more memory costs a call of the engine each time, and its collector takes part in it.
+/// Items per chunk, or 512 KiB of words. Chunks are large because growing wasm memory calls into
+/// the JavaScript engine and can trigger garbage collection.
 const PIECE: usize = 1 << 17;
 
-/// A list that never moves what it holds.
+/// An append-only list stored in chunks, so that growing does not copy the whole list.
 #[derive(Clone, Debug)]
 pub(super) struct Column<T> {
     pieces: Vec<Vec<T>>,
@@ -108,7 +110,7 @@ impl<T: Copy> Column<T> {
 
     pub fn push(&mut self, value: T) {
         if self.length.is_multiple_of(PIECE) {
-            // The first piece grows with a small search.
+            // The first chunk grows on demand, which keeps small searches small.
             let room = if self.length == 0 { 0 } else { PIECE };
             self.pieces.push(Vec::with_capacity(room));
         }
@@ -133,11 +135,11 @@ impl<T: Copy> Column<T> {
     }
 }
 
-/// A queue of entries of different lengths; what was read is given back.
+/// A queue of variable-length entries that frees each chunk once it is consumed.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Queue {
     pieces: std::collections::VecDeque<Vec<u32>>,
-    /// Where the next entry begins in the first piece.
+    /// The offset of the next entry in the first chunk.
     at: usize,
 }
 
@@ -145,7 +147,7 @@ impl Queue {
     pub fn push(&mut self, entry: &[u32]) {
         let fits = |piece: &Vec<u32>| piece.len() + entry.len() <= PIECE;
         if !self.pieces.back().is_some_and(fits) {
-            // The first piece grows with a small search.
+            // The first chunk grows on demand, which keeps small searches small.
             let room = if self.pieces.is_empty() { 0 } else { PIECE };
             self.pieces.push_back(Vec::with_capacity(room));
         }
@@ -154,7 +156,7 @@ impl Queue {
         }
     }
 
-    /// The words from the next entry on, if there is one.
+    /// A slice that starts with the next entry, if there is one.
     pub fn front(&mut self) -> Option<&[u32]> {
         if self
             .pieces
@@ -167,7 +169,7 @@ impl Queue {
         self.pieces.front()?.get(self.at..)
     }
 
-    /// The next entry had so many words.
+    /// Removes the next entry, given its length in words.
     pub fn pop(&mut self, words: usize) {
         self.at += words;
     }

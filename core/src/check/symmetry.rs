@@ -12,17 +12,18 @@ use crate::kafka::broker::{Broker, Role};
 use crate::kafka::controller::Controller;
 use crate::kafka::ids::{BrokerId, BrokerSet};
 
-/// A renaming: the new place of each place.
+/// A permutation of the replicas, mapping each old index to its new one.
 type Renaming = [u8; MOST_REPLICAS];
 
-/// Finds representatives, and remembers renamed machines.
+/// Maps states to their canonical form, and caches the permuted brokers and controllers.
 #[derive(Clone, Debug)]
 pub(super) struct Symmetry {
     replicas: usize,
-    /// Renamed brokers and controllers by machine and renaming.
+    /// The id of each permuted broker state, keyed by the original id and the permutation.
     brokers: Table<u32>,
     controllers: Table<u32>,
-    /// What can be said of a broker without naming another one; 0 = not computed.
+    /// For each broker state, a hash of the attributes that do not depend on broker ids (its
+    /// colour). 0 means not computed.
     colours: Vec<u64>,
     candidate: Words,
     best: Words,
@@ -40,7 +41,7 @@ impl Symmetry {
         }
     }
 
-    /// The representative of a state.
+    /// The canonical form shared by all permutations of `state`.
     pub fn canonical(&mut self, world: &mut World, state: &State) -> State {
         let mut places = [(0_u64, 0_u8); MOST_REPLICAS];
         let order = &mut places[..self.replicas];
@@ -49,7 +50,7 @@ impl Symmetry {
         }
         order.sort_unstable();
         let mut best = self.renamed(world, state, &renaming(order));
-        // Most states have one order only: nothing is compared then.
+        // Most states have no ties, so serialize only when there is a second order to compare.
         self.best.clear();
         while next_order(order) {
             if self.best.is_empty() {
@@ -147,7 +148,8 @@ fn renaming(order: &[(u64, u8)]) -> Renaming {
     renaming
 }
 
-/// The next order in which only brokers of the same colour changed places; false after the last one.
+/// Advances to the next order that permutes only brokers of equal colour. Returns false after the
+/// last.
 fn next_order(order: &mut [(u64, u8)]) -> bool {
     let mut start = 0;
     while start < order.len() {
@@ -159,13 +161,14 @@ fn next_order(order: &mut [(u64, u8)]) -> bool {
         if next_permutation(&mut order[start..end]) {
             return true;
         }
-        // This group is back in its first order: the next group moves on by one.
+        // This group wrapped around, so advance the next one.
         start = end;
     }
     false
 }
 
-/// The next permutation in ascending order; false, and ascending again, after the last one.
+/// Advances to the next lexicographic permutation. After the last, resets to the first and returns
+/// false.
 fn next_permutation(group: &mut [(u64, u8)]) -> bool {
     let Some(pivot) = group.windows(2).rposition(|pair| pair[0] < pair[1]) else {
         group.reverse();

@@ -1,4 +1,4 @@
-//! A counterexample: the events leading to a violation, and every machine's state after each.
+//! A counterexample: the events that lead to a violation, and the cluster's state after each.
 
 use super::event::{Act, CheckEvent, Choice, StopKind};
 use super::expand::{BoundsHit, Expansion, Successors};
@@ -11,29 +11,30 @@ use crate::kafka::broker::Broker;
 use crate::kafka::ids::{BrokerId, BrokerSet};
 use crate::kafka::partition::PartitionState;
 
-/// What the machines are after an event.
+/// The cluster's state after a counterexample event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Snapshot {
-    /// The brokers at rest (see [`crate::check`]): versions and instants are those of no run.
+    /// The brokers. Their timestamps, broker epochs and partition epochs are normalised
+    /// placeholders.
     pub brokers: Vec<Broker>,
     /// The controller's partition record.
     pub partition: PartitionState,
     /// The brokers that may not lead.
     pub fenced: BrokerSet,
-    /// Records that were confirmed to the producer, by number.
+    /// The numbers of the acknowledged records.
     pub acked: Vec<u8>,
     /// The longest sequence of records that was ever visible, by number.
     pub visible: Vec<u8>,
 }
 
-/// A way to a violation.
+/// A shortest sequence of events that violates a property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counterexample {
-    /// What it violates.
+    /// The violated property.
     pub property: Property,
-    /// What happens, in order.
+    /// The events, in order.
     pub events: Vec<CheckEvent>,
-    /// The machines at the start, and after each event.
+    /// The initial state, then the state after each event.
     pub snapshots: Vec<Snapshot>,
 }
 
@@ -46,7 +47,7 @@ impl Counterexample {
 }
 
 impl Checker {
-    /// The way to a violation that was found.
+    /// Reconstructs the counterexample for a violation.
     pub fn counterexample(&self, found: &Found) -> Counterexample {
         let mut world = self.world.clone();
         let mut state = self.start;
@@ -64,8 +65,8 @@ impl Checker {
         }
     }
 
-    /// The choices and states of a way. With symmetry, the stored way is one of representatives: each step of it is found
-    /// again among the successors of the state that really was there.
+    /// Replays the path to state `to`. With symmetry reduction the stored path links canonical
+    /// states, so each step is mapped back to a successor of the actual state.
     fn concrete_way(&self, world: &mut World, to: u32) -> Vec<(Choice, State)> {
         let mut symmetry = self.symmetry.clone();
         let mut represented = self.start;
@@ -128,7 +129,7 @@ fn snapshot(world: &World, state: &State) -> Snapshot {
     }
 }
 
-/// A choice in words: what it did to whom.
+/// Converts a compact choice to a [`CheckEvent`].
 fn said(world: &World, before: &State, choice: Choice, after: &State) -> CheckEvent {
     let id = |place: u8| -> BrokerId { world.ids[usize::from(place)] };
     let broker = id(choice.place);
@@ -148,7 +149,7 @@ fn said(world: &World, before: &State, choice: Choice, after: &State) -> CheckEv
         let mut following = world.machine(number);
         let mut asked = Vec::new();
         let outbox = &mut Outbox::default();
-        // It happened, so it happens again.
+        // Replay the fetch to collect its requests. It succeeded in the search, so it cannot fail.
         let _ = world.exchange(&mut leading, &mut following, lost, &mut asked, outbox);
         CheckEvent::Fetch {
             broker,

@@ -9,21 +9,24 @@ use crate::scenario::check::check;
 use crate::scenario::{Scenario, parse, print};
 use crate::sim::{Run, Simulation, run_watched};
 
-/// A run that passed, with what its settings and faults allowed to go wrong.
+/// A run that passed the checks of [`trial`].
 #[derive(Debug)]
 pub struct Trial {
     /// The run.
     pub run: Run,
-    /// Violations that are allowed.
+    /// The violations that the settings and faults permit.
     pub findings: Vec<Violation>,
 }
 
-/// Runs a scenario, up to `most_events`, and checks: it is valid and printed as it is read; the run keeps the model's
-/// invariants and every property that must hold after each step; its record is in order; and the state at some instants
-/// is what the run had there. [`same_again`] runs it once more.
+/// Runs a scenario for up to `most_events` events and checks the model's consistency.
+///
+/// The scenario must be valid and survive printing and parsing. Invariants and guaranteed
+/// properties must hold after each step, events must be in order, and [`Run::at`] must reproduce
+/// sampled states. [`same_again`] checks determinism.
 ///
 /// # Errors
-/// What is wrong, in words.
+///
+/// A description of the first failed check.
 pub fn trial(scenario: &Scenario, most_events: u32) -> Result<Trial, String> {
     same_when_read(scenario)?;
     let mut watcher = Watcher::default();
@@ -33,7 +36,8 @@ pub fn trial(scenario: &Scenario, most_events: u32) -> Result<Trial, String> {
     let findings = watcher.guard.findings()?;
     super::error_codes::check(&first)?;
     in_order(&first)?;
-    // What follows the end is idle polling, which `Run::at` does not replay; a cut may go through a millisecond.
+    // Skip samples after the end, which `Run::at` does not replay, and in the partial last
+    // millisecond of a cut-off run.
     let told = |at| at < first.end || at == first.end && !first.cut_off;
     for sample in watcher.samples.iter().filter(|s| told(s.at)) {
         let state = first.at(first.after(sample.event));
@@ -62,14 +66,15 @@ fn same_when_read(scenario: &Scenario) -> Result<(), String> {
     }
 }
 
-/// A state to hold `Run::at` against.
+/// A state that `Run::at` must reproduce.
 struct Sample {
     event: EventId,
     at: Millis,
     cluster: Cluster,
 }
 
-/// A sample that is not decided yet: it depends on whether the next event is in the same millisecond.
+/// A pending sample. Which of its two states applies depends on whether the next event is in the
+/// same millisecond.
 struct Candidate {
     events: usize,
     at: Millis,
@@ -77,7 +82,7 @@ struct Candidate {
     end_of_millisecond: Cluster,
 }
 
-/// Looks at which the first sample is taken.
+/// The simulation step at which the first sample is taken.
 const FIRST_SAMPLE: u64 = 3;
 
 #[derive(Default)]
@@ -85,7 +90,7 @@ struct Watcher {
     guard: Guard,
     seen: usize,
     looks: u64,
-    /// The look that the next sample is taken at, when it is not the first.
+    /// The simulation step of the next sample, once the first is taken.
     next_sample: Option<u64>,
     candidate: Option<Candidate>,
     samples: Vec<Sample>,
@@ -99,7 +104,7 @@ impl Watcher {
         self.looks += 1;
     }
 
-    /// Samples are taken at looks 3, 9, 27, …, where events happened.
+    /// Samples the state at steps 3, 9, 27 and so on, or at the next step that has events.
     fn sample(&mut self, simulation: &Simulation, events: &[Event]) {
         let grown = events.len() > self.seen;
         if let Some(candidate) = &mut self.candidate {
@@ -132,7 +137,7 @@ impl Watcher {
     }
 }
 
-/// Ids, instants and references of a run's record.
+/// Checks that a run's ids and times increase, and that causes refer to earlier events.
 fn in_order(run: &Run) -> Result<(), String> {
     let mut before: Option<&Event> = None;
     for (place, event) in run.events.iter().enumerate() {
@@ -176,10 +181,11 @@ fn in_order(run: &Run) -> Result<(), String> {
     Ok(())
 }
 
-/// Whether a run of [`trial`] is the same a second time.
+/// Checks that repeating a run from [`trial`] gives an identical result.
 ///
 /// # Errors
-/// That it is not.
+///
+/// Fails if the two runs differ.
 pub fn same_again(first: &Run, most_events: u32) -> Result<(), String> {
     let second = run_watched(&first.scenario, most_events, &mut |_, _| {});
     let same = first.events == second.events

@@ -14,31 +14,32 @@ use crate::kafka::partition::PartitionState;
 use crate::kafka::record::{Payload, ProducerStamp};
 use crate::kafka::settings::Settings;
 
-/// The most replicas of a question.
+/// The maximum number of replicas in a search.
 pub(super) const MOST_REPLICAS: usize = 5;
 
 fn small(offset: Offset) -> u8 {
     u8::try_from(offset.0).unwrap_or(u8::MAX)
 }
 
-/// What guards and properties look at of a broker.
+/// The fields of a broker state that event conditions and properties read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct View {
     pub up: bool,
     pub leads: bool,
-    /// Whom it follows and may fetch from, by place.
+    /// The replica index of the leader, if this broker is fetching from one.
     pub follows: Option<u8>,
-    /// The leader epoch of its role.
+    /// The broker's leader epoch.
     pub epoch: u8,
     pub epoch_start: u8,
     pub hw: u8,
-    /// The records of its log: number and leader epoch.
+    /// Each record in the log, as `(record number, leader epoch)`.
     pub log: Box<[(u8, u8)]>,
-    /// The first [`View::SHORT`] records of it, 8 bits each, so that two logs are compared at once.
+    /// The first [`View::SHORT`] records packed in 8 bits each, so that two logs can be compared in
+    /// one operation.
     pub short: u64,
     /// Whether leader epochs never go back along the log.
     pub ascending: bool,
-    /// The same records as a mask.
+    /// The record numbers in the log, as a bit mask.
     pub records: u32,
     pub committed: u8,
     pub maximal: u8,
@@ -46,26 +47,26 @@ pub(super) struct View {
 }
 
 impl View {
-    /// How many records fit into [`View::short`]: most logs have no more.
+    /// The number of records that fit in [`View::short`], which is enough for most logs.
     const SHORT: usize = 8;
 
     pub fn leo(&self) -> u8 {
         self.log.len() as u8
     }
 
-    /// Whether both logs have the same records below that offset, as far as both reach.
+    /// Whether both logs match at every offset below `end` that both have.
     pub fn agrees(&self, other: &View, end: u8) -> bool {
         let end = usize::from(end).min(self.log.len()).min(other.log.len());
         if end > View::SHORT {
             return self.log[..end] == other.log[..end];
         }
-        // The first record lies in the lowest bits; nothing is left of a difference above the offset.
+        // Records are packed from the low bits up, so the trailing zeros measure the common prefix.
         let difference = (self.short ^ other.short).trailing_zeros() as usize;
         difference >= end * 8
     }
 }
 
-/// A partition record as brokers see it, and what else the controller knows.
+/// The controller's partition record, with the ELR and the fenced brokers as bit masks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct ControllerView {
     pub record: Record,
@@ -73,7 +74,7 @@ pub(super) struct ControllerView {
     pub fenced: u8,
 }
 
-/// A partition record as it matters to brokers: leader, leader epoch, ISR; 16 bits.
+/// A partition record's leader, leader epoch and ISR, packed in 16 bits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Record(pub u16);
 
@@ -83,7 +84,7 @@ impl Record {
         Record(leader | u16::from(epoch) << 3 | u16::from(isr) << 8)
     }
 
-    /// The leader, by place.
+    /// The leader's replica index.
     pub fn leader(self) -> Option<u8> {
         ((self.0 & 7) as u8).checked_sub(1)
     }
@@ -101,14 +102,14 @@ impl Record {
     }
 }
 
-/// What an event makes of one or two machines.
+/// The result of an event: the new state ids of its one or two participants.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Effect {
-    /// The first machine afterwards; [`Effect::NOTHING`] when nothing happens.
+    /// The first participant's new state id, or [`Effect::NOTHING`] if the event has no effect.
     pub first: u32,
-    /// The second machine afterwards.
+    /// The second participant's new state id.
     pub second: u32,
-    /// Records that were confirmed to the producer.
+    /// The acknowledged records. Bit n - 1 represents record n.
     pub acked: u32,
 }
 
@@ -129,27 +130,27 @@ impl Effect {
     }
 }
 
-/// What an action of the controller may come to: one for each winner that an election may have.
+/// One outcome of a controller action. An election has one for each possible winner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Decision {
-    /// The broker afterwards, where one takes part.
+    /// The broker's new state id, if a broker takes part.
     pub broker: u32,
     pub controller: u32,
     /// Whether a partition record was written.
     pub wrote: bool,
 }
 
-/// The machines of a search.
+/// The interned states and memoized transitions of a search.
 #[derive(Clone, Debug)]
 pub(super) struct World {
     pub settings: Settings,
     pub bounds: Bounds,
-    /// The replicas, ascending; a broker's place is its place here.
+    /// The replicas in ascending order. The search identifies a broker by its index here.
     pub ids: Vec<BrokerId>,
-    /// Whether batches carry a producer's stamp: only where a retry meets idempotence.
+    /// Whether batches carry sequence numbers, which matter only with both retries and idempotence.
     pub stamped: bool,
     brokers: Interner<Packed>,
-    /// Where a broker is packed: most are known already.
+    /// A reusable buffer, so that packing an already interned broker allocates nothing.
     packing: Vec<u8>,
     views: Vec<View>,
     pub controllers: Interner<Controller>,
@@ -184,8 +185,8 @@ impl World {
         }
     }
 
-    /// The cold start: everybody is up and in the ISR, the first replica leads, logs are empty, nobody has fetched.
-    /// The brokers' numbers and the controller's.
+    /// Returns the initial state ids of the brokers and the controller. All replicas are running,
+    /// empty and in the ISR; the first leads, and none has fetched.
     pub fn start(&mut self) -> (Vec<u32>, u32) {
         let mut controller = Controller::new(&self.settings, None);
         let image = controller.image();
@@ -236,7 +237,7 @@ impl World {
             .unwrap_or_default()
     }
 
-    /// The number of a broker, which is brought to rest.
+    /// Packs and interns a broker, and returns its state id.
     pub fn broker(&mut self, broker: &Broker) -> u32 {
         let mut packed = core::mem::take(&mut self.packing);
         packed.clear();
@@ -249,17 +250,17 @@ impl World {
         number
     }
 
-    /// The broker of that number.
+    /// Rebuilds a broker from its state id.
     pub fn machine(&self, number: u32) -> Broker {
         pack::unpack(self, self.brokers.get(number))
     }
 
-    /// The stamp of a record's batch, where batches have one.
+    /// The producer stamp for record `number`, if batches carry one.
     pub fn stamp(&self, number: u8) -> Option<ProducerStamp> {
         self.stamped.then(|| pack::stamp(number))
     }
 
-    /// The number of a controller, which is brought to rest.
+    /// Normalises and interns a controller, and returns its state id.
     pub fn controller(&mut self, mut controller: Controller) -> u32 {
         rest::controller(&self.settings, &mut controller);
         let partition = &controller.partition;
@@ -288,7 +289,8 @@ impl World {
         )
     }
 
-    /// The image that brings a broker to a record: the next partition epoch and the next metadata offset.
+    /// A metadata image that delivers `record`. Its partition epoch and offset are one above the
+    /// normalised values, so brokers accept it as new.
     pub fn image(&self, record: Record) -> crate::kafka::message::MetadataImage {
         let mut image = rest::image(&self.settings, rest::blank_partition(&self.settings));
         image.offset.0 = OFFSET_AT_REST.0 + 1;
@@ -363,7 +365,8 @@ impl World {
         view
     }
 
-    /// The bytes of all machines and tables. A packed broker and its log take an allocation each, of these sizes at most.
+    /// Estimated memory use in bytes. The constants are upper bounds on each state's heap
+    /// allocations.
     pub fn bytes(&self) -> usize {
         const PACKED: usize = 64;
         const LOG: usize = 32;

@@ -12,7 +12,7 @@ pub fn epoch_millis(at: Millis) -> u64 {
     START.saturating_add(at.0)
 }
 
-/// As log4j writes it: `2026-01-01 00:00:01,234`.
+/// Formats a time as log4j does: `2026-01-01 00:00:01,234`.
 pub fn stamp(at: Millis) -> String {
     let (days, rest) = (at.0 / DAY, at.0 % DAY);
     let (year, month, day) = date(days);
@@ -21,7 +21,7 @@ pub fn stamp(at: Millis) -> String {
     format!("{year:04}-{month:02}-{day:02} {hours:02}:{minutes:02}:{seconds:02},{millis:03}")
 }
 
-/// The date so many days after the start.
+/// The year, month and day that fall `days` after [`START`].
 fn date(mut days: u64) -> (u64, usize, u64) {
     let mut year = 2026;
     loop {
@@ -35,7 +35,7 @@ fn date(mut days: u64) -> (u64, usize, u64) {
             days -= length;
         }
         year += 1;
-        // A script's time is limited far below this; the loop must end for any number.
+        // Scripts never get this far, but the loop must end quickly for any input.
         if year > 9_999 {
             return (9_999, 12, 31);
         }

@@ -7,19 +7,19 @@ use crate::kafka::message::{MetadataImage, Node};
 use crate::kafka::rules::{ControllerKind, Version};
 use crate::sim::Simulation;
 
-/// The answer to `kafka-topics.sh --describe`.
+/// The output of `kafka-topics.sh --describe`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Described {
-    /// The line of the topic and the line of its partition, fields separated by tabs.
+    /// The topic line and the partition line, with tab-separated fields.
     Lines(Vec<String>),
-    /// No broker is up that could be asked.
+    /// No broker is available.
     NoBroker,
-    /// No broker that is up reaches the controller: the tool asks for reassignments too, which only the controller knows,
-    /// and waits until its time-out (seen on 4.4).
+    /// The tool times out because no available broker can reach the controller, which it needs to
+    /// list reassignments. Observed on 4.4.
     NoAnswer,
 }
 
-/// What the tool prints when it asks the broker with the newest metadata.
+/// The tool's output when it connects to the broker with the newest metadata.
 pub fn describe(simulation: &Simulation, topic: &Topic) -> Described {
     let serving = || serving(simulation);
     let Some(newest) = serving().max_by_key(|broker| broker.metadata.offset) else {
@@ -33,8 +33,8 @@ pub fn describe(simulation: &Simulation, topic: &Topic) -> Described {
     Described::Lines(of_broker(simulation, newest, topic))
 }
 
-/// What each broker that serves clients would have the tool print. They differ while metadata is on its way, and as long as
-/// a broker is cut off.
+/// The tool's output for each available broker. The outputs differ while metadata is in transit or
+/// a broker is isolated.
 pub fn answers(simulation: &Simulation, topic: &Topic) -> Vec<(BrokerId, Vec<String>)> {
     serving(simulation)
         .map(|broker| (broker.id, of_broker(simulation, broker, topic)))
@@ -89,7 +89,6 @@ fn topic_line(image: &MetadataImage, topic: &Topic, version: Version) -> String 
     line
 }
 
-/// The line of the partition.
 fn partition_line(
     image: &MetadataImage,
     isr: &[BrokerId],
@@ -97,7 +96,7 @@ fn partition_line(
     version: Version,
 ) -> String {
     let partition = &image.partition;
-    // A fenced leader is not named; by then the controller has named another, or none.
+    // The tool does not show a fenced broker as leader.
     let live = |broker: &BrokerId| image.broker(*broker).is_some_and(|b| !b.fenced);
     let leader = match partition.leader.filter(live) {
         Some(leader) => leader.to_string(),
@@ -117,7 +116,7 @@ fn partition_line(
             joined(&partition.removing)
         ));
     }
-    // KIP-966: printed by the tools of 3.8 and later, empty also where ELR is off.
+    // The tool prints these fields since 3.8, even with ELR off (KIP-966).
     if version >= Version::V3_8 {
         line.push_str(&format!(
             "\tElr: {}\tLastKnownElr: {}",
@@ -128,7 +127,7 @@ fn partition_line(
     line
 }
 
-/// Ids with commas between them.
+/// Joins broker ids with commas.
 pub(super) fn joined(brokers: &[BrokerId]) -> String {
     let ids: Vec<String> = brokers.iter().map(BrokerId::to_string).collect();
     ids.join(",")

@@ -11,20 +11,21 @@ use crate::sim::Simulation;
 /// A file of a broker's log directory.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct File {
-    /// Whose.
+    /// The broker that owns the file.
     pub broker: BrokerId,
-    /// Its path from the log directory.
+    /// The path, relative to the log directory.
     pub path: String,
-    /// What it holds, each line ended.
+    /// The file's content.
     pub text: String,
 }
 
-/// The files of every replica, by broker, with what they hold at the simulation's present. `journal` has followed the run so
-/// far.
+/// The current files of every replica, ordered by broker. `journal` must have processed the events
+/// so far.
 ///
-/// `replication-offset-checkpoint` is written every `replica.high.watermark.checkpoint.interval.ms` and so lags behind. The
-/// others are given as they would be written now: an epoch entry is written when it is made; recovery point and log start
-/// are written once a minute, at a truncation and at a clean stop, and hardly ever change between.
+/// `replication-offset-checkpoint` lags by up to `replica.high.watermark.checkpoint.interval.ms`.
+/// The others show current values: Kafka writes epoch entries immediately, and the recovery point
+/// and log start rarely change between their writes (every minute, at truncation and at clean
+/// shutdown).
 pub fn files(simulation: &Simulation, journal: &Journal, topic: &Topic) -> Vec<File> {
     let cluster = &simulation.cluster;
     let context = Context {
@@ -74,7 +75,7 @@ fn of_broker(
     if broker.process == Process::Down
         && let Some(epoch) = broker.clean_shutdown
     {
-        // KIP-966: the file says which broker epoch it was; before, that it is there was all.
+        // The file holds the broker epoch since 3.7 (KIP-966), and was empty before.
         let text = match version >= Version::V3_7 {
             true => format!("{{\"version\":0,\"brokerEpoch\":{epoch}}}"),
             false => String::new(),
@@ -92,7 +93,7 @@ pub fn epochs(entries: &[(crate::kafka::ids::LeaderEpoch, Offset)]) -> String {
     format!("0\n{}\n{}", entries.len(), lines.collect::<String>())
 }
 
-/// `OffsetCheckpointFile` with the one partition.
+/// Formats an `OffsetCheckpointFile` with a single partition.
 pub fn offsets(topic: &Topic, offset: Offset) -> String {
     format!("0\n1\n{} 0 {offset}\n", topic.name)
 }

@@ -17,33 +17,33 @@ use crate::kafka::rules::{ControllerKind, Version};
 use crate::kafka::settings::Settings;
 use crate::sim::Simulation;
 
-/// A broker as the journal follows it.
+/// A broker's state, rebuilt from events.
 #[derive(Clone, Debug)]
 pub(super) struct Seat {
-    /// Its replica's log, event by event.
+    /// The replica's log.
     pub log: Log,
-    /// How far its log is known to be on the disk; what its `recovery-point-offset-checkpoint` holds.
+    /// The offset up to which the log is flushed, as stored in `recovery-point-offset-checkpoint`.
     pub recovery_point: Offset,
-    /// What its process knows of leader and leader epoch; none = nothing yet.
+    /// The leader and leader epoch known to the process, once it has metadata.
     role: Option<(Option<BrokerId>, LeaderEpoch)>,
-    /// It leads.
+    /// Whether the broker is the leader.
     leads: bool,
-    /// The ISR that it proposed last.
+    /// The broker's last proposed ISR.
     proposed: BrokerSet,
 }
 
-/// A broker's registration as the controller's log tells of it.
+/// The registration details that appear in the controller's log.
 #[derive(Clone, Copy, Debug)]
 struct Registration {
     epoch: BrokerEpoch,
     /// The offset of its register record.
     record: u64,
-    /// It has not been unfenced since it registered.
+    /// Whether the broker has stayed fenced since it registered.
     fresh: bool,
     shutting_down: bool,
 }
 
-/// Writes the lines. Feed it the events in order.
+/// Generates log lines. Pass it a run's events in order with [`Journal::take`].
 #[derive(Clone, Debug)]
 pub struct Journal {
     topic: Topic,
@@ -53,14 +53,14 @@ pub struct Journal {
     partition: PartitionState,
     min_isr: u32,
     lines: Vec<Line>,
-    /// What the controller wrote when it applied its own records: a controller that starts again writes it once more.
+    /// The lines logged when applying metadata records. A restarted controller logs them again.
     replayed: Vec<Line>,
     at: Millis,
     event: EventId,
 }
 
 impl Journal {
-    /// A journal that begins with the run. `simulation` is the state that the run starts from.
+    /// Creates a journal from the initial state of a run.
     pub fn of_start(topic: &Topic, simulation: &Simulation) -> Journal {
         let cluster = &simulation.cluster;
         let seat = |log: &Log| Seat {
@@ -99,7 +99,7 @@ impl Journal {
         journal
     }
 
-    /// Follows the next events of the run.
+    /// Generates the lines for the next events of the run.
     pub fn take(&mut self, events: &[Event]) {
         for (place, event) in events.iter().enumerate() {
             self.at = event.at;
@@ -149,7 +149,7 @@ impl Journal {
         });
     }
 
-    /// Brings what it knows up to after the event.
+    /// Updates the rebuilt state with `event`.
     fn follow(&mut self, event: &Event) {
         match &event.kind {
             EventKind::PartitionChanged { after, .. } => self.partition = (**after).clone(),
@@ -207,7 +207,7 @@ impl Journal {
                 seat.log.set_hw(*hw);
                 seat.recovery_point = seat.recovery_point.min(*to);
             }
-            // What cuts no record still drops the epochs that begin at the end of the log.
+            // A truncation that removes no records still drops the epochs that begin at the LEO.
             EventKind::Diverged { cut, .. } if *cut >= seat.log.leo() => {
                 seat.log.truncate_to(*cut);
             }

@@ -4,7 +4,7 @@ use super::clock;
 use crate::kafka::ids::{BrokerId, EventId, Millis};
 use core::fmt;
 
-/// Whose log it is.
+/// The process that a log line or metric belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Origin {
     /// The active controller.
@@ -22,19 +22,19 @@ impl fmt::Display for Origin {
     }
 }
 
-/// How grave it is.
+/// The severity of a log line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Level {
-    /// Usual.
+    /// Normal operation.
     Info,
-    /// To be looked at.
+    /// A possible problem.
     Warn,
     /// Something failed.
     Error,
 }
 
 impl Level {
-    /// log4j's word.
+    /// The level's name in log4j.
     pub fn name(self) -> &'static str {
         match self {
             Level::Info => "INFO",
@@ -47,24 +47,24 @@ impl Level {
 /// A line of a log file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
-    /// When it was written.
+    /// The line's timestamp.
     pub at: Millis,
-    /// The event that it tells of.
+    /// The event that produced the line.
     pub event: EventId,
-    /// Whose log it is.
+    /// The process that logged the line.
     pub origin: Origin,
-    /// How grave it is.
+    /// The severity of a log line.
     pub level: Level,
-    /// What it says.
+    /// The message text.
     pub message: String,
     /// The logger's name, at the end of the line.
     pub logger: &'static str,
-    /// The line after it, when an exception is told.
+    /// The exception printed on the next line, if any.
     pub exception: Option<String>,
 }
 
 impl Line {
-    /// The file that it is in, by Kafka's own logging configuration.
+    /// The file that receives this line under Kafka's default logging configuration.
     pub fn file(&self) -> &'static str {
         match (self.origin, self.logger) {
             (Origin::Controller, _) => "controller.log",

@@ -1,4 +1,4 @@
-//! The metrics of rules 10.4, by MBean, with their values at an instant.
+//! JMX metrics and their values at an instant (rules 10.4).
 
 mod counted;
 
@@ -16,29 +16,29 @@ use counted::Counts;
 /// A metric and its value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Metric {
-    /// Whose process has it.
+    /// The process that reports the metric.
     pub origin: Origin,
     /// The MBean, with its attribute after a colon as JMX tools write it: `kafka.server:type=…,name=…:Value`.
     pub name: String,
-    /// Its value. Meters are given by their count since the process started, not by a rate.
+    /// The value. A meter reports its count since the process started, rather than a rate.
     pub value: u64,
 }
 
-/// A metric that is not what it was.
+/// A metric whose value changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moved {
-    /// Whose process has it.
+    /// The process that reports the metric.
     pub origin: Origin,
     /// The MBean and the attribute.
     pub name: String,
-    /// Before; none = there was no such metric (the process was down).
+    /// The earlier value, or `None` if the metric did not exist.
     pub before: Option<u64>,
-    /// Afterwards; none = there is none any more.
+    /// The later value, or `None` if the metric no longer exists.
     pub after: Option<u64>,
 }
 
-/// Every metric of every process that runs, at the simulation's present. `events` and `messages` are those of the run, the
-/// former only up to the present.
+/// The current metrics of every running process. `events` must end at the simulation's current
+/// time; `messages` may cover the whole run.
 pub fn metrics(
     simulation: &Simulation,
     events: &[Event],
@@ -99,7 +99,7 @@ pub fn moved(before: &[Metric], after: &[Metric]) -> Vec<Moved> {
         .collect()
 }
 
-/// The list that is being made.
+/// Collects metrics, attributing each to the current `origin`.
 struct List {
     origin: Origin,
     metrics: Vec<Metric>,

@@ -6,19 +6,20 @@ use super::line::{Line, Origin};
 use super::metrics::Moved;
 use super::topic::Topic;
 
-/// A piece of text with its name: a command, a file, a list of metrics. Names are Kafka's; nothing here is a sentence.
+/// A named block of output: a command's result, a file or a list of metrics. It needs no
+/// translation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Section {
-    /// Whose it is; none = a command's.
+    /// The process that the section belongs to, or `None` for a command's output.
     pub origin: Option<Origin>,
     /// The command, or the path of the file, or `metrics`.
     pub name: String,
-    /// The text, every line ended.
+    /// The section's content.
     pub text: String,
 }
 
-/// Everything of a view, in the order in which an operator would look: the command, then process by process the log files,
-/// the checkpoint files and the metrics that moved.
+/// Splits a view into sections: the `--describe` output, then each process's logs, checkpoint files
+/// and changed metrics.
 pub fn sections(view: &View, topic: &Topic) -> Vec<Section> {
     let mut sections = vec![Section {
         origin: None,
@@ -71,7 +72,7 @@ fn of_origin(view: &View, origin: Origin, sections: &mut Vec<Section>) {
     }
 }
 
-/// A metric that moved: `name: before -> after`; `-` where there is no such metric.
+/// Formats a changed metric as `name: before -> after`, with `-` for a missing value.
 fn metric(moved: &Moved) -> String {
     let value =
         |value: Option<u64>| value.map_or_else(|| "-".to_owned(), |value| value.to_string());

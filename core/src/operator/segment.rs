@@ -7,13 +7,15 @@ use crate::kafka::record::{Batch, Payload};
 /// The header of a record batch (`DefaultRecordBatch.RECORD_BATCH_OVERHEAD`).
 const BATCH: u64 = 61;
 
-/// A control record: its length, attributes, two deltas, a key of 4 bytes, a value of 6 and no headers.
+/// The size of a control record: length, attributes, two deltas, a 4-byte key, a 6-byte value and
+/// no headers.
 const MARKER: u64 = 17;
 
-/// The position in the segment at which the record at `offset` begins, or at which the log ends: the bytes of the batches
-/// that end at or before it. `None` when the log holds records from before the script, whose sizes are not known.
+/// The byte position of `offset` in the segment. Returns `None` if it follows pre-existing records,
+/// whose sizes are unknown.
 ///
-/// The records are taken to be as the recordings have them: no key, no headers, the value `m1`, `m2`, …, uncompressed.
+/// Assumes records like those in the recordings: uncompressed, with no key or headers, and values
+/// `m1`, `m2` and so on.
 pub fn position(log: &Log, offset: Offset) -> Option<u64> {
     let mut bytes = 0u64;
     for batch in log.batches() {
@@ -32,7 +34,8 @@ fn size(batch: &Batch) -> Option<u64> {
         Payload::Records { first } => {
             let mut bytes = BATCH;
             let (mut from, end) = (first, first.saturating_add(batch.count));
-            // Values of as many digits are as long; so ten steps at most, whatever the count.
+            // Records whose numbers have equally many digits have equal sizes, so iterate once per
+            // digit count.
             while from < end {
                 let digits = from.checked_ilog10().unwrap_or(0) + 1;
                 let until = 10u64.checked_pow(digits).unwrap_or(u64::MAX).min(end);

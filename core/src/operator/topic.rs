@@ -3,9 +3,9 @@
 /// A topic: its name and its id. The partition is always 0.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Topic {
-    /// Its name.
+    /// The topic name.
     pub name: String,
-    /// Its id: 22 characters, as `Uuid.toString` writes 16 bytes.
+    /// The topic id, in the 22-character form of `Uuid.toString`.
     pub id: String,
 }
 
@@ -17,7 +17,7 @@ impl Default for Topic {
 }
 
 impl Topic {
-    /// A topic of that name; its id is made from the name, so that it is the same every time.
+    /// Creates a topic whose id is derived from its name, which keeps the output deterministic.
     pub fn named(name: &str) -> Topic {
         Topic {
             name: name.to_owned(),
@@ -31,11 +31,11 @@ impl Topic {
     }
 }
 
-/// An id in the form of `Uuid.toString` (base64 for URLs, no padding), made from a text. It says nothing; a real one is
-/// random.
+/// Derives a placeholder id from `text`, in the form of `Uuid.toString` (unpadded URL-safe base64).
+/// Real ids are random.
 pub fn id_of(text: &str) -> String {
     const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    // FNV-1a, which is enough to make names differ; and a second round for the other eight bytes.
+    // Two rounds of FNV-1a give 16 bytes, enough to distinguish names.
     let hash = |seed: u64| {
         text.bytes().fold(seed, |hash, byte| {
             (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3)
@@ -44,7 +44,7 @@ pub fn id_of(text: &str) -> String {
     let first = hash(0xcbf2_9ce4_8422_2325);
     let bits = (u128::from(first) << 64) | u128::from(hash(first.rotate_left(32)));
     let letter = |place: u32| {
-        // 128 bits are 21 letters of six bits and one of two; the last one is filled with zeros.
+        // 128 bits make 21 six-bit characters, plus two bits padded with zeros.
         let shifted = match 122_u32.checked_sub(place * 6) {
             Some(shift) => bits >> shift,
             None => bits << 4,

@@ -22,7 +22,7 @@ fn ends(draft: &mut Draft) -> (Node, Node) {
     }
 }
 
-/// A link is cut, healed, slowed, held or loses something.
+/// A random action that cuts, heals, slows or holds a link, or drops a message.
 pub(super) fn link(draft: &mut Draft) -> Action {
     let broker = draft.broker();
     let (from, to) = ends(draft);
@@ -50,7 +50,7 @@ pub(super) fn link(draft: &mut Draft) -> Action {
     }
 }
 
-/// Sessions, proposals and metadata are ended, held or delivered.
+/// A random action on broker sessions, ISR proposals or metadata delivery.
 pub(super) fn control(draft: &mut Draft) -> Action {
     let broker = draft.broker();
     let random = &mut draft.random;

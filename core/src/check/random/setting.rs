@@ -7,9 +7,9 @@ use crate::kafka::settings::{Acks, FetchMode, Isolation, ProducerMetadata, Setti
 
 const ACKS: &[Acks] = &[Acks::All, Acks::Leader, Acks::None];
 
-/// Settings of any version.
+/// Random settings for a random release.
 pub(super) fn settings(random: &mut Random) -> Settings {
-    // Recent releases promise the most, so half of the runs use one.
+    // Recent releases have the most guarantees to check, so half of the runs use one.
     let oldest = if random.once_in(2) {
         Version::V3_6
     } else {
@@ -53,7 +53,7 @@ fn topic(random: &mut Random, s: &mut Settings) {
     s.elr = !random.once_in(3);
 }
 
-/// Kafka's own waits are long; with shorter ones more happens within a run.
+/// Randomizes the timeouts, mostly below Kafka's defaults so that more happens within a run.
 fn clocks(random: &mut Random, s: &mut Settings) {
     let mut time = |usual: Millis, others: &[u64]| {
         if random.once_in(2) {
@@ -73,10 +73,11 @@ fn clocks(random: &mut Random, s: &mut Settings) {
     s.link_latency = time(s.link_latency, &[1, 2, 5, 40]);
     s.metadata_latency = time(s.metadata_latency, &[0, 3, 30, 400]);
     s.settle = time(s.settle, &[1, 100, 2_000]);
-    // Idle polling makes most of the events of a run and none of what it is about.
+    // A long fetch wait keeps idle polling from dominating the run.
     s.consumer_fetch_wait_max = time(Millis(5_000), &[500, 2_000, 20_000]);
     if s.heartbeat_interval >= s.session_timeout && !random.once_in(10) {
-        // A broker that is late by itself is fenced again and again: a little of that is enough.
+        // Heartbeats slower than the session timeout fence brokers repeatedly, so keep that case
+        // rare.
         s.heartbeat_interval = Millis(s.session_timeout.0 / 4);
     }
     s.auto_leader_rebalance = random.once_in(6);
@@ -97,7 +98,8 @@ fn producer(random: &mut Random, s: &mut Settings) {
     s.retry_backoff = random.pick(&[0, 10, 100]).map_or(Millis(100), Millis);
     s.retry_backoff_max = random.pick(&[0, 100, 1_000]).map_or(Millis(1_000), Millis);
     if random.once_in(4) {
-        // As many retries as Kafka's default asks for, at its own pace: faster ones only make the same thing happen again.
+        // Pair unlimited retries with Kafka's default timing. Faster retries would only repeat the
+        // same events.
         s.retries = 2_147_483_647;
         s.request_timeout = Millis(30_000);
         s.retry_backoff = Millis(100);
@@ -127,7 +129,7 @@ fn sizes(random: &mut Random, s: &mut Settings) {
         s.fetch_mode = FetchMode::Manual;
     }
     if random.once_in(200) {
-        // Followers and consumer that never wait: the busiest that a run can be.
+        // Fetches that never wait produce the busiest possible run.
         s.replica_fetch_wait_max = Millis(0);
         s.consumer_fetch_wait_max = Millis(0);
     }

@@ -61,7 +61,7 @@ pub(super) fn start(draft: &mut Draft) -> Start {
     }
 }
 
-/// A log of a few epochs, with some HW; the ranges may be huge, which must cost nothing.
+/// A random log with a few epochs. Some ranges are huge, to catch code that iterates over offsets.
 fn log(draft: &mut Draft, newest: LeaderEpoch) -> StartReplica {
     let random = &mut draft.random;
     let log_start = random.maybe(4, |r| r.below(40)).unwrap_or(0);

@@ -68,7 +68,7 @@ impl Journal {
         }
     }
 
-    /// `Partition.makeLeader`.
+    /// Writes the lines of `Partition.makeLeader`.
     fn leads(&mut self, broker: BrokerId, kind: &EventKind) {
         let EventKind::BecameLeader {
             epoch,
@@ -93,7 +93,8 @@ impl Journal {
             );
             self.write(Origin::Broker(broker), Level::Info, STATE, message);
         }
-        // The old role counts: only who led already sees itself below min ISR here.
+        // Kafka logs this before changing role, so only a continuing leader reports being under min
+        // ISR.
         let under = was_leader && self.is_under_min(isr);
         let note = if under { "(under-min-isr)" } else { "" };
         let message = match version {
@@ -121,8 +122,8 @@ impl Journal {
         self.write(Origin::Broker(broker), Level::Info, logger, message);
     }
 
-    /// `Partition.makeFollower`, and the first thing that a fetcher with nothing to ask by does
-    /// (`AbstractFetcherThread.truncateToHighWatermark`).
+    /// Writes the lines of `Partition.makeFollower` and, if the log has no epochs, of
+    /// `AbstractFetcherThread.truncateToHighWatermark`.
     fn follows(
         &mut self,
         broker: BrokerId,
@@ -164,7 +165,7 @@ impl Journal {
         }
     }
 
-    /// `AbstractFetcherThread.maybeTruncateToEpochEndOffsets`.
+    /// Writes the line of `AbstractFetcherThread.maybeTruncateToEpochEndOffsets`.
     fn diverged(
         &mut self,
         broker: BrokerId,
@@ -172,7 +173,8 @@ impl Journal {
         end: Option<Offset>,
         cut: Offset,
     ) {
-        // Before 2.8 the words were others; the log's own line tells of the cut there.
+        // The wording differed before 2.8. For those releases, only the log's own truncation line
+        // is written.
         if self.settings.rules.truncation != Truncation::InFetch {
             return;
         }
@@ -180,7 +182,7 @@ impl Journal {
             return;
         };
         let leader = seat.role.and_then(|(leader, _)| leader);
-        // Not known to the end: an epoch of the leader that is not in the own cache is asked for once more.
+        // Truncation is incomplete if the follower lacks the leader's epoch and must ask again.
         let own = seat.log.epochs().end_offset_for(epoch, seat.log.leo());
         let completed = epoch.is_none() || own.epoch.is_none() || own.epoch == epoch;
         let number = |number: Option<String>| number.unwrap_or_else(|| "-1".to_owned());
@@ -195,7 +197,7 @@ impl Journal {
         self.write(Origin::Broker(broker), Level::Info, FETCHER, message);
     }
 
-    /// `UnifiedLog.truncateTo`.
+    /// Writes the lines of `UnifiedLog.truncateTo`.
     fn truncated(&mut self, broker: BrokerId, to: Offset, hw: Offset) {
         let Some(seat) = self.seats.get(&broker) else {
             return;
@@ -221,7 +223,7 @@ impl Journal {
         }
     }
 
-    /// `UnifiedLog.updateHighWatermarkMetadata`.
+    /// Writes the warning of `UnifiedLog.updateHighWatermarkMetadata`.
     fn hw_went_down(&mut self, broker: BrokerId, from: Offset, to: Offset) {
         if self.version() < Version::V2_8 {
             return;
@@ -243,7 +245,7 @@ impl Journal {
         self.write(Origin::Broker(broker), Level::Warn, logger, message);
     }
 
-    /// `Partition.maybeShrinkIsr`; before 2.8 also `Partition.expandIsr`.
+    /// Writes the line of `Partition.maybeShrinkIsr` or, before 2.8, of `Partition.expandIsr`.
     fn isr_proposed(
         &mut self,
         leader: BrokerId,
@@ -284,7 +286,7 @@ impl Journal {
         self.write(Origin::Broker(leader), Level::Info, PARTITION, message);
     }
 
-    /// `Partition.handleAlterPartitionUpdate`.
+    /// Writes the line of `Partition.handleAlterPartitionUpdate`.
     fn isr_updated(&mut self, leader: BrokerId, isr: &BrokerSet, cause: &Cause) {
         let version = self.version();
         let epoch = match cause.value(Quantity::PartitionEpoch) {
@@ -297,7 +299,7 @@ impl Journal {
             false => "",
         };
         let message = match version {
-            // The write to ZooKeeper is told by the line before it.
+            // Older releases log only the preceding "Shrinking ISR" or "Expanding ISR" line.
             _ if version < Version::V2_8 => return,
             _ if version < Version::V3_1 => {
                 format!("{prefix} ISR updated to {isr} and version updated to [{epoch}]")
@@ -310,7 +312,7 @@ impl Journal {
         self.write(Origin::Broker(leader), Level::Info, PARTITION, message);
     }
 
-    /// `AbstractFetcherThread.onPartitionFenced`.
+    /// Writes the lines of `AbstractFetcherThread.onPartitionFenced`.
     fn fetch_failed(&mut self, broker: BrokerId) {
         let Some((leader, epoch)) = self.seats.get(&broker).and_then(|seat| seat.role) else {
             return;
@@ -326,7 +328,8 @@ impl Journal {
         self.write(Origin::Broker(broker), Level::Warn, FETCHER, message);
     }
 
-    /// `Partition.appendRecordsToLeader`, told by `ReplicaManager.appendToLocalLog`.
+    /// Writes the exception that `Partition.appendRecordsToLeader` throws and
+    /// `ReplicaManager.appendToLocalLog` logs.
     fn not_enough_replicas(&mut self, broker: BrokerId, cause: &Cause) {
         let isr = match cause.value(Quantity::CommittedIsr(broker)) {
             Some(Value::Brokers(set)) => set.clone(),
@@ -360,7 +363,7 @@ impl Journal {
         }
     }
 
-    /// What a broker's process knew of leader and epoch, as `Option` and number are printed.
+    /// The broker's previous leader and leader epoch, formatted as Kafka logs them.
     fn known(&self, broker: BrokerId) -> (String, String) {
         match self.seats.get(&broker).and_then(|seat| seat.role) {
             None => ("None".to_owned(), "-1".to_owned()),
@@ -394,7 +397,7 @@ fn fetcher(broker: BrokerId, leader: BrokerId) -> String {
     format!("[ReplicaFetcher replicaId={broker}, leaderId={leader}, fetcherId=0]")
 }
 
-/// A follower that leaves the ISR, as the leader knew it.
+/// Formats one entry of the "Out of sync replicas" list.
 fn late(leader: BrokerId, follower: BrokerId, cause: &Cause, version: Version) -> String {
     let leo = match cause.value(Quantity::FollowerLeo { leader, follower }) {
         Some(Value::Offset(Some(leo))) => leo.to_string(),

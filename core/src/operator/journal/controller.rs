@@ -10,26 +10,28 @@ use crate::operator::describe::joined;
 use crate::operator::line::{Level, Line, Origin};
 use crate::operator::topic::id_of;
 
-/// The controller's node id. The brokers have the small ones.
+/// The controller's node id, above the usual broker ids.
 pub const NODE: u32 = 100;
 
 const REPLICATION: &str = "org.apache.kafka.controller.ReplicationControlManager";
 const CLUSTER: &str = "org.apache.kafka.controller.ClusterControlManager";
 const HEARTBEATS: &str = "org.apache.kafka.controller.BrokerHeartbeatManager";
 
-/// What a BrokerRegistrationChangeRecord changes.
+/// The fields of a `BrokerRegistrationChangeRecord`.
 #[derive(Clone, Copy)]
 struct Change {
     /// 1 = fenced, -1 = unfenced, 0 = as before.
     fenced: i8,
     /// Whether controlled shutdown begins.
     shutdown: bool,
-    /// Whether it tells that no log directory is cordoned, as the first heartbeat of a process does.
+    /// Whether the record has an empty `cordonedLogDirs` list, as after a process's first
+    /// heartbeat.
     cordoned: bool,
 }
 
 impl Journal {
-    /// The lines of the topic's creation; a run that starts from a given state has none.
+    /// Writes the line for the topic's creation. If `created` is false, it appears only when a
+    /// restarted controller replays it.
     pub(super) fn begins(&mut self, created: bool) {
         if !self.kraft() {
             return;
@@ -41,7 +43,7 @@ impl Journal {
                 self.registration_changed(id, change);
             }
         }
-        // They were written before the run begins.
+        // The registrations predate the run, so keep their lines only for replay.
         self.lines.truncate(before);
         let message = self.created();
         self.replays(REPLICATION, message);
@@ -50,7 +52,8 @@ impl Journal {
         }
     }
 
-    /// `changes`: the partition's record is changed by the same action.
+    /// Writes the controller's lines for `event`. `changes` is true if the same action also changes
+    /// the partition.
     pub(super) fn of_controller(&mut self, event: &Event, changes: bool) {
         if !self.kraft() {
             return;
@@ -154,7 +157,8 @@ impl Journal {
                 REPLICATION,
                 "handleBrokerUnfenced: changing 1 partition(s)".to_owned(),
             ),
-            // Its own record comes first in the log, so the register record is one further on.
+            // The partition change precedes the registration record, which shifts that record's
+            // offset by one.
             ChangeReason::Registered { broker, .. } => {
                 if let Some(known) = self.registrations.get_mut(&broker) {
                     known.record = known.record.saturating_add(1);
@@ -175,7 +179,7 @@ impl Journal {
         }
     }
 
-    /// `ReplicationControlManager.replay(PartitionRecord)`.
+    /// Formats the line of `ReplicationControlManager.replay(PartitionRecord)`.
     fn created(&self) -> String {
         let partition = &self.partition;
         let wide = |list: String| format!("[{}]", list.replace(',', ", "));
@@ -213,7 +217,8 @@ impl Journal {
         )
     }
 
-    /// `PartitionRegistration.maybeLogPartitionChange`: only what differs.
+    /// Formats an unclean election, listing only the changed fields
+    /// (`PartitionRegistration.maybeLogPartitionChange`).
     fn unclean(&self, before: &PartitionState, after: &PartitionState) -> String {
         let set = |set: &BrokerSet| format!("[{}]", set.to_string().replace(',', ", "));
         let list = |list: &[BrokerId]| format!("[{}]", joined(list).replace(',', ", "));
@@ -286,7 +291,7 @@ impl Journal {
         self.write(Origin::Controller, Level::Info, logger, message);
     }
 
-    /// A line that is written when a record is applied.
+    /// Writes a line for an applied metadata record, and saves it for replay after a restart.
     fn replays(&mut self, logger: &'static str, message: String) {
         self.says(logger, message);
         self.replayed.extend(self.lines.last().cloned());
@@ -312,7 +317,7 @@ const CORDONED: Change = Change {
     shutdown: false,
     cordoned: true,
 };
-/// What a broker that has just come tells of itself.
+/// The registration changes of a newly started broker.
 const FIRST: [Change; 2] = [CORDONED, UNFENCED];
 
 fn leader(leader: Option<BrokerId>) -> String {

@@ -11,7 +11,8 @@ use crate::sim::MessageRecord;
 /// The counts of a run so far.
 #[derive(Clone, Debug, Default)]
 pub struct Counts {
-    /// Elections that set RECOVERING (`TopicDelta`: the last known leader's too).
+    /// Unclean elections, including those of the last known leader. As in `TopicDelta`, these are
+    /// the ones that set RECOVERING.
     pub unclean: u64,
     /// Elections from the ELR.
     pub from_elr: u64,
@@ -31,12 +32,12 @@ pub struct OfBroker {
     pub follower_fetch_expired: u64,
     /// Consumers' fetches that ran out of time.
     pub consumer_fetch_expired: u64,
-    /// As a follower: from whom it fetched last, and how many records below that answer's HW it stays.
+    /// A follower's last leader, and its lag in records behind the HW of the last fetch response.
     pub lag: Option<(BrokerId, u64)>,
 }
 
 impl Counts {
-    /// Counts what these events tell.
+    /// Accumulates the counters over `events`.
     pub fn of(events: &[Event], messages: &[MessageRecord]) -> Counts {
         let mut counts = Counts::default();
         for event in events {
