@@ -7,7 +7,7 @@ use super::unmodelled;
 use super::verbs::Verb;
 use super::words::nearest;
 
-/// What may still be said in a line.
+/// The expected input after a verb's positional arguments: its options, or the end of the line.
 pub(super) fn option_words(verb: &Verb) -> Expected {
     let options = verb.params.iter();
     let words: Vec<&'static str> = options
@@ -21,10 +21,10 @@ pub(super) fn option_words(verb: &Verb) -> Expected {
     }
 }
 
-/// The arguments and where each stands.
+/// The parsed arguments and their source positions.
 pub(super) type Arguments = (Form, Vec<(&'static str, Mark)>);
 
-/// Reads the words after a verb by its parameters.
+/// Parses the tokens after a verb according to its parameters.
 pub(super) fn arguments(
     verb: &'static Verb,
     tokens: &[Token<'_>],

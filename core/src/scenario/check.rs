@@ -14,32 +14,33 @@ use super::time;
 use super::value::{Action, ElectionKind, Produce, Scenario, Start, StartReplica, When};
 use super::verbs::{self, BROKER_LINE, MAX_RECORDS, START, Verb};
 
-/// The most steps of a script.
+/// The maximum number of steps in a script.
 pub const MAX_STEPS: usize = 5_000;
 /// The longest title, in characters.
 pub const MAX_TITLE: usize = 500;
 
-/// Where in a scenario.
+/// The part of a scenario that an error refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Place {
     /// The title.
     Title,
     /// An argument of the `start` line.
     Start(&'static str),
-    /// An argument of a `broker` line of the start section, counted from 0.
+    /// An argument of a start section's `broker` line, by line index and argument name.
     Replica(usize, &'static str),
-    /// An argument of a step, counted from 0; `when` is its time, `do` its action.
+    /// An argument of a step, by step index and argument name. `when` means its time and `do` its
+    /// action.
     Step(usize, &'static str),
 }
 
-/// Something that is not so.
+/// A validation error in a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// Where.
+    /// The location of the error.
     pub place: Place,
-    /// What stands there.
+    /// The invalid input.
     pub found: String,
-    /// What should.
+    /// The input that would be valid.
     pub expected: Expected,
 }
 
@@ -50,7 +51,7 @@ struct Checker<'a> {
     faults: Vec<Fault>,
 }
 
-/// Everything that is wrong with a scenario; empty = it is valid.
+/// Returns all validation errors in a scenario.
 pub fn check(scenario: &Scenario) -> Vec<Fault> {
     let mut checker = Checker {
         settings: &scenario.settings,
@@ -99,7 +100,8 @@ impl Checker<'_> {
         });
     }
 
-    /// Every argument is one that the text can say: in its range and well formed.
+    /// Checks that every argument is well formed and in range, so that it can be printed and parsed
+    /// again.
     fn form(&mut self, verb: &Verb, form: &Form, place: impl Fn(&'static str) -> Place) {
         for (name, value) in &form.0 {
             let Some(param) = verb.params.iter().find(|p| p.name == *name) else {
@@ -206,7 +208,7 @@ impl Checker<'_> {
         }
     }
 
-    /// No step is set to a time before the step before it, and the whole is not longer than a day.
+    /// Checks that step times never decrease and that the script lasts at most a day.
     fn times(&mut self, scenario: &Scenario) {
         let (mut earliest, mut total) = (Millis(0), Millis(0));
         for (index, step) in scenario.steps.iter().enumerate() {
@@ -250,11 +252,12 @@ impl Checker<'_> {
         }
     }
 
-    /// Names of produce calls are given once and used after that; lost tails are not longer than any log.
+    /// Checks the record limit, that produce ids are unique and defined before use, and that `keep`
+    /// offsets are possible.
     fn calls(&mut self, scenario: &Scenario) {
         let mut names: Map<&str, u64> = Map::new();
         let mut sent = 0u64;
-        // An automatic retry may append again, so that no length of a log can be told from the script.
+        // Automatic retries can append duplicates, so the script then gives no bound on log length.
         let known = scenario.settings.retries == 0;
         let mut longest = scenario.start.as_ref().map_or(0, longest_log);
         for (index, step) in scenario.steps.iter().enumerate() {
@@ -302,7 +305,7 @@ impl Checker<'_> {
         {
             self.fault(Place::Step(index, "id"), id, Expected::UnusedName);
         }
-        // A form leaves the number of a retry out, so its range is checked here.
+        // A retry's `Form` omits the record count, so check its range here.
         if !(1..=MAX_RECORDS).contains(&call.records) {
             let expected = Expected::Number {
                 min: 1,

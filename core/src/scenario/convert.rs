@@ -1,4 +1,5 @@
-//! Converts between actions and forms. This is the only mapping from arguments to fields.
+//! Converts between actions and their argument lists ([`Form`]). This is the only mapping from
+//! arguments to fields.
 
 use crate::kafka::ids::{BrokerId, LeaderEpoch, Offset, PartitionEpoch};
 use crate::kafka::partition::Recovery;
@@ -41,7 +42,7 @@ fn id(broker: BrokerId) -> Value {
 }
 
 fn produce_form(produce: &Produce) -> Form {
-    // A retry sends the batch of the call that it names, so it has no number of its own.
+    // A retry resends an earlier batch, so it has no record count of its own.
     let number = produce.retry_of.is_none() && produce.records != 1;
     let lost = match (produce.lose_request, produce.lose_response) {
         (false, false) => None,
@@ -78,7 +79,7 @@ fn produce(form: &Form) -> Produce {
     }
 }
 
-/// The word and the arguments of an action, in the order of its [`super::verbs::Verb`].
+/// An action's verb and arguments, in the order of the verb's parameters.
 pub(crate) fn form_of(action: &Action) -> (&'static str, Form) {
     let none = Form::default;
     let of = |broker: &BrokerId| Form::default().with_broker(*broker);
@@ -243,7 +244,8 @@ fn config(form: &Form) -> Result<ConfigChange, Expected> {
     }
 }
 
-/// The action of a word and its arguments, whose kinds and presence the reader has seen to.
+/// Builds an action from a verb and its arguments. The caller has checked their types and that the
+/// required ones are present.
 pub(crate) fn action_of(word: &str, form: &Form) -> Result<Action, Expected> {
     let broker = form.broker();
     let (from, to) = (form.node("from"), form.node("to"));
@@ -360,7 +362,7 @@ pub(crate) fn action_of(word: &str, form: &Form) -> Result<Action, Expected> {
     })
 }
 
-/// The `start` line.
+/// The arguments of the `start` line.
 pub(crate) fn form_of_start(start: &Start) -> Form {
     let set = |brokers: Vec<BrokerId>| (!brokers.is_empty()).then_some(Value::Brokers(brokers));
     let epoch = |epoch: u32| (epoch != 0).then_some(u64::from(epoch));
@@ -376,7 +378,7 @@ pub(crate) fn form_of_start(start: &Start) -> Form {
         .with_flag("recovering", start.recovery == Recovery::Recovering)
 }
 
-/// The start section without its brokers.
+/// Builds a start section, without replicas, from the `start` line's arguments.
 pub(crate) fn start_of(form: &Form) -> Start {
     Start {
         leader: form.maybe_broker("leader"),
@@ -394,7 +396,7 @@ pub(crate) fn start_of(form: &Form) -> Start {
     }
 }
 
-/// A `broker` line.
+/// The arguments of a `broker` line.
 pub(crate) fn form_of_replica(replica: &StartReplica) -> Form {
     let log: Vec<(u32, u64)> = replica.log.iter().map(|(e, n)| (e.0, *n)).collect();
     let offset = |offset: Offset| (offset.0 != 0).then_some(offset.0);
@@ -412,7 +414,7 @@ pub(crate) fn form_of_replica(replica: &StartReplica) -> Form {
         .with_flag("clean", replica.clean)
 }
 
-/// A replica at the start.
+/// Builds a replica's initial state from a `broker` line's arguments.
 pub(crate) fn replica_of(form: &Form) -> StartReplica {
     let pairs = |name| form.pairs(name);
     StartReplica {

@@ -9,12 +9,12 @@ use crate::kafka::ids::{BrokerId, Millis};
 use super::time;
 use super::unmodelled::{self, Unmodelled};
 
-/// What should have stood there.
+/// The input that the parser expected at the position of an error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Expected {
     /// A line that begins with `title`, `set`, `start`, `broker`, `at`, `after`, `then` or `repeat`.
     Statement,
-    /// The word of an action.
+    /// An action verb.
     Action,
     /// The name of a setting.
     SettingName,
@@ -24,36 +24,37 @@ pub enum Expected {
     OneOf(&'static [&'static str]),
     /// One of these words, which depend on the line.
     Words(Vec<&'static str>),
-    /// The argument of that name, which is missing.
+    /// A required argument with this name.
     Argument(&'static str),
-    /// A whole number, both ends included.
+    /// An integer in an inclusive range.
     Number {
-        /// The least.
+        /// The minimum.
         min: u64,
-        /// The most.
+        /// The maximum.
         max: u64,
     },
-    /// A time such as `530ms`, `5.53s` or `2m`, exact to the millisecond, both ends included.
+    /// A time in an inclusive range, such as `530ms`, `5.53s` or `2m`. It must be a whole number of
+    /// milliseconds.
     Time {
-        /// The least.
+        /// The minimum.
         min: Millis,
-        /// The most.
+        /// The maximum.
         max: Millis,
     },
     /// A number without a comma, which could be a decimal point or a thousands separator.
     NumberWithoutComma,
     /// A broker id.
     BrokerId,
-    /// Broker ids with commas between them, each once, or `none`.
+    /// A comma-separated list of distinct broker ids, or `none`.
     BrokerList {
-        /// The fewest.
+        /// The minimum length.
         min: usize,
-        /// The most.
+        /// The maximum length.
         max: usize,
     },
     /// A broker id, `controller`, `producer` or `consumer`.
     Node,
-    /// A broker id, or that word.
+    /// A broker id or the given keyword.
     BrokerOr(&'static str),
     /// Brokers and their racks, such as `1:a,2:b`, or `none`.
     Racks,
@@ -61,11 +62,11 @@ pub enum Expected {
     Rack,
     /// Two different ends of a link.
     TwoNodes,
-    /// A broker of the cluster; these are.
+    /// One of the cluster's brokers, which are listed.
     BrokerOf(Vec<BrokerId>),
-    /// A replica of the partition; these are.
+    /// One of the partition's replicas, which are listed.
     ReplicaOf(Vec<BrokerId>),
-    /// A list that contains every replica; these are.
+    /// A broker list that includes all of these replicas.
     AllReplicas(Vec<BrokerId>),
     /// A Kafka release from 0.10 to 4.4.
     KafkaVersion,
@@ -81,27 +82,27 @@ pub enum Expected {
     EndOfLine,
     /// The closing quotation mark.
     ClosingQuote,
-    /// The name of a produce call of an earlier step; these are.
+    /// The id of an earlier produce step, such as one of these.
     EarlierCall(Vec<String>),
     /// A name that no earlier produce call has.
     UnusedName,
     /// As many records as the call that is retried.
     SameRecords(u64),
-    /// Something that was not given before.
+    /// No repetition of an item that may appear only once.
     Once,
     /// Settings and the start section come before the first step.
     BeforeSteps,
     /// `broker` lines come after `start`.
     AfterStart,
-    /// A time that is not before the step before it.
+    /// A time no earlier than this, the time of the previous step.
     NotBefore(Millis),
-    /// An offset that a log of this script can have.
+    /// An offset no greater than this.
     OffsetUpTo(u64),
-    /// At most so many of these.
+    /// A quantity within a limit.
     AtMost {
-        /// What is counted.
+        /// The quantity that is limited.
         what: Counted,
-        /// The most.
+        /// The maximum.
         max: u64,
     },
     /// A member of the ISR as leader.
@@ -110,13 +111,13 @@ pub enum Expected {
     NotInIsr,
     /// An epoch that is not above the leader epoch.
     EpochUpTo(u32),
-    /// A broker that is down (`clean` says how it went down).
+    /// The `down` flag, which `clean` requires.
     Down,
     /// UTF-8.
     Utf8,
-    /// JSON of that type.
+    /// A JSON value of the given type.
     Json(&'static str),
-    /// Well-formed JSON; the reader's own words.
+    /// Well-formed JSON. Holds the JSON parser's error message.
     JsonSyntax(String),
 }
 
@@ -127,7 +128,7 @@ impl Expected {
     }
 }
 
-/// What a limit counts.
+/// The quantity that is limited.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Counted {
     /// Bytes of the text.
@@ -142,38 +143,38 @@ pub enum Counted {
     Characters,
 }
 
-/// One mistake in a script.
+/// An error in a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptError {
     /// The line, from 1.
     pub line: u32,
     /// The column, from 1, in characters.
     pub column: u32,
-    /// How many characters are meant; 0 = the place itself (something is missing there).
+    /// The length of the invalid text in characters, or 0 if something is missing.
     pub length: u32,
-    /// Where in a JSON document (`steps[3].keep`); empty for text.
+    /// The path in a JSON document, such as `steps[3].keep`. Empty for a text script.
     pub path: String,
-    /// What stood there, shortened; empty when nothing did.
+    /// The invalid text, shortened. Empty if something is missing.
     pub found: String,
-    /// What should have.
+    /// The input that would be valid.
     pub expected: Expected,
-    /// What to write instead, where it can be guessed.
+    /// A suggested correction.
     pub instead: Option<String>,
 }
 
-/// A value or name of a setting that cannot be taken.
+/// An unknown setting name or an invalid value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SettingError {
-    /// What was given.
+    /// The invalid input.
     pub found: String,
-    /// What would have been right.
+    /// The input that would be valid.
     pub expected: Expected,
     /// The nearest name, when the name is unknown.
     pub instead: Option<String>,
 }
 
 impl SettingError {
-    /// An error without a guess.
+    /// Creates an error without a suggestion.
     pub fn new(found: &str, expected: Expected) -> SettingError {
         SettingError {
             found: shorten(found),

@@ -8,10 +8,10 @@ use super::trace::{self, Trace};
 use super::value::Scenario;
 use super::{json_item, normalize};
 
-/// The longest file that is read, in bytes; a scenario's own limit is lower.
+/// The maximum file size in bytes. Scenarios have a lower limit.
 pub const MAX_BYTES: usize = trace::MAX_BYTES;
 
-/// What a file holds.
+/// The content of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum File {
     /// A scenario.
@@ -20,7 +20,8 @@ pub enum File {
     Trace(Box<Trace>),
 }
 
-/// Reads a file by its content: what begins with `{` is JSON, and JSON that names `kafka` or `config` is a recording.
+/// Parses a file, detecting its format. Text that begins with `{` is JSON, and JSON with a `kafka`
+/// or `config` key is a recording.
 pub fn read(bytes: &[u8]) -> Result<File, Vec<ScriptError>> {
     if bytes.len() > MAX_BYTES {
         return Err(vec![too_long(bytes.len(), MAX_BYTES)]);
@@ -49,7 +50,7 @@ pub fn duplicate_settings(bytes: &[u8]) -> Vec<ScriptError> {
     json_item::duplicate_keys(&repair(&normalize::decode(bytes)), "settings").unwrap_or_default()
 }
 
-/// Only the keys of the outermost object are looked at.
+/// Whether the top-level JSON object has a recording's keys.
 fn is_recording(text: &str) -> bool {
     use serde::de::IgnoredAny;
     use std::collections::BTreeMap;

@@ -8,12 +8,12 @@ use super::lists::{print_brokers, read_broker, read_brokers, read_number};
 use super::names::{INT_MAX, MAX_BROKERS};
 use super::time;
 
-/// Kafka's largest long: the highest offset there can be.
+/// The highest possible offset, Java's `Long.MAX_VALUE`.
 pub(crate) const OFFSET_MAX: u64 = 9_223_372_036_854_775_807;
-/// The most ranges of one log.
+/// The maximum number of epoch ranges in a start section's log.
 pub(crate) const MAX_RANGES: usize = 100;
 
-/// What an argument is.
+/// The type of an argument.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
     /// A broker id.
@@ -24,9 +24,9 @@ pub(crate) enum Kind {
     Brokers,
     /// A broker id, `controller`, `producer`, `consumer`.
     Node,
-    /// A whole number from .0 to .1.
+    /// An integer between an inclusive minimum and maximum.
     Number(u64, u64),
-    /// A time from .0 ms to a day.
+    /// A time between the given minimum, in milliseconds, and one day.
     Time(u64),
     /// A name.
     Name,
@@ -36,7 +36,7 @@ pub(crate) enum Kind {
     Acks,
     /// `true` or `false`.
     Truth,
-    /// Given or not.
+    /// A flag without a value.
     Flag,
     /// `preferred`, `unclean`, or a broker id.
     Winner,
@@ -46,43 +46,43 @@ pub(crate) enum Kind {
     Starts,
 }
 
-/// What stands for an argument.
+/// The value of an argument.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Value {
     /// A number, a broker, an offset, an epoch.
     Number(u64),
     /// A time.
     Time(Millis),
-    /// A word of the language.
+    /// A keyword.
     Word(&'static str),
-    /// A name that the script gives.
+    /// A user-defined name.
     Name(String),
     /// A list of brokers.
     Brokers(Vec<BrokerId>),
-    /// A place in the network.
+    /// A network node.
     Node(Node),
-    /// Given, or true or false.
+    /// A boolean, or `true` for a flag that is present.
     Truth(bool),
-    /// Pairs of epoch and records.
+    /// Pairs of epoch and record count.
     Ranges(Vec<(u32, u64)>),
     /// Pairs of epoch and start offset.
     Starts(Vec<(u32, u64)>),
 }
 
-/// Where an argument stands in a line.
+/// How an argument is written, and whether it is required.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Place {
-    /// By its position; must be given.
+    /// Positional and required.
     Needed,
-    /// By its position; may be left out.
+    /// Positional and optional.
     Maybe,
-    /// As `name=value`; must be given.
+    /// Written as `name=value`, and required.
     NeededOption,
-    /// As `name=value`; may be left out.
+    /// Written as `name=value`, and optional.
     Option,
 }
 
-/// One argument of a line.
+/// A parameter of a verb.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Param {
     pub name: &'static str,
@@ -90,7 +90,7 @@ pub(crate) struct Param {
     pub place: Place,
 }
 
-/// The arguments that were given.
+/// The arguments of one line, as names and values.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Form(pub Vec<(&'static str, Value)>);
 
@@ -124,7 +124,8 @@ fn read_pairs(text: &str, mark: char, ascending: bool) -> Option<Vec<(u32, u64)>
     valid_pairs(&pairs, ascending).then_some(pairs)
 }
 
-/// Epochs ascend; with `ascending` the offsets do too, else every count is at least 1.
+/// Checks that epochs increase. With `ascending`, the second values are offsets and must not
+/// decrease; otherwise they are counts and must be positive.
 pub(crate) fn valid_pairs(pairs: &[(u32, u64)], ascending: bool) -> bool {
     let epochs = pairs.windows(2).all(|w| match w {
         [a, b] => a.0 < b.0 && (!ascending || a.1 <= b.1),
@@ -150,9 +151,10 @@ pub(crate) fn valid_name(name: &str) -> bool {
         && !name.contains(super::normalize::LINE_ENDS)
 }
 
-/// The name as a script writes it: in quotation marks where it could be taken for something else.
+/// Formats a name, quoting it if necessary.
 pub(crate) fn print_name(name: &str) -> String {
-    // Beyond ASCII only spaces could be taken for something else; a table of all letters is not worth its size.
+    // Outside ASCII only whitespace needs quoting. Testing for letters would link a large Unicode
+    // table.
     let plain = |c: char| {
         c.is_ascii_alphanumeric()
             || matches!(c, '-' | '_' | '.')
@@ -199,7 +201,7 @@ impl Kind {
         value.ok_or_else(|| self.expected())
     }
 
-    /// What may stand there.
+    /// The valid values, for an error message.
     pub(crate) fn expected(self) -> Expected {
         match self {
             Kind::Broker => Expected::BrokerId,
@@ -253,7 +255,8 @@ fn print_node(node: Node) -> String {
     }
 }
 
-/// Reading a form: what was not given is none or nothing; the reader has seen to what is needed.
+/// Getters. A missing argument gives `None` or a default; the parser has already checked the
+/// required ones.
 impl Form {
     pub(crate) fn get(&self, name: &str) -> Option<&Value> {
         self.0.iter().find(|(n, _)| *n == name).map(|(_, v)| v)
@@ -344,7 +347,7 @@ impl Form {
     }
 }
 
-/// Writing a form.
+/// Builder methods.
 impl Form {
     pub(crate) fn with(mut self, name: &'static str, value: Value) -> Form {
         self.0.push((name, value));

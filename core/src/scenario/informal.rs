@@ -25,7 +25,7 @@ impl Word {
         self.columns.extend(&other.columns);
     }
 
-    /// Other text in the same place.
+    /// Returns `text` mapped to this word's source columns.
     pub(super) fn replaced(&self, text: &str) -> Word {
         let last = self.columns.last().copied().unwrap_or(1);
         let mut columns = self.columns.clone();
@@ -43,7 +43,7 @@ impl Word {
         self.text.eq_ignore_ascii_case(keyword)
     }
 
-    /// Moves an error in this text to its place in the input.
+    /// Maps an error's position in this rewritten text back to the original input.
     pub(super) fn locate(&self, error: &mut ScriptError) {
         let end = self.columns.last().map_or(1, |last| last + 1);
         let original = |column: u32| {
@@ -72,7 +72,8 @@ pub(super) fn join(words: &[Word]) -> Word {
     line
 }
 
-/// The words of a line in the exact syntax. `in_steps` tells the action `start 1` from the start section.
+/// Rewrites a line into the exact syntax. `in_steps` distinguishes the action `start 1` from the
+/// start section.
 pub(super) fn rewrite(line: &str, in_steps: bool) -> Vec<Word> {
     if normalize::is_fence(line) {
         return Vec::new();
@@ -134,7 +135,8 @@ pub(super) fn verb_index(words: &[Word]) -> Option<usize> {
     }
 }
 
-/// Names the cause of `1,5s` or `1,500ms`, where the comma could be a decimal point or a thousands separator.
+/// Gives a specific error for `1,5s` or `1,500ms`, where the comma could be a decimal point or a
+/// thousands separator.
 pub(super) fn explain_comma(error: &mut ScriptError) {
     let numeric = matches!(
         error.expected,
@@ -145,7 +147,7 @@ pub(super) fn explain_comma(error: &mut ScriptError) {
     }
 }
 
-/// A title line. Its text is the user's own and stays as typed.
+/// Recognises a title line, leaving its text as typed.
 fn title(line: &str) -> Option<Vec<Word>> {
     let mut letters = line.chars().zip(1..).peekable();
     let blank = |c: char| normalize::character(c).is_none_or(char::is_whitespace);
@@ -190,7 +192,7 @@ fn split(line: &str) -> Vec<Word> {
                     }
                 }
             }
-            // `acks: all`, but not `log=0:3` or `at 5s:`.
+            // Treat the colon as `=` in `acks: all`, but not in `log=0:3` or `at 5s:`.
             Some(':') if names::is_known(&word.text) => word.push('=', column),
             Some(c) if c.is_whitespace() || c == ';' => words.push(std::mem::take(&mut word)),
             Some(c) => word.push(c, column),
@@ -241,7 +243,7 @@ fn unit(word: &str) -> Option<&'static str> {
     })
 }
 
-/// Spells the time and the action of a step, which may be typed as two words.
+/// Normalizes a step's time and verb. The verb may be typed as two words.
 fn spell_step(words: &mut Vec<Word>, index: usize) -> Option<&'static Verb> {
     if let (2, Some(time)) = (index, words.get_mut(1)) {
         *time = time.replaced(&spell_value(&time.text));
@@ -273,7 +275,8 @@ fn spell_arguments(verb: Option<&Verb>, words: &[Word]) -> Vec<Word> {
             None => positional,
         };
         let kind = param.map(|param| param.kind);
-        // The diagram itself says "kill broker 1" and "pause fetch of 2".
+        // Drop filler words, so that diagram labels such as "kill broker 1" and "pause fetch of 2"
+        // parse.
         let filler = ["broker", "brokers", "the", "of", "record", "records"]
             .iter()
             .any(|filler| word.is(filler));
@@ -284,7 +287,7 @@ fn spell_arguments(verb: Option<&Verb>, words: &[Word]) -> Vec<Word> {
     spelled
 }
 
-/// Spells `key=value` or a bare value. Names of calls and racks are case-sensitive.
+/// Normalizes `key=value` or a bare value. Names of calls and racks are case-sensitive.
 fn spell_pair(word: &str, kind: Option<Kind>) -> String {
     let split = word
         .find('=')

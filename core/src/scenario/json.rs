@@ -49,7 +49,8 @@ fn key(name: &str) -> Segment {
     Segment::Key(name.to_owned())
 }
 
-/// The place of an argument in the document; the reader finds the object when the argument was not written.
+/// The JSON path of an argument. If the argument is absent, the error is placed at its parent
+/// object.
 fn path_of(place: Place) -> Vec<Segment> {
     match place {
         Place::Title => vec![key("title")],
@@ -126,7 +127,7 @@ fn read_settings(item: &Item<'_>, scenario: &mut Scenario, faults: &mut Vec<Wron
     Ok(())
 }
 
-/// The arguments of a verb from the object's keys, but for those in `others`.
+/// Reads a verb's arguments from an object, ignoring the keys in `others`.
 fn arguments(verb: &'static Verb, item: &Item<'_>, others: &[&'static str]) -> Read<Form> {
     let known: Vec<&'static str> = verb.params.iter().map(|p| p.name).collect();
     item.only(&[&known, others].concat())?;

@@ -7,14 +7,14 @@ use super::form::{Kind, Value};
 use super::lexer::Mark;
 use super::parser::{place_after, too_long};
 
-/// One step of a path.
+/// One component of a JSON path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Segment {
     Key(String),
     Index(usize),
 }
 
-/// A mistake in a document.
+/// An error at a path in a JSON document.
 #[derive(Clone, Debug)]
 pub(crate) struct Wrong {
     pub path: Vec<Segment>,
@@ -23,7 +23,7 @@ pub(crate) struct Wrong {
     pub instead: Option<String>,
 }
 
-/// A value of the document and the way to it.
+/// A JSON value and its path in the document.
 #[derive(Clone, Debug)]
 pub(crate) struct Item<'a> {
     pub value: &'a Json,
@@ -32,7 +32,8 @@ pub(crate) struct Item<'a> {
 
 pub(crate) type Read<T> = Result<T, Wrong>;
 
-/// Parses a document of at most `max` bytes and hands it to `read`; places its mistakes.
+/// Parses a document of at most `max` bytes, passes it to `read`, and adds a line and column to
+/// each error.
 pub(crate) fn document<T>(
     text: &str,
     max: usize,
@@ -70,7 +71,7 @@ pub(crate) fn document<T>(
 }
 
 impl Wrong {
-    /// The mistake at its place in the text.
+    /// Resolves the error's path to a line and column in `text`.
     fn placed(self, text: &str) -> ScriptError {
         let offset = find(text, &self.path);
         let mut mark = place_after(text.get(..offset).unwrap_or(""));
@@ -83,7 +84,7 @@ impl Wrong {
     }
 }
 
-/// `steps[3].keep`.
+/// Formats a path such as `steps[3].keep`.
 pub(crate) fn print(path: &[Segment]) -> String {
     let mut out = String::new();
     for segment in path {
@@ -101,7 +102,7 @@ pub(crate) fn print(path: &[Segment]) -> String {
 }
 
 impl<'a> Item<'a> {
-    /// A mistake here: what stands here is not what was expected.
+    /// Creates an error for this value.
     pub(crate) fn wrong(&self, expected: Expected) -> Wrong {
         let found = match self.value {
             Json::String(text) => text.clone(),
@@ -123,13 +124,13 @@ impl<'a> Item<'a> {
         Item { value, path }
     }
 
-    /// The value under a key, if the key is there.
+    /// The value of an optional key.
     pub(crate) fn maybe(&self, key: &str) -> Option<Item<'a>> {
         let value = self.value.as_object()?.get(key)?;
         Some(self.at(Segment::Key(key.to_owned()), value))
     }
 
-    /// The value under a key.
+    /// The value of a required key.
     pub(crate) fn need(&self, key: &'static str) -> Read<Item<'a>> {
         self.maybe(key).ok_or_else(|| Wrong {
             path: self.path.clone(),
@@ -149,7 +150,7 @@ impl<'a> Item<'a> {
         Ok(object.iter().map(entry).collect())
     }
 
-    /// Sees to it that the object has no other keys than these.
+    /// Fails if the object has a key that is not in `known`.
     pub(crate) fn only(&self, known: &[&'static str]) -> Read<()> {
         for (key, item) in self.entries()? {
             if !known.contains(&key) {
@@ -172,13 +173,13 @@ impl<'a> Item<'a> {
         Ok(list.iter().enumerate().map(member).collect())
     }
 
-    /// A string.
+    /// Reads a string.
     pub(crate) fn text(&self) -> Read<&'a str> {
         let text = self.value.as_str();
         text.ok_or_else(|| self.wrong(Expected::Json("a string")))
     }
 
-    /// `true` or `false`.
+    /// Reads a boolean.
     pub(crate) fn truth(&self) -> Read<bool> {
         let truth = self.value.as_bool();
         truth.ok_or_else(|| self.wrong(Expected::Json("true or false")))
@@ -190,7 +191,8 @@ impl<'a> Item<'a> {
         number.ok_or_else(|| self.wrong(Expected::Number { min: 0, max }))
     }
 
-    /// A value as the text form writes it: numbers, words, lists and pairs in JSON's own types or as text.
+    /// Reads an argument of type `kind`, given either as native JSON or as a string in script
+    /// syntax.
     pub(crate) fn value(&self, kind: Kind) -> Read<Value> {
         let mark = if kind == Kind::Starts { '@' } else { ':' };
         let text = as_text(self.value, mark);
@@ -201,7 +203,8 @@ impl<'a> Item<'a> {
     }
 }
 
-/// The text form of a JSON value; none for an object or for arrays in arrays in arrays.
+/// Converts a JSON value to script syntax. Returns `None` for an object or for arrays nested more
+/// than two deep.
 pub(crate) fn as_text(value: &Json, mark: char) -> Option<String> {
     let scalar = |value: &Json| match value {
         Json::Null => Some("none".to_owned()),
@@ -232,7 +235,7 @@ pub(crate) fn as_text(value: &Json, mark: char) -> Option<String> {
     })
 }
 
-/// Where in the text the value of a path begins (the key, when the last step is a key); of the last that is there.
+/// The byte offset of the key or array element at `path`, or of its deepest existing ancestor.
 fn find(text: &str, path: &[Segment]) -> usize {
     let mut place = space(text.as_bytes(), 0);
     let _ = walk(text, path, &mut place);

@@ -22,7 +22,7 @@ pub(super) fn position(words: &[Word]) -> Option<usize> {
         .position(|word| takes_broker && word.text == "leader")
 }
 
-/// A step that does nothing at the same time as this one.
+/// A no-op step with the same timing as the step in `words`.
 pub(super) fn placeholder(words: &[Word]) -> String {
     let when = words.iter().take(informal::verb_index(words).unwrap_or(0));
     when.map(|word| format!("{} ", word.text))

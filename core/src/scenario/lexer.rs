@@ -5,19 +5,19 @@ use std::borrow::Cow;
 
 use super::error::{Expected, ScriptError, shorten};
 
-/// A place in the text.
+/// A span of source text within one line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Mark {
-    /// From 1.
+    /// The line number, starting at 1.
     pub line: u32,
-    /// From 1, in characters.
+    /// The column in characters, starting at 1.
     pub column: u32,
-    /// In characters.
+    /// The length in characters.
     pub length: u32,
 }
 
 impl Mark {
-    /// An error here.
+    /// Creates an error at this span.
     pub(crate) fn error(self, found: &str, expected: Expected) -> ScriptError {
         ScriptError {
             line: self.line,
@@ -36,15 +36,15 @@ impl Mark {
 pub(crate) struct Token<'a> {
     /// The whole word.
     pub text: &'a str,
-    /// Before the `=`, if there is one.
+    /// The text before the `=`, if there is one.
     pub key: Option<&'a str>,
-    /// After it, or the whole word; without quotation marks.
+    /// The unquoted text after the `=`, or the whole word if there is none.
     pub value: Cow<'a, str>,
-    /// Whether the value stood in quotation marks.
+    /// Whether the value was quoted.
     pub quoted: bool,
-    /// The whole word.
+    /// The span of the whole word.
     pub mark: Mark,
-    /// The value.
+    /// The span of the value.
     pub value_mark: Mark,
 }
 
@@ -52,7 +52,7 @@ fn count(text: &str) -> u32 {
     u32::try_from(text.chars().count()).unwrap_or(u32::MAX)
 }
 
-/// The words of a line, and the place of its end.
+/// Splits a line into tokens, and also returns the position after the last.
 pub(crate) fn words(line: &str, number: u32) -> Result<(Vec<Token<'_>>, Mark), ScriptError> {
     let mut tokens = Vec::new();
     let (mut rest, mut column) = (line, 1u32);
@@ -81,7 +81,7 @@ pub(crate) fn words(line: &str, number: u32) -> Result<(Vec<Token<'_>>, Mark), S
     }
 }
 
-/// The word that `text` begins with, and what follows it.
+/// Splits `text` into its first token and the remainder.
 fn word(text: &str, here: Mark) -> Result<(Token<'_>, &str), ScriptError> {
     let bare = text.find(char::is_whitespace).unwrap_or(text.len());
     let opening = text.find('"').filter(|at| *at < bare);
@@ -127,7 +127,8 @@ fn word(text: &str, here: Mark) -> Result<(Token<'_>, &str), ScriptError> {
     Ok((token, after))
 }
 
-/// The end of the value that is quoted from `at` on, and the value. `\"` and `\\` stand for the character itself.
+/// Parses the quoted string at byte `at`, and returns its end offset and content. `\"` and `\\` are
+/// escapes.
 fn unquote(text: &str, at: usize, mark: Mark) -> Result<(usize, String), ScriptError> {
     let mut value = String::new();
     let mut letters = text.char_indices().skip_while(|(i, _)| *i <= at);

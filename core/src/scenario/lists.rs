@@ -1,10 +1,10 @@
-//! Broker ids, lists of them, and numbers in text.
+//! Parses and prints numbers, broker ids and broker lists.
 
 use crate::kafka::ids::BrokerId;
 
 use super::names::{INT_MAX, MAX_BROKERS};
 
-/// A list of broker ids with commas between them, each once; `none` is the empty list.
+/// Parses a comma-separated list of distinct broker ids. `none` is the empty list.
 pub(crate) fn read_brokers(text: &str) -> Option<Vec<BrokerId>> {
     if text == "none" {
         return Some(Vec::new());
@@ -20,14 +20,14 @@ pub(crate) fn read_brokers(text: &str) -> Option<Vec<BrokerId>> {
     Some(list)
 }
 
-/// A broker id.
+/// Parses a broker id.
 pub(crate) fn read_broker(text: &str) -> Option<BrokerId> {
     let id = read_number(text)?;
     (id <= INT_MAX).then_some(())?;
     u32::try_from(id).ok().map(BrokerId)
 }
 
-/// Decimal digits and nothing else.
+/// Parses a number made only of decimal digits.
 pub(crate) fn read_number(text: &str) -> Option<u64> {
     let digits = !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit());
     if digits { text.parse().ok() } else { None }

@@ -14,11 +14,11 @@ use super::normalize::setting_name;
 use super::words::nearest;
 use super::{lists, time, unmodelled};
 
-/// Kafka's largest int.
+/// Java's `Integer.MAX_VALUE`.
 pub const INT_MAX: u64 = 2_147_483_647;
-/// The most replicas of the partition.
+/// The maximum number of replicas.
 pub const MAX_REPLICAS: usize = 6;
-/// The most brokers of the cluster.
+/// The maximum number of brokers.
 pub const MAX_BROKERS: usize = 9;
 
 /// The shorthand that gives the producer a client library's defaults. It can be set, but is not one of [`ALL`].
@@ -31,7 +31,7 @@ enum Unit {
     Ms,
     /// A plain number of seconds: the name ends in `.seconds`.
     Seconds,
-    /// With its unit.
+    /// A number with a unit, such as `5s`.
     Written,
 }
 
@@ -44,9 +44,10 @@ enum Kind {
         fn(&mut Settings, Millis),
     ),
     Number(u64, fn(&Settings) -> u64, fn(&mut Settings, u64)),
-    /// `true`/`false` for Kafka's own, `on`/`off` for ours; both are read.
+    /// A boolean, printed as `true`/`false` for Kafka's settings and `on`/`off` for Highwater's.
+    /// Both forms are accepted.
     Switch(bool, fn(&Settings) -> bool, fn(&mut Settings, bool)),
-    /// Words in printed form; further words after a `|` are read as well.
+    /// One of several keywords. Each entry is the printed form, then any aliases after `|`.
     Words(
         &'static [&'static str],
         fn(&Settings) -> usize,
@@ -62,11 +63,11 @@ enum Kind {
     LagMessages,
 }
 
-/// A setting by name.
+/// A setting's name, type and accessors.
 pub struct Setting {
-    /// The name that is printed.
+    /// The canonical name.
     pub name: &'static str,
-    /// A second name that is read.
+    /// An alternative name that the parser accepts.
     pub alias: Option<&'static str>,
     kind: Kind,
 }
@@ -109,7 +110,7 @@ macro_rules! field {
 
 macro_rules! settings {
     ($($name:literal $(/ $alias:literal)? => $kind:expr;)*) => {
-        /// Every setting, in canonical order: what others depend on comes first.
+        /// Every setting in canonical order, in which a setting precedes those that depend on it.
         pub static ALL: &[Setting] = &[$(Setting {
             name: $name,
             alias: { #[allow(unused_mut, unused_assignments)] { let mut alias = None; $(alias = Some($alias);)? alias } },
@@ -249,7 +250,7 @@ settings! {
     "settle" => field!(time settle 1 Written);
 }
 
-/// The setting of that name; `_` and `-` count as `.`, capitals as small letters.
+/// Looks up a setting by name or alias, ignoring case and treating `_` and `-` as `.`.
 pub fn find(name: &str) -> Option<&'static Setting> {
     let name = setting_name(name);
     ALL.iter()
@@ -345,8 +346,8 @@ fn rank(name: &str) -> Option<usize> {
     }
 }
 
-/// Sets several settings in canonical order, whatever their order here. The errors come with the place in `pairs`;
-/// a name that stands twice is one.
+/// Applies several settings in canonical order. Each error has the index of its pair. A repeated
+/// name is an error.
 pub fn set_all(
     settings: &mut Settings,
     pairs: &[(&str, &str)],

@@ -1,6 +1,7 @@
-//! Undoes what keyboards, editors and chat tools do to text: encodings, line ends, look-alike and invisible characters.
+//! Normalizes typed and pasted text: encodings, line ends, look-alike and invisible characters.
 //!
-//! Scripts, JSON and imported Kafka output all go through these functions. None of them changes a line number.
+//! Scripts, JSON and imported Kafka output all go through these functions. None of them changes a
+//! line number.
 
 use std::borrow::Cow;
 

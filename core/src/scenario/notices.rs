@@ -1,4 +1,5 @@
-//! Where a scenario departs from the release it names: invalid configs, missing features and other defaults.
+//! Warnings about a scenario that conflicts with its Kafka release: invalid configs, missing
+//! features and other defaults.
 //!
 //! None of these stops a run.
 

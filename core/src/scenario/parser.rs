@@ -13,12 +13,12 @@ use super::words::nearest;
 use super::{informal, leader_alias, lists, normalize, shorthand};
 use crate::kafka::ids::Millis;
 
-/// The longest text that is read, in bytes.
+/// The maximum size of a script in bytes.
 pub const MAX_BYTES: usize = 1_000_000;
-/// After so many mistakes the rest is not looked at.
+/// Parsing stops after this many errors.
 pub const MAX_ERRORS: usize = 20;
 
-/// A scenario with the lines that its parts stood on.
+/// A scenario with the source line of each step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Parsed {
     /// The scenario.
@@ -68,7 +68,7 @@ pub fn decode(bytes: &[u8]) -> Result<String, ScriptError> {
     Ok(text)
 }
 
-/// The place directly after a text.
+/// The position just after the end of `text`.
 pub(crate) fn place_after(text: &str) -> Mark {
     let line = text.bytes().filter(|b| *b == b'\n').count() + 1;
     let last = text.rsplit('\n').next().unwrap_or("");
@@ -79,7 +79,7 @@ pub(crate) fn place_after(text: &str) -> Mark {
     }
 }
 
-/// The refusal of a text that is not looked at.
+/// The error for input that exceeds the size limit.
 pub(crate) fn too_long(bytes: usize, max: usize) -> ScriptError {
     let start = Mark {
         line: 1,
@@ -121,7 +121,8 @@ fn parse_informal(text: &str) -> Result<Parsed, Vec<ScriptError>> {
                         words[index] = words[index].replaced(&leader);
                     }
                 }
-                // Report the earlier error alone.
+                // An earlier line is invalid. Substitute any broker id so that only that error is
+                // reported.
                 Err(_) => words[index] = words[index].replaced("1"),
             }
         }
@@ -168,7 +169,7 @@ struct Parser {
     pairs: Vec<Pair>,
     marks: Vec<(Where, Mark)>,
     has_title: bool,
-    /// Steps whose line was wrong count too: what is before the first of them is.
+    /// Whether a step line has been seen, even an invalid one.
     has_steps: bool,
     full: bool,
     errors: Vec<ScriptError>,
@@ -255,7 +256,7 @@ impl Parser {
 
     fn start(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> Line<()> {
         self.before_steps(first.mark, first.text)?;
-        // `start 1` is the action, which lacks its time.
+        // `start 1` is the action with its time missing, not a start section.
         if let [token, ..] = rest
             && token.key.is_none()
             && lists::read_broker(token.text).is_some()
@@ -375,7 +376,7 @@ impl Parser {
                 });
             }
         }
-        // What depends on other lines is looked at only when every line could be read.
+        // Validate the whole scenario only if every line parsed.
         if self.errors.is_empty() {
             let mut faults = check(&self.parsed.scenario);
             let lines = &self.parsed.step_lines;
@@ -397,7 +398,7 @@ impl Parser {
         Err(self.errors)
     }
 
-    /// The place of an argument; of its line when it was not written.
+    /// The source position of an argument, or of its line if the argument is absent.
     fn mark(&self, place: Where) -> Mark {
         let line = match place {
             Where::Title => Where::Title,
@@ -415,7 +416,7 @@ impl Parser {
     }
 }
 
-/// A retry without a number has as many records as the call that it sends again.
+/// Gives a retry without a record count the count of the call that it repeats.
 pub(crate) fn with_records(before: &[Step], action: Action, given: bool) -> Action {
     let Action::Produce(mut call) = action else {
         return action;

@@ -24,7 +24,7 @@ fn print_form(out: &mut String, verb: &Verb, form: &Form) {
     }
 }
 
-/// An action in the words of the language: `kill 1`.
+/// Formats an action, such as `kill 1`.
 pub fn print_action(action: &Action) -> String {
     let (word, form) = form_of(action);
     let mut out = String::new();
@@ -34,7 +34,7 @@ pub fn print_action(action: &Action) -> String {
     out
 }
 
-/// A step in the words of the language: `at 530ms kill 1`.
+/// Formats a step, such as `at 530ms kill 1`.
 pub fn print_step(step: &Step) -> String {
     let when = match step.when {
         When::At(time) => format!("at {}", time::print(time)),
@@ -44,7 +44,7 @@ pub fn print_step(step: &Step) -> String {
     format!("{when} {}", print_action(&step.action))
 }
 
-/// The whole text: title, settings that differ from the defaults, start section, steps.
+/// Formats a whole script: the title, non-default settings, start section and steps.
 pub fn print(scenario: &Scenario) -> String {
     let mut out = String::new();
     if !scenario.title.is_empty() {

@@ -36,7 +36,7 @@ pub fn read(text: &str) -> Option<Millis> {
     Some(Millis(total))
 }
 
-/// The canonical form: `530ms` below a second, `5.53s` from there on.
+/// Formats a time as `530ms` below one second, and as `5.53s` otherwise.
 pub fn print(time: Millis) -> String {
     let (seconds, rest) = (time.0 / 1_000, time.0 % 1_000);
     if seconds == 0 && rest > 0 {

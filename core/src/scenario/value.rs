@@ -8,16 +8,17 @@ use crate::kafka::settings::{Acks, Isolation, Settings};
 
 pub use crate::kafka::topic::{ConfigChange, ElectionKind};
 
-/// A script under settings.
+/// The input of a run: settings, an initial state and steps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Scenario {
-    /// One line, for people; may be empty.
+    /// A one-line title, which may be empty.
     pub title: String,
-    /// What the run is set to.
+    /// The cluster and client settings.
     pub settings: Settings,
-    /// The state it starts from; none = empty logs, all brokers up and in the ISR, the first replica leads epoch 0.
+    /// The initial state. By default logs are empty, all replicas are running and in the ISR, and
+    /// the first leads epoch 0.
     pub start: Option<Start>,
-    /// What happens from outside, in order.
+    /// The steps, in order.
     pub steps: Vec<Step>,
 }
 
@@ -39,10 +40,10 @@ impl Scenario {
     }
 }
 
-/// The state that a run starts from. It is frozen: nothing is fetched before the first step.
+/// A custom initial state for a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Start {
-    /// The leader; none = nobody leads.
+    /// The leader, if there is one.
     pub leader: Option<BrokerId>,
     /// The leader epoch.
     pub leader_epoch: LeaderEpoch,
@@ -56,13 +57,13 @@ pub struct Start {
     pub last_known_elr: Vec<BrokerId>,
     /// The recovery state.
     pub recovery: Recovery,
-    /// Per replica what is on its disk; a replica that is not named has an empty log and is up.
+    /// The state of each replica. An unlisted replica is running with an empty log.
     pub replicas: Vec<StartReplica>,
     /// The first offset of a transaction that is open.
     pub open_transaction: Option<Offset>,
 }
 
-/// One replica at the start.
+/// A replica's initial state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StartReplica {
     /// The broker.
@@ -71,7 +72,7 @@ pub struct StartReplica {
     pub log: Vec<(LeaderEpoch, u64)>,
     /// Where its log begins.
     pub log_start: Offset,
-    /// Entries of its epoch cache that differ from those of its log (an epoch without records); none = from the log.
+    /// The epoch cache, if it cannot be derived from the log, as when an epoch has no records.
     pub epochs: Option<Vec<(LeaderEpoch, Offset)>>,
     /// Its HW.
     pub hw: Offset,
@@ -86,7 +87,7 @@ pub struct StartReplica {
 pub enum When {
     /// At an instant since the start of the run.
     At(Millis),
-    /// So long after the step before was carried out.
+    /// This long after the previous step completed.
     After(Millis),
     /// When the step before is done and nothing has changed for `Settings::settle`.
     Settled,
@@ -95,101 +96,101 @@ pub enum When {
 /// One step of a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// When.
+    /// When the step runs.
     pub when: When,
-    /// What.
+    /// The action to perform.
     pub action: Action,
 }
 
 /// A produce call.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Produce {
-    /// How many records the batch has; they are numbered on through the script.
+    /// The number of records in the batch. Records are numbered consecutively across the script.
     pub records: u64,
-    /// acks; none = as set.
+    /// Overrides the `acks` setting.
     pub acks: Option<Acks>,
-    /// The broker it is sent to; none = the leader that the producer knows.
+    /// Sends to this broker instead of the leader that the producer knows.
     pub to: Option<BrokerId>,
-    /// The request's timeout; none = as set.
+    /// Overrides `request.timeout.ms`.
     pub timeout: Option<Millis>,
-    /// A name to await, to retry, or to read its answer by.
+    /// A name for the call, used by `await-ack` and `retry-of`.
     pub id: Option<String>,
-    /// The idempotent producer by name.
+    /// The name of the idempotent producer to use.
     pub producer: Option<String>,
-    /// The first sequence number of that producer; none = the next.
+    /// Overrides the batch's first sequence number.
     pub sequence: Option<u32>,
     /// The call whose batch is sent again, unchanged.
     pub retry_of: Option<String>,
     /// The request is lost before it reaches the broker.
     pub lose_request: bool,
-    /// The client closes before the answer arrives.
+    /// The response is lost and the connection closes.
     pub lose_response: bool,
-    /// It belongs to the open transaction.
+    /// Whether the batch belongs to the open transaction.
     pub transactional: bool,
 }
 
-/// What happens from outside.
+/// An action in a script: a client call, a fault, an admin request or a wait.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
     /// A producer sends one batch.
     Produce(Produce),
-    /// `rounds` rounds of a follower's fetch: request to the leader, answer back. With `lose_response` the answers
-    /// are lost and the follower asks again with the same offset. Only of effect while its fetching is held.
+    /// Lets a paused follower make `rounds` fetch round trips. For an unpaused follower, waits for
+    /// that many.
     Fetch {
         /// The follower.
         broker: BrokerId,
-        /// How many rounds.
+        /// The number of round trips.
         rounds: u32,
-        /// The answers are lost.
+        /// Drops the responses, so that the follower fetches the same offset again.
         lose_response: bool,
     },
     /// From now on the follower's fetch requests are held before they reach the leader.
     PauseFetch(BrokerId),
-    /// They flow freely.
+    /// Resumes a paused follower's fetches.
     ResumeFetch(BrokerId),
-    /// The follower waits so long before each fetch (0 = as fast as it can).
+    /// Delays each of a follower's fetches.
     SlowFetch {
         /// The follower.
         broker: BrokerId,
-        /// The wait.
+        /// The delay before each fetch. 0 restores full speed.
         delay: Millis,
     },
-    /// From now on the follower takes at most so many records of one fetch's answer (none = all of them). As with
-    /// `replica.fetch.max.bytes` the first batch is taken whole even when it is larger; records that were there at the
-    /// start count as batches of one.
+    /// Limits the records that a follower appends per fetch response. As with
+    /// `replica.fetch.max.bytes`, the first batch is always accepted. Records from the start
+    /// section count as batches of one.
     LimitFetch {
         /// The follower.
         broker: BrokerId,
-        /// The most records of one answer.
+        /// The limit, or `None` to remove it.
         records: Option<u64>,
     },
-    /// Resume, and wait until its LEO equals the leader's.
+    /// Resumes a follower's fetches and waits until its LEO equals the leader's.
     CatchUp(BrokerId),
     /// Controlled shutdown.
     Stop(BrokerId),
-    /// SIGKILL; the controller is not told.
+    /// Kills the process (SIGKILL). The controller notices when the session expires.
     Kill(BrokerId),
-    /// SIGKILL, and the log above `keep` is gone (it was not flushed).
+    /// Kills the process and discards the unflushed records from `keep` on.
     PowerLoss {
         /// The broker.
         broker: BrokerId,
-        /// The LEO that is left.
+        /// The LEO after the loss.
         keep: Offset,
     },
-    /// The process is back. Waits until it is unfenced unless `wait` is false.
+    /// Starts a stopped broker.
     Start {
         /// The broker.
         broker: BrokerId,
-        /// Overrides what the registration proves: true = clean.
+        /// Forces the registration to report a clean (`true`) or unclean shutdown.
         clean: Option<bool>,
         /// Whether the step lasts until the broker is unfenced.
         wait: bool,
     },
-    /// The process stops and starts with its log intact, unnoticed by the controller (the pre-registration era's bounce).
+    /// Restarts the process without the controller noticing, as was possible before broker epochs.
     Bounce {
         /// The broker.
         broker: BrokerId,
-        /// The LEO that is left; none = all of it.
+        /// The LEO after the restart, or `None` to keep the whole log.
         keep: Option<Offset>,
     },
     /// Pauses the process (SIGSTOP, or a long garbage collection). Its connections stay open.
@@ -198,7 +199,7 @@ pub enum Action {
     Thaw(BrokerId),
     /// Kills the process if it runs, and replaces its disk with an empty one.
     Wipe(BrokerId),
-    /// Silences the broker's network towards everybody until it is healed. No connection closes.
+    /// Stalls all of the broker's network traffic until it is healed. No connection closes.
     Blackhole(BrokerId),
     /// Starts moving the partition to these replicas.
     Reassign(Vec<BrokerId>),
@@ -206,7 +207,7 @@ pub enum Action {
     CancelReassignment,
     /// The leader deletes the committed records before this offset.
     Retention(Offset),
-    /// Cuts all links to brokers and controller (clients still reach it).
+    /// Cuts a broker's links to the other brokers and the controller. Clients can still reach it.
     Isolate(BrokerId),
     /// Heals all links of the broker.
     Heal(BrokerId),
@@ -214,53 +215,53 @@ pub enum Action {
     HealAll,
     /// Cuts the broker off from the controller only.
     CutController(BrokerId),
-    /// Heals it.
+    /// Restores a broker's link to the controller.
     HealController(BrokerId),
     /// Cuts the link between two nodes, both ways.
     Cut(Node, Node),
-    /// Heals it.
+    /// Restores the link between two nodes.
     HealLink(Node, Node),
     /// Sets the latency from one node to another (one way).
     Slow {
-        /// From here.
+        /// The sender.
         from: Node,
-        /// To there.
+        /// The receiver.
         to: Node,
-        /// One way.
+        /// The one-way latency.
         latency: Millis,
     },
     /// Holds every message from one node to another, in order.
     Hold {
-        /// From here.
+        /// The sender.
         from: Node,
-        /// To there.
+        /// The receiver.
         to: Node,
     },
-    /// Lets held messages go: `count` of them, or all and from now on freely.
+    /// Releases `count` held messages. Without a count, releases all and ends the hold.
     Release {
-        /// From here.
+        /// The sender.
         from: Node,
-        /// To there.
+        /// The receiver.
         to: Node,
-        /// How many; none = all, and the hold ends.
+        /// The number of messages, or `None` for all.
         count: Option<u32>,
     },
-    /// Loses the next message from one node to another.
+    /// Drops the next message from one node to another.
     LoseNext {
-        /// From here.
+        /// The sender.
         from: Node,
-        /// To there.
+        /// The receiver.
         to: Node,
     },
     /// The controller's process ends.
     KillController,
-    /// It is back.
+    /// The controller's process restarts.
     StartController,
     /// AlterPartition requests of that broker are held.
     HoldAlterPartition(BrokerId),
-    /// They are let through.
+    /// Releases a broker's AlterPartition requests and stops dropping their responses.
     ReleaseAlterPartition(BrokerId),
-    /// The answers to AlterPartition requests of that broker are lost while this is on.
+    /// Drops the responses to a broker's AlterPartition requests until `ReleaseAlterPartition`.
     LoseAlterPartitionResponse(BrokerId),
     /// The controller ends that broker's session now, although it is alive. It stays fenced until `Unfence`.
     Fence(BrokerId),
@@ -268,44 +269,44 @@ pub enum Action {
     Unfence(BrokerId),
     /// Metadata to a broker is held.
     HoldMetadata(BrokerId),
-    /// Delivers so many held metadata changes to a broker (none = all, and the hold ends), as one batch: it takes the role
-    /// that the last of them gives it, and none of those before.
+    /// Delivers held metadata changes to a broker as one batch, so that it skips any intermediate
+    /// roles.
     DeliverMetadata {
         /// The broker.
         broker: BrokerId,
-        /// How many changes.
+        /// The number of changes. `None` delivers all and ends the hold.
         count: Option<u32>,
     },
-    /// ElectLeaders, or a forced winner.
+    /// Requests a preferred or unclean election, or elects a named broker.
     Elect(ElectionKind),
     /// The topic's config changes.
     SetConfig(ConfigChange),
-    /// The leader's proposal for this ISR is made and accepted now; where leaders propose by hand (`isr=manual`), the
-    /// acting leader sends its AlterPartition for it.
+    /// Submits this ISR to the controller on the leader's behalf. With `isr=manual`, the leader
+    /// sends the AlterPartition request itself.
     ProposeIsr(BrokerSet),
     /// The leader's ISR expiration check runs now.
     IsrCheck(BrokerId),
-    /// One Fetch without waiting.
+    /// Sends one consumer fetch with no wait time.
     Consume {
         /// The offset.
         offset: Offset,
-        /// The broker; none = the leader.
+        /// The broker to query. Defaults to the leader.
         from: Option<BrokerId>,
         /// The leader epoch that the request carries, if any.
         leader_epoch: Option<LeaderEpoch>,
         /// The isolation level.
         isolation: Isolation,
     },
-    /// ListOffsets(latest) at the leader.
+    /// Asks the leader for the latest offset (ListOffsets).
     ListOffset {
         /// The isolation level.
         isolation: Isolation,
     },
-    /// OffsetsForLeaderEpoch.
+    /// Asks a broker where an epoch ends (OffsetsForLeaderEpoch).
     EpochEnd {
         /// The epoch.
         epoch: LeaderEpoch,
-        /// The broker; none = the leader.
+        /// The broker to query. Defaults to the leader.
         broker: Option<BrokerId>,
     },
     /// The consumer restarts from a committed offset.
@@ -317,38 +318,39 @@ pub enum Action {
     },
     /// A transaction begins.
     TransactionBegin,
-    /// It ends.
+    /// Commits or aborts the open transaction.
     TransactionEnd {
-        /// COMMIT or ABORT.
+        /// True to commit, false to abort.
         commit: bool,
     },
     /// Waits until the controller has ended that broker's session.
     AwaitFenced(BrokerId),
     /// Waits until the broker is unfenced.
     AwaitUnfenced(BrokerId),
-    /// Waits until the controller's ISR is this.
+    /// Waits until the controller's ISR equals this set.
     AwaitIsr(BrokerSet),
-    /// Waits until the produce call of that name has its answer.
+    /// Waits until the named produce call completes.
     AwaitAck(String),
     /// Lets time pass.
     Wait(Millis),
-    /// Nothing: a moment to look at.
+    /// Does nothing. It marks a point at which to inspect the state.
     Check,
 }
 
-/// The longest wait of an `Await…` step, after which the run goes on and says so.
+/// The timeout of a waiting step. The run then continues, and the step's outcome is
+/// [`StepOutcome::NeverHappened`].
 pub const AWAIT_LIMIT: Millis = Millis(120_000);
 
-/// What came of a step.
+/// The outcome of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum StepOutcome {
-    /// It was carried out.
+    /// The step completed.
     Done,
-    /// It waited [`AWAIT_LIMIT`] and what it waited for did not happen.
+    /// The step timed out, was interrupted by an `at` step, or was never reached.
     NeverHappened,
-    /// The call was answered with an error.
+    /// Kafka returned an error.
     Error(KafkaError),
-    /// It could not be carried out as things were (for example: no broker was running).
+    /// The step was impossible for the given reason, such as "no broker is running".
     Impossible(&'static str),
 }

@@ -3,16 +3,16 @@
 use super::form::{Kind, OFFSET_MAX, Param, Place};
 use super::names::INT_MAX;
 
-/// The word of an action (or of a line of the start section) and its arguments.
+/// The keyword and parameters of an action or a start section line.
 #[derive(Debug)]
 pub(crate) struct Verb {
     pub word: &'static str,
     pub params: &'static [Param],
 }
 
-/// The most records of one produce call, and of a whole script.
+/// The maximum number of records in one produce call, and in a whole script.
 pub const MAX_RECORDS: u64 = 100_000;
-/// The most fetch rounds, messages or metadata changes of one step.
+/// The maximum number of fetch round trips, messages or metadata changes in one step.
 pub const MAX_ROUNDS: u64 = 1_000;
 
 const LOSE: Kind = Kind::Word(&["request", "response", "both"]);
@@ -159,7 +159,7 @@ pub(crate) static BROKER_LINE: Verb = Verb {
     ],
 };
 
-/// The action of that word.
+/// Looks up an action's verb.
 pub(crate) fn find(word: &str) -> Option<&'static Verb> {
     VERBS.iter().find(|verb| verb.word == word)
 }

@@ -1,7 +1,7 @@
-//! The nearest known word to a mistyped one.
+//! Suggests corrections for mistyped words.
 
-/// The nearest of `words`, when it is near enough to be what was meant: at most a third of its letters differ, and one at
-/// least is right.
+/// Returns the closest of `words` by edit distance, if at most a third of its letters (or one
+/// letter) differ and at least one matches.
 pub fn nearest<'a>(found: &str, words: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let found: String = found
         .chars()

@@ -8,46 +8,46 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::sync::Arc;
 
-/// Something that is to come.
+/// A scheduled input to the simulation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Due {
     /// A message arrives.
     Arrival {
-        /// Its number.
+        /// The message id.
         id: MessageId,
         /// The message.
         message: Arc<Message>,
     },
     /// A requester learns that its connection broke.
     Broken {
-        /// Its request.
+        /// The request that failed.
         request: MessageId,
-        /// Whom it had asked.
+        /// The receiver of the request.
         asked: Node,
-        /// Who learns it.
+        /// The sender of the request, which is notified.
         requester: Node,
-        /// Whether an answer had been sent.
+        /// Whether a response was sent and then lost.
         response_lost: bool,
     },
     /// The transaction coordinator acts.
     Coordinator(Coordinated),
     /// A timer.
     Timer {
-        /// Which.
+        /// The timer that fires.
         timer: Timer,
-        /// The event that asked for it, when it is not a recurring one.
+        /// The event that scheduled the timer, unless it is periodic.
         set_by: Option<EventId>,
     },
 }
 
-/// A wake-up call for the transaction coordinator, which keeps its deadlines itself.
+/// Wakes the transaction coordinator, which tracks its own deadlines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Coordinated;
 
-/// Time, then kind and receiver ([`rank`]), then sequence.
+/// The sort key: time, then kind and receiver ([`rank`]), then insertion order.
 type Key = (Millis, u64, u64);
 
-/// An entry; the heap gives the one with the least key first.
+/// A heap entry. The key is reversed so that the earliest entry is popped first.
 #[derive(Clone, Debug)]
 struct Entry {
     key: Reverse<Key>,
@@ -74,17 +74,18 @@ impl Ord for Entry {
     }
 }
 
-/// The agenda.
+/// A priority queue of scheduled inputs.
 #[derive(Clone, Debug, Default)]
 pub struct Agenda {
     entries: BinaryHeap<Entry>,
-    /// Kept apart, so that each message does not sift through hundreds of distant timeouts.
+    /// Timers have their own heap, so that each message does not sift through hundreds of distant
+    /// timeouts.
     timers: BinaryHeap<Entry>,
     sequence: u64,
 }
 
 impl Agenda {
-    /// Puts something on the agenda.
+    /// Schedules `due` for time `at`.
     pub fn add(&mut self, at: Millis, due: Due) {
         let (kind, receiver) = match &due {
             Due::Arrival { message, .. } => (0, message.to),
@@ -100,12 +101,12 @@ impl Agenda {
         self.sequence += 1;
     }
 
-    /// How much is on it.
+    /// The number of scheduled inputs.
     pub fn len(&self) -> u32 {
         u32::try_from(self.entries.len() + self.timers.len()).unwrap_or(u32::MAX)
     }
 
-    /// When the next thing is due.
+    /// The time of the earliest input.
     pub fn next_at(&self) -> Option<Millis> {
         self.entries
             .peek()
@@ -113,7 +114,7 @@ impl Agenda {
             .map(|entry| entry.key.0.0)
     }
 
-    /// Takes a message that has not arrived yet off the agenda.
+    /// Cancels the arrival of a message and returns the message.
     pub fn withdraw(&mut self, message: MessageId) -> Option<Arc<Message>> {
         let is_it = |due: &Due| matches!(due, Due::Arrival { id, .. } if *id == message);
         let found = self.entries.iter().find_map(|entry| match &entry.due {
@@ -124,7 +125,7 @@ impl Agenda {
         Some(found)
     }
 
-    /// Takes the next thing.
+    /// Removes and returns the earliest input.
     pub fn take(&mut self) -> Option<(Millis, Due)> {
         let next = if self.timers.peek() > self.entries.peek() {
             self.timers.pop()
@@ -135,7 +136,8 @@ impl Agenda {
     }
 }
 
-/// The order at one instant: first the kind, then the receiver. One number, since an agenda compares all the time.
+/// Orders simultaneous inputs by kind, then receiver. Both are packed in one integer to keep
+/// comparisons fast.
 fn rank(kind: u64, receiver: Node) -> u64 {
     let (class, broker) = match receiver {
         Node::Broker(broker) => (0, broker.0),
@@ -146,7 +148,7 @@ fn rank(kind: u64, receiver: Node) -> u64 {
     (kind << 34) | (class << 32) | u64::from(broker)
 }
 
-/// Whose timer it is.
+/// The node that a timer runs on.
 pub(super) fn timer_owner(timer: Timer) -> Node {
     match timer {
         Timer::ProduceExpires { broker, .. }
@@ -167,7 +169,7 @@ pub(super) fn timer_owner(timer: Timer) -> Node {
     }
 }
 
-/// Whether a timer comes again and again by itself: then nothing in particular asked for it.
+/// Whether a timer is periodic, and so has no triggering event.
 pub fn is_recurring(timer: Timer) -> bool {
     matches!(
         timer,

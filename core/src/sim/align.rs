@@ -1,9 +1,9 @@
 //! Aligning two short sequences: their longest common subsequence.
 
-/// Above this product of lengths only the common beginning is aligned: the table would not be worth its memory.
+/// The maximum number of table cells. For larger inputs, only the common prefix is aligned.
 const LARGEST_TABLE: usize = 1 << 20;
 
-/// Pairs of places that hold the same, ascending in both: a longest common subsequence, the earliest such.
+/// Returns the index pairs of a longest common subsequence, preferring early matches.
 pub fn common<T>(a: &[T], b: &[T], same: impl Fn(&T, &T) -> bool) -> Vec<(usize, usize)> {
     let beginning = a.iter().zip(b).take_while(|(x, y)| same(x, y)).count();
     let mut pairs: Vec<(usize, usize)> = (0..beginning).map(|place| (place, place)).collect();
@@ -11,7 +11,7 @@ pub fn common<T>(a: &[T], b: &[T], same: impl Fn(&T, &T) -> bool) -> Vec<(usize,
     if a.len().saturating_mul(b.len()) > LARGEST_TABLE {
         return pairs;
     }
-    // lengths[i][j]: the longest for the rests from i and j on.
+    // `lengths[i][j]` is the length of the longest common subsequence of `a[i..]` and `b[j..]`.
     let width = b.len() + 1;
     let mut lengths = vec![0u32; (a.len() + 1) * width];
     for i in (0..a.len()).rev() {

@@ -12,7 +12,7 @@ use crate::kafka::settings::Acks;
 use std::sync::Arc;
 
 impl Simulation {
-    /// Updates the connection of a message to or from the producer that was just sent.
+    /// Updates the connection state after a message to or from the producer is sent.
     pub(super) fn track_connection(&mut self, id: MessageId, message: &Message, lost: bool) {
         let producer = &self.cluster.producer;
         match (&message.body, message.reply_to) {
@@ -78,7 +78,7 @@ impl Simulation {
         }
     }
 
-    /// Performs what the last input has unblocked: queued requests and the next steps of transactions.
+    /// Processes the queued requests and transaction steps that the last input unblocked.
     pub(super) fn resume_clients(&mut self, recorder: &mut Recorder) {
         loop {
             self.advance_transactions(recorder);

@@ -104,7 +104,8 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// The stamp of a batch: of a named producer, of the open transaction, or of the default idempotent producer.
+    /// Chooses a batch's producer id and epoch: the open transaction's, a named producer's, or the
+    /// default idempotent producer's.
     fn stamp(&mut self, produce: &Produce, idempotent: bool) -> Option<ProducerStamp> {
         let transactional = produce.transactional && self.progress.transaction.is_some();
         let place = match (&produce.producer, self.progress.transaction) {

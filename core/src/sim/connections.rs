@@ -25,7 +25,7 @@ pub(super) struct Connections {
     /// The connection and receiver of each request that is in transit or awaits its response.
     requests: Map<MessageId, (ConnectionId, Node)>,
     sockets: Map<ConnectionId, Socket>,
-    /// Requests whose turn has come.
+    /// Queued requests that their broker can now read.
     pub readable: VecDeque<Waiting>,
 }
 

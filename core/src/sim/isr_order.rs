@@ -21,7 +21,8 @@ impl IsrOrder {
         }
     }
 
-    /// Follows a change: new members go last (`Partition.prepareIsrExpand`), unless the change is `sorted`.
+    /// Updates the order after a partition change. New members go last
+    /// (`Partition.prepareIsrExpand`), unless `sorted` orders all by id.
     pub fn follow(&mut self, partition: &PartitionState, sorted: bool) {
         if self.epoch == partition.partition_epoch {
             return;

@@ -1,4 +1,4 @@
-//! The links between nodes: latency, cuts, holds, losses, and the gate before each follower's fetch requests.
+//! The links between nodes: latency, cuts, held and dropped messages, and paused fetches.
 
 use crate::kafka::ids::{BrokerId, MessageId, Millis, SendId};
 use crate::kafka::map::{Map, Set};
@@ -10,35 +10,36 @@ use std::sync::Arc;
 /// A message that waits on a link.
 pub type Waiting = (MessageId, Arc<Message>);
 
-/// The gate before a follower's fetch requests.
+/// Controls whether a follower's fetch requests reach the leader, for `pause-fetch` and `fetch`
+/// steps.
 #[derive(Clone, Debug, Default)]
 pub struct Gate {
     /// Whether requests are held.
     pub held: bool,
-    /// Rounds that may still pass while it is held.
+    /// The fetch round trips that remain in the current `fetch` step.
     pub rounds: u32,
-    /// The answers of those rounds are lost.
+    /// Whether the responses in the current `fetch` step are dropped.
     pub lose_responses: bool,
-    /// The request of the round that is under way.
+    /// The request of the round trip in progress.
     pub in_round: Option<MessageId>,
-    /// The request that waits.
+    /// The held request.
     pub waiting: Option<Waiting>,
 }
 
-/// What becomes of a message that is sent.
+/// The result of sending a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// It arrives at this instant.
+    /// The message arrives at this time.
     Arrives(Millis),
-    /// It is lost, by the script.
+    /// The script drops the message.
     Dropped,
     /// The link is cut.
     Cut,
-    /// It waits.
+    /// The message is held until the script releases it.
     Held,
 }
 
-/// The links.
+/// The state of all links between nodes.
 #[derive(Clone, Debug, Default)]
 pub struct Network {
     latency: Map<(Node, Node), Millis>,
@@ -46,12 +47,12 @@ pub struct Network {
     held: Map<(Node, Node), VecDeque<Waiting>>,
     lose_next: Map<(Node, Node), u32>,
     last_arrival: Map<(Node, Node), Millis>,
-    /// The gates of followers.
+    /// Each follower's fetch gate.
     pub gates: Map<BrokerId, Gate>,
     alter_partition_held: Map<BrokerId, VecDeque<Waiting>>,
     alter_partition_response_lost: Set<BrokerId>,
     metadata_held: Map<BrokerId, VecDeque<Waiting>>,
-    /// Requests that have no answer yet: who asked whom.
+    /// The sender and receiver of each request that awaits a response.
     outstanding: Map<MessageId, (Node, Node)>,
     lose_request_of: Set<SendId>,
     lose_response_of: Set<SendId>,
@@ -74,7 +75,7 @@ impl Network {
         network
     }
 
-    /// Decides what becomes of a message that is sent at `now`; a message that waits is kept here.
+    /// Routes a message sent at `now`, storing it if it is held.
     pub fn send(
         &mut self,
         settings: &Settings,
@@ -135,12 +136,12 @@ impl Network {
         }
     }
 
-    /// Keeps a message that must wait; true when it does.
+    /// Stores the message if it must be held, and returns whether it did.
     fn hold(&mut self, id: MessageId, message: &Arc<Message>) -> bool {
         let waiting = (id, Arc::clone(message));
         match (&message.body, message.from, message.to) {
-            // Epoch and offset queries of a fetcher go over the same connection: seen on 0.11.0.3, where a paused
-            // follower did not truncate before it was let go.
+            // A fetcher's epoch and offset queries share its connection, so they pause too.
+            // Observed on 0.11.0.3, where a paused follower truncated only after resuming.
             (
                 Body::FetchRequest(_)
                 | Body::OffsetsForLeaderEpochRequest(_)
@@ -150,7 +151,8 @@ impl Network {
             ) => {
                 let gate = self.gates.entry(follower).or_default();
                 if gate.held {
-                    // A fetcher has one request at a time: an older one that still waits belongs to a fetcher that is gone.
+                    // A fetcher has one request in flight, so any older held request is from a
+                    // replaced fetcher.
                     gate.waiting = Some(waiting);
                     return true;
                 }
@@ -158,7 +160,7 @@ impl Network {
                     && gate.in_round.is_none()
                     && matches!(message.body, Body::FetchRequest(_))
                 {
-                    // A follower that fetches by itself: the step waits for its next rounds.
+                    // If the follower is not paused, a `fetch` step counts its normal round trips.
                     gate.in_round = Some(id);
                 }
             }
@@ -183,7 +185,7 @@ impl Network {
         false
     }
 
-    /// When a message that leaves now arrives: in order on each link.
+    /// The arrival time of a message sent at `now`. Each link delivers in order.
     pub fn arrival(&mut self, settings: &Settings, now: Millis, message: &Message) -> Millis {
         let link = (message.from, message.to);
         let usual = match message.body {
@@ -196,7 +198,7 @@ impl Network {
         *last
     }
 
-    /// Whether a message that is on its way may still arrive.
+    /// Whether the link from `from` to `to` is cut.
     pub fn is_cut(&self, from: Node, to: Node) -> bool {
         self.cut.contains(&(from, to))
     }
@@ -206,17 +208,18 @@ impl Network {
         self.held.contains_key(&(from, to))
     }
 
-    /// Whether a request still waits for its answer.
+    /// Whether a request still awaits its response.
     pub fn is_outstanding(&self, request: MessageId) -> bool {
         self.outstanding.contains_key(&request)
     }
 
-    /// Forgets a request whose connection broke; who asked whom.
+    /// Drops a request whose connection broke, and returns its sender and receiver.
     pub fn forget(&mut self, request: MessageId) -> Option<(Node, Node)> {
         self.outstanding.remove(&request)
     }
 
-    /// A node's process ended: requests to it break (request, asker, asked), its own are gone.
+    /// Drops a stopped node's traffic. Returns the failed requests to it as `(request, sender,
+    /// receiver)`.
     pub fn node_died(&mut self, node: Node) -> Vec<(MessageId, Node, Node)> {
         let broken = self.broken_where(|from, to| to == node && from != node);
         self.outstanding.retain(|_, (from, _)| *from != node);
@@ -259,14 +262,15 @@ impl Network {
         broken
     }
 
-    /// Cuts the link between two nodes, both ways; the requests that break (request, asker, asked).
+    /// Cuts a link in both directions. Returns the failed requests as `(request, sender,
+    /// receiver)`.
     pub fn cut_link(&mut self, a: Node, b: Node) -> Vec<(MessageId, Node, Node)> {
         self.cut.insert((a, b));
         self.cut.insert((b, a));
         self.broken_where(|from, to| (from, to) == (a, b) || (from, to) == (b, a))
     }
 
-    /// Heals it; false when it was not cut.
+    /// Restores a link. Returns false if it was not cut.
     pub fn heal_link(&mut self, a: Node, b: Node) -> bool {
         let one = self.cut.remove(&(a, b));
         self.cut.remove(&(b, a)) || one
@@ -287,12 +291,12 @@ impl Network {
         self.held.entry((from, to)).or_default();
     }
 
-    /// Lets held messages go; without a count all of them, and the hold ends.
+    /// Releases `count` held messages. Without a count, releases all and ends the hold.
     pub fn release_link(&mut self, from: Node, to: Node, count: Option<u32>) -> Vec<Waiting> {
         release(&mut self.held, (from, to), count)
     }
 
-    /// Loses the next message.
+    /// Drops the next message from one node to another.
     pub fn lose_next(&mut self, from: Node, to: Node) {
         *self.lose_next.entry((from, to)).or_default() += 1;
     }
@@ -302,7 +306,7 @@ impl Network {
         self.alter_partition_held.entry(broker).or_default();
     }
 
-    /// Lets them through, and from now on freely; also ends the loss of answers.
+    /// Releases a broker's AlterPartition requests and stops dropping their responses.
     pub fn release_alter_partition(&mut self, broker: BrokerId) -> Vec<Waiting> {
         self.alter_partition_response_lost.remove(&broker);
         release(&mut self.alter_partition_held, broker, None)
@@ -313,7 +317,7 @@ impl Network {
         self.alter_partition_held.contains_key(&broker)
     }
 
-    /// Loses the answers to a broker's AlterPartition requests.
+    /// Drops the responses to a broker's AlterPartition requests.
     pub fn lose_alter_partition_response(&mut self, broker: BrokerId) {
         self.alter_partition_response_lost.insert(broker);
     }
@@ -323,19 +327,19 @@ impl Network {
         self.metadata_held.entry(broker).or_default();
     }
 
-    /// Delivers held metadata; without a count all of it, and the hold ends. A broker that lies behind takes all changes that
-    /// reach it as one (`MetadataLoader.handleCommit` publishes once for what was read), so only the last image arrives: it
-    /// never plays the roles in between.
+    /// Releases `count` held metadata images, or all of them, which ends the hold. Only the last is
+    /// delivered, because a lagging broker applies its backlog as one change
+    /// (`MetadataLoader.handleCommit`).
     pub fn release_metadata(&mut self, broker: BrokerId, count: Option<u32>) -> Option<Waiting> {
         release(&mut self.metadata_held, broker, count).pop()
     }
 
-    /// Loses the first request of a produce call.
+    /// Drops the first request of a produce call.
     pub fn lose_request_of(&mut self, send: SendId) {
         self.lose_request_of.insert(send);
     }
 
-    /// Loses the first answer to a produce call.
+    /// Drops the first response to a produce call.
     pub fn lose_response_of(&mut self, send: SendId) {
         self.lose_response_of.insert(send);
     }
@@ -372,7 +376,7 @@ fn expects_answer(body: &Body) -> bool {
     }
 }
 
-/// Whether a message is a request that must still be outstanding when it arrives.
+/// Whether a message is a request that expects a response.
 pub fn is_request(body: &Body) -> bool {
     expects_answer(body)
 }

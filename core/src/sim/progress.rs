@@ -4,14 +4,14 @@ use crate::kafka::ids::{Millis, SendId};
 use crate::kafka::map::Map;
 use crate::kafka::producer::Producer;
 use crate::kafka::record::ProducerStamp;
-/// A step that lasts: a wait, an await, or fetch rounds that are not done yet.
+/// A step that is still in progress, such as `wait`, `await-isr` or `fetch`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ActiveStep {
-    /// Its index.
+    /// The step's index in the script.
     pub step: usize,
-    /// When it began.
+    /// When the step began.
     pub began: Millis,
-    /// When it ends by itself: a wait's end, or the limit of an await.
+    /// When a `wait` ends, or any other step times out.
     pub deadline: Millis,
 }
 
@@ -20,7 +20,7 @@ pub struct ActiveStep {
 pub struct Progress {
     /// The next step.
     pub next: usize,
-    /// The step that lasts.
+    /// The step in progress.
     pub active: Option<ActiveStep>,
     /// When the last step was done.
     pub done_at: Millis,
@@ -28,16 +28,17 @@ pub struct Progress {
     pub next_record: u64,
     /// Named produce calls.
     pub named: Map<String, SendId>,
-    /// Named producers, by their place.
+    /// The index in `Producer::identities` of each named producer.
     pub producers: Map<String, usize>,
     /// The producer of the open transaction.
     pub transaction: Option<usize>,
-    /// How many transactions there were.
+    /// The number of transactions begun so far.
     pub transactions: u32,
 }
 
 impl Progress {
-    /// The transaction that is open at the start: the script's next `txn-end` ends it. The stamp of its first record.
+    /// Opens the start section's transaction and returns the stamp of its first record. The
+    /// script's next commit or abort ends it.
     pub(super) fn open_transaction(&mut self, producer: &mut Producer) -> ProducerStamp {
         let place = self.begin_transaction();
         let identity = producer.identity(place);
@@ -50,7 +51,7 @@ impl Progress {
         }
     }
 
-    /// A transaction begins, with a producer of its own; returns the producer's place.
+    /// Begins a transaction with a new producer identity, and returns that identity's index.
     pub(super) fn begin_transaction(&mut self) -> usize {
         self.transactions += 1;
         let place = self.producer_place(format!("transaction {}", self.transactions));
@@ -58,7 +59,7 @@ impl Progress {
         place
     }
 
-    /// The place of a producer by name; place 0 is the default one.
+    /// The index of a named producer, assigned on first use. Index 0 is the default producer.
     pub(super) fn producer_place(&mut self, name: String) -> usize {
         let next = self.producers.len() + 1;
         *self.producers.entry(name).or_insert(next)

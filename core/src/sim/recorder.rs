@@ -15,23 +15,23 @@ use std::sync::Arc;
 /// How much of a run is recorded.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Keeps {
-    /// Everything.
+    /// All events, messages and steps.
     #[default]
     All,
-    /// The events that a verdict reads: not idle polling, and no messages.
+    /// Only the events that a verdict needs, without idle polling or message records.
     Facts,
     /// Nothing: events are only counted.
     Counts,
 }
 
-/// Records a run, or a part of it, or (when a run is replayed to an instant) only counts its events.
+/// Records a run's events, messages and steps. When replaying to an instant, it only counts them.
 #[derive(Clone, Debug, Default)]
 pub struct Recorder {
-    /// The events so far; empty when it only counts.
+    /// The events so far. Empty in counting mode.
     pub events: Vec<Event>,
-    /// The messages so far; empty when it only counts.
+    /// The messages so far. Empty in counting mode.
     pub messages: Vec<MessageRecord>,
-    /// What came of each step so far; empty when it only counts.
+    /// The result of each step so far. Empty in counting mode.
     pub steps: Vec<StepRecord>,
     /// Which event set a quantity last, by [`Quantity::key`].
     set_by: Map<u64, EventId>,
@@ -40,19 +40,19 @@ pub struct Recorder {
     message_count: u32,
     now: Millis,
     sequence: u32,
-    /// What the events of this input follow from.
+    /// The default trigger of the next event.
     trigger: Option<EventId>,
-    /// When something other than idle polling happened last.
+    /// The time of the last event that was not idle.
     pub last_significant: Millis,
-    /// Empty lists with room in them, for the outputs of the next input.
+    /// Reusable buffers for the outputs of the next input.
     lists: Lists,
 }
 
-/// The messages and timers that one input puts out.
+/// Buffers for the messages and timers that one input produces.
 pub type Lists = (Vec<Waiting>, Vec<(Millis, Timer, Option<EventId>)>);
 
 impl Recorder {
-    /// One that counts from where `events` and `messages` stand.
+    /// Creates a recorder that continues this one's numbering but stores nothing.
     pub fn counting(&self) -> Recorder {
         Recorder {
             keeps: Keeps::Counts,
@@ -65,7 +65,8 @@ impl Recorder {
         }
     }
 
-    /// One that records only what a verdict reads: half the time of a run goes into all the rest.
+    /// Creates a recorder that stores only the events that a verdict needs, which halves the time
+    /// of a run.
     pub fn of_facts() -> Recorder {
         Recorder {
             keeps: Keeps::Facts,
@@ -73,17 +74,17 @@ impl Recorder {
         }
     }
 
-    /// Whether it records everything.
+    /// Whether all events, messages and steps are stored.
     pub fn keeps_all(&self) -> bool {
         self.keeps == Keeps::All
     }
 
-    /// Empty lists for the outputs of an input; give them back with [`Recorder::keep_lists`].
+    /// Takes the reusable output buffers. Return them with [`Recorder::keep_lists`].
     pub fn take_lists(&mut self) -> Lists {
         std::mem::take(&mut self.lists)
     }
 
-    /// Keeps the room of lists that were emptied.
+    /// Stores emptied output buffers for reuse.
     pub fn keep_lists(
         &mut self,
         sends: Vec<Waiting>,
@@ -97,7 +98,7 @@ impl Recorder {
         self.event_count
     }
 
-    /// An input begins at `now`, following from `trigger`.
+    /// Starts recording an input at `now` that was caused by `trigger`.
     pub fn begin(&mut self, now: Millis, trigger: Option<EventId>) {
         if now != self.now {
             self.now = now;
@@ -106,7 +107,7 @@ impl Recorder {
         self.trigger = trigger;
     }
 
-    /// The event that what is recorded now follows from.
+    /// The default trigger of the next event.
     pub fn trigger(&self) -> Option<EventId> {
         self.trigger
     }
@@ -182,7 +183,7 @@ impl Recorder {
         }
     }
 
-    /// A message leaves.
+    /// Records that a message was sent, and assigns its id.
     pub fn sent(&mut self, message: &Arc<Message>) -> MessageId {
         let id = MessageId(self.message_count);
         self.message_count += 1;
@@ -205,7 +206,7 @@ impl Recorder {
         id
     }
 
-    /// A message arrives: it becomes what the events to come follow from.
+    /// Records a message's arrival, which becomes the trigger of the next event.
     pub fn arrived(&mut self, id: MessageId, message: &Message) {
         let idle = message_is_idle(&message.body);
         self.trigger = self.messages.get(id.0 as usize).map(|m| m.sent_event);
@@ -221,7 +222,7 @@ impl Recorder {
         self.trigger = Some(event);
     }
 
-    /// A message does not arrive.
+    /// Records that a message was lost.
     pub fn lost(&mut self, id: MessageId, message: &Message, why: Loss) -> EventId {
         let idle = message_is_idle(&message.body) && why != Loss::Dropped;
         let event = self.push(
@@ -235,7 +236,7 @@ impl Recorder {
         event
     }
 
-    /// A step of the script begins.
+    /// Records the start of a script step.
     pub fn step_began(&mut self, step: usize, at: Millis, event: EventId) {
         if !self.keeps_all() {
             return;
@@ -249,7 +250,7 @@ impl Recorder {
         });
     }
 
-    /// A step is done.
+    /// Records the outcome of a script step.
     pub fn step_done(&mut self, step: usize, at: Millis, outcome: StepOutcome) {
         if let Some(record) = self.steps.get_mut(step) {
             record.done = Some(at);
@@ -257,7 +258,7 @@ impl Recorder {
         }
     }
 
-    /// A message is held back.
+    /// Records that a message is held.
     pub fn held(&mut self, id: MessageId) {
         self.push(
             EventKind::MessageHeld { message: id },
@@ -290,7 +291,7 @@ pub fn message_is_idle(body: &Body) -> bool {
         Body::ListOffsetsResponse(response) => {
             response.error == Some(KafkaError::OffsetNotAvailable)
         }
-        // Sent again and again while the other side cannot be reached; what they are for is an event of its own.
+        // These repeat while the peer is unreachable, and their effects have events of their own.
         Body::AlterPartitionRequest(_)
         | Body::RegistrationRequest(_)
         | Body::OffsetsForLeaderEpochRequest(_)

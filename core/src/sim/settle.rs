@@ -12,21 +12,21 @@ use crate::kafka::message::Node;
 /// The longest time that a run goes on after its last step and its last completed send.
 pub const TAIL_LIMIT: Millis = Millis(120_000);
 
-/// How long it must have been quiet with nothing due: two rounds of parked fetches.
+/// With nothing pending, a run ends after this many fetch waits without activity.
 const QUIET_ROUNDS: u64 = 2;
 
-/// Whether a run goes on.
+/// Whether a run should continue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rest {
-    /// It goes on, at least to this instant.
+    /// Continue at least until this time.
     Until(Millis),
-    /// It is over, and ended at this instant.
+    /// The run finished at this time.
     Over(Millis),
-    /// It ended at this instant although something was still due.
+    /// The run stopped at this time with work still pending.
     CutOff(Millis),
 }
 
-/// Whether the run goes on.
+/// Decides whether the run should continue.
 pub fn rest(simulation: &Simulation, recorder: &Recorder) -> Rest {
     let progress = &simulation.progress;
     if progress.next < simulation.scenario.steps.len() || progress.active.is_some() {
@@ -49,7 +49,8 @@ pub fn rest(simulation: &Simulation, recorder: &Recorder) -> Rest {
         .max(settings.consumer_fetch_wait_max)
         .0
         .saturating_mul(QUIET_ROUNDS);
-    // What is due comes within the longest of the clocks that make things happen by themselves.
+    // Pending work takes at most one ISR shrink (1.5 lag times) plus one session expiry (9/8
+    // session timeouts).
     let longest = settings.replica_lag_time_max.0.saturating_mul(3) / 2
         + settings.session_timeout.0.saturating_mul(9) / 8;
     let quiet = if is_due(simulation) {
@@ -68,8 +69,8 @@ pub fn rest(simulation: &Simulation, recorder: &Recorder) -> Rest {
     }
 }
 
-/// Whether something will still happen by itself: a session to expire, an ISR tick to remove somebody, a follower to
-/// catch up, a retry or timeout of the producer, a consumer to read on.
+/// Whether work is pending, such as a session expiry, an ISR change, a follower catching up, a
+/// producer retry or unread records.
 pub fn is_due(simulation: &Simulation) -> bool {
     let cluster = &simulation.cluster;
     cluster.producer.is_busy()

@@ -82,8 +82,8 @@ pub(super) fn load(broker: &mut Broker, replica: &StartReplica, open: Option<Ope
     }
 }
 
-/// A start section shows a leader at work, not one that was just elected: its epoch began where its log says (`began`), and it
-/// knows how far the ISR members are, if its HW is what their positions allow.
+/// Makes a start section's leader an established one rather than newly elected. Its epoch starts at
+/// `began`, and it knows the ISR members' LEOs if its HW equals their minimum.
 pub(super) fn leader_at_work(cluster: &mut Cluster, leader: BrokerId, began: Option<Offset>) {
     let replicas: Vec<(BrokerId, Option<BrokerEpoch>, Offset, Offset)> = cluster
         .brokers
@@ -114,7 +114,8 @@ pub(super) fn leader_at_work(cluster: &mut Cluster, leader: BrokerId, began: Opt
     }
 }
 
-/// A range with the first record of a transaction made a batch of its own, if it is in there.
+/// Splits the record at `first` out of `batch`, if it is there, and marks it as the start of a
+/// transaction.
 fn around(batch: &Batch, first: Offset, stamp: ProducerStamp) -> Vec<Batch> {
     if first < batch.base || first >= batch.end() {
         return vec![*batch];

@@ -14,11 +14,11 @@ use crate::kafka::producer::CallState;
 use crate::kafka::settings::{FetchMode, ProducerMetadata};
 use crate::scenario::value::{AWAIT_LIMIT, Action, StepOutcome, When};
 
-/// A broker that lost the controller tries again only so often (`reconnect.backoff.max.ms`): on a real cluster a proposal
-/// that waited for the controller was not decided in the first 0.8 s after it was back.
+/// The delay before brokers reconnect to a restarted controller (`reconnect.backoff.max.ms`). On a
+/// real cluster, a pending ISR proposal was still undecided 0.8 s after the restart.
 const RECONNECT_BACKOFF_MAX: Millis = Millis(1_000);
 
-/// How long fetch rounds may make no progress before the step is given up: longer than a back-off and a parked fetch.
+/// A `fetch` step's timeout per round trip. It exceeds one back-off plus one fetch wait.
 const ROUND_LIMIT: Millis = Millis(10_000);
 
 impl Simulation {
@@ -33,14 +33,14 @@ impl Simulation {
             When::Settled => {
                 let quiet_since = self.progress.done_at.max(last_significant);
                 let settled = quiet_since.plus(self.cluster.settings.settle);
-                // A cluster that never comes to rest is not waited for without end.
+                // Limit the wait, in case the cluster never settles.
                 let limit = self.progress.done_at.plus(AWAIT_LIMIT);
                 Some(settled.min(limit).max(self.now))
             }
         }
     }
 
-    /// Ends the step that lasts, when it is done.
+    /// Completes the step in progress if it is done or has timed out.
     pub(super) fn finish_active(&mut self, recorder: &mut Recorder) {
         let Some(active) = self.progress.active.clone() else {
             return;
@@ -71,7 +71,7 @@ impl Simulation {
         recorder.step_done(active.step, at, outcome);
     }
 
-    /// What a step that lasted leaves behind.
+    /// Restores the fetch gate after a `fetch` or `catch-up` step.
     fn after_active(&mut self, action: &Action) {
         match action {
             Action::Fetch { broker, .. } => {
@@ -90,7 +90,7 @@ impl Simulation {
         }
     }
 
-    /// Whether what a step waits for is so.
+    /// Whether the condition that `action` waits for holds.
     fn is_done(&self, action: &Action) -> bool {
         let controller = &self.cluster.controller;
         let fenced = |broker: &BrokerId| controller.brokers.get(broker).is_none_or(|r| r.fenced);
@@ -134,7 +134,7 @@ impl Simulation {
             return;
         };
         if let Some(active) = self.progress.active.take() {
-            // A step with a time of its own does not wait for the one before.
+            // An `at` step interrupts the step in progress.
             let action = scenario.steps.get(active.step).map(|s| s.action.clone());
             if let Some(action) = action {
                 self.after_active(&action);
@@ -249,7 +249,8 @@ impl Simulation {
     }
 
     fn set_gate(&mut self, broker: BrokerId, held: bool, recorder: &mut Recorder) -> StepOutcome {
-        // A request that is still on its way does not reach the leader any more; one that is parked there is answered.
+        // Pausing also holds a request in transit. One already waiting at the leader still gets its
+        // response.
         let follower = self.cluster.broker(broker).and_then(Broker::follower);
         let on_its_way = follower.and_then(|f| f.in_flight).filter(|_| held);
         let withdrawn =
@@ -354,7 +355,8 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Whether raw clients of the recordings are at work, whose calls fail at once when no broker runs.
+    /// Whether an admin call fails immediately, as it does with raw clients when no broker is
+    /// running.
     pub(super) fn nobody_runs(&self) -> bool {
         self.cluster.settings.producer_metadata == ProducerMetadata::Fresh
             && !self.cluster.brokers.iter().any(Broker::is_up)

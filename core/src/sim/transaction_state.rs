@@ -6,7 +6,7 @@ use crate::kafka::ids::{BrokerId, EventId, Millis, Offset};
 /// The coordinator's progress with a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Phase {
-    /// The coordinator has not heard of it.
+    /// The coordinator does not know the transaction yet.
     Empty,
     /// The partition was added; the coordinator aborts it at `expires`.
     Ongoing {
@@ -53,7 +53,7 @@ pub(super) struct Transactions {
     pub all: Vec<Transaction>,
     /// Transactions before this index need no more work.
     pub active_from: usize,
-    /// The error with which the coordinator fenced the producer for good.
+    /// The error with which the coordinator permanently fenced the producer.
     pub fatal: Option<KafkaError>,
 }
 

@@ -9,7 +9,7 @@ use super::super::lists::{print_brokers, read_broker, read_brokers, read_number}
 use super::super::time;
 use super::{INT_MAX, Kind, MAX_BROKERS, MAX_REPLICAS, Setting, Unit};
 
-/// How a script says that there is no rack.
+/// The keyword for having no rack.
 const NO_RACK: &str = "none";
 
 /// A rack name: 1 to 64 letters, digits, `.`, `_` or `-`.
@@ -51,7 +51,7 @@ fn read_switch(text: &str) -> Option<bool> {
 }
 
 impl Setting {
-    /// What may stand there.
+    /// The valid values, for an error message.
     pub fn expected(&self) -> Expected {
         match &self.kind {
             Kind::Time(min, Unit::Seconds, ..) => Expected::Time {
