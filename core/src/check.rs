@@ -55,6 +55,7 @@ mod property;
 mod question;
 pub mod random;
 mod replica;
+mod replica_ids;
 mod rest;
 mod search;
 mod shrink;

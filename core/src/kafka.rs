@@ -14,6 +14,7 @@ pub mod error;
 pub mod event;
 mod fetch;
 mod fetch_answer;
+mod fetcher;
 pub mod follower;
 mod high_watermark;
 pub mod ids;

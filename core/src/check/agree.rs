@@ -1,12 +1,12 @@
 //! Checks that an exported scenario reproduces the search's state after every event.
 
-use super::export::period;
 use super::trace::{Counterexample, Snapshot};
 use crate::kafka::cluster::Cluster;
 use crate::kafka::event::{EventKind, Outcome};
 use crate::kafka::ids::{BrokerSet, Millis};
 use crate::kafka::map::{Map, Set};
 use crate::kafka::partition::PartitionState;
+use crate::kafka::settings::Settings;
 use crate::scenario::value::Scenario;
 use crate::sim::{Instant, Run};
 
@@ -17,6 +17,17 @@ pub struct Difference {
     pub events: usize,
     /// A description of the difference.
     pub what: String,
+}
+
+/// The gap between exported events. It exceeds the session timeout, the lag time, and the
+/// checkpoint and heartbeat intervals.
+pub(super) fn period(settings: &Settings) -> Millis {
+    let session = settings.session_timeout.0 + settings.session_timeout.0 / 8;
+    let longest = session
+        .max(settings.replica_lag_time_max.0)
+        .max(settings.hw_checkpoint_interval.0)
+        .max(settings.heartbeat_interval.0);
+    Millis((longest / 1_000 + 2) * 1_000)
 }
 
 impl Counterexample {

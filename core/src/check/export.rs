@@ -4,7 +4,7 @@
 //! broker's metadata is held and delivered step by step. The gap between events exceeds the lag time, the session
 //! timeout and the checkpoint interval.
 
-use super::agree::Difference;
+use super::agree::{Difference, period};
 use super::event::{Asked, CheckEvent, StopKind};
 use super::question::Question;
 use super::trace::{Counterexample, Snapshot};
@@ -110,17 +110,6 @@ fn settings(question: &Question, order: Vec<BrokerId>) -> Settings {
         client_rack: String::new(),
         ..asked.clone()
     }
-}
-
-/// The gap between exported events. It exceeds the session timeout, the lag time, and the
-/// checkpoint and heartbeat intervals.
-pub(super) fn period(settings: &Settings) -> Millis {
-    let session = settings.session_timeout.0 + settings.session_timeout.0 / 8;
-    let longest = session
-        .max(settings.replica_lag_time_max.0)
-        .max(settings.hw_checkpoint_interval.0)
-        .max(settings.heartbeat_interval.0);
-    Millis((longest / 1_000 + 2) * 1_000)
 }
 
 /// All permutations of `list`.

@@ -4,8 +4,8 @@
 //! "older". Timestamps are dropped because any time may pass between events, as are values that the next event
 //! overwrites.
 
+use super::replica_ids::ReplicaIds;
 use super::rest::{self, AT_REST, current_epoch};
-use super::world::World;
 use crate::kafka::broker::{Broker, HwCheckpoint, Process, Role};
 use crate::kafka::delayed_produce::PartitionStatus;
 use crate::kafka::epoch_cache::EpochCache;
@@ -19,6 +19,7 @@ use crate::kafka::log::Log;
 use crate::kafka::message::MetadataImage;
 use crate::kafka::partition::Recovery;
 use crate::kafka::record::{Batch, Payload, ProducerStamp};
+use crate::kafka::settings::Settings;
 
 /// A packed broker.
 pub(super) type Packed = Box<[u8]>;
@@ -37,7 +38,7 @@ const PHASES: [Phase; 5] = [
 const PASSED_OVER: u8 = 3;
 
 /// Narrows an offset to a byte. The bounds on records and retries keep logs short enough.
-fn small(offset: Offset) -> u8 {
+pub(super) fn small(offset: Offset) -> u8 {
     u8::try_from(offset.0).unwrap_or(u8::MAX)
 }
 
@@ -50,8 +51,8 @@ fn epoch(byte: u8) -> LeaderEpoch {
 }
 
 /// Packs a broker.
-pub(super) fn pack(world: &World, broker: &Broker, to: &mut Vec<u8>) {
-    to.push(world.place(broker.id));
+pub(super) fn pack(settings: &Settings, ids: &ReplicaIds, broker: &Broker, to: &mut Vec<u8>) {
+    to.push(ids.index_of(broker.id));
     to.push(u8::from(broker.is_up()) | u8::from(broker.clean_shutdown.is_some()) << 1);
     let log = &broker.log;
     to.push(small(log.hw().min(log.leo())));
@@ -74,7 +75,7 @@ pub(super) fn pack(world: &World, broker: &Broker, to: &mut Vec<u8>) {
         Role::None => to.push(0),
         Role::Follower(follower) => {
             let phase = PHASES.iter().position(|phase| *phase == follower.phase);
-            let leader = follower.leader.map_or(0, |id| world.place(id) + 1);
+            let leader = follower.leader.map_or(0, |id| ids.index_of(id) + 1);
             let passed_over = follower.passed_over_hw.map(small);
             let phase = phase.unwrap_or(0) as u8 | u8::from(passed_over.is_some()) << PASSED_OVER;
             to.extend([1, leader, follower.epoch.0 as u8, phase]);
@@ -82,22 +83,22 @@ pub(super) fn pack(world: &World, broker: &Broker, to: &mut Vec<u8>) {
         }
         Role::Leader(leader) => {
             to.push(2);
-            pack_leader(world, leader, to);
+            pack_leader(settings, ids, leader, to);
         }
     }
 }
 
-fn pack_leader(world: &World, leader: &Leader, to: &mut Vec<u8>) {
+fn pack_leader(settings: &Settings, ids: &ReplicaIds, leader: &Leader, to: &mut Vec<u8>) {
     to.extend([
         leader.epoch.0 as u8,
         small(leader.epoch_start),
-        world.mask(&leader.committed_isr),
+        ids.mask(&leader.committed_isr),
     ]);
     match &leader.pending {
         None => to.push(0),
         Some(pending) => {
             let change = 1 + u8::from(pending.change == IsrChange::Expand);
-            to.extend([change, world.mask(&pending.isr)]);
+            to.extend([change, ids.mask(&pending.isr)]);
         }
     }
     for (&id, state) in &leader.followers {
@@ -106,7 +107,7 @@ fn pack_leader(world: &World, leader: &Leader, to: &mut Vec<u8>) {
             Some(epoch) if epoch == current_epoch(id) => 1,
             Some(_) => 2,
         };
-        let fetched = state.fetched || !world.settings.rules.broker_epoch_check;
+        let fetched = state.fetched || !settings.rules.broker_epoch_check;
         to.push(state.leo.map_or(0, |leo| small(leo) + 1));
         to.push(registration | u8::from(fetched) << 2);
     }
@@ -127,17 +128,17 @@ impl Reader<'_> {
 }
 
 /// Rebuilds a broker from its packed form.
-pub(super) fn unpack(world: &World, packed: &[u8]) -> Broker {
+pub(super) fn unpack(settings: &Settings, ids: &ReplicaIds, packed: &[u8]) -> Broker {
     let mut from = Reader(packed.iter());
     let place = from.byte();
-    let id = world.id(place);
+    let id = ids.at(place);
     let mut broker = Broker::new(id, current_epoch(id));
     let flags = from.byte();
     let up = flags & 1 == 1;
     broker.clean_shutdown = broker.epoch.filter(|_| flags & 2 == 2);
-    broker.log = unpack_log(world, &mut from);
+    broker.log = unpack_log(settings, &mut from);
     if up {
-        broker.metadata = rest::image(&world.settings, rest::blank_partition(&world.settings));
+        broker.metadata = rest::image(settings, rest::blank_partition(settings));
     } else {
         broker.process = Process::Down;
         broker.metadata = MetadataImage::default();
@@ -145,7 +146,7 @@ pub(super) fn unpack(world: &World, packed: &[u8]) -> Broker {
     }
     broker.role = match from.byte() {
         1 => {
-            let leader = from.byte().checked_sub(1).map(|place| world.id(place));
+            let leader = from.byte().checked_sub(1).map(|place| ids.at(place));
             let epoch = epoch(from.byte());
             let bits = from.byte();
             let phase = PHASES.get(usize::from(bits & !(1 << PASSED_OVER))).copied();
@@ -165,13 +166,13 @@ pub(super) fn unpack(world: &World, packed: &[u8]) -> Broker {
                 answered: true,
             })
         }
-        2 => Role::Leader(Box::new(unpack_leader(world, id, &mut from))),
+        2 => Role::Leader(Box::new(unpack_leader(settings, ids, id, &mut from))),
         _ => Role::None,
     };
     broker
 }
 
-fn unpack_log(world: &World, from: &mut Reader<'_>) -> Log {
+fn unpack_log(settings: &Settings, from: &mut Reader<'_>) -> Log {
     let hw = offset(from.byte());
     let count = from.byte();
     let batches = (0..count)
@@ -181,7 +182,7 @@ fn unpack_log(world: &World, from: &mut Reader<'_>) -> Log {
                 base: offset(base),
                 count: 1,
                 epoch: epoch(from.byte()),
-                producer: world.stamp(number),
+                producer: stamp(settings, number),
                 payload: Payload::Records {
                     first: u64::from(number),
                 },
@@ -199,10 +200,15 @@ fn unpack_log(world: &World, from: &mut Reader<'_>) -> Log {
     log
 }
 
-fn unpack_leader(world: &World, own: BrokerId, from: &mut Reader<'_>) -> Leader {
+fn unpack_leader(
+    settings: &Settings,
+    ids: &ReplicaIds,
+    own: BrokerId,
+    from: &mut Reader<'_>,
+) -> Leader {
     let leader_epoch = epoch(from.byte());
     let epoch_start = offset(from.byte());
-    let committed_isr = world.set(from.byte());
+    let committed_isr = ids.set(from.byte());
     let pending = match from.byte() {
         0 => None,
         change => Some(PendingIsr {
@@ -211,13 +217,12 @@ fn unpack_leader(world: &World, own: BrokerId, from: &mut Reader<'_>) -> Leader 
             } else {
                 IsrChange::Shrink
             },
-            isr: world.set(from.byte()),
+            isr: ids.set(from.byte()),
             request: None,
             stuck: true,
         }),
     };
-    let followers = world
-        .ids
+    let followers = ids
         .iter()
         .filter(|id| **id != own)
         .map(|&id| {
@@ -254,7 +259,7 @@ fn unpack_leader(world: &World, own: BrokerId, from: &mut Reader<'_>) -> Leader 
         epoch: leader_epoch,
         epoch_start,
         partition_epoch: AT_REST,
-        replicas: world.settings.replicas.clone(),
+        replicas: settings.replicas.clone(),
         committed_isr,
         pending,
         recovery: Recovery::Recovered,
@@ -273,12 +278,12 @@ pub(super) fn registration_ends(leader: &mut Broker, follower: BrokerId) {
     }
 }
 
-/// The producer stamp for record `number`. The search has a single idempotent producer.
-pub(super) fn stamp(number: u8) -> ProducerStamp {
-    ProducerStamp {
+/// The producer stamp for record `number`, if the search's single producer is idempotent.
+pub(super) fn stamp(settings: &Settings, number: u8) -> Option<ProducerStamp> {
+    settings.idempotence.then(|| ProducerStamp {
         id: ProducerId(1),
         epoch: 0,
         first_sequence: u32::from(number).saturating_sub(1),
         transactional: false,
-    }
+    })
 }

@@ -86,7 +86,7 @@ impl World {
                     base: Offset(0),
                     count: 1,
                     epoch: Default::default(),
-                    producer: world.stamp(number),
+                    producer: pack::stamp(&world.settings, number),
                     payload: Payload::Records {
                         first: u64::from(number),
                     },

@@ -190,7 +190,7 @@ fn rename_record(record: Record, renaming: &Renaming, replicas: usize) -> Record
 }
 
 fn rename_broker(world: &World, mut renamed: Broker, renaming: &Renaming) -> Broker {
-    let id = |old: BrokerId| world.ids[usize::from(renaming[usize::from(world.place(old))])];
+    let id = |old: BrokerId| world.ids[usize::from(renaming[usize::from(world.ids.index_of(old))])];
     let set = |old: &BrokerSet| -> BrokerSet { old.iter().map(id).collect() };
     renamed.id = id(renamed.id);
     match &mut renamed.role {
@@ -214,7 +214,7 @@ fn rename_broker(world: &World, mut renamed: Broker, renaming: &Renaming) -> Bro
 }
 
 fn rename_controller(world: &World, controller: &Controller, renaming: &Renaming) -> Controller {
-    let id = |old: BrokerId| world.ids[usize::from(renaming[usize::from(world.place(old))])];
+    let id = |old: BrokerId| world.ids[usize::from(renaming[usize::from(world.ids.index_of(old))])];
     let mut renamed = controller.clone();
     let partition = &mut renamed.partition;
     partition.leader = partition.leader.map(id);

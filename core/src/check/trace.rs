@@ -121,7 +121,7 @@ fn snapshot(world: &World, state: &State) -> Snapshot {
             .map(|number| world.machine(*number))
             .collect(),
         partition: controller.partition.clone(),
-        fenced: world.set(fenced),
+        fenced: world.ids.set(fenced),
         acked: (1..=32)
             .filter(|number| state.acked & super::outbox::bit(u32::from(*number)) != 0)
             .collect(),

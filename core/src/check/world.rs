@@ -2,24 +2,20 @@
 //! read.
 
 use super::intern::{Interner, Table};
-use super::pack::{self, Packed};
+use super::pack::{self, Packed, small};
 use super::question::{Bounds, Fault, Question};
+use super::replica_ids::ReplicaIds;
 use super::rest::{self, NOW, OFFSET_AT_REST};
 use crate::kafka::broker::{Broker, Role};
 use crate::kafka::context::Context;
 use crate::kafka::controller::Controller;
 use crate::kafka::follower::Phase;
-use crate::kafka::ids::{BrokerId, BrokerSet, Offset};
 use crate::kafka::partition::PartitionState;
-use crate::kafka::record::{Payload, ProducerStamp};
+use crate::kafka::record::Payload;
 use crate::kafka::settings::Settings;
 
 /// The maximum number of replicas in a search.
 pub(super) const MOST_REPLICAS: usize = 5;
-
-fn small(offset: Offset) -> u8 {
-    u8::try_from(offset.0).unwrap_or(u8::MAX)
-}
 
 /// The fields of a broker state that event conditions and properties read.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -145,10 +141,7 @@ pub(super) struct Decision {
 pub(super) struct World {
     pub settings: Settings,
     pub bounds: Bounds,
-    /// The replicas in ascending order. The search identifies a broker by its index here.
-    pub ids: Vec<BrokerId>,
-    /// Whether batches carry sequence numbers, which matter only with both retries and idempotence.
-    pub stamped: bool,
+    pub ids: ReplicaIds,
     brokers: Interner<Packed>,
     /// A reusable buffer, so that packing an already interned broker allocates nothing.
     packing: Vec<u8>,
@@ -163,16 +156,16 @@ pub(super) struct World {
 
 impl World {
     pub fn new(question: &Question) -> World {
+        // Sequence numbers matter only with both retries and idempotence.
         let retries = question.faults.allows(Fault::Retry);
         let stamped = question.settings.idempotence && retries;
         let settings = rest::settings(&question.settings, stamped);
         let mut sequences = Interner::new();
         sequences.number(Vec::new());
         World {
-            ids: settings.replicas.clone(),
+            ids: ReplicaIds(settings.replicas.clone()),
             settings,
             bounds: question.bounds,
-            stamped,
             brokers: Interner::new(),
             packing: Vec::new(),
             views: Vec::new(),
@@ -192,6 +185,7 @@ impl World {
         let image = controller.image();
         let brokers = self
             .ids
+            .0
             .clone()
             .into_iter()
             .map(|id| {
@@ -209,19 +203,6 @@ impl World {
         (brokers, self.controller(controller))
     }
 
-    pub fn place(&self, broker: BrokerId) -> u8 {
-        self.ids.iter().position(|id| *id == broker).unwrap_or(0) as u8
-    }
-
-    pub fn mask(&self, set: &BrokerSet) -> u8 {
-        set.iter().fold(0, |mask, id| mask | 1 << self.place(id))
-    }
-
-    pub fn set(&self, mask: u8) -> BrokerSet {
-        let member = |(place, id): (usize, &BrokerId)| (mask >> place & 1 == 1).then_some(*id);
-        self.ids.iter().enumerate().filter_map(member).collect()
-    }
-
     pub fn view(&self, broker: u32) -> &View {
         &self.views[broker as usize]
     }
@@ -230,18 +211,11 @@ impl World {
         self.controller_views[controller as usize]
     }
 
-    pub fn id(&self, place: u8) -> BrokerId {
-        self.ids
-            .get(usize::from(place))
-            .copied()
-            .unwrap_or_default()
-    }
-
     /// Packs and interns a broker, and returns its state id.
     pub fn broker(&mut self, broker: &Broker) -> u32 {
         let mut packed = core::mem::take(&mut self.packing);
         packed.clear();
-        pack::pack(self, broker, &mut packed);
+        pack::pack(&self.settings, &self.ids, broker, &mut packed);
         let (number, new) = self.brokers.number_of(packed.as_slice());
         self.packing = packed;
         if new {
@@ -252,12 +226,7 @@ impl World {
 
     /// Rebuilds a broker from its state id.
     pub fn machine(&self, number: u32) -> Broker {
-        pack::unpack(self, self.brokers.get(number))
-    }
-
-    /// The producer stamp for record `number`, if batches carry one.
-    pub fn stamp(&self, number: u8) -> Option<ProducerStamp> {
-        self.stamped.then(|| pack::stamp(number))
+        pack::unpack(&self.settings, &self.ids, self.brokers.get(number))
     }
 
     /// Normalises and interns a controller, and returns its state id.
@@ -266,7 +235,7 @@ impl World {
         let partition = &controller.partition;
         let view = ControllerView {
             record: self.record_of(partition),
-            elr: self.mask(&partition.elr),
+            elr: self.ids.mask(&partition.elr),
             fenced: self
                 .ids
                 .iter()
@@ -283,9 +252,9 @@ impl World {
 
     pub fn record_of(&self, partition: &PartitionState) -> Record {
         Record::new(
-            partition.leader.map(|id| self.place(id)),
+            partition.leader.map(|id| self.ids.index_of(id)),
             partition.leader_epoch.0 as u8,
-            self.mask(&partition.isr),
+            self.ids.mask(&partition.isr),
         )
     }
 
@@ -299,7 +268,7 @@ impl World {
             .leader()
             .and_then(|place| self.ids.get(usize::from(place)).copied());
         partition.leader_epoch.0 = u32::from(record.epoch());
-        partition.isr = self.set(record.isr());
+        partition.isr = self.ids.set(record.isr());
         partition.partition_epoch = partition.partition_epoch.next();
         image
     }
@@ -352,13 +321,16 @@ impl World {
                 view.leads = true;
                 view.epoch = leader.epoch.0 as u8;
                 view.epoch_start = small(leader.epoch_start);
-                view.committed = self.mask(&leader.committed_isr);
-                view.maximal = self.mask(&leader.maximal_isr(&self.context()));
+                view.committed = self.ids.mask(&leader.committed_isr);
+                view.maximal = self.ids.mask(&leader.maximal_isr(&self.context()));
                 view.pending = leader.pending.is_some();
             }
             Role::Follower(follower) => {
                 let asks = !matches!(follower.phase, Phase::Idle | Phase::Failed);
-                view.follows = follower.leader.filter(|_| asks).map(|id| self.place(id));
+                view.follows = follower
+                    .leader
+                    .filter(|_| asks)
+                    .map(|id| self.ids.index_of(id));
                 view.epoch = follower.epoch.0 as u8;
             }
         }

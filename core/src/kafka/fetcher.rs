@@ -1,0 +1,227 @@
+//! The follower's fetch loop (`AbstractFetcherThread`, `ReplicaFetcherThread`; rules 2.5, 6.3 to 6.5).
+
+use super::broker::{Broker, Role};
+use super::cause::{Cause, Quantity, Rule};
+use super::context::Context;
+use super::error::KafkaError;
+use super::event::EventKind;
+use super::follower::Phase;
+use super::ids::{BrokerId, MessageId, Millis, Offset};
+use super::message::{Body, FetchRequest, ListOffsetsRequest, Node, OffsetsForLeaderEpochRequest};
+use super::rules::{Rules, Truncation};
+use super::settings::Isolation;
+use super::sink::{Sink, Timer};
+
+impl Broker {
+    /// Chooses a new fetcher's phase (`AbstractFetcherThread.partitionFetchState`). It skips the
+    /// initial truncation if fetch responses can report divergence and the log has an epoch.
+    pub(super) fn first_phase(&self, leader: Option<BrokerId>, rules: &Rules) -> Phase {
+        match (leader, rules.truncation) {
+            (None, _) => Phase::Idle,
+            (Some(_), Truncation::InFetch) if self.log.epochs().latest().is_some() => {
+                Phase::Fetching
+            }
+            (Some(_), _) => Phase::Truncating,
+        }
+    }
+
+    /// Performs a pending truncation to the HW if the release or the log has no leader epochs
+    /// (`AbstractFetcherThread.truncateToHighWatermark`). Returns whether it did.
+    pub fn maybe_truncate<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) -> bool {
+        let truncating = self.follower().map(|f| f.phase) == Some(Phase::Truncating);
+        let by_hw = context.rules().truncation == Truncation::HighWatermark
+            || self.log.epochs().latest().is_none();
+        if !truncating || !by_hw {
+            return false;
+        }
+        self.truncate(self.log.hw(), Rule::TruncateToHw, None, context, sink);
+        self.set_phase(Phase::Fetching);
+        true
+    }
+
+    /// Remembers the ignored HW of a diverging response, or clears it.
+    pub(super) fn pass_over_hw(&mut self, hw: Option<Offset>) {
+        if let Role::Follower(follower) = &mut self.role {
+            follower.passed_over_hw = hw;
+        }
+    }
+
+    pub(super) fn set_phase(&mut self, phase: Phase) {
+        if let Role::Follower(follower) = &mut self.role {
+            follower.phase = phase;
+        }
+    }
+
+    /// Sends the next request, at once or after the script's delay.
+    pub(super) fn ask_again<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
+        if self.fetch_delay == Millis(0) {
+            return self.ask_leader(context, sink);
+        }
+        let at = context.now.plus(self.fetch_delay);
+        self.ask_at(at, sink);
+    }
+
+    fn ask_at<S: Sink>(&mut self, at: Millis, sink: &mut S) {
+        let id = self.id;
+        let Role::Follower(follower) = &mut self.role else {
+            return;
+        };
+        follower.backoff_until = Some(at);
+        sink.timer(
+            at,
+            Timer::FollowerFetch {
+                broker: id,
+                generation: follower.generation,
+            },
+        );
+    }
+
+    /// Sends the next request when a back-off or a scripted fetch delay ends.
+    pub fn follower_fetch_due<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        generation: u32,
+        sink: &mut S,
+    ) {
+        let Role::Follower(follower) = &mut self.role else {
+            return;
+        };
+        let due = follower.backoff_until.is_some_and(|at| at <= context.now);
+        if follower.generation != generation || !due || follower.in_flight.is_some() {
+            return;
+        }
+        follower.backoff_until = None;
+        self.ask_leader(context, sink);
+    }
+
+    /// Sends the leader the request for the current [`Phase`].
+    pub fn ask_leader<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
+        let (id, broker_epoch) = (self.id, self.epoch);
+        let settings = context.settings;
+        let (leo, log_start, latest) = (
+            self.log.leo(),
+            self.log.log_start(),
+            self.log.epochs().latest(),
+        );
+        let Role::Follower(follower) = &mut self.role else {
+            return;
+        };
+        let Some(leader) = follower.leader else {
+            return;
+        };
+        let fenced = context.rules().epoch_fencing;
+        let current_leader_epoch = fenced.then_some(follower.epoch);
+        let body = match follower.phase {
+            Phase::Idle | Phase::Failed => return,
+            Phase::Truncating => Body::OffsetsForLeaderEpochRequest(OffsetsForLeaderEpochRequest {
+                replica: Some(id),
+                current_leader_epoch,
+                epoch: latest.unwrap_or_default(),
+            }),
+            Phase::OutOfRange => Body::ListOffsetsRequest(ListOffsetsRequest {
+                replica: Some(id),
+                isolation: Isolation::ReadUncommitted,
+                current_leader_epoch,
+            }),
+            Phase::Fetching => Body::FetchRequest(FetchRequest {
+                replica: Some(id),
+                broker_epoch: if context.rules().broker_epoch_check {
+                    broker_epoch
+                } else {
+                    None
+                },
+                max_wait: settings.replica_fetch_wait_max,
+                min_bytes: settings.replica_fetch_min_bytes,
+                max_bytes: settings.replica_fetch_max_bytes,
+                isolation: Isolation::ReadUncommitted,
+                current_leader_epoch,
+                fetch_offset: leo,
+                last_fetched_epoch: if context.rules().truncation == Truncation::InFetch {
+                    latest
+                } else {
+                    None
+                },
+                log_start,
+                client_metadata: false,
+            }),
+        };
+        follower.in_flight = Some(sink.request(Node::Broker(id), Node::Broker(leader), body));
+        follower.backoff_until = None;
+    }
+
+    /// Clears the request in flight if it is `request`. Returns false for an outdated response.
+    pub(super) fn awaited(&mut self, request: MessageId) -> bool {
+        match &mut self.role {
+            Role::Follower(follower) if follower.in_flight == Some(request) => {
+                follower.in_flight = None;
+                true
+            }
+            _ => false,
+        }
+    }
+
+    /// Delays the next fetch after an error or a disconnection.
+    pub(super) fn back_off<S: Sink>(
+        &mut self,
+        error: Option<KafkaError>,
+        context: &Context<'_>,
+        sink: &mut S,
+    ) {
+        if let Role::Follower(follower) = &mut self.role {
+            follower.keeps_delay = true;
+        }
+        self.wait_before_fetch(Rule::FetchBackoff, error, context, sink);
+    }
+
+    /// Records a successful response. The first one, or one with records, clears the stored
+    /// back-off.
+    pub(super) fn was_answered(&mut self, with_records: bool) {
+        if let Role::Follower(follower) = &mut self.role {
+            follower.keeps_delay &= follower.answered && !with_records;
+            follower.answered = true;
+        }
+    }
+
+    /// Resumes fetching after a truncation. Since 4.0, a stored back-off is applied again first.
+    pub(super) fn ask_after_truncation<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
+        let delayed = self.follower().is_some_and(|follower| follower.keeps_delay);
+        if context.rules().truncation_delays_again && delayed {
+            return self.wait_before_fetch(Rule::TruncationDelay, None, context, sink);
+        }
+        self.ask_again(context, sink);
+    }
+
+    fn wait_before_fetch<S: Sink>(
+        &mut self,
+        rule: Rule,
+        error: Option<KafkaError>,
+        context: &Context<'_>,
+        sink: &mut S,
+    ) {
+        let until = context.now.plus(context.settings.replica_fetch_backoff);
+        sink.event(|| {
+            (
+                EventKind::FetchBackedOff {
+                    broker: self.id,
+                    error,
+                    until,
+                },
+                Cause::of(rule).number(Quantity::Backoff, context.settings.replica_fetch_backoff),
+            )
+        });
+        self.ask_at(until, sink);
+    }
+
+    /// Handles a broken connection to the leader.
+    pub fn fetch_disconnected<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        request: MessageId,
+        sink: &mut S,
+    ) {
+        if self.awaited(request) {
+            self.pass_over_hw(None);
+            self.back_off(None, context, sink);
+        }
+    }
+}
