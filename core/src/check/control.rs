@@ -70,6 +70,25 @@ impl World {
         found
     }
 
+    /// Like [`World::outcomes`], for an event in which a broker takes part.
+    fn broker_outcomes(
+        &mut self,
+        kind: Kind,
+        broker: u32,
+        controller: u32,
+        act: impl Fn(&World, &mut Broker, &mut Controller, &mut Outbox) -> bool,
+    ) -> (u32, u32) {
+        let key = key(kind, broker, controller, 0);
+        self.outcomes(
+            key,
+            Some(broker),
+            controller,
+            |world, broker, controller, outbox| {
+                broker.is_some_and(|broker| act(world, broker, controller, outbox))
+            },
+        )
+    }
+
     /// Expires the session of a stopped broker.
     pub fn session_expires(&mut self, controller: u32, place: u8) -> (u32, u32) {
         let key = key(Kind::SessionExpires, controller, 0, place);
@@ -98,13 +117,11 @@ impl World {
 
     /// Unfences a running broker with its next heartbeat.
     pub fn unfence(&mut self, broker: u32, controller: u32) -> (u32, u32) {
-        let key = key(Kind::Unfence, broker, controller, 0);
-        self.outcomes(
-            key,
-            Some(broker),
+        self.broker_outcomes(
+            Kind::Unfence,
+            broker,
             controller,
             |world, machine, deciding, outbox| {
-                let Some(machine) = machine else { return false };
                 machine.send_heartbeat(outbox);
                 world.heartbeat(machine, deciding, outbox);
                 true
@@ -127,13 +144,11 @@ impl World {
     /// Restarts a broker, which loads its log, registers, reads the latest metadata and is
     /// unfenced.
     pub fn restart(&mut self, broker: u32, controller: u32) -> (u32, u32) {
-        let key = key(Kind::Restart, broker, controller, 0);
-        self.outcomes(
-            key,
-            Some(broker),
+        self.broker_outcomes(
+            Kind::Restart,
+            broker,
             controller,
             |world, machine, deciding, outbox| {
-                let Some(machine) = machine else { return false };
                 let context = world.context();
                 machine.start(&context, None, outbox);
                 let Some((id, request)) = outbox.take() else {
@@ -155,13 +170,11 @@ impl World {
 
     /// Runs a controlled shutdown to completion.
     pub fn clean_shutdown(&mut self, broker: u32, controller: u32) -> (u32, u32) {
-        let key = key(Kind::Clean, broker, controller, 0);
-        self.outcomes(
-            key,
-            Some(broker),
+        self.broker_outcomes(
+            Kind::Clean,
+            broker,
             controller,
             |world, machine, deciding, outbox| {
-                let Some(machine) = machine else { return false };
                 machine.begin_shutdown(outbox);
                 for _ in 0..MOST_HEARTBEATS {
                     if !machine.is_up() {

@@ -3,7 +3,8 @@
 use crate::kafka::error::KafkaError;
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset, PartitionEpoch};
 use crate::kafka::message::Node;
-use crate::kafka::partition::Recovery;
+use crate::kafka::partition::{PartitionState, Recovery};
+use crate::kafka::record::{Batch, Payload};
 use crate::kafka::settings::{Acks, Isolation, Settings};
 
 pub use crate::kafka::topic::{ConfigChange, ElectionKind};
@@ -63,6 +64,23 @@ pub struct Start {
     pub open_transaction: Option<Offset>,
 }
 
+impl Start {
+    /// The controller's initial partition state, with the assignment from `settings`.
+    pub fn partition(&self, settings: &Settings) -> PartitionState {
+        PartitionState {
+            replicas: settings.replicas.clone(),
+            isr: self.isr.clone(),
+            elr: self.elr.clone(),
+            last_known_elr: self.last_known_elr.clone(),
+            leader: self.leader,
+            leader_epoch: self.leader_epoch,
+            partition_epoch: self.partition_epoch,
+            recovery: self.recovery,
+            ..PartitionState::default()
+        }
+    }
+}
+
 /// A replica's initial state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StartReplica {
@@ -80,6 +98,24 @@ pub struct StartReplica {
     pub down: bool,
     /// Whether it was stopped cleanly (only when it is down).
     pub clean: bool,
+}
+
+impl StartReplica {
+    /// The initial log, as one batch for each epoch that has records.
+    pub fn batches(&self) -> impl Iterator<Item = Batch> + '_ {
+        let ranges = self.log.iter().filter(|(_, count)| *count > 0);
+        ranges.scan(self.log_start, |next, &(epoch, count)| {
+            let batch = Batch {
+                base: *next,
+                count,
+                epoch,
+                producer: None,
+                payload: Payload::Before,
+            };
+            *next = batch.end();
+            Some(batch)
+        })
+    }
 }
 
 /// When a step is carried out.

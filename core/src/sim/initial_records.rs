@@ -23,15 +23,13 @@ pub(super) fn lost(start: &Start, survivors: &[&Broker]) -> Vec<Range<Offset>> {
     kept.sort_by_key(|batch| batch.base);
     let mut lost = Vec::new();
     for replica in &start.replicas {
-        let mut base = replica.log_start;
-        for &(epoch, count) in &replica.log {
-            let (mut from, end) = (base.max(retained), base.plus(count).min(replica.hw));
-            for batch in kept.iter().filter(|batch| batch.epoch == epoch) {
+        for initial in replica.batches() {
+            let (mut from, end) = (initial.base.max(retained), initial.end().min(replica.hw));
+            for batch in kept.iter().filter(|batch| batch.epoch == initial.epoch) {
                 lost.push(from..batch.base.min(end));
                 from = from.max(batch.end());
             }
             lost.push(from..end);
-            base = base.plus(count);
         }
     }
     lost.retain(|range| !range.is_empty());

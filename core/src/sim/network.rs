@@ -87,7 +87,7 @@ impl Network {
             Some(request) => {
                 self.outstanding.remove(&request);
             }
-            None if expects_answer(&message.body) => {
+            None if is_request(&message.body) => {
                 self.outstanding.insert(id, (message.from, message.to));
             }
             None => {}
@@ -362,8 +362,8 @@ fn release<K: Ord + Copy>(
     }
 }
 
-/// Whether a request is answered at all.
-fn expects_answer(body: &Body) -> bool {
+/// Whether a message is a request that expects a response.
+pub fn is_request(body: &Body) -> bool {
     match body {
         Body::ProduceRequest(request) => request.acks != Acks::None,
         Body::FetchRequest(_)
@@ -374,9 +374,4 @@ fn expects_answer(body: &Body) -> bool {
         | Body::HeartbeatRequest(_) => true,
         _ => false,
     }
-}
-
-/// Whether a message is a request that expects a response.
-pub fn is_request(body: &Body) -> bool {
-    expects_answer(body)
 }

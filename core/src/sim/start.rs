@@ -6,8 +6,7 @@ use crate::kafka::controller::ControllerStart;
 use crate::kafka::epoch_cache::EpochCache;
 use crate::kafka::ids::{BrokerEpoch, BrokerId, BrokerSet, Offset};
 use crate::kafka::log::Log;
-use crate::kafka::partition::PartitionState;
-use crate::kafka::record::{Batch, Payload, ProducerStamp};
+use crate::kafka::record::{Batch, ProducerStamp};
 use crate::scenario::value::{Scenario, Start, StartReplica};
 
 /// The controller's part of a start section; brokers that are down are fenced.
@@ -19,18 +18,7 @@ pub(super) fn controller_start(scenario: &Scenario, start: &Start) -> Controller
         .map(|r| r.broker)
         .collect();
     ControllerStart {
-        partition: PartitionState {
-            replicas: scenario.settings.replicas.clone(),
-            isr: start.isr.clone(),
-            elr: start.elr.clone(),
-            last_known_elr: start.last_known_elr.clone(),
-            leader: start.leader,
-            leader_epoch: start.leader_epoch,
-            partition_epoch: start.partition_epoch,
-            recovery: start.recovery,
-            adding: Vec::new(),
-            removing: Vec::new(),
-        },
+        partition: start.partition(&scenario.settings),
         fenced,
     }
 }
@@ -40,21 +28,7 @@ pub(super) type OpenTransaction = (Offset, ProducerStamp);
 
 /// Puts a replica's start state on a broker's disk.
 pub(super) fn load(broker: &mut Broker, replica: &StartReplica, open: Option<OpenTransaction>) {
-    let mut base = replica.log_start;
-    let mut batches = Vec::new();
-    for &(epoch, count) in &replica.log {
-        if count == 0 {
-            continue;
-        }
-        batches.push(Batch {
-            base,
-            count,
-            epoch,
-            producer: None,
-            payload: Payload::Before,
-        });
-        base = base.plus(count);
-    }
+    let mut batches: Vec<Batch> = replica.batches().collect();
     if let Some((first, stamp)) = open {
         batches = batches
             .iter()

@@ -1,8 +1,8 @@
 //! Facts that the engine's state no longer holds, read from the events before an instant.
 
 use highwater_core::kafka::event::{Event, EventKind};
-use highwater_core::kafka::ids::{BrokerId, Offset};
-use highwater_core::kafka::record::{Batch, Payload};
+use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::record::Batch;
 use highwater_core::sim::{Instant, Run};
 
 /// The events reflected in `run.at(instant)`, which always completes the transition that the instant falls into.
@@ -41,17 +41,7 @@ fn initial_batches(run: &Run, id: BrokerId) -> Vec<Batch> {
     let mut batches = Vec::new();
     let mut initial = run.scenario.start.iter().flat_map(|start| &start.replicas);
     if let Some(replica) = initial.find(|replica| replica.broker == id) {
-        let mut base: Offset = replica.log_start;
-        for &(epoch, count) in &replica.log {
-            batches.push(Batch {
-                base,
-                count,
-                epoch,
-                producer: None,
-                payload: Payload::Before,
-            });
-            base = base.plus(count);
-        }
+        batches.extend(replica.batches());
     }
     batches
 }
