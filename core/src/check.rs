@@ -34,8 +34,10 @@
 //! combination of participants instead of once per state. Only two levels are stored in full; other states are 64-bit
 //! fingerprints with a parent and an event. `pack` describes what is discarded between events.
 
-mod agree;
+mod baseline;
 mod control;
+mod counterexample;
+mod difference;
 mod error_codes;
 mod event;
 mod expand;
@@ -56,17 +58,16 @@ mod question;
 pub mod random;
 mod replica;
 mod replica_ids;
-mod rest;
 mod search;
 mod shrink;
 mod state;
 mod store;
 mod symmetry;
-mod trace;
 mod trial;
 mod world;
 
-pub use agree::Difference;
+pub use counterexample::{Counterexample, Snapshot};
+pub use difference::Difference;
 pub use event::{Asked, CheckEvent, StopKind};
 pub use expand::BoundsHit;
 pub use faults::{Faults, must_hold};
@@ -80,5 +81,4 @@ pub use property::{Property, PropertySet};
 pub use question::{Bounds, Budget, Fault, NoBudget, Question, Unaskable};
 pub use search::{Answer, Checker, Found, Progress};
 pub use shrink::shrink;
-pub use trace::{Counterexample, Snapshot};
 pub use trial::{Trial, same_again, trial};

@@ -1,9 +1,9 @@
 //! Process and controller events, applied through the model's transitions. Each possible winner of an election is a
 //! separate outcome, with the replicas ordered so that it wins.
 
+use super::baseline::{self, NOW};
 use super::outbox::Outbox;
 use super::replica::{Kind, key};
-use super::rest::{self, NOW};
 use super::world::{Decision, World};
 use crate::kafka::broker::Broker;
 use crate::kafka::controller::Controller;
@@ -12,7 +12,7 @@ use crate::kafka::message::Body;
 use crate::kafka::topic::ElectionKind;
 
 /// An upper bound on the heartbeats in one controlled shutdown.
-const MOST_HEARTBEATS: usize = 8;
+const MAX_HEARTBEATS: usize = 8;
 
 impl World {
     /// Delivers a broker's request to the controller.
@@ -45,16 +45,16 @@ impl World {
         for winner in 0..self.ids.len() {
             let mut deciding = self.controllers.get(controller).clone();
             deciding.partition.replicas[..=winner].rotate_right(1);
-            let mut machine = broker.map(|number| self.machine(number));
+            let mut machine = broker.map(|number| self.broker_state(number));
             let mut outbox = Outbox::default();
             if !act(self, machine.as_mut(), &mut deciding, &mut outbox) {
                 break;
             }
-            let wrote = deciding.partition.partition_epoch != rest::AT_REST;
+            let wrote = deciding.partition.partition_epoch != baseline::BASE_PARTITION_EPOCH;
             let elected = deciding.partition.leader_epoch != before;
             let decision = Decision {
-                broker: machine.map_or(0, |machine| self.broker(&machine)),
-                controller: self.controller(deciding),
+                broker: machine.map_or(0, |machine| self.intern_broker(&machine)),
+                controller: self.intern_controller(deciding),
                 wrote,
             };
             if !self.decisions[first..].contains(&decision) {
@@ -90,11 +90,11 @@ impl World {
     }
 
     /// Expires the session of a stopped broker.
-    pub fn session_expires(&mut self, controller: u32, place: u8) -> (u32, u32) {
-        let key = key(Kind::SessionExpires, controller, 0, place);
+    pub fn session_expires(&mut self, controller: u32, index: u8) -> (u32, u32) {
+        let key = key(Kind::SessionExpires, controller, 0, index);
         self.outcomes(key, None, controller, |world, _, deciding, outbox| {
             let settings = &world.settings;
-            let id = world.ids[usize::from(place)];
+            let id = world.ids[usize::from(index)];
             if let Some(registration) = deciding.brokers.get_mut(&id) {
                 registration.last_contact = Millis(0);
             }
@@ -104,11 +104,11 @@ impl World {
     }
 
     /// Fences a running broker.
-    pub fn fence(&mut self, controller: u32, place: u8) -> (u32, u32) {
-        let key = key(Kind::Fence, controller, 0, place);
+    pub fn fence(&mut self, controller: u32, index: u8) -> (u32, u32) {
+        let key = key(Kind::Fence, controller, 0, index);
         self.outcomes(key, None, controller, |world, _, deciding, outbox| {
             let settings = &world.settings;
-            let id = world.ids[usize::from(place)];
+            let id = world.ids[usize::from(index)];
             deciding
                 .fence(&settings.rules, settings, NOW, id, outbox)
                 .is_ok()
@@ -129,12 +129,12 @@ impl World {
         )
     }
 
-    /// Moves leadership to the replica at `place`.
-    pub fn move_leader(&mut self, controller: u32, place: u8) -> (u32, u32) {
-        let key = key(Kind::Move, controller, 0, place);
+    /// Moves leadership to the replica at `index`.
+    pub fn move_leader(&mut self, controller: u32, index: u8) -> (u32, u32) {
+        let key = key(Kind::Move, controller, 0, index);
         self.outcomes(key, None, controller, |world, _, deciding, outbox| {
             let settings = &world.settings;
-            let kind = ElectionKind::Named(world.ids[usize::from(place)]);
+            let kind = ElectionKind::Named(world.ids[usize::from(index)]);
             deciding
                 .elect(&settings.rules, settings, NOW, kind, outbox)
                 .is_ok()
@@ -176,7 +176,7 @@ impl World {
             controller,
             |world, machine, deciding, outbox| {
                 machine.begin_shutdown(outbox);
-                for _ in 0..MOST_HEARTBEATS {
+                for _ in 0..MAX_HEARTBEATS {
                     if !machine.is_up() {
                         return true;
                     }

@@ -32,7 +32,7 @@ pub(super) enum Act {
 /// possible winners.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Choice {
-    pub place: u8,
+    pub index: u8,
     pub act: Act,
     pub outcome: u8,
 }
@@ -44,8 +44,8 @@ impl Act {
             Act::Retry(number) => (1, number),
             Act::Fetch => (2, 0),
             Act::FetchLost => (3, 0),
-            Act::ChangeIsr(place) => (4, place),
-            Act::ChangeIsrLost(place) => (5, place),
+            Act::ChangeIsr(index) => (4, index),
+            Act::ChangeIsrLost(index) => (5, index),
             Act::Learn(position) => (6, position),
             Act::Clean => (7, 0),
             Act::Crash => (8, 0),
@@ -81,7 +81,7 @@ impl Choice {
     /// Packs the choice as 4 bits of kind, 3 of replica index, 5 of argument and 3 of outcome.
     pub fn pack(self) -> u16 {
         let (kind, argument) = self.act.parts();
-        kind | u16::from(self.place) << 4
+        kind | u16::from(self.index) << 4
             | u16::from(argument & 31) << 7
             | u16::from(self.outcome) << 12
     }
@@ -107,7 +107,7 @@ impl Choice {
             _ => Act::BouncePower(argument),
         };
         Choice {
-            place: (bits >> 4 & 7) as u8,
+            index: (bits >> 4 & 7) as u8,
             act,
             outcome: (bits >> 12) as u8,
         }
@@ -326,9 +326,9 @@ mod tests {
             Act::BouncePower(30),
         ];
         for act in acts {
-            for (place, outcome) in [(0, 0), (4, 4), (2, 1)] {
+            for (index, outcome) in [(0, 0), (4, 4), (2, 1)] {
                 let choice = Choice {
-                    place,
+                    index,
                     act,
                     outcome,
                 };

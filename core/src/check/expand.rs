@@ -2,7 +2,7 @@
 
 use super::event::{Act, Choice};
 use super::question::Fault;
-use super::state::{CONFLICT, DUPLICATE, EPOCH_BACK, NOWHERE, State, TWO_LEADERS};
+use super::state::{CONFLICT, DUPLICATE, EPOCH_DECREASED, NO_POSITION, State, TWO_LEADERS};
 use super::world::{Effect, World};
 
 /// The bounds that prevented at least one event.
@@ -59,7 +59,7 @@ impl Successors {
     }
 
     /// Discards the last successor, whose event turned out to be impossible.
-    fn take_back(&mut self) {
+    fn discard_last(&mut self) {
         self.count -= 1;
     }
 }
@@ -67,25 +67,25 @@ impl Successors {
 impl Expansion<'_> {
     /// Finds every successor.
     pub fn run(&mut self) {
-        for place in 0..self.world.ids.len() {
-            let broker = self.state.brokers[place];
+        for index in 0..self.world.ids.len() {
+            let broker = self.state.brokers[index];
             let view = self.world.view(broker);
             let (up, leads, follows) = (view.up, view.leads, view.follows);
-            let place = place as u8;
+            let index = index as u8;
             if !up {
-                self.process(place, Act::Restart);
+                self.process(index, Act::Restart);
                 continue;
             }
             if leads {
-                self.lead(place);
+                self.lead(index);
             } else {
                 if let Some(leader) = follows {
-                    self.follow(place, leader);
+                    self.follow(index, leader);
                 }
-                self.bounce(place);
+                self.bounce(index);
             }
-            self.learn(place);
-            self.faults(place);
+            self.learn(index);
+            self.faults(index);
         }
     }
 
@@ -93,13 +93,13 @@ impl Expansion<'_> {
         self.state.faults_left > 0 && self.state.faults.allows(fault)
     }
 
-    fn lead(&mut self, place: u8) {
-        let broker = self.state.brokers[usize::from(place)];
+    fn lead(&mut self, index: u8) {
+        let broker = self.state.brokers[usize::from(index)];
         let next = self.state.next;
         if let Some(effect) = self.world.produce(broker, next) {
             if next <= self.world.bounds.records {
-                self.add(place, Act::Produce).next += 1;
-                self.replica(place, effect);
+                self.add(index, Act::Produce).next += 1;
+                self.apply_effect(index, effect);
             } else {
                 self.hit.records = true;
             }
@@ -108,26 +108,26 @@ impl Expansion<'_> {
             for number in 1..next {
                 let acked = self.state.acked & super::outbox::bit(u32::from(number)) != 0;
                 if !acked && let Some(effect) = self.world.produce(broker, number) {
-                    self.add(place, Act::Retry(number));
-                    self.replica(place, effect);
+                    self.add(index, Act::Retry(number));
+                    self.apply_effect(index, effect);
                 }
             }
         }
         let view = self.world.view(broker);
         let newest = self.state.newest();
-        if self.state.positions[usize::from(place)] != newest || view.pending {
+        if self.state.positions[usize::from(index)] != newest || view.pending {
             return;
         }
-        for other in (0..self.world.ids.len() as u8).filter(|other| *other != place) {
-            self.change_isr(place, other, false);
+        for other in (0..self.world.ids.len() as u8).filter(|other| *other != index) {
+            self.change_isr(index, other, false);
             if self.allows(Fault::LostAlterPartitionResponse) {
-                self.change_isr(place, other, true);
+                self.change_isr(index, other, true);
             }
         }
     }
 
-    fn change_isr(&mut self, place: u8, other: u8, lost: bool) {
-        let broker = self.state.brokers[usize::from(place)];
+    fn change_isr(&mut self, index: u8, other: u8, lost: bool) {
+        let broker = self.state.brokers[usize::from(index)];
         let controller = self.state.controller;
         let Some(effect) = self.world.change_isr(broker, controller, other, lost) else {
             return;
@@ -144,21 +144,21 @@ impl Expansion<'_> {
         }
         // Before 3.6 a shrink starts a new leader epoch, which the leader has yet to learn from metadata.
         let keeps_epoch = record.epoch() == self.world.view(broker).epoch;
-        let after = self.add(place, act);
+        let after = self.add(index, act);
         after.controller = effect.second;
         if !after.push(record) {
             self.hit.history = true;
-            self.found.take_back();
+            self.found.discard_last();
             return;
         }
         if !lost && keeps_epoch {
-            after.positions[usize::from(place)] = after.newest();
+            after.positions[usize::from(index)] = after.newest();
         }
-        self.replica(place, effect);
+        self.apply_effect(index, effect);
     }
 
-    fn follow(&mut self, place: u8, leader: u8) {
-        let follower = self.state.brokers[usize::from(place)];
+    fn follow(&mut self, index: u8, leader: u8) {
+        let follower = self.state.brokers[usize::from(index)];
         let leading = self.state.brokers[usize::from(leader)];
         let (own, other) = (self.world.view(follower), self.world.view(leading));
         let fits = other.up
@@ -173,79 +173,79 @@ impl Expansion<'_> {
                 continue;
             }
             if let Some(effect) = self.world.fetch(leading, follower, lost) {
-                let after = self.add(place, act);
-                after.brokers[usize::from(place)] = effect.second;
-                self.replica(leader, effect);
+                let after = self.add(index, act);
+                after.brokers[usize::from(index)] = effect.second;
+                self.apply_effect(leader, effect);
             }
         }
     }
 
-    fn bounce(&mut self, place: u8) {
-        let broker = self.state.brokers[usize::from(place)];
-        let record = self.state.record(self.state.positions[usize::from(place)]);
+    fn bounce(&mut self, index: u8) {
+        let broker = self.state.brokers[usize::from(index)];
+        let record = self.state.record(self.state.positions[usize::from(index)]);
         if self.allows(Fault::Bounce)
             && let Some(effect) = self.world.bounce(broker, record, None)
         {
-            self.add(place, Act::Bounce);
-            self.replica(place, effect);
+            self.add(index, Act::Bounce);
+            self.apply_effect(index, effect);
         }
         if self.allows(Fault::BouncePowerLoss) {
             for keep in 0..self.world.view(broker).leo() {
                 if let Some(effect) = self.world.bounce(broker, record, Some(keep)) {
-                    self.add(place, Act::BouncePower(keep));
-                    self.replica(place, effect);
+                    self.add(index, Act::BouncePower(keep));
+                    self.apply_effect(index, effect);
                 }
             }
         }
     }
 
-    fn learn(&mut self, place: u8) {
-        let broker = self.state.brokers[usize::from(place)];
+    fn learn(&mut self, index: u8) {
+        let broker = self.state.brokers[usize::from(index)];
         let mut missed = false;
-        for position in self.state.positions[usize::from(place)] + 1..self.state.length {
+        for position in self.state.positions[usize::from(index)] + 1..self.state.length {
             let record = self.state.record(position);
-            let dismissed = missed;
-            missed |= record.leader() != Some(place);
-            if !self.state.is_target(place, position) {
+            let demoted = missed;
+            missed |= record.leader() != Some(index);
+            if !self.state.is_target(index, position) {
                 continue;
             }
-            if let Some(effect) = self.world.learn(broker, record, dismissed) {
-                let after = self.add(place, Act::Learn(position));
-                after.positions[usize::from(place)] = position;
-                self.replica(place, effect);
+            if let Some(effect) = self.world.learn(broker, record, demoted) {
+                let after = self.add(index, Act::Learn(position));
+                after.positions[usize::from(index)] = position;
+                self.apply_effect(index, effect);
             }
         }
     }
 
-    fn faults(&mut self, place: u8) {
+    fn faults(&mut self, index: u8) {
         if self.allows(Fault::CleanShutdown) {
-            self.process(place, Act::Clean);
+            self.process(index, Act::Clean);
         }
         if self.allows(Fault::Crash) {
-            self.process(place, Act::Crash);
+            self.process(index, Act::Crash);
         }
         if self.allows(Fault::PowerLoss) {
-            let broker = self.state.brokers[usize::from(place)];
+            let broker = self.state.brokers[usize::from(index)];
             for keep in 0..self.world.view(broker).leo() {
-                self.process(place, Act::PowerLoss(keep));
+                self.process(index, Act::PowerLoss(keep));
             }
         }
         let view = self.world.controller_view(self.state.controller);
-        if view.fenced >> place & 1 == 1 {
-            self.process(place, Act::Unfence);
+        if view.fenced >> index & 1 == 1 {
+            self.process(index, Act::Unfence);
             return;
         }
         if self.allows(Fault::Fence) {
-            self.process(place, Act::Fence);
+            self.process(index, Act::Fence);
         }
         if self.allows(Fault::Move) {
-            self.process(place, Act::Move);
+            self.process(index, Act::Move);
         }
     }
 
     /// Adds one successor for each outcome of an event that involves the controller.
-    fn process(&mut self, place: u8, act: Act) {
-        let broker = self.state.brokers[usize::from(place)];
+    fn process(&mut self, index: u8, act: Act) {
+        let broker = self.state.brokers[usize::from(index)];
         let controller = self.state.controller;
         let world = &mut *self.world;
         let stopped = match act {
@@ -257,9 +257,9 @@ impl Expansion<'_> {
             Act::Restart => world.restart(broker, controller),
             Act::Clean => world.clean_shutdown(broker, controller),
             Act::Unfence => world.unfence(broker, controller),
-            Act::Fence => world.fence(controller, place),
-            Act::Move => world.move_leader(controller, place),
-            _ => world.session_expires(controller, place),
+            Act::Fence => world.fence(controller, index),
+            Act::Move => world.move_leader(controller, index),
+            _ => world.session_expires(controller, index),
         };
         for outcome in 0..count {
             let decision = self.world.decisions[(first + outcome) as usize];
@@ -269,7 +269,7 @@ impl Expansion<'_> {
                 continue;
             }
             let choice = Choice {
-                place,
+                index,
                 act,
                 outcome: outcome as u8,
             };
@@ -277,28 +277,28 @@ impl Expansion<'_> {
             after.controller = decision.controller;
             if decision.wrote && !after.push(record) {
                 self.hit.history = true;
-                self.found.take_back();
+                self.found.discard_last();
                 continue;
             }
             if act == Act::Restart {
-                after.positions[usize::from(place)] = after.newest();
+                after.positions[usize::from(index)] = after.newest();
             }
             let changed = match act {
                 Act::Restart | Act::Clean | Act::Unfence => decision.broker,
                 _ => stopped.map_or(broker, |effect| effect.first),
             };
-            after.brokers[usize::from(place)] = changed;
+            after.brokers[usize::from(index)] = changed;
             if !self.world.view(changed).up {
-                registration_ends(self.world, place, after);
+                registration_ends(self.world, index, after);
             }
             self.finish();
         }
     }
 
-    /// Starts a successor for an action of the replica at `place`, as a copy of the current state.
-    fn add(&mut self, place: u8, act: Act) -> &mut State {
+    /// Starts a successor for an action of the replica at `index`, as a copy of the current state.
+    fn add(&mut self, index: u8, act: Act) -> &mut State {
         let choice = Choice {
-            place,
+            index,
             act,
             outcome: 0,
         };
@@ -306,7 +306,7 @@ impl Expansion<'_> {
     }
 
     /// Applies `effect` to replica `changed` in the last successor, and finishes that successor.
-    fn replica(&mut self, changed: u8, effect: Effect) {
+    fn apply_effect(&mut self, changed: u8, effect: Effect) {
         if let Some((_, after)) = self.found.found_mut().last_mut() {
             after.brokers[usize::from(changed)] = effect.first;
             after.acked |= effect.acked;
@@ -327,37 +327,37 @@ impl Expansion<'_> {
             }
         }
         after.normalise(self.world);
-        ghosts(self.world, self.state, after);
+        update_ghosts(self.world, self.state, after);
     }
 }
 
-fn registration_ends(world: &mut World, place: u8, after: &mut State) {
-    after.positions[usize::from(place)] = NOWHERE;
+fn registration_ends(world: &mut World, index: u8, after: &mut State) {
+    after.positions[usize::from(index)] = NO_POSITION;
     for other in 0..world.ids.len() {
         let broker = after.brokers[other];
         if world.view(broker).leads {
-            after.brokers[other] = world.forget(broker, place);
+            after.brokers[other] = world.forget(broker, index);
         }
     }
 }
 
 /// Updates the history variables with newly visible records and leader epoch violations.
-fn ghosts(world: &mut World, before: &State, after: &mut State) {
-    for place in 0..world.ids.len() {
-        let (old, new) = (before.brokers[place], after.brokers[place]);
+fn update_ghosts(world: &mut World, before: &State, after: &mut State) {
+    for index in 0..world.ids.len() {
+        let (old, new) = (before.brokers[index], after.brokers[index]);
         if old == new {
             continue;
         }
         let (before, now) = (world.view(old), world.view(new));
         if before.up && now.up && now.epoch < before.epoch {
-            after.flags |= EPOCH_BACK;
+            after.flags |= EPOCH_DECREASED;
         }
         if !now.leads {
             continue;
         }
         let same_epoch = |other: usize| {
             let view = world.view(after.brokers[other]);
-            other != place && view.leads && view.epoch == now.epoch
+            other != index && view.leads && view.epoch == now.epoch
         };
         if (0..world.ids.len()).any(same_epoch) {
             after.flags |= TWO_LEADERS;
@@ -380,9 +380,9 @@ fn expose(world: &mut World, after: &mut State, leader: u32) {
         return;
     }
     let exposed: Vec<u8> = exposed.iter().map(|(number, _)| *number).collect();
-    let twice = |place: usize| exposed[..place].contains(&exposed[place]);
+    let twice = |index: usize| exposed[..index].contains(&exposed[index]);
     if (0..exposed.len()).any(twice) {
         after.flags |= DUPLICATE;
     }
-    after.visible = world.sequences.number(exposed).0;
+    after.visible = world.sequences.intern(exposed).0;
 }

@@ -4,10 +4,10 @@
 //! broker's metadata is held and delivered step by step. The gap between events exceeds the lag time, the session
 //! timeout and the checkpoint interval.
 
-use super::agree::{Difference, period};
+use super::counterexample::{Counterexample, Snapshot};
+use super::difference::{Difference, period};
 use super::event::{Asked, CheckEvent, StopKind};
 use super::question::Question;
-use super::trace::{Counterexample, Snapshot};
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset};
 use crate::kafka::partition::PartitionState;
 use crate::kafka::settings::{FetchMode, IsrMode, ProducerMetadata, Settings};
@@ -19,7 +19,7 @@ const LAG_TIME: Millis = Millis(1_000);
 /// The latency of every link of an exported scenario.
 const LATENCY: Millis = Millis(1);
 /// How long a produce request may wait: longer than any exported scenario lasts.
-const PATIENCE: Millis = Millis(86_400_000);
+const PRODUCE_TIMEOUT: Millis = Millis(86_400_000);
 
 impl Counterexample {
     /// Exports the counterexample as a scenario. Replica order decides elections, so this tries
@@ -34,7 +34,7 @@ impl Counterexample {
             what: "no order of replicas begins with the first leader".to_owned(),
         };
         let first = self.snapshots.first().and_then(|s| s.partition.leader);
-        for order in orders(&question.settings.replicas) {
+        for order in permutations(&question.settings.replicas) {
             if order.first().copied() != first {
                 continue;
             }
@@ -61,10 +61,10 @@ impl Counterexample {
             writer.waiting.push((broker, Vec::new()));
             writer.step(Millis(0), Action::HoldMetadata(broker));
         }
-        for (place, event) in self.events.iter().enumerate() {
-            let at = Millis(writer.period.0.saturating_mul(place as u64 + 1));
+        for (index, event) in self.events.iter().enumerate() {
+            let at = Millis(writer.period.0.saturating_mul(index as u64 + 1));
             if let (Some(before), Some(after)) =
-                (self.snapshots.get(place), self.snapshots.get(place + 1))
+                (self.snapshots.get(index), self.snapshots.get(index + 1))
             {
                 writer.event(at, event, before, after);
             }
@@ -99,8 +99,8 @@ fn settings(question: &Question, order: Vec<BrokerId>) -> Settings {
         retries: u32::from(stamped),
         // The search sends each request on a connection of its own.
         producer_metadata: ProducerMetadata::Fresh,
-        request_timeout: PATIENCE,
-        delivery_timeout: PATIENCE,
+        request_timeout: PRODUCE_TIMEOUT,
+        delivery_timeout: PRODUCE_TIMEOUT,
         replica_lag_time_max: LAG_TIME,
         link_latency: LATENCY,
         metadata_latency: LATENCY,
@@ -113,7 +113,7 @@ fn settings(question: &Question, order: Vec<BrokerId>) -> Settings {
 }
 
 /// All permutations of `list`.
-fn orders(list: &[BrokerId]) -> Vec<Vec<BrokerId>> {
+fn permutations(list: &[BrokerId]) -> Vec<Vec<BrokerId>> {
     let mut found = vec![Vec::new()];
     for _ in 0..list.len() {
         found = found
@@ -129,13 +129,13 @@ fn orders(list: &[BrokerId]) -> Vec<Vec<BrokerId>> {
 }
 
 /// The leader epoch and ISR of a metadata image that has not been delivered yet.
-type Waiting = (LeaderEpoch, BrokerSet);
+type HeldImage = (LeaderEpoch, BrokerSet);
 
 struct Writer {
     period: Millis,
     steps: Vec<Step>,
     /// The undelivered metadata images for each broker.
-    waiting: Vec<(BrokerId, Vec<Waiting>)>,
+    waiting: Vec<(BrokerId, Vec<HeldImage>)>,
     /// Brokers whose next registration is a clean one.
     clean: BrokerSet,
     attempts: u32,
@@ -240,8 +240,8 @@ impl Writer {
     /// which is a separate event.
     fn fetch(&mut self, at: Millis, broker: BrokerId, lost: bool, asked: &[Asked]) {
         let rounds = asked.split_inclusive(|request| *request == Asked::Fetch);
-        for (place, round) in rounds.enumerate() {
-            let begin = at.0 + 10 * place as u64;
+        for (index, round) in rounds.enumerate() {
+            let begin = at.0 + 10 * index as u64;
             let fetch = Action::Fetch {
                 broker,
                 rounds: 1,
@@ -270,14 +270,14 @@ impl Writer {
         let leads = leader == Some(broker);
         let find = |snapshot: &Snapshot| snapshot.brokers.iter().find(|b| b.id == broker).cloned();
         let isr = find(after).map(|b| b.committed_isr()).unwrap_or_default();
-        let wanted = |image: &Waiting| image.0 == epoch && (!leads || image.1 == isr);
+        let wanted = |image: &HeldImage| image.0 == epoch && (!leads || image.1 == isr);
         let count = waiting
             .iter()
             .rposition(wanted)
-            .map_or(0, |place| place + 1);
+            .map_or(0, |index| index + 1);
         // A leader that missed its demotion applies that change first.
         let led = find(before).and_then(|b| b.leader().map(|leader| leader.epoch));
-        let dismissed = match led {
+        let demoted = match led {
             Some(old) if leads && old < epoch => {
                 let taken = waiting.get(..count).unwrap_or_default();
                 taken.iter().take_while(|image| image.0 < epoch).count()
@@ -285,7 +285,7 @@ impl Writer {
             _ => 0,
         };
         waiting.drain(..count.min(waiting.len()));
-        for (later, images) in [(0, dismissed), (10, count.saturating_sub(dismissed))] {
+        for (later, images) in [(0, demoted), (10, count.saturating_sub(demoted))] {
             if images > 0 {
                 self.step(
                     Millis(at.0 + later),

@@ -124,7 +124,7 @@ impl Faults {
                 broker,
                 clean: false,
                 ..
-            } => self.note_unproved(*broker),
+            } => self.note_unclean_registration(*broker),
             EventKind::ProduceAnswered { retry: true, .. } => self.sent_again = true,
             EventKind::PartitionChanged {
                 before,
@@ -164,7 +164,7 @@ impl Faults {
     }
 
     /// Counts an unclean registration, unless the broker's crash was already counted.
-    fn note_unproved(&mut self, broker: BrokerId) {
+    fn note_unclean_registration(&mut self, broker: BrokerId) {
         if !self.crashed.remove(broker) {
             self.unclean_shutdowns = self.unclean_shutdowns.saturating_add(1);
         }
@@ -239,21 +239,21 @@ pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> Prope
     if !faults.leader_moved && !faults.stopped && !faults.isr_forced {
         // With a single leader that never stopped, no release can lose or rewrite records.
         must = PropertySet::all();
-        if !faults.counts_the_electable(settings) {
+        if !faults.maximal_isr_covers_electable(settings) {
             must.remove(Property::EffIsrSuperset);
         }
-    } else if guards_log(&settings.rules) {
+    } else if keeps_logs_consistent(&settings.rules) {
         // Only golden row R17, which lacks epoch fencing (KIP-320), lets epochs decrease along a
         // log.
         if !faults.leader_lost_unnoticed {
             must.insert(Property::LogEpochsMonotone);
         }
         must.insert(Property::NoDupVisible);
-        if faults.counts_the_electable(settings) {
+        if faults.maximal_isr_covers_electable(settings) {
             must.insert(Property::EffIsrSuperset);
         }
         if nothing_lost(settings, faults) {
-            must = must.union(kept());
+            must = must.union(durability_properties());
         }
     }
     if ghosts.acked_by_leader_alone {
@@ -278,7 +278,7 @@ pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> Prope
 }
 
 /// The properties that hold as long as no committed record is lost.
-fn kept() -> PropertySet {
+fn durability_properties() -> PropertySet {
     [
         Property::AckedDurable,
         Property::AckedSomewhere,
@@ -295,7 +295,7 @@ fn kept() -> PropertySet {
 /// Whether all the rules that keep logs consistent are on, as they are since 3.5. The golden rows
 /// show a violation without each: KIP-279 (R15, R16), recording the epoch at election (R16c), epoch
 /// fencing (R17), the epoch start rule (R18), broker epochs (R19) and the maximal ISR (R20).
-fn guards_log(rules: &Rules) -> bool {
+fn keeps_logs_consistent(rules: &Rules) -> bool {
     let by_epoch = matches!(
         rules.truncation,
         Truncation::LeaderEpochAndOffset | Truncation::InFetch
@@ -361,7 +361,7 @@ impl Faults {
     /// Whether the leader's maximal ISR must include every electable replica. That needs a constant
     /// min ISR, pending additions that count (KIP-497, golden row R20), and no restart or late
     /// metadata that drops a proposal.
-    fn counts_the_electable(&self, settings: &Settings) -> bool {
+    fn maximal_isr_covers_electable(&self, settings: &Settings) -> bool {
         let rules = &settings.rules;
         !self.min_isr_changed
             && !self.bounced

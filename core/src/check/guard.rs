@@ -28,9 +28,9 @@ impl Guard {
             // Refetching those records later drops older cache entries
             // (`LeaderEpochFileCache.assign`), so the epoch cache cannot be checked.
             let lost = self.observer.as_ref().map(Observer::faults);
-            let made_up = simulation.scenario.start.is_some()
+            let relaxed = simulation.scenario.start.is_some()
                 || lost.is_some_and(|faults| faults.lost_unnoticed);
-            self.broken = broken_invariant(&simulation.cluster, made_up).map(|what| {
+            self.broken = broken_invariant(&simulation.cluster, relaxed).map(|what| {
                 format!(
                     "at {} ms, after event {}: {what}",
                     simulation.now,

@@ -6,7 +6,7 @@ use core::hash::{Hash, Hasher};
 
 /// A fast, unseeded hasher that gives the same result on every platform for the types used here.
 #[derive(Default)]
-struct Folding(u64);
+struct MixHasher(u64);
 
 /// A bijective 64-bit mixing function. It uses only 64-bit multiplication, the widest that wasm
 /// has.
@@ -22,7 +22,7 @@ fn spread(key: u64) -> usize {
     (product ^ (product >> 32)) as usize
 }
 
-impl Hasher for Folding {
+impl Hasher for MixHasher {
     fn finish(&self) -> u64 {
         mix(self.0)
     }
@@ -52,7 +52,7 @@ impl Hasher for Folding {
 }
 
 fn hash_of<T: Hash + ?Sized>(value: &T) -> u64 {
-    let mut hasher = Folding::default();
+    let mut hasher = MixHasher::default();
     value.hash(&mut hasher);
     hasher.finish()
 }
@@ -74,22 +74,22 @@ impl<T: Hash + Eq> Interner<T> {
     }
 
     /// Returns the id of `value`, and whether it is new.
-    pub fn number(&mut self, value: T) -> (u32, bool) {
+    pub fn intern(&mut self, value: T) -> (u32, bool) {
         match self.find(&value) {
             Ok(number) => (number, false),
-            Err(place) => (self.put(place, value), true),
+            Err(index) => (self.put(index, value), true),
         }
     }
 
     /// Returns the id of a borrowed value, and whether it is new. Copies it only if it is new.
-    pub fn number_of<Q>(&mut self, value: &Q) -> (u32, bool)
+    pub fn intern_borrowed<Q>(&mut self, value: &Q) -> (u32, bool)
     where
         Q: Hash + Eq + ?Sized,
         T: Borrow<Q> + for<'a> From<&'a Q>,
     {
         match self.find(value) {
             Ok(number) => (number, false),
-            Err(place) => (self.put(place, T::from(value)), true),
+            Err(index) => (self.put(index, T::from(value)), true),
         }
     }
 
@@ -103,22 +103,22 @@ impl<T: Hash + Eq> Interner<T> {
             self.grow();
         }
         let mask = self.slots.len() - 1;
-        let mut place = hash_of(value) as usize & mask;
+        let mut index = hash_of(value) as usize & mask;
         loop {
-            match self.slots[place] {
-                0 => return Err(place),
+            match self.slots[index] {
+                0 => return Err(index),
                 number if self.items[number as usize - 1].borrow() == value => {
                     return Ok(number - 1);
                 }
-                _ => place = (place + 1) & mask,
+                _ => index = (index + 1) & mask,
             }
         }
     }
 
-    fn put(&mut self, place: usize, value: T) -> u32 {
+    fn put(&mut self, index: usize, value: T) -> u32 {
         let number = self.items.len() as u32;
         self.items.push(value);
-        self.slots[place] = number + 1;
+        self.slots[index] = number + 1;
         number
     }
 
@@ -139,12 +139,12 @@ impl<T: Hash + Eq> Interner<T> {
     fn grow(&mut self) {
         let size = self.slots.len() * 2;
         self.slots = vec![0; size];
-        for (place, item) in self.items.iter().enumerate() {
+        for (index, item) in self.items.iter().enumerate() {
             let mut slot = hash_of(item) as usize & (size - 1);
             while self.slots[slot] != 0 {
                 slot = (slot + 1) & (size - 1);
             }
-            self.slots[slot] = place as u32 + 1;
+            self.slots[slot] = index as u32 + 1;
         }
     }
 }
@@ -166,16 +166,16 @@ impl<V: Copy + Default> Table<V> {
 
     pub fn get(&self, key: u64) -> Option<V> {
         let mask = self.slots.len() - 1;
-        let mut place = spread(key) & mask;
+        let mut index = spread(key) & mask;
         loop {
-            let (found, value) = self.slots[place];
+            let (found, value) = self.slots[index];
             if found == key {
                 return Some(value);
             }
             if found == 0 {
                 return None;
             }
-            place = (place + 1) & mask;
+            index = (index + 1) & mask;
         }
     }
 
@@ -200,11 +200,11 @@ impl<V: Copy + Default> Table<V> {
 
     fn put(&mut self, key: u64, value: V) {
         let mask = self.slots.len() - 1;
-        let mut place = spread(key) & mask;
-        while self.slots[place].0 != 0 {
-            place = (place + 1) & mask;
+        let mut index = spread(key) & mask;
+        while self.slots[index].0 != 0 {
+            index = (index + 1) & mask;
         }
-        self.slots[place] = (key, value);
+        self.slots[index] = (key, value);
     }
 }
 
@@ -216,10 +216,10 @@ mod tests {
     fn equal_values_have_one_number() {
         let mut interner = Interner::new();
         for value in 0..1_000_u32 {
-            assert_eq!(interner.number(value.to_string()), (value, true));
+            assert_eq!(interner.intern(value.to_string()), (value, true));
         }
         for value in 0..1_000_u32 {
-            assert_eq!(interner.number(value.to_string()), (value, false));
+            assert_eq!(interner.intern(value.to_string()), (value, false));
             assert_eq!(*interner.get(value), value.to_string());
         }
         assert_eq!(interner.len(), 1_000);

@@ -54,8 +54,8 @@ impl Intervals {
     /// The first number in `wanted` that this set lacks.
     pub fn first_missing(&self, wanted: &Intervals) -> Option<u64> {
         wanted.0.iter().find_map(|&(first, end)| {
-            let place = self.0.partition_point(|range| range.1 <= first);
-            match self.0.get(place) {
+            let index = self.0.partition_point(|range| range.1 <= first);
+            match self.0.get(index) {
                 Some(&(low, high)) if low <= first => (high < end).then_some(high),
                 _ => Some(first),
             }
@@ -79,8 +79,8 @@ mod tests {
         for rotation in 0..ranges.len() {
             let mut set = Intervals::default();
             let mut plain = [false; 32];
-            for place in 0..ranges.len() {
-                let (first, end) = ranges[(place + rotation) % ranges.len()];
+            for index in 0..ranges.len() {
+                let (first, end) = ranges[(index + rotation) % ranges.len()];
                 let fresh = plain[first as usize..end as usize].iter().all(|n| !n);
                 plain[first as usize..end as usize].fill(true);
                 assert_eq!(set.insert(first, end), fresh);

@@ -7,12 +7,12 @@ use crate::kafka::leader::Leader;
 use crate::kafka::log::Log;
 use crate::kafka::rules::LastKnownLeader;
 
-/// Describes the first violated invariant, if any. `made_up` skips the epoch cache and ELR checks,
+/// Describes the first violated invariant, if any. `relaxed` skips the epoch cache and ELR checks,
 /// which a start section or an unnoticed loss of records can break.
-pub fn broken_invariant(cluster: &Cluster, made_up: bool) -> Option<String> {
-    of_partition(cluster, made_up).or_else(|| {
+pub fn broken_invariant(cluster: &Cluster, relaxed: bool) -> Option<String> {
+    check_partition(cluster, relaxed).or_else(|| {
         cluster.brokers.iter().find_map(|broker| {
-            let what = of_broker(cluster, broker, made_up)?;
+            let what = check_broker(cluster, broker, relaxed)?;
             Some(format!("broker {}: {what}", broker.id))
         })
     })
@@ -28,7 +28,7 @@ macro_rules! first_false {
     }};
 }
 
-fn of_partition(cluster: &Cluster, made_up: bool) -> Option<String> {
+fn check_partition(cluster: &Cluster, relaxed: bool) -> Option<String> {
     let partition = &cluster.controller.partition;
     let replica = |broker| partition.replicas.contains(&broker);
     let overlap = partition.isr.iter().find(|b| partition.elr.contains(*b));
@@ -39,25 +39,25 @@ fn of_partition(cluster: &Cluster, made_up: bool) -> Option<String> {
         partition.isr.iter().all(replica) => "ISR {} is not among the replicas", partition.isr;
         partition.elr.iter().all(replica) => "ELR {} is not among the replicas", partition.elr;
         partition.leader.is_none_or(replica) => "leader {:?} is no replica", partition.leader;
-        made_up || overlap.is_none() => "{overlap:?} is in ISR and ELR";
-        made_up || cluster.controller.elr_enabled || partition.elr.is_empty() => "ELR {} although ELR is off", partition.elr;
-        made_up || many_remembered || partition.last_known_elr.len() <= 1 => "last known ELR {:?}", partition.last_known_elr;
+        relaxed || overlap.is_none() => "{overlap:?} is in ISR and ELR";
+        relaxed || cluster.controller.elr_enabled || partition.elr.is_empty() => "ELR {} although ELR is off", partition.elr;
+        relaxed || many_remembered || partition.last_known_elr.len() <= 1 => "last known ELR {:?}", partition.last_known_elr;
         cluster.controller.brokers.len() >= partition.replicas.len() => "a replica is not registered";
     }
 }
 
-fn of_broker(cluster: &Cluster, broker: &Broker, made_up: bool) -> Option<String> {
+fn check_broker(cluster: &Cluster, broker: &Broker, relaxed: bool) -> Option<String> {
     let partition = &cluster.controller.partition;
     let role_epoch = match &broker.role {
         Role::Leader(leader) => Some(leader.epoch),
         Role::Follower(follower) => Some(follower.epoch),
         Role::None => None,
     };
-    if let Some(what) = of_log(&broker.log, broker.is_up(), made_up) {
+    if let Some(what) = check_log(&broker.log, broker.is_up(), relaxed) {
         return Some(what);
     }
     if let Some(leader) = broker.leader()
-        && let Some(what) = of_leader(broker, leader)
+        && let Some(what) = check_leader(broker, leader)
     {
         return Some(what);
     }
@@ -69,7 +69,7 @@ fn of_broker(cluster: &Cluster, broker: &Broker, made_up: bool) -> Option<String
     }
 }
 
-fn of_log(log: &Log, up: bool, made_up: bool) -> Option<String> {
+fn check_log(log: &Log, up: bool, relaxed: bool) -> Option<String> {
     let (start, hw, leo) = (log.log_start(), log.hw(), log.leo());
     let batches = log.batches();
     let gap = batches
@@ -84,7 +84,7 @@ fn of_log(log: &Log, up: bool, made_up: bool) -> Option<String> {
         .all(|pair| pair[0].epoch <= pair[1].epoch);
     // Without epoch fencing, epochs can decrease along a log. The cache then drops entries, as
     // Kafka's does.
-    let strange = batches.iter().find(|batch| {
+    let mismatched = batches.iter().find(|batch| {
         batch.base >= start && log.epochs().epoch_for_offset(batch.base) != Some(batch.epoch)
     });
     first_false! {
@@ -96,12 +96,12 @@ fn of_log(log: &Log, up: bool, made_up: bool) -> Option<String> {
         batches.last().is_none_or(|last| last.end() == leo) => "LEO {leo} is not the end of the last batch";
         batches.first().is_some_and(|first| first.base <= start) || start == leo => "log start {start} is before the first batch";
         ascending => "the epoch cache does not ascend: {entries:?}";
-        made_up || !sorted || strange.is_none() => "the epoch cache {entries:?} does not know {strange:?}";
+        relaxed || !sorted || mismatched.is_none() => "the epoch cache {entries:?} does not know {mismatched:?}";
         log.lso() <= hw => "LSO {} is beyond HW {hw}", log.lso();
     }
 }
 
-fn of_leader(broker: &Broker, leader: &Leader) -> Option<String> {
+fn check_leader(broker: &Broker, leader: &Leader) -> Option<String> {
     let hw = broker.hw();
     let waiting = leader.parked.iter().find(|p| p.required <= hw);
     let beyond = leader.parked.iter().find(|p| p.required > broker.leo());

@@ -1,7 +1,7 @@
 //! Evaluates the properties on a search state.
 
 use super::property::{Property, PropertySet};
-use super::state::{CONFLICT, DUPLICATE, EPOCH_BACK, State, TWO_LEADERS};
+use super::state::{CONFLICT, DUPLICATE, EPOCH_DECREASED, State, TWO_LEADERS};
 use super::world::World;
 
 /// The properties, out of `asked`, that the state violates.
@@ -18,7 +18,7 @@ pub(super) fn violated(world: &World, state: &State, asked: PropertySet) -> Prop
         .effective_min_isr(world.settings.min_insync_replicas);
     let leader = record
         .leader()
-        .map(|place| world.view(state.brokers[usize::from(place)]))
+        .map(|index| world.view(state.brokers[usize::from(index)]))
         .filter(|view| view.up && view.leads && view.epoch == record.epoch());
     let mut hold = |property: Property, holds: bool| {
         if !holds {
@@ -46,17 +46,17 @@ pub(super) fn violated(world: &World, state: &State, asked: PropertySet) -> Prop
     let somewhere = views().fold(0, |mask, view| mask | view.records);
     hold(Property::AckedSomewhere, acked & !somewhere == 0);
     let candidates = record.isr() | controller.elr;
-    let complete = views().enumerate().all(|(place, view)| {
-        candidates >> place & 1 == 0 || !view.up || acked & !view.records == 0
+    let complete = views().enumerate().all(|(index, view)| {
+        candidates >> index & 1 == 0 || !view.up || acked & !view.records == 0
     });
     hold(Property::CandidatesComplete, complete);
     hold(Property::ReadStable, state.flags & CONFLICT == 0);
     hold(Property::NoDupVisible, state.flags & DUPLICATE == 0);
     hold(Property::OneLeaderPerEpoch, state.flags & TWO_LEADERS == 0);
-    hold(Property::EpochMonotone, state.flags & EPOCH_BACK == 0);
-    let agree = views().enumerate().all(|(place, left)| {
+    hold(Property::EpochMonotone, state.flags & EPOCH_DECREASED == 0);
+    let agree = views().enumerate().all(|(index, left)| {
         views()
-            .skip(place + 1)
+            .skip(index + 1)
             .all(|right| left.agrees(right, left.hw.min(right.hw)))
     });
     hold(Property::LogsAgreeBelowHw, agree);
@@ -64,7 +64,7 @@ pub(super) fn violated(world: &World, state: &State, asked: PropertySet) -> Prop
     hold(Property::LogEpochsMonotone, ascend);
     let in_isr = record
         .leader()
-        .is_none_or(|place| record.isr() >> place & 1 == 1);
+        .is_none_or(|index| record.isr() >> index & 1 == 1);
     hold(Property::LeaderInIsr, in_isr);
     found.intersection(asked)
 }

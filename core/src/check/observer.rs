@@ -79,7 +79,7 @@ impl Observer {
             self.violations.push(Violation {
                 property,
                 at: simulation.now,
-                event: event.map(|place| EventId(u32::try_from(place).unwrap_or(u32::MAX))),
+                event: event.map(|index| EventId(u32::try_from(index).unwrap_or(u32::MAX))),
                 allowed: !must.contains(property),
             });
         }

@@ -4,8 +4,8 @@
 //! "older". Timestamps are dropped because any time may pass between events, as are values that the next event
 //! overwrites.
 
+use super::baseline::{self, BASE_PARTITION_EPOCH, current_epoch};
 use super::replica_ids::ReplicaIds;
-use super::rest::{self, AT_REST, current_epoch};
 use crate::kafka::broker::{Broker, HwCheckpoint, Process, Role};
 use crate::kafka::delayed_produce::PartitionStatus;
 use crate::kafka::epoch_cache::EpochCache;
@@ -38,7 +38,7 @@ const PHASES: [Phase; 5] = [
 const PASSED_OVER: u8 = 3;
 
 /// Narrows an offset to a byte. The bounds on records and retries keep logs short enough.
-pub(super) fn small(offset: Offset) -> u8 {
+pub(super) fn offset_byte(offset: Offset) -> u8 {
     u8::try_from(offset.0).unwrap_or(u8::MAX)
 }
 
@@ -55,7 +55,7 @@ pub(super) fn pack(settings: &Settings, ids: &ReplicaIds, broker: &Broker, to: &
     to.push(ids.index_of(broker.id));
     to.push(u8::from(broker.is_up()) | u8::from(broker.clean_shutdown.is_some()) << 1);
     let log = &broker.log;
-    to.push(small(log.hw().min(log.leo())));
+    to.push(offset_byte(log.hw().min(log.leo())));
     to.push(log.batches().len() as u8);
     for batch in log.batches() {
         let number = match batch.payload {
@@ -66,17 +66,17 @@ pub(super) fn pack(settings: &Settings, ids: &ReplicaIds, broker: &Broker, to: &
     }
     to.push(log.epochs().entries().len() as u8);
     for (epoch, start) in log.epochs().entries() {
-        to.extend([epoch.0 as u8, small(*start)]);
+        to.extend([epoch.0 as u8, offset_byte(*start)]);
     }
     if !broker.is_up() {
-        to.push(small(broker.checkpoint.written().min(log.leo())));
+        to.push(offset_byte(broker.checkpoint.written().min(log.leo())));
     }
     match &broker.role {
         Role::None => to.push(0),
         Role::Follower(follower) => {
             let phase = PHASES.iter().position(|phase| *phase == follower.phase);
             let leader = follower.leader.map_or(0, |id| ids.index_of(id) + 1);
-            let passed_over = follower.passed_over_hw.map(small);
+            let passed_over = follower.passed_over_hw.map(offset_byte);
             let phase = phase.unwrap_or(0) as u8 | u8::from(passed_over.is_some()) << PASSED_OVER;
             to.extend([1, leader, follower.epoch.0 as u8, phase]);
             to.extend(passed_over);
@@ -91,7 +91,7 @@ pub(super) fn pack(settings: &Settings, ids: &ReplicaIds, broker: &Broker, to: &
 fn pack_leader(settings: &Settings, ids: &ReplicaIds, leader: &Leader, to: &mut Vec<u8>) {
     to.extend([
         leader.epoch.0 as u8,
-        small(leader.epoch_start),
+        offset_byte(leader.epoch_start),
         ids.mask(&leader.committed_isr),
     ]);
     match &leader.pending {
@@ -108,13 +108,13 @@ fn pack_leader(settings: &Settings, ids: &ReplicaIds, leader: &Leader, to: &mut 
             Some(_) => 2,
         };
         let fetched = state.fetched || !settings.rules.broker_epoch_check;
-        to.push(state.leo.map_or(0, |leo| small(leo) + 1));
+        to.push(state.leo.map_or(0, |leo| offset_byte(leo) + 1));
         to.push(registration | u8::from(fetched) << 2);
     }
     to.push(leader.parked.len() as u8);
     for parked in &leader.parked {
         let send = parked.send.0 as u8;
-        to.extend([send, small(parked.base), small(parked.required)]);
+        to.extend([send, offset_byte(parked.base), offset_byte(parked.required)]);
     }
 }
 
@@ -130,15 +130,15 @@ impl Reader<'_> {
 /// Rebuilds a broker from its packed form.
 pub(super) fn unpack(settings: &Settings, ids: &ReplicaIds, packed: &[u8]) -> Broker {
     let mut from = Reader(packed.iter());
-    let place = from.byte();
-    let id = ids.at(place);
+    let index = from.byte();
+    let id = ids.at(index);
     let mut broker = Broker::new(id, current_epoch(id));
     let flags = from.byte();
     let up = flags & 1 == 1;
     broker.clean_shutdown = broker.epoch.filter(|_| flags & 2 == 2);
     broker.log = unpack_log(settings, &mut from);
     if up {
-        broker.metadata = rest::image(settings, rest::blank_partition(settings));
+        broker.metadata = baseline::image(settings, baseline::blank_partition(settings));
     } else {
         broker.process = Process::Down;
         broker.metadata = MetadataImage::default();
@@ -146,7 +146,7 @@ pub(super) fn unpack(settings: &Settings, ids: &ReplicaIds, packed: &[u8]) -> Br
     }
     broker.role = match from.byte() {
         1 => {
-            let leader = from.byte().checked_sub(1).map(|place| ids.at(place));
+            let leader = from.byte().checked_sub(1).map(|index| ids.at(index));
             let epoch = epoch(from.byte());
             let bits = from.byte();
             let phase = PHASES.get(usize::from(bits & !(1 << PASSED_OVER))).copied();
@@ -154,7 +154,7 @@ pub(super) fn unpack(settings: &Settings, ids: &ReplicaIds, packed: &[u8]) -> Br
             Role::Follower(Follower {
                 leader,
                 epoch,
-                partition_epoch: AT_REST,
+                partition_epoch: BASE_PARTITION_EPOCH,
                 phase: phase.unwrap_or(Phase::Idle),
                 in_flight: None,
                 generation: 0,
@@ -258,7 +258,7 @@ fn unpack_leader(
     Leader {
         epoch: leader_epoch,
         epoch_start,
-        partition_epoch: AT_REST,
+        partition_epoch: BASE_PARTITION_EPOCH,
         replicas: settings.replicas.clone(),
         committed_isr,
         pending,

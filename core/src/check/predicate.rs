@@ -62,13 +62,13 @@ pub fn violated(cluster: &Cluster, ghosts: &Ghosts) -> PropertySet {
         records.is_none_or(|(_, records)| records.first_missing(&ghosts.acked).is_none()),
     );
     if let Some(broker) = acting {
-        of_acting_leader(cluster, broker, ghosts, &mut note);
+        check_acting_leader(cluster, broker, ghosts, &mut note);
     }
     broken
 }
 
 /// Checks the properties that concern the acting leader's log, HW and ISR.
-fn of_acting_leader(
+fn check_acting_leader(
     cluster: &Cluster,
     broker: &Broker,
     ghosts: &Ghosts,
@@ -132,8 +132,8 @@ fn is_live_candidate(cluster: &Cluster, broker: &Broker) -> bool {
 }
 
 fn logs_agree<'a>(logs: impl Iterator<Item = &'a Log> + Clone) -> bool {
-    logs.clone().enumerate().all(|(place, log)| {
-        logs.clone().skip(place + 1).all(|other| {
+    logs.clone().enumerate().all(|(index, log)| {
+        logs.clone().skip(index + 1).all(|other| {
             let end = log.hw().min(other.hw());
             log.first_difference(other).is_none_or(|at| at >= end)
         })

@@ -175,8 +175,8 @@ mod tests {
 
     #[test]
     fn names_lead_back_and_are_distinct() {
-        for (place, property) in Property::ALL.into_iter().enumerate() {
-            assert_eq!(property as usize, place);
+        for (index, property) in Property::ALL.into_iter().enumerate() {
+            assert_eq!(property as usize, index);
             assert_eq!(Property::from_name(property.name()), Some(property));
         }
         assert_eq!(

@@ -43,8 +43,8 @@ impl Random {
 
     /// A random item, or `None` if `items` is empty.
     pub fn pick<T: Copy>(&mut self, items: &[T]) -> Option<T> {
-        let place = self.below(items.len() as u64);
-        items.get(usize::try_from(place).unwrap_or(0)).copied()
+        let index = self.below(items.len() as u64);
+        items.get(usize::try_from(index).unwrap_or(0)).copied()
     }
 
     /// A random item, or the default value if `items` is empty.
@@ -156,8 +156,8 @@ pub fn scenario(seed: u64) -> Scenario {
     let mut steps = Vec::new();
     for _ in 0..count {
         let when = draft.when(&mut last_at);
-        for (place, action) in step::actions(&mut draft).into_iter().enumerate() {
-            let when = if place == 0 {
+        for (index, action) in step::actions(&mut draft).into_iter().enumerate() {
+            let when = if index == 0 {
                 when
             } else {
                 When::After(Millis(0))

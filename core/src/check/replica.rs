@@ -12,7 +12,7 @@ use crate::kafka::message::{Body, FetchResponse, Message, ProduceRequest};
 use crate::kafka::record::{Batch, Payload};
 
 /// An upper bound on the round trips in one fetch event. Truncation needs at most one per epoch.
-const MOST_EXCHANGES: usize = 40;
+const MAX_EXCHANGES: usize = 40;
 
 /// The event kind in a memoization key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,7 +43,7 @@ pub(super) fn key(kind: Kind, first: u32, second: u32, argument: u8) -> u64 {
 }
 
 impl World {
-    fn remembered(
+    fn memoized(
         &mut self,
         key: u64,
         make: impl FnOnce(&mut World) -> Option<Effect>,
@@ -57,15 +57,15 @@ impl World {
     }
 
     /// Applies `act` to a copy of one broker. Returns `None` if its state is unchanged.
-    fn alone(
+    fn update_broker(
         &mut self,
         broker: u32,
         act: impl FnOnce(&World, &mut Broker, &mut Outbox),
     ) -> Option<Effect> {
-        let mut copy = self.machine(broker);
+        let mut copy = self.broker_state(broker);
         let mut outbox = Outbox::default();
         act(self, &mut copy, &mut outbox);
-        let first = self.broker(&copy);
+        let first = self.intern_broker(&copy);
         (first != broker).then_some(Effect {
             first,
             second: 0,
@@ -75,7 +75,7 @@ impl World {
 
     /// Sends record `number` as a single batch to a broker that believes it leads.
     pub fn produce(&mut self, broker: u32, number: u8) -> Option<Effect> {
-        self.remembered(key(Kind::Produce, broker, 0, number), |world| {
+        self.memoized(key(Kind::Produce, broker, 0, number), |world| {
             let send = SendId(u32::from(number));
             let request = ProduceRequest {
                 send,
@@ -92,7 +92,7 @@ impl World {
                     },
                 },
             };
-            world.alone(broker, |world, copy, outbox| {
+            world.update_broker(broker, |world, copy, outbox| {
                 copy.produce(&world.context(), MessageId(send.0), &request, outbox);
             })
         })
@@ -104,10 +104,10 @@ impl World {
         let leads = self.view(broker).leads;
         let missed = missed && leads && record.epoch() > 0;
         let key = key(Kind::Learn, broker, u32::from(record.0), u8::from(missed));
-        self.remembered(key, |world| {
+        self.memoized(key, |world| {
             let mut image = world.image(record);
             let between = world.image(Record::new(None, record.epoch().saturating_sub(1), 0));
-            let effect = world.alone(broker, |world, copy, outbox| {
+            let effect = world.update_broker(broker, |world, copy, outbox| {
                 if missed {
                     copy.apply_metadata(&world.context(), &between, outbox);
                     image.offset.0 += 1;
@@ -127,8 +127,8 @@ impl World {
     /// Crashes a broker. For a power loss, `keep` is the number of records that survive.
     pub fn stop(&mut self, broker: u32, keep: Option<u8>) -> Option<Effect> {
         let argument = keep.map_or(0, |keep| keep + 1);
-        self.remembered(key(Kind::Stop, broker, 0, argument), |world| {
-            world.alone(broker, |world, copy, outbox| {
+        self.memoized(key(Kind::Stop, broker, 0, argument), |world| {
+            world.update_broker(broker, |world, copy, outbox| {
                 let keep = keep.map(|keep| Offset(u64::from(keep)));
                 copy.crash(&world.context(), keep, outbox);
             })
@@ -140,9 +140,9 @@ impl World {
     pub fn bounce(&mut self, broker: u32, record: Record, keep: Option<u8>) -> Option<Effect> {
         let argument = keep.map_or(0, |keep| keep + 1);
         let key = key(Kind::Bounce, broker, u32::from(record.0), argument);
-        self.remembered(key, |world| {
+        self.memoized(key, |world| {
             let image = world.image(record);
-            world.alone(broker, |world, copy, outbox| {
+            world.update_broker(broker, |world, copy, outbox| {
                 copy.metadata = image;
                 let keep = keep.map(|keep| Offset(u64::from(keep)));
                 copy.bounce(&world.context(), keep, outbox);
@@ -150,12 +150,12 @@ impl World {
         })
     }
 
-    /// Marks the broker epoch that a leader holds for the replica at `place` as outdated (KIP-903).
+    /// Marks the broker epoch that a leader holds for the replica at `index` as outdated (KIP-903).
     /// Returns the leader's new state id.
-    pub fn forget(&mut self, broker: u32, place: u8) -> u32 {
-        let id = self.ids[usize::from(place)];
-        let effect = self.remembered(key(Kind::Forget, broker, 0, place), |world| {
-            world.alone(broker, |_, copy, _| pack::registration_ends(copy, id))
+    pub fn forget(&mut self, broker: u32, index: u8) -> u32 {
+        let id = self.ids[usize::from(index)];
+        let effect = self.memoized(key(Kind::Forget, broker, 0, index), |world| {
+            world.update_broker(broker, |_, copy, _| pack::registration_ends(copy, id))
         });
         effect.map_or(broker, |effect| effect.first)
     }
@@ -165,13 +165,16 @@ impl World {
     /// that only truncates.
     pub fn fetch(&mut self, leader: u32, follower: u32, lost: bool) -> Option<Effect> {
         let kind = if lost { Kind::FetchLost } else { Kind::Fetch };
-        self.remembered(key(kind, leader, follower, 0), |world| {
-            let mut leading = world.machine(leader);
-            let mut following = world.machine(follower);
+        self.memoized(key(kind, leader, follower, 0), |world| {
+            let mut leading = world.broker_state(leader);
+            let mut following = world.broker_state(follower);
             let mut outbox = Outbox::default();
             let (leads, follows) = (&mut leading, &mut following);
             world.exchange(leads, follows, lost, &mut Vec::new(), &mut outbox)?;
-            let (first, second) = (world.broker(&leading), world.broker(&following));
+            let (first, second) = (
+                world.intern_broker(&leading),
+                world.intern_broker(&following),
+            );
             ((first, second) != (leader, follower)).then_some(Effect {
                 first,
                 second,
@@ -193,7 +196,7 @@ impl World {
         let context = self.context();
         let leo = following.leo();
         following.follower_fetch_due(&context, 0, outbox);
-        for _ in 0..MOST_EXCHANGES {
+        for _ in 0..MAX_EXCHANGES {
             let (id, request) = outbox.take()?;
             if let Body::FetchRequest(fetch) = &request.body {
                 let diverges = leading
@@ -215,16 +218,22 @@ impl World {
                 Body::ListOffsetsRequest(_) => Asked::Offsets,
                 _ => Asked::Fetch,
             });
-            self.ask(leading, id, &request, outbox);
+            self.deliver_request(leading, id, &request, outbox);
             let (_, answer) = outbox.take()?;
-            if self.answer(following, id, &answer, outbox) {
+            if self.deliver_response(following, id, &answer, outbox) {
                 return (!lost).then_some(());
             }
         }
         None
     }
 
-    fn ask(&self, leading: &mut Broker, id: MessageId, request: &Message, outbox: &mut Outbox) {
+    fn deliver_request(
+        &self,
+        leading: &mut Broker,
+        id: MessageId,
+        request: &Message,
+        outbox: &mut Outbox,
+    ) {
         let context = self.context();
         match &request.body {
             Body::FetchRequest(fetch) => leading.fetch(&context, id, request.from, fetch, outbox),
@@ -239,7 +248,7 @@ impl World {
     }
 
     /// Delivers a response to the follower. Returns true for a successful, non-diverging fetch.
-    fn answer(
+    fn deliver_response(
         &self,
         following: &mut Broker,
         request: MessageId,
@@ -271,14 +280,14 @@ impl World {
         }
     }
 
-    /// Makes the leader propose adding or removing the replica at `place`; `lost` drops the
+    /// Makes the leader propose adding or removing the replica at `index`; `lost` drops the
     /// response. Returns `None` if the leader or the controller rejects the change.
     /// `Effect::second` is the controller's new state.
     pub fn change_isr(
         &mut self,
         broker: u32,
         controller: u32,
-        place: u8,
+        index: u8,
         lost: bool,
     ) -> Option<Effect> {
         let kind = if lost {
@@ -286,14 +295,14 @@ impl World {
         } else {
             Kind::ChangeIsr
         };
-        self.remembered(key(kind, broker, controller, place), |world| {
-            let mut leading = world.machine(broker);
+        self.memoized(key(kind, broker, controller, index), |world| {
+            let mut leading = world.broker_state(broker);
             let mut deciding = world.controllers.get(controller).clone();
             let mut outbox = Outbox::default();
-            world.propose(&mut leading, &mut deciding, place, lost, &mut outbox)?;
+            world.propose(&mut leading, &mut deciding, index, lost, &mut outbox)?;
             Some(Effect {
-                first: world.broker(&leading),
-                second: world.controller(deciding),
+                first: world.intern_broker(&leading),
+                second: world.intern_controller(deciding),
                 acked: outbox.acked,
             })
         })
@@ -303,12 +312,12 @@ impl World {
         &self,
         leading: &mut Broker,
         deciding: &mut crate::kafka::controller::Controller,
-        place: u8,
+        index: u8,
         lost: bool,
         outbox: &mut Outbox,
     ) -> Option<()> {
         let context = self.context();
-        let replica = *self.ids.get(usize::from(place))?;
+        let replica = *self.ids.get(usize::from(index))?;
         let leader = leading.leader()?;
         let mut isr = leader.committed_isr.clone();
         let lag = leader.out_of_sync(leading.id, leading.leo(), &context);

@@ -5,10 +5,10 @@ use super::expand::{BoundsHit, Expansion, Successors};
 use super::judge::violated;
 use super::property::{Property, PropertySet};
 use super::question::{Question, Unaskable};
-use super::state::{MOST_HISTORY, NOWHERE, State, Words};
-use super::store::{Column, Fingerprints, Queue};
+use super::state::{MAX_HISTORY, NO_POSITION, State, Words};
+use super::store::{ChunkedVec, Fingerprints, Queue};
 use super::symmetry::Symmetry;
-use super::world::{MOST_REPLICAS, Record, World};
+use super::world::{MAX_REPLICAS, Record, World};
 
 /// A violation that a search found.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,8 +75,8 @@ pub struct Checker {
     pub(super) symmetry: Option<Symmetry>,
     seen: Fingerprints,
     /// The index of each state's predecessor. `events` holds the event between them.
-    parents: Column<u32>,
-    events: Column<u16>,
+    parents: ChunkedVec<u32>,
+    events: ChunkedVec<u16>,
     level: Queue,
     /// The number of the next state to be expanded.
     cursor: u32,
@@ -102,7 +102,7 @@ impl Checker {
         let mut world = World::new(&question);
         let (brokers, controller) = world.start();
         let mut state = State {
-            brokers: [0; MOST_REPLICAS],
+            brokers: [0; MAX_REPLICAS],
             controller,
             visible: 0,
             acked: 0,
@@ -110,13 +110,13 @@ impl Checker {
             faults_left: question.most_faults.unwrap_or(u8::MAX),
             next: 1,
             flags: 0,
-            positions: [NOWHERE; MOST_REPLICAS],
-            history: [Record::default(); MOST_HISTORY],
+            positions: [NO_POSITION; MAX_REPLICAS],
+            history: [Record::default(); MAX_HISTORY],
             length: 0,
         };
-        for (place, number) in brokers.into_iter().enumerate() {
-            state.brokers[place] = number;
-            state.positions[place] = 0;
+        for (index, number) in brokers.into_iter().enumerate() {
+            state.brokers[index] = number;
+            state.positions[index] = 0;
         }
         state.push(world.controller_view(controller).record);
         state.normalise(&world);
@@ -128,8 +128,8 @@ impl Checker {
             start: state,
             symmetry,
             seen: Fingerprints::new(),
-            parents: Column::new(),
-            events: Column::new(),
+            parents: ChunkedVec::new(),
+            events: ChunkedVec::new(),
             level: Queue::default(),
             cursor: 0,
             next_level: Queue::default(),
@@ -143,7 +143,7 @@ impl Checker {
         };
         let mut first = Successors::default();
         first.add(Choice::unpack(0), &state);
-        checker.enter_all(&mut first, u32::MAX);
+        checker.visit_all(&mut first, u32::MAX);
         checker.next();
         checker.progress.depth = 0;
         Ok(checker)
@@ -215,18 +215,18 @@ impl Checker {
     }
 
     /// The choices that lead to a state, from the start.
-    pub(super) fn way(&self, state: u32) -> Vec<Choice> {
-        let mut way = Vec::new();
+    pub(super) fn path(&self, state: u32) -> Vec<Choice> {
+        let mut path = Vec::new();
         let mut at = state;
         while let (Some(parent), Some(event)) = (self.parents.get(at), self.events.get(at)) {
             if parent == u32::MAX {
                 break;
             }
-            way.push(Choice::unpack(event));
+            path.push(Choice::unpack(event));
             at = parent;
         }
-        way.reverse();
-        way
+        path.reverse();
+        path
     }
 
     fn expand_one(&mut self) {
@@ -248,7 +248,7 @@ impl Checker {
         }
         .run();
         self.progress.generated += found.found().len() as u64;
-        self.enter_all(&mut found, number);
+        self.visit_all(&mut found, number);
         self.scratch = found;
         self.progress.expanded += 1;
         self.progress.queue = self.progress.queue.saturating_sub(1);
@@ -259,7 +259,7 @@ impl Checker {
 
     /// Canonicalises and visits a batch of successors. The fingerprint set exceeds the CPU cache,
     /// so all their slots are prefetched first to overlap the cache misses.
-    fn enter_all(&mut self, states: &mut Successors, parent: u32) {
+    fn visit_all(&mut self, states: &mut Successors, parent: u32) {
         let mut prints = std::mem::take(&mut self.prints);
         prints.clear();
         let mut touched = 0;
@@ -268,18 +268,18 @@ impl Checker {
                 *state = symmetry.canonical(&mut self.world, state);
             }
             let print = state.fingerprint();
-            touched ^= self.seen.touch(print);
+            touched ^= self.seen.prefetch(print);
             prints.push(print);
         }
         std::hint::black_box(touched);
         for ((choice, state), print) in states.found().iter().zip(&prints) {
-            self.enter(state, *print, parent, *choice);
+            self.visit(state, *print, parent, *choice);
         }
         self.prints = prints;
     }
 
     /// Queues a new state and checks its properties. Ignores a state that was seen before.
-    fn enter(&mut self, state: &State, print: u64, parent: u32, event: Choice) {
+    fn visit(&mut self, state: &State, print: u64, parent: u32, event: Choice) {
         if !self.seen.insert(print) {
             return;
         }

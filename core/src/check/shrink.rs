@@ -78,13 +78,13 @@ fn drop_settings(best: &mut Scenario, attempt: &mut impl FnMut(&Scenario, &mut S
 
 /// Makes times, counts and options of single steps smaller.
 fn simplify_steps(best: &mut Scenario, attempt: &mut impl FnMut(&Scenario, &mut Scenario) -> bool) {
-    for place in 0..best.steps.len() {
-        let Some(step) = best.steps.get(place).cloned() else {
+    for index in 0..best.steps.len() {
+        let Some(step) = best.steps.get(index).cloned() else {
             continue;
         };
         for simpler in simpler_steps(&step) {
             let mut candidate = best.clone();
-            if let Some(slot) = candidate.steps.get_mut(place) {
+            if let Some(slot) = candidate.steps.get_mut(index) {
                 *slot = simpler;
             }
             attempt(&candidate, best);

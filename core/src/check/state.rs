@@ -3,14 +3,14 @@
 
 use super::intern::mix;
 use super::question::Budget;
-use super::world::{MOST_REPLICAS, Record, World};
+use super::world::{MAX_REPLICAS, Record, World};
 
 /// The maximum length of a state's partition history. A state that needs more is dropped, and the
 /// search reports that it hit this bound.
-pub(super) const MOST_HISTORY: usize = 20;
+pub(super) const MAX_HISTORY: usize = 20;
 
 /// The history position of a stopped broker.
-pub(super) const NOWHERE: u8 = u8::MAX;
+pub(super) const NO_POSITION: u8 = u8::MAX;
 
 /// Two different records were visible at the same offset.
 pub(super) const CONFLICT: u8 = 1;
@@ -19,11 +19,11 @@ pub(super) const DUPLICATE: u8 = 2;
 /// Two brokers led in the same leader epoch.
 pub(super) const TWO_LEADERS: u8 = 4;
 /// A running broker's leader epoch decreased.
-pub(super) const EPOCH_BACK: u8 = 8;
+pub(super) const EPOCH_DECREASED: u8 = 8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct State {
-    pub brokers: [u32; MOST_REPLICAS],
+    pub brokers: [u32; MAX_REPLICAS],
     pub controller: u32,
     /// The interned id of the longest record sequence that was ever visible.
     pub visible: u32,
@@ -38,10 +38,10 @@ pub(super) struct State {
     /// Past violations, such as [`CONFLICT`]. These bits are never cleared.
     pub flags: u8,
     /// For each broker, the index in `history` of the last record that it applied.
-    pub positions: [u8; MOST_REPLICAS],
+    pub positions: [u8; MAX_REPLICAS],
     /// The partition records that are still relevant, oldest first. The last is the controller's
     /// current one.
-    pub history: [Record; MOST_HISTORY],
+    pub history: [Record; MAX_HISTORY],
     pub length: u8,
 }
 
@@ -82,13 +82,13 @@ impl State {
         }
     }
 
-    /// Whether the record at `position` matters to the replica at `place`: it names that replica as
+    /// Whether the record at `position` matters to the replica at `index`: it names that replica as
     /// leader, or is the last of its epoch.
-    pub fn is_target(&self, place: u8, position: u8) -> bool {
+    pub fn is_target(&self, index: u8, position: u8) -> bool {
         let record = self.record(position);
         let last_of_epoch =
             position + 1 >= self.length || self.record(position + 1).epoch() != record.epoch();
-        last_of_epoch || record.leader() == Some(place)
+        last_of_epoch || record.leader() == Some(index)
     }
 
     /// Puts the history in canonical form. Followers skip records that do not affect them, records
@@ -99,18 +99,18 @@ impl State {
         // A mask of the records that each replica has yet to apply, indexed by replica index + 1.
         let mut learnable = [0_u32; 8];
         let mut wanted = 1 << newest;
-        for place in 0..world.ids.len() {
-            if !world.view(self.brokers[place]).up {
-                self.positions[place] = NOWHERE;
+        for index in 0..world.ids.len() {
+            if !world.view(self.brokers[index]).up {
+                self.positions[index] = NO_POSITION;
                 continue;
             }
-            let targets = last | led[place + 1];
-            let from = self.positions[place].min(newest);
+            let targets = last | led[index + 1];
+            let from = self.positions[index].min(newest);
             // There is always a next target, because the newest record is one for every broker.
             let at = u32::from(from) + (targets >> from).trailing_zeros();
-            self.positions[place] = at as u8;
-            learnable[place + 1] = targets & !((2 << at) - 1);
-            wanted |= 1 << at | learnable[place + 1];
+            self.positions[index] = at as u8;
+            learnable[index + 1] = targets & !((2 << at) - 1);
+            wanted |= 1 << at | learnable[index + 1];
         }
         let mut length = 0;
         let mut rest: u32 = wanted;
@@ -131,7 +131,7 @@ impl State {
             *record = Record::default();
         }
         for position in &mut self.positions[..world.ids.len()] {
-            if *position != NOWHERE {
+            if *position != NO_POSITION {
                 *position = (wanted & ((1 << *position) - 1)).count_ones() as u8;
             }
         }
@@ -164,7 +164,7 @@ impl State {
         one = step(one, self.faults.bits());
         two = step(two, both(first, second));
         one = step(one, both(third, fourth));
-        two = step(two, both(fifth, self.places(MOST_REPLICAS)));
+        two = step(two, both(fifth, self.packed_positions(MAX_REPLICAS)));
         for four in self.history[..usize::from(self.length)].chunks(4) {
             let word = four.iter().fold(0, |word, r| word << 16 | u64::from(r.0));
             one = step(one, word);
@@ -181,7 +181,7 @@ impl State {
 
     /// Packs the history positions in 5 bits each. A stopped broker's becomes 31, which no history
     /// reaches.
-    fn places(&self, replicas: usize) -> u32 {
+    fn packed_positions(&self, replicas: usize) -> u32 {
         self.positions[..replicas]
             .iter()
             .fold(0, |word, position| word << 5 | u32::from(position & 31))
@@ -199,7 +199,7 @@ impl State {
             (bits >> 32) as u32,
         ]);
         to.extend_from_slice(&self.brokers[..replicas]);
-        to.push(self.places(replicas));
+        to.push(self.packed_positions(replicas));
         for pair in self.history[..usize::from(self.length)].chunks(2) {
             let second = pair.get(1).map_or(0, |record| u32::from(record.0));
             to.push(pair.first().map_or(0, |record| u32::from(record.0)) | second << 16);
@@ -208,10 +208,10 @@ impl State {
 
     /// Deserializes the state at the start of `from`, and returns it with its length in words.
     pub fn read(replicas: usize, from: &[u32]) -> (State, usize) {
-        let word = |place: usize| from.get(place).copied().unwrap_or(0);
+        let word = |index: usize| from.get(index).copied().unwrap_or(0);
         let head = word(0);
         let mut state = State {
-            brokers: [0; MOST_REPLICAS],
+            brokers: [0; MAX_REPLICAS],
             controller: word(1),
             visible: word(2),
             acked: word(3),
@@ -219,23 +219,23 @@ impl State {
             faults_left: (head >> 24) as u8,
             next: head as u8,
             flags: (head >> 8) as u8,
-            positions: [NOWHERE; MOST_REPLICAS],
-            history: [Record::default(); MOST_HISTORY],
-            length: ((head >> 16) as u8).min(MOST_HISTORY as u8),
+            positions: [NO_POSITION; MAX_REPLICAS],
+            history: [Record::default(); MAX_HISTORY],
+            length: ((head >> 16) as u8).min(MAX_HISTORY as u8),
         };
         let mut positions = word(6 + replicas);
-        for place in (0..replicas).rev() {
-            state.brokers[place] = word(6 + place);
-            state.positions[place] = match (positions & 31) as u8 {
-                31 => NOWHERE,
+        for index in (0..replicas).rev() {
+            state.brokers[index] = word(6 + index);
+            state.positions[index] = match (positions & 31) as u8 {
+                31 => NO_POSITION,
                 position => position,
             };
             positions >>= 5;
         }
         let first = 7 + replicas;
-        for place in 0..usize::from(state.length) {
-            let pair = word(first + place / 2);
-            state.history[place] = Record((pair >> (16 * (place % 2))) as u16);
+        for index in 0..usize::from(state.length) {
+            let pair = word(first + index / 2);
+            state.history[index] = Record((pair >> (16 * (index % 2))) as u16);
         }
         (state, first + usize::from(state.length).div_ceil(2))
     }

@@ -1,16 +1,16 @@
 //! Storage for millions of search states. It grows in small chunks to keep peak memory close to actual use.
 
 /// The number of shards in the fingerprint set. Each grows independently.
-const PARTS: usize = 64;
+const SHARDS: usize = 64;
 
 /// A hash set of 8-byte fingerprints, kept 60 to 75% full.
 #[derive(Clone, Debug)]
 pub(super) struct Fingerprints {
-    parts: Vec<Part>,
+    shards: Vec<Shard>,
 }
 
 #[derive(Clone, Debug)]
-struct Part {
+struct Shard {
     /// An open-addressing table in which 0 marks a free slot.
     slots: Vec<u64>,
     used: usize,
@@ -18,48 +18,48 @@ struct Part {
 
 impl Fingerprints {
     pub fn new() -> Fingerprints {
-        let part = |place: usize| Part {
+        let shard = |index: usize| Shard {
             // Stagger the sizes so that the shards do not all grow at once.
-            slots: vec![0; 48 + place / 4],
+            slots: vec![0; 48 + index / 4],
             used: 0,
         };
         Fingerprints {
-            parts: (0..PARTS).map(part).collect(),
+            shards: (0..SHARDS).map(shard).collect(),
         }
     }
 
     /// Adds a fingerprint. Returns false if it was already present.
     pub fn insert(&mut self, fingerprint: u64) -> bool {
         let fingerprint = fingerprint.max(1);
-        let part = &mut self.parts[(fingerprint >> 58) as usize];
-        let place = part.find(fingerprint);
-        if part.slots[place] == fingerprint {
+        let shard = &mut self.shards[(fingerprint >> 58) as usize];
+        let index = shard.find(fingerprint);
+        if shard.slots[index] == fingerprint {
             return false;
         }
-        part.slots[place] = fingerprint;
-        part.used += 1;
-        if part.used * 4 >= part.slots.len() * 3 {
-            part.grow();
+        shard.slots[index] = fingerprint;
+        shard.used += 1;
+        if shard.used * 4 >= shard.slots.len() * 3 {
+            shard.grow();
         }
         true
     }
 
     /// Reads a fingerprint's first slot, to prefetch it into the CPU cache.
-    pub fn touch(&self, fingerprint: u64) -> u64 {
+    pub fn prefetch(&self, fingerprint: u64) -> u64 {
         let fingerprint = fingerprint.max(1);
-        let part = &self.parts[(fingerprint >> 58) as usize];
-        part.slots[part.home(fingerprint)]
+        let shard = &self.shards[(fingerprint >> 58) as usize];
+        shard.slots[shard.home(fingerprint)]
     }
 
     pub fn bytes(&self) -> usize {
-        self.parts
+        self.shards
             .iter()
-            .map(|part| part.slots.capacity() * 8)
+            .map(|shard| shard.slots.capacity() * 8)
             .sum()
     }
 }
 
-impl Part {
+impl Shard {
     /// The first slot to probe. Scales the low 32 bits to the table length, which need not be a
     /// power of two.
     fn home(&self, fingerprint: u64) -> usize {
@@ -69,60 +69,63 @@ impl Part {
     /// The slot that holds `fingerprint`, or the free slot where it belongs.
     fn find(&self, fingerprint: u64) -> usize {
         let length = self.slots.len();
-        let mut place = self.home(fingerprint);
-        while self.slots[place] != 0 && self.slots[place] != fingerprint {
-            place += 1;
-            if place == length {
-                place = 0;
+        let mut index = self.home(fingerprint);
+        while self.slots[index] != 0 && self.slots[index] != fingerprint {
+            index += 1;
+            if index == length {
+                index = 0;
             }
         }
-        place
+        index
     }
 
     fn grow(&mut self) {
         let length = self.slots.len() * 5 / 4 + 8;
         let old = core::mem::replace(&mut self.slots, vec![0; length]);
         for fingerprint in old.into_iter().filter(|fingerprint| *fingerprint != 0) {
-            let place = self.find(fingerprint);
-            self.slots[place] = fingerprint;
+            let index = self.find(fingerprint);
+            self.slots[index] = fingerprint;
         }
     }
 }
 
 /// Items per chunk, or 512 KiB of words. Chunks are large because growing wasm memory calls into
 /// the JavaScript engine and can trigger garbage collection.
-const PIECE: usize = 1 << 17;
+const CHUNK_LEN: usize = 1 << 17;
 
 /// An append-only list stored in chunks, so that growing does not copy the whole list.
 #[derive(Clone, Debug)]
-pub(super) struct Column<T> {
-    pieces: Vec<Vec<T>>,
+pub(super) struct ChunkedVec<T> {
+    chunks: Vec<Vec<T>>,
     length: usize,
 }
 
-impl<T: Copy> Column<T> {
-    pub fn new() -> Column<T> {
-        Column {
-            pieces: Vec::new(),
+impl<T: Copy> ChunkedVec<T> {
+    pub fn new() -> ChunkedVec<T> {
+        ChunkedVec {
+            chunks: Vec::new(),
             length: 0,
         }
     }
 
     pub fn push(&mut self, value: T) {
-        if self.length.is_multiple_of(PIECE) {
+        if self.length.is_multiple_of(CHUNK_LEN) {
             // The first chunk grows on demand, which keeps small searches small.
-            let room = if self.length == 0 { 0 } else { PIECE };
-            self.pieces.push(Vec::with_capacity(room));
+            let room = if self.length == 0 { 0 } else { CHUNK_LEN };
+            self.chunks.push(Vec::with_capacity(room));
         }
-        if let Some(last) = self.pieces.last_mut() {
+        if let Some(last) = self.chunks.last_mut() {
             last.push(value);
             self.length += 1;
         }
     }
 
-    pub fn get(&self, place: u32) -> Option<T> {
-        let place = place as usize;
-        self.pieces.get(place / PIECE)?.get(place % PIECE).copied()
+    pub fn get(&self, index: u32) -> Option<T> {
+        let index = index as usize;
+        self.chunks
+            .get(index / CHUNK_LEN)?
+            .get(index % CHUNK_LEN)
+            .copied()
     }
 
     pub fn len(&self) -> u32 {
@@ -130,7 +133,7 @@ impl<T: Copy> Column<T> {
     }
 
     pub fn bytes(&self) -> usize {
-        let values: usize = self.pieces.iter().map(Vec::capacity).sum();
+        let values: usize = self.chunks.iter().map(Vec::capacity).sum();
         values * size_of::<T>()
     }
 }
@@ -138,20 +141,20 @@ impl<T: Copy> Column<T> {
 /// A queue of variable-length entries that frees each chunk once it is consumed.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Queue {
-    pieces: std::collections::VecDeque<Vec<u32>>,
+    chunks: std::collections::VecDeque<Vec<u32>>,
     /// The offset of the next entry in the first chunk.
     at: usize,
 }
 
 impl Queue {
     pub fn push(&mut self, entry: &[u32]) {
-        let fits = |piece: &Vec<u32>| piece.len() + entry.len() <= PIECE;
-        if !self.pieces.back().is_some_and(fits) {
+        let fits = |chunk: &Vec<u32>| chunk.len() + entry.len() <= CHUNK_LEN;
+        if !self.chunks.back().is_some_and(fits) {
             // The first chunk grows on demand, which keeps small searches small.
-            let room = if self.pieces.is_empty() { 0 } else { PIECE };
-            self.pieces.push_back(Vec::with_capacity(room));
+            let room = if self.chunks.is_empty() { 0 } else { CHUNK_LEN };
+            self.chunks.push_back(Vec::with_capacity(room));
         }
-        if let Some(last) = self.pieces.back_mut() {
+        if let Some(last) = self.chunks.back_mut() {
             last.extend_from_slice(entry);
         }
     }
@@ -159,14 +162,14 @@ impl Queue {
     /// A slice that starts with the next entry, if there is one.
     pub fn front(&mut self) -> Option<&[u32]> {
         if self
-            .pieces
+            .chunks
             .front()
-            .is_some_and(|piece| self.at >= piece.len())
+            .is_some_and(|chunk| self.at >= chunk.len())
         {
-            self.pieces.pop_front();
+            self.chunks.pop_front();
             self.at = 0;
         }
-        self.pieces.front()?.get(self.at..)
+        self.chunks.front()?.get(self.at..)
     }
 
     /// Removes the next entry, given its length in words.
@@ -175,14 +178,14 @@ impl Queue {
     }
 
     pub fn is_empty(&self) -> bool {
-        match (self.pieces.len(), self.pieces.front()) {
-            (1, Some(piece)) => self.at >= piece.len(),
-            (pieces, _) => pieces == 0,
+        match (self.chunks.len(), self.chunks.front()) {
+            (1, Some(chunk)) => self.at >= chunk.len(),
+            (chunks, _) => chunks == 0,
         }
     }
 
     pub fn bytes(&self) -> usize {
-        let words: usize = self.pieces.iter().map(Vec::capacity).sum();
+        let words: usize = self.chunks.iter().map(Vec::capacity).sum();
         words * 4
     }
 }
@@ -218,7 +221,7 @@ mod tests {
 
     #[test]
     fn a_column_gives_back_what_was_pushed() {
-        let mut column = Column::new();
+        let mut column = ChunkedVec::new();
         for n in 0..40_000_u32 {
             column.push(n);
         }

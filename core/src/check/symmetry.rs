@@ -4,16 +4,16 @@
 //! property names a broker. Replicas are sorted by attributes that refer to no other replica, and every order of ties
 //! is tried. Records need no reduction, since they are numbered in production order.
 
+use super::baseline::current_epoch;
 use super::intern::{Table, mix};
-use super::rest::current_epoch;
 use super::state::{State, Words};
-use super::world::{MOST_REPLICAS, Record, World};
+use super::world::{MAX_REPLICAS, Record, World};
 use crate::kafka::broker::{Broker, Role};
 use crate::kafka::controller::Controller;
 use crate::kafka::ids::{BrokerId, BrokerSet};
 
 /// A permutation of the replicas, mapping each old index to its new one.
-type Renaming = [u8; MOST_REPLICAS];
+type Renaming = [u8; MAX_REPLICAS];
 
 /// Maps states to their canonical form, and caches the permuted brokers and controllers.
 #[derive(Clone, Debug)]
@@ -43,10 +43,10 @@ impl Symmetry {
 
     /// The canonical form shared by all permutations of `state`.
     pub fn canonical(&mut self, world: &mut World, state: &State) -> State {
-        let mut places = [(0_u64, 0_u8); MOST_REPLICAS];
+        let mut places = [(0_u64, 0_u8); MAX_REPLICAS];
         let order = &mut places[..self.replicas];
-        for (place, of) in order.iter_mut().enumerate() {
-            *of = (self.colour(world, state, place), place as u8);
+        for (index, of) in order.iter_mut().enumerate() {
+            *of = (self.colour(world, state, index), index as u8);
         }
         order.sort_unstable();
         let mut best = self.renamed(world, state, &renaming(order));
@@ -67,8 +67,8 @@ impl Symmetry {
         best
     }
 
-    fn colour(&mut self, world: &World, state: &State, place: usize) -> u64 {
-        let number = state.brokers[place] as usize;
+    fn colour(&mut self, world: &World, state: &State, index: usize) -> u64 {
+        let number = state.brokers[index] as usize;
         if self.colours.len() <= number {
             self.colours.resize(number + 1, 0);
         }
@@ -89,12 +89,12 @@ impl Symmetry {
             self.colours[number] = hash.max(1);
         }
         let controller = world.controller_view(state.controller);
-        let bit = |mask: u8| u64::from(mask >> place & 1);
+        let bit = |mask: u8| u64::from(mask >> index & 1);
         let about = bit(controller.elr)
             | bit(controller.fenced) << 1
             | bit(controller.record.isr()) << 2
-            | u64::from(controller.record.leader() == Some(place as u8)) << 3
-            | u64::from(state.positions[place]) << 4;
+            | u64::from(controller.record.leader() == Some(index as u8)) << 3
+            | u64::from(state.positions[index]) << 4;
         mix(self.colours[number] ^ about)
     }
 
@@ -108,15 +108,15 @@ impl Symmetry {
         }
         let code = renaming[..self.replicas]
             .iter()
-            .fold(0, |code, place| code << 3 | u64::from(*place));
-        for place in 0..self.replicas {
-            let to = usize::from(renaming[place]);
-            renamed.positions[to] = state.positions[place];
-            let number = state.brokers[place];
+            .fold(0, |code, index| code << 3 | u64::from(*index));
+        for index in 0..self.replicas {
+            let to = usize::from(renaming[index]);
+            renamed.positions[to] = state.positions[index];
+            let number = state.brokers[index];
             let key = u64::from(number) << 16 | code << 1 | 1;
             renamed.brokers[to] = self.brokers.get(key).unwrap_or_else(|| {
-                let broker = rename_broker(world, world.machine(number), renaming);
-                let found = world.broker(&broker);
+                let broker = rename_broker(world, world.broker_state(number), renaming);
+                let found = world.intern_broker(&broker);
                 self.brokers.insert(key, found);
                 found
             });
@@ -124,7 +124,7 @@ impl Symmetry {
         let key = u64::from(state.controller) << 16 | code << 1 | 1;
         renamed.controller = self.controllers.get(key).unwrap_or_else(|| {
             let old = world.controllers.get(state.controller);
-            let found = world.controller(rename_controller(world, old, renaming));
+            let found = world.intern_controller(rename_controller(world, old, renaming));
             self.controllers.insert(key, found);
             found
         });
@@ -141,7 +141,7 @@ impl Symmetry {
 
 /// The renaming that puts the brokers into that order.
 fn renaming(order: &[(u64, u8)]) -> Renaming {
-    let mut renaming: Renaming = [0; MOST_REPLICAS];
+    let mut renaming: Renaming = [0; MAX_REPLICAS];
     for (to, (_, from)) in order.iter().enumerate() {
         renaming[usize::from(*from)] = to as u8;
     }
@@ -183,9 +183,9 @@ fn next_permutation(group: &mut [(u64, u8)]) -> bool {
 
 fn rename_record(record: Record, renaming: &Renaming, replicas: usize) -> Record {
     let isr = (0..replicas)
-        .filter(|place| record.isr() >> place & 1 == 1)
-        .fold(0, |mask, place| mask | 1 << renaming[place]);
-    let leader = record.leader().map(|place| renaming[usize::from(place)]);
+        .filter(|index| record.isr() >> index & 1 == 1)
+        .fold(0, |mask, index| mask | 1 << renaming[index]);
+    let leader = record.leader().map(|index| renaming[usize::from(index)]);
     Record::new(leader, record.epoch(), isr)
 }
 

@@ -28,18 +28,18 @@ pub struct Trial {
 ///
 /// A description of the first failed check.
 pub fn trial(scenario: &Scenario, most_events: u32) -> Result<Trial, String> {
-    same_when_read(scenario)?;
+    check_round_trip(scenario)?;
     let mut watcher = Watcher::default();
     let first = run_watched(scenario, most_events, &mut |simulation, events| {
         watcher.look(simulation, events)
     });
     let findings = watcher.guard.findings()?;
     super::error_codes::check(&first)?;
-    in_order(&first)?;
+    check_event_order(&first)?;
     // Skip samples after the end, which `Run::at` does not replay, and in the partial last
     // millisecond of a cut-off run.
-    let told = |at| at < first.end || at == first.end && !first.cut_off;
-    for sample in watcher.samples.iter().filter(|s| told(s.at)) {
+    let replayable = |at| at < first.end || at == first.end && !first.cut_off;
+    for sample in watcher.samples.iter().filter(|s| replayable(s.at)) {
         let state = first.at(first.after(sample.event));
         if *state.cluster() != sample.cluster {
             return Err(format!(
@@ -54,7 +54,7 @@ pub fn trial(scenario: &Scenario, most_events: u32) -> Result<Trial, String> {
     })
 }
 
-fn same_when_read(scenario: &Scenario) -> Result<(), String> {
+fn check_round_trip(scenario: &Scenario) -> Result<(), String> {
     if let Some(fault) = check(scenario).first() {
         return Err(format!("the scenario is not valid: {fault:?}"));
     }
@@ -138,9 +138,9 @@ impl Watcher {
 }
 
 /// Checks that a run's ids and times increase, and that causes refer to earlier events.
-fn in_order(run: &Run) -> Result<(), String> {
+fn check_event_order(run: &Run) -> Result<(), String> {
     let mut before: Option<&Event> = None;
-    for (place, event) in run.events.iter().enumerate() {
+    for (index, event) in run.events.iter().enumerate() {
         let expected = before.map_or(0, |b| if b.at == event.at { b.sequence + 1 } else { 0 });
         let follows = event.cause.trigger.is_none_or(|trigger| trigger < event.id);
         let set_before = event
@@ -148,27 +148,27 @@ fn in_order(run: &Run) -> Result<(), String> {
             .numbers
             .iter()
             .all(|number| number.set_by.is_none_or(|by| by < event.id));
-        if event.id.0 as usize != place
+        if event.id.0 as usize != index
             || event.sequence != expected
             || before.is_some_and(|b| b.at > event.at)
             || event.at > run.end && !run.cut_off && !event.idle
             || !follows
             || !set_before
         {
-            return Err(format!("event {place} is out of order: {event:?}"));
+            return Err(format!("event {index} is out of order: {event:?}"));
         }
         before = Some(event);
     }
-    for (place, message) in run.messages.iter().enumerate() {
+    for (index, message) in run.messages.iter().enumerate() {
         let sent = run.events.get(message.sent_event.0 as usize);
         let times = message.arrived_at.is_none_or(|at| at >= message.sent_at);
         let ends = message.end_event.is_none_or(|end| end > message.sent_event);
-        if message.id.0 as usize != place
+        if message.id.0 as usize != index
             || !times
             || !ends
             || sent.is_none_or(|event| event.at != message.sent_at)
         {
-            return Err(format!("message {place} is out of order: {message:?}"));
+            return Err(format!("message {index} is out of order: {message:?}"));
         }
     }
     if run.steps.len() != run.scenario.steps.len() {

@@ -1,11 +1,11 @@
 //! The interned broker and controller states of a search, each with a view of the fields that guards and properties
 //! read.
 
+use super::baseline::{self, BASE_METADATA_OFFSET, NOW};
 use super::intern::{Interner, Table};
-use super::pack::{self, Packed, small};
+use super::pack::{self, Packed, offset_byte};
 use super::question::{Bounds, Fault, Question};
 use super::replica_ids::ReplicaIds;
-use super::rest::{self, NOW, OFFSET_AT_REST};
 use crate::kafka::broker::{Broker, Role};
 use crate::kafka::context::Context;
 use crate::kafka::controller::Controller;
@@ -15,7 +15,7 @@ use crate::kafka::record::Payload;
 use crate::kafka::settings::Settings;
 
 /// The maximum number of replicas in a search.
-pub(super) const MOST_REPLICAS: usize = 5;
+pub(super) const MAX_REPLICAS: usize = 5;
 
 /// The fields of a broker state that event conditions and properties read.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,9 +30,9 @@ pub(super) struct View {
     pub hw: u8,
     /// Each record in the log, as `(record number, leader epoch)`.
     pub log: Box<[(u8, u8)]>,
-    /// The first [`View::SHORT`] records packed in 8 bits each, so that two logs can be compared in
+    /// The first [`View::PREFIX_LEN`] records packed in 8 bits each, so that two logs can be compared in
     /// one operation.
-    pub short: u64,
+    pub prefix: u64,
     /// Whether leader epochs never go back along the log.
     pub ascending: bool,
     /// The record numbers in the log, as a bit mask.
@@ -43,8 +43,8 @@ pub(super) struct View {
 }
 
 impl View {
-    /// The number of records that fit in [`View::short`], which is enough for most logs.
-    const SHORT: usize = 8;
+    /// The number of records that fit in [`View::prefix`], which is enough for most logs.
+    const PREFIX_LEN: usize = 8;
 
     pub fn leo(&self) -> u8 {
         self.log.len() as u8
@@ -53,11 +53,11 @@ impl View {
     /// Whether both logs match at every offset below `end` that both have.
     pub fn agrees(&self, other: &View, end: u8) -> bool {
         let end = usize::from(end).min(self.log.len()).min(other.log.len());
-        if end > View::SHORT {
+        if end > View::PREFIX_LEN {
             return self.log[..end] == other.log[..end];
         }
         // Records are packed from the low bits up, so the trailing zeros measure the common prefix.
-        let difference = (self.short ^ other.short).trailing_zeros() as usize;
+        let difference = (self.prefix ^ other.prefix).trailing_zeros() as usize;
         difference >= end * 8
     }
 }
@@ -76,7 +76,7 @@ pub(super) struct Record(pub u16);
 
 impl Record {
     pub fn new(leader: Option<u8>, epoch: u8, isr: u8) -> Record {
-        let leader = leader.map_or(0, |place| u16::from(place) + 1);
+        let leader = leader.map_or(0, |index| u16::from(index) + 1);
         Record(leader | u16::from(epoch) << 3 | u16::from(isr) << 8)
     }
 
@@ -159,9 +159,9 @@ impl World {
         // Sequence numbers matter only with both retries and idempotence.
         let retries = question.faults.allows(Fault::Retry);
         let stamped = question.settings.idempotence && retries;
-        let settings = rest::settings(&question.settings, stamped);
+        let settings = baseline::settings(&question.settings, stamped);
         let mut sequences = Interner::new();
-        sequences.number(Vec::new());
+        sequences.intern(Vec::new());
         World {
             ids: ReplicaIds(settings.replicas.clone()),
             settings,
@@ -196,11 +196,11 @@ impl World {
                     now: NOW,
                 };
                 broker.apply_metadata(&context, &image, &mut super::outbox::Outbox::default());
-                self.broker(&broker)
+                self.intern_broker(&broker)
             })
             .collect();
         controller.running = true;
-        (brokers, self.controller(controller))
+        (brokers, self.intern_controller(controller))
     }
 
     pub fn view(&self, broker: u32) -> &View {
@@ -212,11 +212,11 @@ impl World {
     }
 
     /// Packs and interns a broker, and returns its state id.
-    pub fn broker(&mut self, broker: &Broker) -> u32 {
+    pub fn intern_broker(&mut self, broker: &Broker) -> u32 {
         let mut packed = core::mem::take(&mut self.packing);
         packed.clear();
         pack::pack(&self.settings, &self.ids, broker, &mut packed);
-        let (number, new) = self.brokers.number_of(packed.as_slice());
+        let (number, new) = self.brokers.intern_borrowed(packed.as_slice());
         self.packing = packed;
         if new {
             self.views.push(self.view_of(broker));
@@ -225,13 +225,13 @@ impl World {
     }
 
     /// Rebuilds a broker from its state id.
-    pub fn machine(&self, number: u32) -> Broker {
+    pub fn broker_state(&self, number: u32) -> Broker {
         pack::unpack(&self.settings, &self.ids, self.brokers.get(number))
     }
 
     /// Normalises and interns a controller, and returns its state id.
-    pub fn controller(&mut self, mut controller: Controller) -> u32 {
-        rest::controller(&self.settings, &mut controller);
+    pub fn intern_controller(&mut self, mut controller: Controller) -> u32 {
+        baseline::normalise_controller(&self.settings, &mut controller);
         let partition = &controller.partition;
         let view = ControllerView {
             record: self.record_of(partition),
@@ -241,9 +241,9 @@ impl World {
                 .iter()
                 .enumerate()
                 .filter(|(_, id)| !controller.is_active(**id))
-                .fold(0, |mask, (place, _)| mask | 1 << place),
+                .fold(0, |mask, (index, _)| mask | 1 << index),
         };
-        let (number, new) = self.controllers.number(controller);
+        let (number, new) = self.controllers.intern(controller);
         if new {
             self.controller_views.push(view);
         }
@@ -261,12 +261,12 @@ impl World {
     /// A metadata image that delivers `record`. Its partition epoch and offset are one above the
     /// normalised values, so brokers accept it as new.
     pub fn image(&self, record: Record) -> crate::kafka::message::MetadataImage {
-        let mut image = rest::image(&self.settings, rest::blank_partition(&self.settings));
-        image.offset.0 = OFFSET_AT_REST.0 + 1;
+        let mut image = baseline::image(&self.settings, baseline::blank_partition(&self.settings));
+        image.offset.0 = BASE_METADATA_OFFSET.0 + 1;
         let partition = &mut image.partition;
         partition.leader = record
             .leader()
-            .and_then(|place| self.ids.get(usize::from(place)).copied());
+            .and_then(|index| self.ids.get(usize::from(index)).copied());
         partition.leader_epoch.0 = u32::from(record.epoch());
         partition.isr = self.ids.set(record.isr());
         partition.partition_epoch = partition.partition_epoch.next();
@@ -293,9 +293,9 @@ impl World {
         let records = log.iter().fold(0, |mask, (number, _)| {
             mask | super::outbox::bit(u32::from(*number))
         });
-        let short = log
+        let prefix = log
             .iter()
-            .take(View::SHORT)
+            .take(View::PREFIX_LEN)
             .rev()
             .fold(0, |word, (number, epoch)| {
                 word << 8 | u64::from(number & 15) << 4 | u64::from(epoch & 15)
@@ -306,10 +306,10 @@ impl World {
             follows: None,
             epoch: 0,
             epoch_start: 0,
-            hw: small(broker.hw().min(broker.leo())),
+            hw: offset_byte(broker.hw().min(broker.leo())),
             ascending: log.windows(2).all(|pair| pair[0].1 <= pair[1].1),
             log,
-            short,
+            prefix,
             records,
             committed: 0,
             maximal: 0,
@@ -320,7 +320,7 @@ impl World {
             Role::Leader(leader) => {
                 view.leads = true;
                 view.epoch = leader.epoch.0 as u8;
-                view.epoch_start = small(leader.epoch_start);
+                view.epoch_start = offset_byte(leader.epoch_start);
                 view.committed = self.ids.mask(&leader.committed_isr);
                 view.maximal = self.ids.mask(&leader.maximal_isr(&self.context()));
                 view.pending = leader.pending.is_some();

@@ -62,13 +62,13 @@ fn of_broker(
     let hw = broker.checkpointed_hw(context);
     files.push(one("replication-offset-checkpoint", hw));
     let flushed = journal
-        .seat(broker.id)
-        .map_or(broker.log.log_start(), |seat| seat.recovery_point);
+        .broker_state(broker.id)
+        .map_or(broker.log.log_start(), |state| state.recovery_point);
     files.push(one("recovery-point-offset-checkpoint", flushed));
     if version >= Version::V0_11 {
         files.push(match broker.log.log_start() {
             // Only logs that begin after their first segment's base are listed.
-            Offset(0) => file("log-start-offset-checkpoint".to_owned(), none()),
+            Offset(0) => file("log-start-offset-checkpoint".to_owned(), empty_checkpoint()),
             start => one("log-start-offset-checkpoint", start),
         });
     }
@@ -99,6 +99,6 @@ pub fn offsets(topic: &Topic, offset: Offset) -> String {
 }
 
 /// `OffsetCheckpointFile` without an entry.
-fn none() -> String {
+fn empty_checkpoint() -> String {
     "0\n0\n".to_owned()
 }

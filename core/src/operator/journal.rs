@@ -19,7 +19,7 @@ use crate::sim::Simulation;
 
 /// A broker's state, rebuilt from events.
 #[derive(Clone, Debug)]
-pub(super) struct Seat {
+pub(super) struct BrokerState {
     /// The replica's log.
     pub log: Log,
     /// The offset up to which the log is flushed, as stored in `recovery-point-offset-checkpoint`.
@@ -48,7 +48,7 @@ struct Registration {
 pub struct Journal {
     topic: Topic,
     settings: Settings,
-    seats: Map<BrokerId, Seat>,
+    brokers: Map<BrokerId, BrokerState>,
     registrations: Map<BrokerId, Registration>,
     partition: PartitionState,
     min_isr: u32,
@@ -63,7 +63,7 @@ impl Journal {
     /// Creates a journal from the initial state of a run.
     pub fn of_start(topic: &Topic, simulation: &Simulation) -> Journal {
         let cluster = &simulation.cluster;
-        let seat = |log: &Log| Seat {
+        let state = |log: &Log| BrokerState {
             log: log.clone(),
             recovery_point: log.log_start(),
             role: None,
@@ -82,10 +82,10 @@ impl Journal {
         let mut journal = Journal {
             topic: topic.clone(),
             settings: cluster.settings.clone(),
-            seats: cluster
+            brokers: cluster
                 .brokers
                 .iter()
-                .map(|b| (b.id, seat(&b.log)))
+                .map(|b| (b.id, state(&b.log)))
                 .collect(),
             registrations: registrations.collect(),
             partition: cluster.controller.partition.clone(),
@@ -95,7 +95,7 @@ impl Journal {
             at: Millis(0),
             event: EventId(0),
         };
-        journal.begins(simulation.scenario.start.is_none());
+        journal.log_creation(simulation.scenario.start.is_none());
         journal
     }
 
@@ -109,9 +109,9 @@ impl Journal {
                 let changed = matches!(next.kind, EventKind::PartitionChanged { .. });
                 changed && next.cause.trigger == Some(event.id)
             });
-            self.of_controller(event, changes);
-            self.of_broker(event);
-            self.follow(event);
+            self.log_controller_event(event, changes);
+            self.log_broker_event(event);
+            self.update_state(event);
         }
     }
 
@@ -125,8 +125,8 @@ impl Journal {
         self.lines
     }
 
-    pub(super) fn seat(&self, broker: BrokerId) -> Option<&Seat> {
-        self.seats.get(&broker)
+    pub(super) fn broker_state(&self, broker: BrokerId) -> Option<&BrokerState> {
+        self.brokers.get(&broker)
     }
 
     fn version(&self) -> Version {
@@ -150,7 +150,7 @@ impl Journal {
     }
 
     /// Updates the rebuilt state with `event`.
-    fn follow(&mut self, event: &Event) {
+    fn update_state(&mut self, event: &Event) {
         match &event.kind {
             EventKind::PartitionChanged { after, .. } => self.partition = (**after).clone(),
             EventKind::ConfigSet {
@@ -163,11 +163,11 @@ impl Journal {
                     self.min_isr = u32::try_from(*min).unwrap_or(u32::MAX);
                 }
             }
-            other => self.follow_broker(other),
+            other => self.update_broker_state(other),
         }
     }
 
-    fn follow_broker(&mut self, kind: &EventKind) {
+    fn update_broker_state(&mut self, kind: &EventKind) {
         let broker = match kind {
             EventKind::Appended { broker, .. }
             | EventKind::Truncated { broker, .. }
@@ -182,62 +182,62 @@ impl Journal {
             EventKind::IsrProposed { leader, .. } => *leader,
             _ => return,
         };
-        let Some(seat) = self.seats.get_mut(&broker) else {
+        let Some(state) = self.brokers.get_mut(&broker) else {
             return;
         };
         match kind {
             EventKind::Appended { batch, .. } => {
-                seat.log.append_follower(*batch);
+                state.log.append_follower(*batch);
             }
             EventKind::Incident {
                 what: Incident::LogStartMoved(start),
                 ..
-            } => seat.log.raise_log_start(*start),
+            } => state.log.raise_log_start(*start),
             EventKind::Incident {
                 what: Incident::DiskWiped | Incident::ReplicaDeleted,
                 ..
             } => {
-                seat.log = Log::default();
-                seat.role = None;
-                seat.leads = false;
+                state.log = Log::default();
+                state.role = None;
+                state.leads = false;
             }
-            EventKind::Truncated { from, to, .. } if to > from => seat.log.truncate_fully(*to),
+            EventKind::Truncated { from, to, .. } if to > from => state.log.truncate_fully(*to),
             EventKind::Truncated { to, hw, .. } => {
-                seat.log.truncate_to(*to);
-                seat.log.set_hw(*hw);
-                seat.recovery_point = seat.recovery_point.min(*to);
+                state.log.truncate_to(*to);
+                state.log.set_hw(*hw);
+                state.recovery_point = state.recovery_point.min(*to);
             }
             // A truncation that removes no records still drops the epochs that begin at the LEO.
-            EventKind::Diverged { cut, .. } if *cut >= seat.log.leo() => {
-                seat.log.truncate_to(*cut);
+            EventKind::Diverged { cut, .. } if *cut >= state.log.leo() => {
+                state.log.truncate_to(*cut);
             }
             EventKind::HwChanged { to, .. } => {
-                seat.log.set_hw(*to);
+                state.log.set_hw(*to);
             }
             EventKind::EpochAssigned { epoch, start, .. } => {
-                seat.log.assign_epoch(*epoch, *start);
+                state.log.assign_epoch(*epoch, *start);
             }
             EventKind::BecameLeader { epoch, .. } => {
-                seat.role = Some((Some(broker), *epoch));
-                seat.leads = true;
+                state.role = Some((Some(broker), *epoch));
+                state.leads = true;
             }
             EventKind::BecameFollower { leader, epoch, .. } => {
-                seat.role = Some((*leader, *epoch));
-                seat.leads = false;
+                state.role = Some((*leader, *epoch));
+                state.leads = false;
             }
-            EventKind::IsrProposed { isr, .. } => seat.proposed = isr.clone(),
+            EventKind::IsrProposed { isr, .. } => state.proposed = isr.clone(),
             EventKind::BrokerStopped { how, .. } => {
-                seat.role = None;
-                seat.leads = false;
+                state.role = None;
+                state.leads = false;
                 match how {
-                    Stop::Clean => seat.recovery_point = seat.log.leo(),
+                    Stop::Clean => state.recovery_point = state.log.leo(),
                     Stop::Kill => {}
-                    Stop::PowerLoss(keep) => seat.log.lose_tail(*keep),
+                    Stop::PowerLoss(keep) => state.log.lose_tail(*keep),
                 }
             }
             EventKind::BrokerStarted { hw, .. } => {
-                seat.log.load_from_disk(*hw);
-                seat.recovery_point = seat.log.leo();
+                state.log.load_from_disk(*hw);
+                state.recovery_point = state.log.leo();
             }
             _ => {}
         }

@@ -25,7 +25,7 @@ pub fn sections(view: &View, topic: &Topic) -> Vec<Section> {
         origin: None,
         name: format!("kafka-topics.sh --describe --topic {}", topic.name),
         text: match &view.described {
-            Described::Lines(lines) => ended(lines.iter().map(String::as_str)),
+            Described::Lines(lines) => join_lines(lines.iter().map(String::as_str)),
             Described::NoBroker | Described::NoAnswer => String::new(),
         },
     }];
@@ -51,10 +51,18 @@ fn of_origin(view: &View, origin: Origin, sections: &mut Vec<Section>) {
         });
     };
     for name in ["controller.log", "server.log", "state-change.log"] {
-        let its = |line: &&Line| line.origin == origin && line.file() == name;
-        let lines: Vec<String> = view.lines.iter().filter(its).map(Line::to_string).collect();
+        let in_file = |line: &&Line| line.origin == origin && line.file() == name;
+        let lines: Vec<String> = view
+            .lines
+            .iter()
+            .filter(in_file)
+            .map(Line::to_string)
+            .collect();
         if !lines.is_empty() {
-            add(name.to_owned(), ended(lines.iter().map(String::as_str)));
+            add(
+                name.to_owned(),
+                join_lines(lines.iter().map(String::as_str)),
+            );
         }
     }
     for file in &view.files {
@@ -67,7 +75,7 @@ fn of_origin(view: &View, origin: Origin, sections: &mut Vec<Section>) {
     if !lines.is_empty() {
         add(
             "metrics".to_owned(),
-            ended(lines.iter().map(String::as_str)),
+            join_lines(lines.iter().map(String::as_str)),
         );
     }
 }
@@ -84,6 +92,6 @@ fn metric(moved: &Moved) -> String {
     )
 }
 
-fn ended<'a>(lines: impl Iterator<Item = &'a str>) -> String {
+fn join_lines<'a>(lines: impl Iterator<Item = &'a str>) -> String {
     lines.map(|line| format!("{line}\n")).collect()
 }

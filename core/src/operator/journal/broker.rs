@@ -16,15 +16,15 @@ const FETCHER: &str = "kafka.server.ReplicaFetcherThread";
 const MANAGER: &str = "kafka.server.ReplicaManager";
 
 impl Journal {
-    pub(super) fn of_broker(&mut self, event: &Event) {
+    pub(super) fn log_broker_event(&mut self, event: &Event) {
         match &event.kind {
-            EventKind::BecameLeader { broker, .. } => self.leads(*broker, &event.kind),
+            EventKind::BecameLeader { broker, .. } => self.became_leader(*broker, &event.kind),
             EventKind::BecameFollower {
                 broker,
                 leader,
                 epoch,
                 partition_epoch,
-            } => self.follows(*broker, *leader, *epoch, *partition_epoch),
+            } => self.became_follower(*broker, *leader, *epoch, *partition_epoch),
             EventKind::Diverged {
                 broker,
                 epoch,
@@ -69,7 +69,7 @@ impl Journal {
     }
 
     /// Writes the lines of `Partition.makeLeader`.
-    fn leads(&mut self, broker: BrokerId, kind: &EventKind) {
+    fn became_leader(&mut self, broker: BrokerId, kind: &EventKind) {
         let EventKind::BecameLeader {
             epoch,
             epoch_start,
@@ -81,8 +81,8 @@ impl Journal {
         else {
             return;
         };
-        let (known, previous) = self.known(broker);
-        let was_leader = self.seats.get(&broker).is_some_and(|seat| seat.leads);
+        let (known, previous) = self.previous_leader(broker);
+        let was_leader = self.brokers.get(&broker).is_some_and(|state| state.leads);
         let recovering =
             self.partition.leader_epoch == *epoch && self.partition.recovery.name() == "RECOVERING";
         let (partition, version) = (self.topic.partition(), self.version());
@@ -124,20 +124,20 @@ impl Journal {
 
     /// Writes the lines of `Partition.makeFollower` and, if the log has no epochs, of
     /// `AbstractFetcherThread.truncateToHighWatermark`.
-    fn follows(
+    fn became_follower(
         &mut self,
         broker: BrokerId,
         leader: Option<BrokerId>,
         epoch: LeaderEpoch,
         partition_epoch: PartitionEpoch,
     ) {
-        let (known, previous) = self.known(broker);
+        let (known, previous) = self.previous_leader(broker);
         let (partition, version) = (self.topic.partition(), self.version());
-        let Some(seat) = self.seats.get(&broker) else {
+        let Some(state) = self.brokers.get(&broker) else {
             return;
         };
-        let (leo, hw) = (seat.log.leo(), seat.log.hw());
-        let no_epochs = seat.log.epochs().latest().is_none();
+        let (leo, hw) = (state.log.leo(), state.log.hw());
+        let no_epochs = state.log.epochs().latest().is_none();
         let id = leader.map_or_else(|| "-1".to_owned(), |leader| leader.to_string());
         let message = match version {
             _ if version < Version::V2_6 => None,
@@ -178,12 +178,12 @@ impl Journal {
         if self.settings.rules.truncation != Truncation::InFetch {
             return;
         }
-        let Some(seat) = self.seats.get(&broker) else {
+        let Some(state) = self.brokers.get(&broker) else {
             return;
         };
-        let leader = seat.role.and_then(|(leader, _)| leader);
+        let leader = state.role.and_then(|(leader, _)| leader);
         // Truncation is incomplete if the follower lacks the leader's epoch and must ask again.
-        let own = seat.log.epochs().end_offset_for(epoch, seat.log.leo());
+        let own = state.log.epochs().end_offset_for(epoch, state.log.leo());
         let completed = epoch.is_none() || own.epoch.is_none() || own.epoch == epoch;
         let number = |number: Option<String>| number.unwrap_or_else(|| "-1".to_owned());
         let message = format!(
@@ -199,10 +199,10 @@ impl Journal {
 
     /// Writes the lines of `UnifiedLog.truncateTo`.
     fn truncated(&mut self, broker: BrokerId, to: Offset, hw: Offset) {
-        let Some(seat) = self.seats.get(&broker) else {
+        let Some(state) = self.brokers.get(&broker) else {
             return;
         };
-        let before = seat.log.hw();
+        let before = state.log.hw();
         let (partition, version) = (self.topic.partition(), self.version());
         let (name, logger) = log_class(version);
         if version == Version::V0_10 {
@@ -228,10 +228,10 @@ impl Journal {
         if self.version() < Version::V2_8 {
             return;
         }
-        let Some(seat) = self.seats.get(&broker) else {
+        let Some(state) = self.brokers.get(&broker) else {
             return;
         };
-        let place = |offset: Offset| match segment::position(&seat.log, offset) {
+        let place = |offset: Offset| match segment::position(&state.log, offset) {
             Some(bytes) => format!("(offset={offset}, segment=[0:{bytes}])"),
             None => format!("(offset={offset}, segment=[-1:-1])"),
         };
@@ -268,13 +268,13 @@ impl Journal {
                 format!("{prefix} Shrinking ISR from {committed} to {isr}")
             }
             IsrChange::Shrink => {
-                let Some(seat) = self.seats.get(&leader) else {
+                let Some(state) = self.brokers.get(&leader) else {
                     return;
                 };
-                let (hw, leo) = (seat.log.hw(), seat.log.leo());
+                let (hw, leo) = (state.log.hw(), state.log.leo());
                 let late: Vec<String> = members
                     .iter()
-                    .map(|member| late(leader, member, cause, version))
+                    .map(|member| out_of_sync_entry(leader, member, cause, version))
                     .collect();
                 format!(
                     "{prefix} Shrinking ISR from {committed} to {isr}. Leader: (highWatermark: {hw}, endOffset: {leo}). \
@@ -314,7 +314,7 @@ impl Journal {
 
     /// Writes the lines of `AbstractFetcherThread.onPartitionFenced`.
     fn fetch_failed(&mut self, broker: BrokerId) {
-        let Some((leader, epoch)) = self.seats.get(&broker).and_then(|seat| seat.role) else {
+        let Some((leader, epoch)) = self.brokers.get(&broker).and_then(|state| state.role) else {
             return;
         };
         let fetcher = fetcher(broker, leader.unwrap_or_default());
@@ -364,8 +364,8 @@ impl Journal {
     }
 
     /// The broker's previous leader and leader epoch, formatted as Kafka logs them.
-    fn known(&self, broker: BrokerId) -> (String, String) {
-        match self.seats.get(&broker).and_then(|seat| seat.role) {
+    fn previous_leader(&self, broker: BrokerId) -> (String, String) {
+        match self.brokers.get(&broker).and_then(|state| state.role) {
             None => ("None".to_owned(), "-1".to_owned()),
             Some((leader, epoch)) => {
                 let leader = leader.map_or_else(|| "-1".to_owned(), |leader| leader.to_string());
@@ -398,7 +398,12 @@ fn fetcher(broker: BrokerId, leader: BrokerId) -> String {
 }
 
 /// Formats one entry of the "Out of sync replicas" list.
-fn late(leader: BrokerId, follower: BrokerId, cause: &Cause, version: Version) -> String {
+fn out_of_sync_entry(
+    leader: BrokerId,
+    follower: BrokerId,
+    cause: &Cause,
+    version: Version,
+) -> String {
     let leo = match cause.value(Quantity::FollowerLeo { leader, follower }) {
         Some(Value::Offset(Some(leo))) => leo.to_string(),
         _ => "-1".to_owned(),

@@ -32,21 +32,21 @@ struct Change {
 impl Journal {
     /// Writes the line for the topic's creation. If `created` is false, it appears only when a
     /// restarted controller replays it.
-    pub(super) fn begins(&mut self, created: bool) {
+    pub(super) fn log_creation(&mut self, created: bool) {
         if !self.kraft() {
             return;
         }
         let ids: Vec<BrokerId> = self.registrations.keys().copied().collect();
         let before = self.lines.len();
         for id in ids {
-            for change in FIRST {
+            for change in STARTUP_CHANGES {
                 self.registration_changed(id, change);
             }
         }
         // The registrations predate the run, so keep their lines only for replay.
         self.lines.truncate(before);
         let message = self.created();
-        self.replays(REPLICATION, message);
+        self.log_replayed(REPLICATION, message);
         if !created {
             self.lines.truncate(before);
         }
@@ -54,7 +54,7 @@ impl Journal {
 
     /// Writes the controller's lines for `event`. `changes` is true if the same action also changes
     /// the partition.
-    pub(super) fn of_controller(&mut self, event: &Event, changes: bool) {
+    pub(super) fn log_controller_event(&mut self, event: &Event, changes: bool) {
         if !self.kraft() {
             return;
         }
@@ -68,7 +68,7 @@ impl Journal {
                 let message = format!(
                     "Unfenced broker {broker} has requested and been granted a controlled shutdown."
                 );
-                self.says(HEARTBEATS, message);
+                self.log_info(HEARTBEATS, message);
                 if let Some(known) = self.registrations.get_mut(broker) {
                     known.shutting_down = true;
                 }
@@ -114,15 +114,15 @@ impl Journal {
                 ),
                 false => format!("Fencing broker {broker} because its session has timed out."),
             };
-            self.says(REPLICATION, message);
+            self.log_info(REPLICATION, message);
         } else if !known.shutting_down {
             let message = format!(
                 "Unfenced broker {broker} has requested and been granted an immediate shutdown."
             );
-            self.says(HEARTBEATS, message);
+            self.log_info(HEARTBEATS, message);
         }
         if changes {
-            self.says(
+            self.log_info(
                 REPLICATION,
                 "handleBrokerFenced: changing 1 partition(s)".to_owned(),
             );
@@ -142,7 +142,7 @@ impl Journal {
             "The request from broker {broker} to unfence has been granted because it has caught up with the offset of \
              its register broker record {record}."
         );
-        self.says(HEARTBEATS, message);
+        self.log_info(HEARTBEATS, message);
         self.registration_changed(broker, UNFENCED);
     }
 
@@ -153,7 +153,7 @@ impl Journal {
         reason: ChangeReason,
     ) {
         match reason {
-            ChangeReason::Unfenced(_) => self.says(
+            ChangeReason::Unfenced(_) => self.log_info(
                 REPLICATION,
                 "handleBrokerUnfenced: changing 1 partition(s)".to_owned(),
             ),
@@ -169,13 +169,13 @@ impl Journal {
                     "Removed ELRs from 1 partitions of topic {}.",
                     self.topic.name
                 );
-                self.replays(REPLICATION, message);
+                self.log_replayed(REPLICATION, message);
             }
             _ => {}
         }
         if before.recovery != after.recovery && after.recovery.name() == "RECOVERING" {
             let message = self.unclean(before, after);
-            self.replays(REPLICATION, message);
+            self.log_replayed(REPLICATION, message);
         }
     }
 
@@ -283,17 +283,17 @@ impl Journal {
             known.epoch,
             u8::from(shutdown)
         );
-        self.replays(CLUSTER, message);
+        self.log_replayed(CLUSTER, message);
     }
 
-    fn says(&mut self, logger: &'static str, message: String) {
+    fn log_info(&mut self, logger: &'static str, message: String) {
         let message = format!("[QuorumController id={NODE}] {message}");
         self.write(Origin::Controller, Level::Info, logger, message);
     }
 
     /// Writes a line for an applied metadata record, and saves it for replay after a restart.
-    fn replays(&mut self, logger: &'static str, message: String) {
-        self.says(logger, message);
+    fn log_replayed(&mut self, logger: &'static str, message: String) {
+        self.log_info(logger, message);
         self.replayed.extend(self.lines.last().cloned());
     }
 }
@@ -318,7 +318,7 @@ const CORDONED: Change = Change {
     cordoned: true,
 };
 /// The registration changes of a newly started broker.
-const FIRST: [Change; 2] = [CORDONED, UNFENCED];
+const STARTUP_CHANGES: [Change; 2] = [CORDONED, UNFENCED];
 
 fn leader(leader: Option<BrokerId>) -> String {
     leader.map_or_else(|| "-1".to_owned(), |leader| leader.to_string())

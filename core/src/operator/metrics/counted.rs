@@ -18,12 +18,12 @@ pub struct Counts {
     pub from_elr: u64,
     /// AlterPartition requests that reached the controller.
     pub alter_partition: u64,
-    brokers: Map<BrokerId, OfBroker>,
+    brokers: Map<BrokerId, BrokerCounts>,
 }
 
 /// The counts of a broker's process.
 #[derive(Clone, Debug, Default)]
-pub struct OfBroker {
+pub struct BrokerCounts {
     /// The results of its ISR proposals.
     pub isr: IsrMetrics,
     /// Produce requests that ran out of time.
@@ -47,7 +47,7 @@ impl Counts {
     }
 
     /// The counts of a broker since its process started.
-    pub fn of_broker(&self, broker: BrokerId) -> OfBroker {
+    pub fn of_broker(&self, broker: BrokerId) -> BrokerCounts {
         self.brokers.get(&broker).cloned().unwrap_or_default()
     }
 
@@ -66,7 +66,7 @@ impl Counts {
             EventKind::MessageArrived { message } => self.arrived(*message, messages),
             // A new process counts from zero.
             EventKind::BrokerStarted { broker, .. } => {
-                self.brokers.insert(*broker, OfBroker::default());
+                self.brokers.insert(*broker, BrokerCounts::default());
             }
             EventKind::IsrProposed { leader, .. } | EventKind::IsrAnswered { leader, .. } => {
                 self.at(*leader).isr.note(&event.kind);
@@ -106,7 +106,7 @@ impl Counts {
         }
     }
 
-    fn at(&mut self, broker: BrokerId) -> &mut OfBroker {
+    fn at(&mut self, broker: BrokerId) -> &mut BrokerCounts {
         self.brokers.entry(broker).or_default()
     }
 }

@@ -1,6 +1,6 @@
 //! Checks that an exported scenario reproduces the search's state after every event.
 
-use super::trace::{Counterexample, Snapshot};
+use super::counterexample::{Counterexample, Snapshot};
 use crate::kafka::cluster::Cluster;
 use crate::kafka::event::{EventKind, Outcome};
 use crate::kafka::ids::{BrokerSet, Millis};
@@ -36,16 +36,16 @@ impl Counterexample {
     /// first difference.
     pub fn difference(&self, scenario: &Scenario, run: &Run) -> Option<Difference> {
         let period = period(&scenario.settings);
-        for (place, snapshot) in self.snapshots.iter().enumerate() {
-            let at = Millis(period.0.saturating_mul(place as u64 + 1).saturating_sub(1));
+        for (index, snapshot) in self.snapshots.iter().enumerate() {
+            let at = Millis(period.0.saturating_mul(index as u64 + 1).saturating_sub(1));
             let state = run.at(Instant {
                 at,
                 position: u32::MAX,
             });
-            let found = differs(snapshot, state.cluster());
-            if let Some(what) = found.or_else(|| answers_differ(snapshot, run, at)) {
+            let found = state_difference(snapshot, state.cluster());
+            if let Some(what) = found.or_else(|| acked_difference(snapshot, run, at)) {
                 return Some(Difference {
-                    events: place,
+                    events: index,
                     what,
                 });
             }
@@ -55,8 +55,8 @@ impl Counterexample {
 }
 
 /// Describes the first difference between a search snapshot and the simulated cluster.
-fn differs(snapshot: &Snapshot, cluster: &Cluster) -> Option<String> {
-    let told = |what: &str, searched: String, found: String| {
+fn state_difference(snapshot: &Snapshot, cluster: &Cluster) -> Option<String> {
+    let compare = |what: &str, searched: String, found: String| {
         (searched != found).then(|| format!("{what}: the search has {searched}, the lab {found}"))
     };
     for broker in &snapshot.brokers {
@@ -79,15 +79,15 @@ fn differs(snapshot: &Snapshot, cluster: &Cluster) -> Option<String> {
             (_, Some(follower)) => format!("follows {:?} in {}", follower.leader, follower.epoch),
             _ => "has no role".to_owned(),
         };
-        let found = told(
+        let found = compare(
             &format!("broker {id} runs"),
             broker.is_up().to_string(),
             lab.is_up().to_string(),
         )
-        .or_else(|| told(&format!("log of {id}"), log(broker), log(lab)))
-        .or_else(|| told(&format!("epochs of {id}"), epochs(broker), epochs(lab)))
-        .or_else(|| told(&format!("HW of {id}"), hw(broker), hw(lab)))
-        .or_else(|| told(&format!("role of {id}"), role(broker), role(lab)));
+        .or_else(|| compare(&format!("log of {id}"), log(broker), log(lab)))
+        .or_else(|| compare(&format!("epochs of {id}"), epochs(broker), epochs(lab)))
+        .or_else(|| compare(&format!("HW of {id}"), hw(broker), hw(lab)))
+        .or_else(|| compare(&format!("role of {id}"), role(broker), role(lab)));
         if found.is_some() {
             return found;
         }
@@ -104,13 +104,13 @@ fn differs(snapshot: &Snapshot, cluster: &Cluster) -> Option<String> {
         .map(|broker| broker.id)
         .filter(|id| !cluster.controller.is_active(*id))
         .collect();
-    told(
+    compare(
         "controller",
         record(&snapshot.partition),
         record(&cluster.controller.partition),
     )
     .or_else(|| {
-        told(
+        compare(
             "brokers that may not lead",
             snapshot.fenced.to_string(),
             fenced.to_string(),
@@ -119,7 +119,7 @@ fn differs(snapshot: &Snapshot, cluster: &Cluster) -> Option<String> {
 }
 
 /// Compares the snapshot's acknowledged records with those that the run acknowledged up to `by`.
-fn answers_differ(snapshot: &Snapshot, run: &Run, by: Millis) -> Option<String> {
+fn acked_difference(snapshot: &Snapshot, run: &Run, by: Millis) -> Option<String> {
     let mut first_of = Map::new();
     let mut acked = Set::new();
     for event in run.events.iter().take_while(|event| event.at <= by) {

@@ -10,9 +10,9 @@ use crate::kafka::settings::Settings;
 /// The time of every event. It is so late that every stored timestamp has expired.
 pub(super) const NOW: Millis = Millis(1 << 50);
 /// The value to which the current partition epoch is normalised between events.
-pub(super) const AT_REST: PartitionEpoch = PartitionEpoch(100);
+pub(super) const BASE_PARTITION_EPOCH: PartitionEpoch = PartitionEpoch(100);
 /// The value to which the current metadata offset is normalised between events.
-pub(super) const OFFSET_AT_REST: MetadataOffset = MetadataOffset(100);
+pub(super) const BASE_METADATA_OFFSET: MetadataOffset = MetadataOffset(100);
 
 /// The normalised epoch of a broker's current registration.
 pub(super) fn current_epoch(broker: BrokerId) -> BrokerEpoch {
@@ -28,7 +28,7 @@ pub(super) fn image(settings: &Settings, partition: PartitionState) -> MetadataI
         in_controlled_shutdown: false,
     });
     MetadataImage {
-        offset: OFFSET_AT_REST,
+        offset: BASE_METADATA_OFFSET,
         partition,
         brokers: brokers.collect(),
         min_insync_replicas: settings.min_insync_replicas,
@@ -41,17 +41,17 @@ pub(super) fn image(settings: &Settings, partition: PartitionState) -> MetadataI
 pub(super) fn blank_partition(settings: &Settings) -> PartitionState {
     PartitionState {
         replicas: settings.replicas.clone(),
-        partition_epoch: AT_REST,
+        partition_epoch: BASE_PARTITION_EPOCH,
         ..PartitionState::default()
     }
 }
 
 /// Normalises the controller's counters and timestamps, so that equivalent states compare equal.
-pub(super) fn controller(settings: &Settings, controller: &mut Controller) {
-    controller.offset = OFFSET_AT_REST;
+pub(super) fn normalise_controller(settings: &Settings, controller: &mut Controller) {
+    controller.offset = BASE_METADATA_OFFSET;
     let partition = &mut controller.partition;
     partition.replicas = settings.replicas.clone();
-    partition.partition_epoch = AT_REST;
+    partition.partition_epoch = BASE_PARTITION_EPOCH;
     partition.recovery = Recovery::Recovered;
     if settings.rules.last_known_leader == LastKnownLeader::Off || !settings.elr_enabled() {
         partition.last_known_elr.clear();

@@ -53,8 +53,8 @@ impl Checker {
         let mut state = self.start;
         let mut events = Vec::new();
         let mut snapshots = vec![snapshot(&world, &state)];
-        for (choice, after) in self.concrete_way(&mut world, found.state) {
-            events.push(said(&world, &state, choice, &after));
+        for (choice, after) in self.concrete_path(&mut world, found.state) {
+            events.push(describe_choice(&world, &state, choice, &after));
             snapshots.push(snapshot(&world, &after));
             state = after;
         }
@@ -67,22 +67,22 @@ impl Checker {
 
     /// Replays the path to state `to`. With symmetry reduction the stored path links canonical
     /// states, so each step is mapped back to a successor of the actual state.
-    fn concrete_way(&self, world: &mut World, to: u32) -> Vec<(Choice, State)> {
+    fn concrete_path(&self, world: &mut World, to: u32) -> Vec<(Choice, State)> {
         let mut symmetry = self.symmetry.clone();
         let mut represented = self.start;
         if let Some(symmetry) = &mut symmetry {
             represented = symmetry.canonical(world, &represented);
         }
         let mut real = self.start;
-        let mut way = Vec::new();
-        for choice in self.way(to) {
+        let mut path = Vec::new();
+        for choice in self.path(to) {
             let step = successors(world, &represented)
                 .into_iter()
                 .find(|(found, _)| *found == choice);
             let Some((_, mut next)) = step else { break };
             let Some(symmetry) = &mut symmetry else {
                 represented = next;
-                way.push((choice, next));
+                path.push((choice, next));
                 continue;
             };
             next = symmetry.canonical(world, &next);
@@ -94,9 +94,9 @@ impl Checker {
                 break;
             };
             real = state;
-            way.push((choice, state));
+            path.push((choice, state));
         }
-        way
+        path
     }
 }
 
@@ -118,7 +118,7 @@ fn snapshot(world: &World, state: &State) -> Snapshot {
     Snapshot {
         brokers: state.brokers[..world.ids.len()]
             .iter()
-            .map(|number| world.machine(*number))
+            .map(|number| world.broker_state(*number))
             .collect(),
         partition: controller.partition.clone(),
         fenced: world.ids.set(fenced),
@@ -130,11 +130,11 @@ fn snapshot(world: &World, state: &State) -> Snapshot {
 }
 
 /// Converts a compact choice to a [`CheckEvent`].
-fn said(world: &World, before: &State, choice: Choice, after: &State) -> CheckEvent {
-    let id = |place: u8| -> BrokerId { world.ids[usize::from(place)] };
-    let broker = id(choice.place);
+fn describe_choice(world: &World, before: &State, choice: Choice, after: &State) -> CheckEvent {
+    let id = |index: u8| -> BrokerId { world.ids[usize::from(index)] };
+    let broker = id(choice.index);
     let change = |other: u8, lost: bool| {
-        let leader = world.view(before.brokers[usize::from(choice.place)]);
+        let leader = world.view(before.brokers[usize::from(choice.index)]);
         CheckEvent::ChangeIsr {
             leader: broker,
             replica: id(other),
@@ -143,10 +143,10 @@ fn said(world: &World, before: &State, choice: Choice, after: &State) -> CheckEv
         }
     };
     let fetch = |lost: bool| {
-        let number = before.brokers[usize::from(choice.place)];
-        let leader = world.view(number).follows.unwrap_or(choice.place);
-        let mut leading = world.machine(before.brokers[usize::from(leader)]);
-        let mut following = world.machine(number);
+        let number = before.brokers[usize::from(choice.index)];
+        let leader = world.view(number).follows.unwrap_or(choice.index);
+        let mut leading = world.broker_state(before.brokers[usize::from(leader)]);
+        let mut following = world.broker_state(number);
         let mut asked = Vec::new();
         let outbox = &mut Outbox::default();
         // Replay the fetch to collect its requests. It succeeded in the search, so it cannot fail.
