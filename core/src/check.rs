@@ -1,5 +1,32 @@
-//! Named protocol properties and two ways to find violations: an observer for (random) runs, and a breadth-first search
-//! over every interleaving within a fault budget. The rest of this page describes the search.
+//! Named safety properties, and two ways to find violations of them.
+//!
+//! [`observe`] checks each [`Property`] during one run. A [`Checker`] searches every order of
+//! events within a fault [`Budget`] and [`Bounds`], breadth first. [`Answer::Holds`] says nothing
+//! about more faults, records or epochs than that.
+//!
+//! # Example
+//!
+//! Find the shortest way to lose an `acks=1` record in one crash, and replay it in the simulator:
+//!
+//! ```
+//! use highwater_core::check::{Budget, Checker, Fault, Property, Question};
+//! use highwater_core::kafka::settings::{Acks, Settings};
+//! use highwater_core::sim;
+//!
+//! let mut question = Question::of(Settings { acks: Acks::Leader, ..Settings::default() });
+//! question.faults = Budget::NONE.with(Fault::Crash, 1);
+//! question.properties = [Property::AckedDurable].into_iter().collect();
+//!
+//! let mut checker = Checker::new(question).unwrap();
+//! checker.run();
+//!
+//! // The leader acknowledges a record, it crashes, and a follower takes over.
+//! let counterexample = checker.counterexample(&checker.found()[0]);
+//! assert_eq!(counterexample.events.len(), 3);
+//!
+//! let scenario = counterexample.scenario(checker.question()).unwrap();
+//! assert_eq!(sim::verdict(&sim::run(&scenario)).acknowledged_lost().count(), 1);
+//! ```
 //!
 //! # How events map to transitions
 //!
@@ -26,7 +53,7 @@
 //! - **An election may have any winner** that some order of the replicas would choose.
 //! - Each record is its own batch. Batches carry a producer stamp only when retries and idempotence are both on.
 //!
-//! Leader epochs start at 0, as in Kafka; the reference counts from 1.
+//! Leader epochs start at 0, as in Kafka; the reference tables count from 1.
 //!
 //! # State storage
 //!

@@ -1,4 +1,49 @@
-//! Replication state machines, driven by [`cluster::Cluster::step`].
+//! Kafka's replication protocol as state machines, driven by [`cluster::Cluster::step`].
+//!
+//! A transition takes a message or a timer, updates one node, and writes its messages, timers and
+//! events to a [`sink::Sink`]. It does no I/O, so the [simulator](crate::sim) and the
+//! [checker](crate::check) run the same code.
+//!
+//! | Subject | Modules |
+//! |---|---|
+//! | Nodes | [`broker`], [`controller`], [`producer`], [`consumer`] |
+//! | A replica | [`leader`], [`follower`], [`log`], [`epoch_cache`], [`producer_state`] |
+//! | Elections | [`partition`], [`change_builder`] |
+//! | Configuration | [`settings`], [`release`], [`rules`] |
+//! | Outputs | [`message`], [`event`], [`cause`] |
+//!
+//! # Terms and citations
+//!
+//! | Term | Meaning |
+//! |---|---|
+//! | LEO | Log end offset: the offset that a replica's next record will get |
+//! | HW | High watermark: all records below it are committed |
+//! | LSO | Last stable offset: the HW, or the start of an earlier pending transaction |
+//! | ISR, ELR | In-sync replicas; eligible leader replicas (KIP-966) |
+//! | Parked | A request that waits at a broker, in what Kafka calls purgatory |
+//!
+//! A name such as `Partition.makeLeader` cites Kafka's source. "Rules 6.1" cites a section of
+//! `docs/kafka-rules.md` in Highwater's repository.
+//!
+//! # Example
+//!
+//! The parts also work alone. A former leader wrote offsets 0 to 4 in epoch 0, but its successor
+//! began epoch 1 at offset 3. The former leader must truncate to 3:
+//!
+//! ```
+//! use highwater_core::kafka::epoch_cache::EpochCache;
+//! use highwater_core::kafka::ids::{LeaderEpoch, Offset};
+//! use highwater_core::kafka::truncation::truncation_point;
+//!
+//! let follower = EpochCache::from_entries([(LeaderEpoch(0), Offset(0))]);
+//! let mut leader = follower.clone();
+//! leader.assign(LeaderEpoch(1), Offset(3));
+//! let (follower_leo, leader_leo) = (Offset(5), Offset(8));
+//!
+//! let epoch_end = leader.end_offset_for(follower.latest(), leader_leo);
+//! let point = truncation_point(epoch_end, &follower, follower_leo, follower_leo);
+//! assert_eq!(point.to, Offset(3));
+//! ```
 
 pub mod broker;
 pub mod call;

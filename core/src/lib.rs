@@ -1,19 +1,16 @@
 //! A deterministic model of Kafka's replication protocol, for one partition.
 //!
-//! - [`kafka`]: the replication state machines, driven by `Cluster::step`.
-//! - [`scenario`]: the script language.
-//! - [`sim`]: runs a scenario and reports the outcome of each record.
-//! - [`operator`]: the tool output, logs and metrics that an operator would see.
-//! - [`check`]: named properties, and an exhaustive search for violations.
-//! - [`clients`]: the producer defaults of common client libraries.
+//! Describe a failure as a script, simulate it, and find out which records survived and how long
+//! clients waited. A run depends only on its script, never on a clock or on randomness.
 //!
-//! A run depends only on its scenario: there is no clock, randomness, float or hash order.
+//! # From a script to a verdict and its impact
 //!
-//! # Example
-//!
-//! With `acks=1`, a leader that crashes before its followers fetch loses an acknowledged record.
+//! By default a script runs on three replicas, and broker 1 leads. Here it acknowledges a record
+//! with `acks=1` and crashes before its followers fetch it.
 //!
 //! ```
+//! use highwater_core::kafka::ids::{BrokerId, Millis};
+//! use highwater_core::sim::impact::Blocker;
 //! use highwater_core::{scenario, sim};
 //!
 //! let script = "
@@ -21,13 +18,56 @@
 //!     at 0ms pause-fetch 2
 //!     at 0ms pause-fetch 3
 //!     at 1s produce
-//!     after 10ms kill 1
-//!     then await-fenced 1
+//!     at 2s kill 1
 //! ";
 //! let scenario = scenario::parse(script).expect("the script is valid");
-//! let verdict = sim::verdict(&sim::run(&scenario));
-//! assert!(verdict.records[0].lost.is_some());
+//!
+//! // The run holds every event, and can restore the state at any instant.
+//! let run = sim::run(&scenario);
+//! assert_eq!(run.last().cluster().controller.partition.leader, Some(BrokerId(2)));
+//!
+//! // The verdict gives the outcome of each record.
+//! let record = &sim::verdict(&run).records[0];
+//! assert!(record.acknowledged.is_some() && record.lost.is_some());
+//!
+//! // The impact lists outages and waits. Writes stopped until broker 1's session expired.
+//! let outage = &sim::impact(&run).outages[0].wait;
+//! assert_eq!(outage.start, Millis(2_000));
+//! assert_eq!(outage.held_by(), Some(&Blocker::LeaderDown(BrokerId(1))));
+//! assert!(outage.duration() > Some(Millis(7_000)));
 //! ```
+//!
+//! # Checking every order of events
+//!
+//! A run shows one order of events. Would `acks=all` keep the record whenever the crash happens?
+//! The checker tries every order within its bounds, by default one record and three leader epochs.
+//!
+//! ```
+//! use highwater_core::check::{Answer, Budget, Checker, Fault, Property, Question};
+//! use highwater_core::kafka::settings::{Acks, Settings};
+//!
+//! let durability = |acks| {
+//!     let mut question = Question::of(Settings { acks, ..Settings::default() });
+//!     question.faults = Budget::NONE.with(Fault::Crash, 1);
+//!     let mut checker = Checker::new(question).expect("the question is within the limits");
+//!     checker.run();
+//!     checker.answer(Property::AckedDurable)
+//! };
+//! assert!(matches!(durability(Acks::Leader), Answer::Violated { .. }));
+//! assert!(matches!(durability(Acks::All), Answer::Holds { .. }));
+//! ```
+//!
+//! # Where to go next
+//!
+//! - [`scenario`]: parse, build and print scripts.
+//! - [`sim`]: inspect, explain and compare runs.
+//! - [`check`]: search for violations and replay counterexamples.
+//! - [`operator`]: the tool output, logs and metrics that an operator would see.
+//! - [`clients`]: the producer defaults of common client libraries.
+//! - [`kafka`]: the replication state machines, and a glossary.
+//!
+//! The `json` feature, on by default, adds JSON scenarios and runs, and the replay of recordings
+//! from real clusters.
 
 pub mod check;
 pub mod clients;

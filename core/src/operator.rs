@@ -6,6 +6,18 @@
 //!
 //! The Kafka 4.4 formats are tested against output from a real cluster (`core/cases/operator-output`). Older formats
 //! follow their version's source. A line is omitted when its wording in that version is unknown.
+//!
+//! ```
+//! use highwater_core::operator::{self, Described, Topic};
+//! use highwater_core::{scenario, sim};
+//!
+//! let run = sim::run(&scenario::parse("at 1s kill 1").unwrap());
+//! let view = operator::view(&run, run.end(), &Topic::named("orders"));
+//!
+//! let Described::Lines(lines) = &view.described else { panic!("no broker responded") };
+//! assert!(lines[1].contains("Leader: 2\tReplicas: 1,2,3\tIsr: 2,3"));
+//! assert!(view.lines.iter().any(|line| line.message.contains("Fencing broker 1")));
+//! ```
 
 pub mod clock;
 pub mod describe;

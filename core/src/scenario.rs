@@ -1,4 +1,32 @@
-//! The script language: values, text with positioned errors, canonical printer, JSON.
+//! The script language, which describes the input of a run.
+//!
+//! A [`Scenario`] has settings, an optional initial state and a list of steps. Parse it from text
+//! or build it as a value, then pass it to [`sim::run`](crate::sim::run()). The language reference
+//! is `docs/scenario-language.md` in Highwater's repository.
+//!
+//! ```
+//! use highwater_core::kafka::ids::{BrokerId, Millis};
+//! use highwater_core::scenario::{self, Action, Step, When};
+//!
+//! let mut scenario = scenario::parse("at 1s produce").unwrap();
+//! scenario::names::set(&mut scenario.settings, "acks", "1").unwrap();
+//! scenario.steps.push(Step {
+//!     when: When::After(Millis(10)),
+//!     action: Action::Kill(BrokerId(1)),
+//! });
+//!
+//! // Parsing validates a scenario. Validate it again after changing it in code.
+//! assert!(scenario::check::check(&scenario).is_empty());
+//! assert_eq!(scenario::print(&scenario), "set acks=1\nat 1s produce\nafter 10ms kill 1\n");
+//! ```
+//!
+//! Each [`ScriptError`] has a position and, where possible, a suggestion:
+//!
+//! ```
+//! let errors = highwater_core::scenario::parse("at 1s prodcue").unwrap_err();
+//! assert_eq!((errors[0].line, errors[0].column), (1, 7));
+//! assert_eq!(errors[0].instead.as_deref(), Some("produce"));
+//! ```
 
 mod arguments;
 pub mod check;

@@ -1,4 +1,38 @@
-//! Runs a scenario on a timed agenda: `run`, `Run::at`, `verdict`.
+//! Runs a [scenario](crate::scenario) in simulated time and analyses the result.
+//!
+//! [`run()`] returns a [`Run`], which holds every event and message.
+//!
+//! | Question | Use |
+//! |---|---|
+//! | Which records were acknowledged, lost or duplicated? | [`verdict()`] |
+//! | When did writes stop, and how long did each record wait? | [`impact()`] |
+//! | What was the state at some instant? | [`Run::at`] |
+//! | Why did an event happen? | Its [`Cause`](crate::kafka::cause::Cause) |
+//! | Where do two runs differ? | [`compare`] |
+//! | How does the outcome depend on the settings? | [`matrix`] |
+//!
+//! A run follows one order of events. To explore all orders, use the [checker](crate::check).
+//!
+//! # Example
+//!
+//! Find the event that committed a record, its cause, and the cluster's state at that instant:
+//!
+//! ```
+//! use highwater_core::kafka::cause::Rule;
+//! use highwater_core::{scenario, sim};
+//!
+//! let run = sim::run(&scenario::parse("at 1s produce").unwrap());
+//! let committed = sim::verdict(&run).records[0].committed.unwrap();
+//!
+//! let rule = run.events[committed.event.0 as usize].cause.rule;
+//! assert_eq!(rule, Rule::LeaderHw);
+//! assert_eq!(rule.source(), "Partition.maybeIncrementLeaderHW");
+//!
+//! // Every replica has the record, but only the leader's high watermark has passed it.
+//! let state = run.at(run.after(committed.event));
+//! let offsets: Vec<_> = state.cluster().brokers.iter().map(|b| (b.leo().0, b.hw().0)).collect();
+//! assert_eq!(offsets, [(1, 1), (1, 0), (1, 0)]);
+//! ```
 
 mod agenda;
 mod align;
