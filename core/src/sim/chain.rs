@@ -135,7 +135,8 @@ fn loss(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) {
     chain.extend(truncation(run, record));
 }
 
-/// The failed attempt, the append of the record that overtook it, and its own append.
+/// Explains a reordered record: its failed attempt, the append that overtook it, and its own
+/// append.
 fn reordering(
     run: &Run,
     record: &RecordVerdict,

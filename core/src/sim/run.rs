@@ -12,70 +12,71 @@ use crate::kafka::message::Message;
 use crate::scenario::value::{Scenario, StepOutcome};
 use std::sync::Arc;
 
-/// How many events lie between two checkpoints: a state is at most that many events away from one.
+/// The minimum number of events between checkpoints. [`Run::at`] replays from the nearest one.
 const CHECKPOINT_EVENTS: u32 = 256;
 
-/// A run never takes more events than this, whatever the script; it then ends where it is and says so.
+/// The number of events at which a run is [cut off](Run::cut_off).
 pub const EVENT_LIMIT: u32 = 400_000;
 
-/// Nor does it take in more than this many things (arrivals, timers, steps), whether they leave events behind or not.
+/// The number of inputs (arrivals, timers and steps) at which a run is cut off. Some inputs produce
+/// no events.
 pub const INPUT_LIMIT: u32 = 4_000_000;
 
-/// A point of a run: a millisecond, and a position among the events of that millisecond.
-/// `position` counts the events that have happened: 0 = before the first of that millisecond.
+/// A point in a run: a millisecond, and a position among the events of that millisecond.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Instant {
-    /// Since the start of the run.
+    /// The time since the start of the run.
     pub at: Millis,
-    /// Events of that millisecond that have happened already.
+    /// How many events of that millisecond have already happened.
     pub position: u32,
 }
 
-/// A message with its fate.
+/// A message and its delivery result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageRecord {
-    /// Its number.
+    /// The message id.
     pub id: MessageId,
-    /// What was sent.
+    /// The message.
     pub message: Arc<Message>,
-    /// When it left.
+    /// When the message was sent.
     pub sent_at: Millis,
-    /// The event of its leaving.
+    /// The message's `MessageSent` event.
     pub sent_event: EventId,
     /// When it arrived, if it did.
     pub arrived_at: Option<Millis>,
-    /// The event of its arrival, its loss, or none while it is on its way or held.
+    /// The event of the message's arrival or loss. `None` while it is in transit or held.
     pub end_event: Option<EventId>,
 }
 
-/// When a step was carried out and what came of it.
+/// The timing and outcome of a script step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct StepRecord {
-    /// When it began; none = the run ended before.
+    /// When the step began, or `None` if the run ended first.
     pub began: Option<Millis>,
-    /// When it was done (a wait that ended, the last fetch round).
+    /// When the step completed.
     pub done: Option<Millis>,
-    /// The event of its beginning.
+    /// The event that marks the start of the step.
     pub event: Option<EventId>,
-    /// What came of it.
+    /// The outcome of a step.
     pub outcome: StepOutcome,
 }
 
 /// A run of a scenario: everything that happened, in order.
 #[derive(Clone, Debug)]
 pub struct Run {
-    /// What was run.
+    /// The scenario that was run.
     pub scenario: Scenario,
     /// All events; `events[i].id == i`, ascending by (at, sequence).
     pub events: Vec<Event>,
     /// All messages, by id.
     pub messages: Vec<MessageRecord>,
-    /// One for each step of the scenario.
+    /// The result of each step of the scenario.
     pub steps: Vec<StepRecord>,
     /// The end of the run: after it only idle polling and heartbeats would follow.
     pub end: Millis,
-    /// Whether the run was cut off at [`EVENT_LIMIT`] or at 120 s after the last step, with something still due (or at [`INPUT_LIMIT`]).
+    /// Whether the run stopped with work pending, because it reached [`EVENT_LIMIT`],
+    /// [`TAIL_LIMIT`](super::TAIL_LIMIT) or the limit on inputs.
     pub cut_off: bool,
     pub(super) conditions: Conditions,
     checkpoints: Vec<Checkpoint>,
@@ -85,7 +86,7 @@ pub struct Run {
 /// The state at an instant.
 #[derive(Clone, Debug)]
 pub struct State {
-    /// Everything: the cluster, its links, what is to come.
+    /// The full state: cluster, links and scheduled inputs.
     pub simulation: Simulation,
 }
 
@@ -103,7 +104,7 @@ struct Checkpoint {
 }
 
 impl Checkpoint {
-    /// The present, when the run is recorded as a whole.
+    /// Saves the current state, unless the run is only partly recorded.
     fn of(simulation: &Simulation, recorder: &Recorder) -> Option<Checkpoint> {
         recorder.keeps_all().then(|| Checkpoint {
             simulation: simulation.clone(),
@@ -112,19 +113,20 @@ impl Checkpoint {
     }
 }
 
-/// Runs a scenario to its end (design: after the last step until only idle polling and heartbeats would follow, at most
-/// 120 s later). Deterministic; never panics.
+/// Runs a scenario until only idle polling and heartbeats remain, or until it is [cut
+/// off](Run::cut_off). The result is deterministic.
 pub fn run(scenario: &Scenario) -> Run {
     run_watched(scenario, EVENT_LIMIT, &mut |_, _| {})
 }
 
-/// As [`run`], with nothing but what a verdict reads: no idle polling, no messages, no state in between. In half the time.
+/// Like [`run`], but about twice as fast because it records no idle events, messages or
+/// checkpoints.
 pub(super) fn run_for_verdict(scenario: &Scenario) -> Run {
     record(scenario, Recorder::of_facts(), EVENT_LIMIT, &mut |_, _| {})
 }
 
-/// As [`run`], cut off at `most_events` (and at [`EVENT_LIMIT`]); `watch` sees the state that the run begins with, and then
-/// the state after each thing that happened, with all events so far.
+/// Like [`run`], but stops after `most_events` events. Calls `watch` with the initial state and
+/// after each input, passing all events so far.
 pub fn run_watched(
     scenario: &Scenario,
     most_events: u32,
@@ -170,7 +172,8 @@ fn record(
             cut_off = true;
             break simulation.now;
         }
-        // Of what is on its way each checkpoint has all: a hundred thousand messages are not kept a thousand times.
+        // A checkpoint copies every pending input, so space checkpoints further apart when there
+        // are many.
         let deferred = u32::try_from(simulation.stalls.deferred.len()).unwrap_or(u32::MAX);
         let apart = CHECKPOINT_EVENTS.max(simulation.agenda.len()).max(deferred);
         // `Run::at` finds a checkpoint by its event count, so it must be the state right after its last event.
@@ -221,7 +224,7 @@ impl Run {
             })
     }
 
-    /// The instant after everything.
+    /// The instant after the last event.
     pub fn end(&self) -> Instant {
         Instant {
             at: self.end,
@@ -236,8 +239,10 @@ impl Run {
             .and_then(|place| self.events.get(place))
     }
 
-    /// The state at an instant, exactly as the run had it there; what one broker does with one message is one piece, so
-    /// an instant inside of such a piece shows its end. Re-runs at most a few hundred events, never from zero.
+    /// Returns the state at `instant`, replayed from the nearest checkpoint.
+    ///
+    /// A node handles each input atomically, so an instant among the events of one input gives the
+    /// state after all of them.
     pub fn at(&self, instant: Instant) -> State {
         let wanted = self.events_before(instant);
         let place = self
@@ -255,8 +260,8 @@ impl Run {
                 break;
             }
         }
-        // What leaves no event behind happens all the same: up to here when every event of this millisecond has
-        // happened, else up to the millisecond before.
+        // Also replay the inputs that produce no events: through this millisecond if all its events
+        // have happened, otherwise through the previous one.
         let whole = self
             .events
             .get(wanted)
@@ -264,7 +269,6 @@ impl Run {
         let until = if whole {
             Some(instant.at)
         } else {
-            // There is none before the first.
             instant.at.0.checked_sub(1).map(Millis)
         };
         if let Some(until) = until {
@@ -273,7 +277,7 @@ impl Run {
         State { simulation }
     }
 
-    /// How many states are kept in between.
+    /// The number of checkpoints.
     #[cfg(test)]
     pub(super) fn checkpoints(&self) -> usize {
         self.checkpoints.len()
