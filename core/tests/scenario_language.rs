@@ -196,7 +196,7 @@ fn mistakes_say_where_what_and_what_instead() {
         ),
         (
             "at 9ms check\nat 8ms check",
-            "line 2, column 4: found `8ms`, expected 9ms or later, because the step before is not earlier than that",
+            "line 2, column 4: found `8ms`, expected 9ms or later, to follow the previous step",
         ),
         (
             "then await-ack p1",
@@ -240,7 +240,7 @@ fn mistakes_say_where_what_and_what_instead() {
         ),
         (
             "broker 1",
-            "line 1, column 1: found `broker`, expected a line that begins with start before it",
+            "line 1, column 1: found `broker`, expected a `start` line before any `broker` line",
         ),
         (
             "start 1",
@@ -272,7 +272,7 @@ fn mistakes_say_where_what_and_what_instead() {
         ),
         (
             "then cut 1 1",
-            "line 1, column 12: found `1`, expected two different ends",
+            "line 1, column 12: found `1`, expected two different nodes",
         ),
         (
             "then hold 1 9",
@@ -280,7 +280,7 @@ fn mistakes_say_where_what_and_what_instead() {
         ),
         (
             "set replicas=1,2 brokers=1,3",
-            "line 1, column 26: found `1,3`, expected brokers with all replicas among them: 1 or 2",
+            "line 1, column 26: found `1,3`, expected a broker list that includes every replica (1,2)",
         ),
     ] {
         assert_eq!(errors(text), vec![expected.to_owned()], "{text}");

@@ -140,5 +140,5 @@ fn acked_difference(snapshot: &Snapshot, run: &Run, by: Millis) -> Option<String
     let mut searched = Set::new();
     searched.extend(snapshot.acked.iter().map(|number| u64::from(*number)));
     (searched != acked)
-        .then(|| format!("confirmed records: the search has {searched:?}, the lab {acked:?}"))
+        .then(|| format!("acknowledged records: the search has {searched:?}, the lab {acked:?}"))
 }

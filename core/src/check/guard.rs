@@ -54,7 +54,7 @@ impl Guard {
         match violations.iter().find(|v| !v.allowed) {
             None => Ok(violations.to_vec()),
             Some(wrong) => Err(format!(
-                "{} is violated at {} ms, event {:?}, although these settings and faults exclude it",
+                "{} is violated at {} ms, event {:?}, although these settings and faults guarantee it",
                 wrong.property, wrong.at, wrong.event
             )),
         }

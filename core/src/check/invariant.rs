@@ -38,7 +38,7 @@ fn check_partition(cluster: &Cluster, relaxed: bool) -> Option<String> {
     first_false! {
         partition.isr.iter().all(replica) => "ISR {} is not among the replicas", partition.isr;
         partition.elr.iter().all(replica) => "ELR {} is not among the replicas", partition.elr;
-        partition.leader.is_none_or(replica) => "leader {:?} is no replica", partition.leader;
+        partition.leader.is_none_or(replica) => "leader {:?} is not a replica", partition.leader;
         relaxed || overlap.is_none() => "{overlap:?} is in ISR and ELR";
         relaxed || cluster.controller.elr_enabled || partition.elr.is_empty() => "ELR {} although ELR is off", partition.elr;
         relaxed || many_remembered || partition.last_known_elr.len() <= 1 => "last known ELR {:?}", partition.last_known_elr;
@@ -63,7 +63,7 @@ fn check_broker(cluster: &Cluster, broker: &Broker, relaxed: bool) -> Option<Str
     }
     first_false! {
         broker.is_up() || broker.role == Role::None => "it is down and has a role";
-        broker.is_up() || broker.parked_fetches.is_empty() => "it is down and fetches wait for it";
+        broker.is_up() || broker.parked_fetches.is_empty() => "it is down and has waiting fetches";
         role_epoch.is_none_or(|epoch| epoch <= partition.leader_epoch) => "leader epoch {role_epoch:?} is ahead of the controller";
         broker.metadata.offset <= cluster.controller.offset => "its metadata is ahead of the controller";
     }
@@ -96,7 +96,7 @@ fn check_log(log: &Log, up: bool, relaxed: bool) -> Option<String> {
         batches.last().is_none_or(|last| last.end() == leo) => "LEO {leo} is not the end of the last batch";
         batches.first().is_some_and(|first| first.base <= start) || start == leo => "log start {start} is before the first batch";
         ascending => "the epoch cache does not ascend: {entries:?}";
-        relaxed || !sorted || mismatched.is_none() => "the epoch cache {entries:?} does not know {mismatched:?}";
+        relaxed || !sorted || mismatched.is_none() => "the epoch cache {entries:?} does not match {mismatched:?}";
         log.lso() <= hw => "LSO {} is beyond HW {hw}", log.lso();
     }
 }
@@ -108,7 +108,7 @@ fn check_leader(broker: &Broker, leader: &Leader) -> Option<String> {
     first_false! {
         leader.committed_isr.iter().all(|b| leader.replicas.contains(&b)) => "its ISR {} is not among the replicas", leader.committed_isr;
         !leader.followers.contains_key(&broker.id) => "it follows itself";
-        leader.followers.keys().all(|b| leader.replicas.contains(b)) => "it knows a follower that is no replica";
+        leader.followers.keys().all(|b| leader.replicas.contains(b)) => "it tracks a follower that is not a replica";
         waiting.is_none() => "HW {hw} has passed {waiting:?}, which still waits";
         beyond.is_none() => "{beyond:?} waits for more than LEO {}", broker.leo();
         leader.epoch_start <= broker.leo() => "its epoch starts at {} beyond LEO {}", leader.epoch_start, broker.leo();

@@ -247,7 +247,7 @@ impl Question {
         distinct.sort_unstable();
         distinct.dedup();
         if !(1..=5).contains(&replicas) || distinct.len() != replicas {
-            return wrong(format!("{replicas} replicas"), "1 to 5 different ones");
+            return wrong(format!("{replicas} replicas"), "1 to 5 distinct replicas");
         }
         if !(1..=Bounds::MOST_RECORDS).contains(&self.bounds.records) {
             return wrong(format!("{} records", self.bounds.records), "1 to 8");
@@ -258,17 +258,17 @@ impl Question {
         if self.settings.rules.controller != crate::kafka::rules::ControllerKind::KRaft {
             return wrong(
                 "rule.controller=zookeeper".to_owned(),
-                "kraft: the model's events are those of KRaft, old truncation rules are set one by one",
+                "kraft, the only controller that the checker supports; use rule.truncation for an older release's truncation",
             );
         }
         if self.faults.budget(Fault::Retry).is_none() && !self.settings.idempotence {
             return wrong(
                 "retry unbounded without idempotence".to_owned(),
-                "a number, or enable.idempotence=true: otherwise logs grow without end",
+                "a number, or enable.idempotence=true: otherwise logs grow without limit",
             );
         }
         if self.properties.is_empty() {
-            return wrong("no property".to_owned(), "one at least");
+            return wrong("no property".to_owned(), "at least one");
         }
         Ok(())
     }

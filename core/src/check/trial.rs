@@ -43,7 +43,7 @@ pub fn trial(scenario: &Scenario, most_events: u32) -> Result<Trial, String> {
         let state = first.at(first.after(sample.event));
         if *state.cluster() != sample.cluster {
             return Err(format!(
-                "Run::at after event {} ({} ms) is not the state the run had there",
+                "Run::at after event {} ({} ms) differs from the recorded state",
                 sample.event, sample.at
             ));
         }
@@ -61,8 +61,8 @@ fn check_round_trip(scenario: &Scenario) -> Result<(), String> {
     let text = print(scenario);
     match parse(&text) {
         Ok(read) if read == *scenario => Ok(()),
-        Ok(_) => Err("what is printed is read as another scenario".to_owned()),
-        Err(errors) => Err(format!("what is printed cannot be read: {errors:?}")),
+        Ok(_) => Err("the printed script parses to a different scenario".to_owned()),
+        Err(errors) => Err(format!("the printed script does not parse: {errors:?}")),
     }
 }
 
@@ -197,6 +197,6 @@ pub fn same_again(first: &Run, most_events: u32) -> Result<(), String> {
     if same {
         Ok(())
     } else {
-        Err("a second run is not the same".to_owned())
+        Err("a second run gave a different result".to_owned())
     }
 }

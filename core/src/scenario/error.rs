@@ -4,7 +4,7 @@
 
 use core::fmt;
 
-use crate::kafka::ids::{BrokerId, Millis};
+use crate::kafka::ids::{BrokerId, BrokerSet, Millis};
 
 use super::time;
 use super::unmodelled::{self, Unmodelled};
@@ -238,7 +238,7 @@ impl fmt::Display for Expected {
             Expected::BrokerOr(word) => write!(f, "a broker id or {word}"),
             Expected::Racks => f.write_str("brokers and their racks such as 1:a,2:b, or none"),
             Expected::Rack => f.write_str("the name of a rack (letters, digits, '.', '_', '-'), or none"),
-            Expected::TwoNodes => f.write_str("two different ends"),
+            Expected::TwoNodes => f.write_str("two different nodes"),
             Expected::BrokerOf(brokers) => {
                 f.write_str("a broker of the cluster: ")?;
                 list(f, brokers)
@@ -248,8 +248,8 @@ impl fmt::Display for Expected {
                 list(f, replicas)
             }
             Expected::AllReplicas(replicas) => {
-                f.write_str("brokers with all replicas among them: ")?;
-                list(f, replicas)
+                let replicas: BrokerSet = replicas.iter().copied().collect();
+                write!(f, "a broker list that includes every replica ({replicas})")
             }
             Expected::KafkaVersion => f.write_str("a Kafka release from 0.10 to 4.4, such as 4.4.0"),
             Expected::Name => f.write_str("a name of 1 to 64 characters"),
@@ -273,16 +273,16 @@ impl fmt::Display for Expected {
             }
             Expected::UnusedName => f.write_str("an id that no earlier produce has"),
             Expected::SameRecords(count) => {
-                write!(f, "no number, or {count} as in the call that is retried")
+                write!(f, "{count}, the record count of the retried call, or no count")
             }
             Expected::Once => f.write_str("it only once"),
             Expected::BeforeSteps => f.write_str(
                 "settings and the start section before the first step (a step changes a topic's config with: config name=value)",
             ),
-            Expected::AfterStart => f.write_str("a line that begins with start before it"),
+            Expected::AfterStart => f.write_str("a `start` line before any `broker` line"),
             Expected::NotBefore(instant) => write!(
                 f,
-                "{} or later, because the step before is not earlier than that",
+                "{} or later, to follow the previous step",
                 time::print(*instant)
             ),
             Expected::OffsetUpTo(max) => {
