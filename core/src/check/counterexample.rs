@@ -39,7 +39,7 @@ pub struct Counterexample {
 }
 
 impl Counterexample {
-    /// How many of its events are faults.
+    /// The number of events that are faults.
     pub fn faults(&self) -> u8 {
         let faults = self.events.iter().filter(|event| event.is_fault()).count();
         u8::try_from(faults).unwrap_or(u8::MAX)

@@ -1,9 +1,9 @@
 //! Tracks the faults injected so far, and decides which properties must still hold.
 //!
-//! Violating such a property is a bug in the model or in the rules it is based on. Any other violation is a finding
-//! that the settings, version or faults allow. The table below is a conservative reading of Kafka's rules and of
-//! exhaustive searches over small instances (`core/cases/checker-golden.json`, rows named R…). Each line of
-//! [`must_hold`] names its source.
+//! Violating such a property is a bug in the model or its rules. Any other violation is one that
+//! the settings, release or faults allow. [`must_hold`] is a conservative reading of Kafka's rules
+//! and of exhaustive searches over small clusters. "Golden row R7" cites one such search in
+//! `core/cases/checker-golden.json`.
 
 use super::ghosts::Ghosts;
 use super::property::{Property, PropertySet};
@@ -218,7 +218,7 @@ impl Faults {
 /// any record was acknowledged with `acks=1`.
 pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> PropertySet {
     let mut must: PropertySet = [
-        // `PartitionChangeBuilder` elects from the target ISR, or makes the winner the ISR; no golden row breaks it.
+        // `PartitionChangeBuilder` elects from the target ISR, or makes the winner its only member.
         Property::LeaderInIsr,
         // `PartitionRegistration.merge`: every change of the leader field takes a new epoch.
         Property::OneLeaderPerEpoch,

@@ -66,7 +66,7 @@ pub struct Broker {
     pub process: Process,
     /// How many times the broker's process has restarted.
     pub incarnation: u32,
-    /// Its broker epoch, once registered.
+    /// The broker epoch, once registered.
     pub epoch: Option<BrokerEpoch>,
     /// The epoch in `.kafka_cleanshutdown`, if the file is there.
     pub clean_shutdown: Option<BrokerEpoch>,
@@ -75,9 +75,9 @@ pub struct Broker {
     pub registration_override: Option<bool>,
     /// The latest metadata that the broker has applied.
     pub metadata: MetadataImage,
-    /// Its replica's log, on disk and in the page cache.
+    /// The replica's log, on disk and in the page cache.
     pub log: Log,
-    /// Its HW checkpoint file.
+    /// The HW checkpoint file.
     pub checkpoint: HwCheckpoint,
     /// The broker's role for the partition.
     pub role: Role,

@@ -12,7 +12,7 @@ pub struct Cause {
     /// The rule that was applied.
     #[cfg_attr(feature = "json", serde(flatten))]
     pub rule: Rule,
-    /// The event that triggered it; none at the start of a run.
+    /// The triggering event, if there is one.
     pub trigger: Option<EventId>,
     /// The values that the rule read, in the order in which it lists them.
     pub numbers: Vec<Number>,
@@ -203,7 +203,7 @@ pub enum Quantity {
     ConsumerPosition,
     /// A request's `acks`.
     Acks,
-    /// How many replicas there are.
+    /// The number of replicas.
     ReplicationFactor,
     /// The size of an ISR.
     IsrSize,

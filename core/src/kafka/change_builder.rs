@@ -8,44 +8,46 @@ use super::partition_change::PartitionChange;
 use super::reassignment;
 use super::rules::{ControllerKind, LastKnownLeader, Rules};
 
-/// `PartitionChangeBuilder.Election`.
+/// The kind of election to hold (`PartitionChangeBuilder.Election`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ElectionType {
     /// Keep the partition online from the ISR, or from the ELR when the ISR is empty.
     #[default]
     Online,
-    /// As online, but the preferred leader comes first. Never plainly unclean.
+    /// Like `Online`, but tries the preferred leader first.
     Preferred,
-    /// As online, and then any replica that may lead.
+    /// Like `Online`, but falls back to any active replica.
     Unclean,
 }
 
-/// Who wins an election, and how.
+/// The result of an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ElectionResult {
-    /// The winner; none = nobody may lead.
+    /// The winner, or `None` if no replica is eligible.
     pub leader: Option<BrokerId>,
-    /// How it was chosen.
+    /// How the winner was chosen.
     pub how: Election,
 }
 
 impl ElectionResult {
-    /// Whether records may be lost by it. Electing the last known leader counts as unclean.
+    /// Whether the election can lose committed records. Electing the last known leader counts as
+    /// unclean.
     pub fn unclean(self) -> bool {
         matches!(self.how, Election::Unclean | Election::LastKnownLeader)
     }
 }
 
-/// A record to be written, and how its leader was chosen.
+/// A partition change record, and how its leader was chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BuiltChange {
-    /// The record.
+    /// The change record.
     pub change: PartitionChange,
     /// `Election::None` when no election changed the leader.
     pub election: Election,
 }
 
-/// Builds one change of a partition. `acceptable` says who may lead: registered, not fenced, not shutting down.
+/// Builds one partition change. The predicate `F` accepts the brokers that may lead: registered,
+/// unfenced and not shutting down.
 #[derive(Clone, Debug)]
 pub struct PartitionChangeBuilder<'a, F> {
     partition: &'a PartitionState,
@@ -65,8 +67,8 @@ pub struct PartitionChangeBuilder<'a, F> {
 }
 
 impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
-    /// Starts from the partition as it is. `min_isr` is the effective one; `rules` says whether and when the last
-    /// known leader is remembered, whether it must be live, and whether a shrink bumps the leader epoch.
+    /// Creates a builder whose targets equal the partition's current state. `min_isr` is the
+    /// effective min ISR.
     pub fn new(
         partition: &'a PartitionState,
         acceptable: F,
@@ -98,13 +100,13 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         self
     }
 
-    /// Sets the ISR that is wanted.
+    /// Sets the target ISR.
     pub fn target_isr(mut self, isr: BrokerSet) -> Self {
         self.target_isr = isr;
         self
     }
 
-    /// Sets the assignment that is wanted.
+    /// Sets the target assignment.
     pub fn target_replicas(mut self, replicas: Vec<BrokerId>) -> Self {
         self.target_replicas = replicas;
         self
@@ -134,7 +136,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         self
     }
 
-    /// `electLeader`: who would win as the targets stand, without changing anything.
+    /// Returns the winner for the current targets without changing any state (`electLeader`).
     pub fn elect(&self) -> ElectionResult {
         let current = self.partition.leader.filter(|b| self.is_valid(*b));
         let in_order = || {
@@ -181,7 +183,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         }
     }
 
-    /// `build`, in Kafka's order. `None` = nothing changes, no record is written.
+    /// Builds the change, with the steps in Kafka's order. Returns `None` if nothing changes.
     pub fn build(mut self) -> Option<BuiltChange> {
         let mut change = PartitionChange::default();
         self.complete_reassignment();
@@ -215,7 +217,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         let [leader] = self.partition.last_known_elr.as_slice() else {
             return None;
         };
-        // 4.0 forgot to look whether it is live (KAFKA-19522).
+        // Kafka 4.0 does not check that the broker is active (KAFKA-19522).
         let live = (self.acceptable)(*leader) || !self.rules.last_known_leader_must_be_live;
         (live && self.target_replicas.contains(leader)).then_some(*leader)
     }
@@ -236,7 +238,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         self.target_removing.clear();
     }
 
-    /// `maybePopulateTargetElr`: who leaves the ISR while it is below min ISR stays eligible.
+    /// Replicas that leave the ISR join the ELR if the new ISR is below min ISR
+    /// (`maybePopulateTargetElr`).
     fn populate_target_elr(&mut self) {
         if !self.elr_enabled {
             return;
@@ -317,7 +320,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         }
     }
 
-    /// KAFKA-15021: before metadata version 3.6 brokers needed the bump to notice a shrink.
+    /// Before metadata version 3.6, an ISR shrink bumps the leader epoch so that brokers notice it
+    /// (KAFKA-15021).
     fn bump_epoch_for_isr_shrink(&self, change: &mut PartitionChange) {
         let Some(isr) = &change.isr else { return };
         let shrinks = self.partition.isr.iter().any(|b| !isr.contains(b));
@@ -329,7 +333,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         }
     }
 
-    /// `maybeUpdateLastKnownLeader`.
+    /// Stores the last leader when the partition goes offline, and clears it after an election
+    /// (`maybeUpdateLastKnownLeader`).
     fn record_last_known_leader(&self, change: &mut PartitionChange) {
         if !self.elr_enabled {
             return;
@@ -346,7 +351,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         };
         let has_leader = match change.leader {
             Some(leader) => leader.is_some(),
-            // A leader that stays counted as well up to 4.1.
+            // Up to 4.1, an unchanged leader also clears the last known leader.
             None => {
                 self.rules.last_known_leader == LastKnownLeader::ByEmptyIsr && previous.is_some()
             }

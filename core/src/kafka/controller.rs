@@ -41,26 +41,30 @@ use super::topic::TopicConfig;
 use elr_index::ElrIndex;
 use explain::{Because, Looked};
 
-/// What the controller knows of a broker. With ZooKeeper `fenced` means that its ephemeral node is gone.
+/// The controller's record of a broker. With ZooKeeper, `fenced` means that its ephemeral node is
+/// gone.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Registration {
-    /// The broker epoch: the offset at which the batch of its registration was written.
+    /// The broker epoch: the first metadata offset of the registration batch.
     pub epoch: BrokerEpoch,
-    /// The process start that registered.
+    /// The incarnation of the process that registered.
     pub incarnation: u32,
-    /// Whether it is fenced: it may not lead, nor join the ISR.
+    /// Whether the broker is fenced, and so cannot lead or join the ISR.
     pub fenced: bool,
-    /// Whether it is in controlled shutdown. Stays set when it is fenced; a new incarnation clears it.
+    /// Whether the broker is in controlled shutdown. Only a new incarnation clears this; fencing
+    /// does not.
     pub in_controlled_shutdown: bool,
-    /// The offset that every active broker must have applied before it may stop; none = not shutting down.
+    /// During controlled shutdown, the metadata offset that all active brokers must reach before
+    /// this one may stop.
     pub controlled_shutdown_offset: Option<MetadataOffset>,
-    /// What it has applied, by its last heartbeat.
+    /// The metadata offset in the broker's last heartbeat.
     pub metadata_offset: MetadataOffset,
-    /// The offset of its registration record: it is unfenced when it has applied it.
+    /// The offset of the registration record. The broker must reach it to be unfenced.
     pub registered_at: MetadataOffset,
-    /// When it was last heard of.
+    /// The time of the broker's last heartbeat or registration.
     pub last_contact: Millis,
-    /// A script ended its session: its heartbeats do not unfence it, until the script allows it or it starts anew.
+    /// Whether a script fenced the broker. It then stays fenced until the script unfences or
+    /// restarts it.
     pub kept_fenced: bool,
 }
 
@@ -71,10 +75,10 @@ impl Registration {
     }
 }
 
-/// The state that a run starts from, as far as the controller knows it.
+/// The controller's initial state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ControllerStart {
-    /// The partition's record. Its `replicas` may be empty: then they are those of the settings.
+    /// The partition state. If `replicas` is empty, the settings provide it.
     pub partition: PartitionState,
     /// The brokers that are fenced.
     pub fenced: BrokerSet,
@@ -83,9 +87,9 @@ pub struct ControllerStart {
 /// The active controller.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Controller {
-    /// Whether its process runs. When it does not, it does nothing at all.
+    /// Whether the controller's process is running.
     pub running: bool,
-    /// The partition's record.
+    /// The partition state.
     pub partition: PartitionState,
     /// The registered brokers.
     pub brokers: Map<BrokerId, Registration>,
@@ -95,11 +99,11 @@ pub struct Controller {
     pub config: TopicConfig,
     /// Whether ELR is on (`eligible.leader.replicas.version` = 1).
     pub elr_enabled: bool,
-    /// Its list of ELR members, as far as it says something else than the partition's record.
+    /// Stale entries in the controller's index of ELR members.
     pub elr_index: ElrIndex,
 }
 
-/// What every action is handed.
+/// The context and sink shared by the parts of one controller action.
 struct Step<'a, S> {
     rules: &'a Rules,
     settings: &'a Settings,
@@ -125,21 +129,23 @@ impl<'a, S> Step<'a, S> {
     }
 }
 
-/// Which broker a change is about (`ReplicationControlManager.generateLeaderAndIsrUpdates`).
+/// The brokers that a partition change excludes
+/// (`ReplicationControlManager.generateLeaderAndIsrUpdates`).
 #[derive(Clone, Copy, Default)]
 struct Concerns {
-    /// It leaves the ISR and may not lead.
+    /// A broker that leaves the ISR and cannot be elected.
     remove: Option<BrokerId>,
-    /// It leaves ISR and ELR and may not lead.
+    /// A broker that leaves both the ISR and the ELR, and cannot be elected.
     unclean: Option<BrokerId>,
     /// It stays in the ISR but may not lead.
     new_disk: Option<BrokerId>,
 }
 
 impl Controller {
-    /// The controller after every broker has registered, has been unfenced (unless `start` names it fenced) and the
-    /// partition was created: ISR = the active replicas, leader = the first of them in assignment order, epochs 0;
-    /// or the record that `start` has. Broker epochs ascend with the broker ids, all sessions begin at instant 0.
+    /// Creates a controller with every broker registered at time 0, with ascending broker epochs.
+    ///
+    /// `start` gives the partition state and the fenced brokers. Without it, all brokers are active
+    /// and the partition is [new](Self::create_partition).
     pub fn new(settings: &Settings, start: Option<&ControllerStart>) -> Controller {
         let mut offset = MetadataOffset(0);
         let mut brokers = Map::new();
@@ -163,7 +169,7 @@ impl Controller {
             };
             brokers.insert(id, registration);
         }
-        // One record each for the unfencing, and one for the partition.
+        // One unfence record per broker, and one record for the partition.
         offset.0 = offset.0.saturating_add(brokers.len() as u64 + 1);
         let mut controller = Controller {
             running: true,
@@ -188,7 +194,8 @@ impl Controller {
         controller
     }
 
-    /// Puts a new partition in place: ISR = active replicas, leader = the first of them, epochs 0.
+    /// Creates the partition at epoch 0. The active replicas form the ISR, and the first of them
+    /// leads.
     pub fn create_partition(&mut self, replicas: &[BrokerId]) {
         let active = || replicas.iter().copied().filter(|b| self.is_active(*b));
         self.partition = PartitionState {
@@ -199,8 +206,8 @@ impl Controller {
         };
     }
 
-    /// Handles a request of a broker and answers it: registration, heartbeat, AlterPartition. Anything else is ignored,
-    /// and so is everything while the process is down.
+    /// Handles a registration, heartbeat or AlterPartition request and sends the response. Ignores
+    /// other messages. While the controller is down, see [`is_kept_without_controller`].
     #[expect(
         clippy::too_many_arguments,
         reason = "a request and its surroundings, flat"
@@ -262,12 +269,12 @@ impl Controller {
         }
     }
 
-    /// The process ends: nothing is answered and no session expires until `restart`.
+    /// Stops the controller. It handles no requests and expires no sessions until it restarts.
     pub fn stop(&mut self) {
         self.running = false;
     }
 
-    /// The process is back: its log has kept everything but the sessions, which begin anew
+    /// Restarts the controller. Metadata is preserved, and every broker gets a fresh session
     /// (`ClusterControlManager.activate`).
     pub fn restart(&mut self, now: Millis) {
         self.running = true;
@@ -278,7 +285,7 @@ impl Controller {
         }
     }
 
-    /// What the metadata log says at `offset`.
+    /// A snapshot of the current metadata.
     pub fn image(&self) -> MetadataImage {
         let brokers = self.brokers.iter().map(|(id, registration)| BrokerImage {
             id: *id,
@@ -308,7 +315,7 @@ impl Controller {
         self.config.min_insync_replicas.min(replicas)
     }
 
-    /// Registered, not fenced, not shutting down.
+    /// Whether `broker` is registered, unfenced and not shutting down.
     pub fn is_active(&self, broker: BrokerId) -> bool {
         self.brokers
             .get(&broker)
@@ -321,12 +328,13 @@ impl Controller {
         }
     }
 
-    /// A record was written.
+    /// Advances the metadata offset by one record.
     fn wrote(&mut self) {
         self.offset.0 = self.offset.0.saturating_add(1);
     }
 
-    /// Runs one action of a client, a script or a timer, and publishes what it wrote. Nothing when the process is down.
+    /// Runs `action` and publishes any metadata that it wrote. Returns `None` if the controller is
+    /// down.
     fn act<S: Sink, R>(
         &mut self,
         rules: &Rules,
@@ -365,12 +373,12 @@ impl Controller {
         )
     }
 
-    /// Whether the topic's config lets ISR and leader events elect uncleanly.
+    /// Whether automatic elections may be unclean.
     fn unclean_enabled(&self, rules: &Rules) -> bool {
         self.config.unclean_leader_election && rules.reads_unclean_config()
     }
 
-    /// The election that ISR and leader events hold: unclean when the topic allows it.
+    /// The type of an automatic election: unclean if the topic allows it.
     fn usual_election(&self, rules: &Rules) -> ElectionType {
         match self.unclean_enabled(rules) {
             true => ElectionType::Unclean,
@@ -378,7 +386,8 @@ impl Controller {
         }
     }
 
-    /// `ReplicationControlManager.generateLeaderAndIsrUpdates` for the one partition.
+    /// Builds and commits a leader and ISR change
+    /// (`ReplicationControlManager.generateLeaderAndIsrUpdates`).
     fn update_leader_and_isr<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
@@ -390,7 +399,7 @@ impl Controller {
         }
     }
 
-    /// What that method would write now; none when nothing changes.
+    /// Builds a leader and ISR change without committing it. Returns `None` if nothing changes.
     fn leader_and_isr_update<S>(
         &self,
         step: &Step<'_, S>,
@@ -433,13 +442,12 @@ impl Controller {
     }
 }
 
-/// Whether a request is answered although no controller runs: a leader's write of its ISR goes to ZooKeeper itself; the
-/// controller tells of it when it is back (rules 5.8).
+/// Whether a request succeeds while the controller is down. Before KIP-497 a leader writes its ISR
+/// directly to ZooKeeper, and the controller publishes it after restarting (rules 5.8).
 pub fn is_kept_without_controller(rules: &Rules, body: &Body) -> bool {
     rules.leader_writes_isr() && matches!(body, Body::AlterPartitionRequest(_))
 }
 
-/// The reason, for a change that an action of the broker caused.
 fn because(reason: ChangeReason, rule: Rule, trigger: Option<EventId>) -> Because {
     Because {
         reason,

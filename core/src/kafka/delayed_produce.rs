@@ -1,31 +1,31 @@
-//! Per-partition completion conditions of a delayed produce request (`DelayedProduce`, rules 4.1 items 5 to 7).
+//! Per-partition completion conditions of a delayed produce request (`DelayedProduce`, rules 4.1).
 
 use super::error::KafkaError;
 use super::ids::Offset;
 use super::leader::Leader;
 use super::map::Map;
 
-/// The answer to the question whether a partition's replicas have what was appended
+/// The result of checking whether an appended batch is replicated
 /// (`Partition.checkEnoughReplicasReachOffset`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct EnoughReplicas {
     /// The HW has passed the batch.
     pub enough: bool,
-    /// What went wrong, if anything: it settles the partition as well.
+    /// An error, which also ends the wait.
     pub error: Option<KafkaError>,
 }
 
 /// One partition of a parked produce request (`ProducePartitionStatus`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PartitionStatus {
-    /// Whether it still waits.
+    /// Whether the partition is still waiting for replication.
     pub acks_pending: bool,
-    /// What the answer says of it as things stand; none = success. While it waits this is REQUEST_TIMED_OUT, which is
-    /// what the producer gets when the time is over.
+    /// The error to return if the request completes now. It is REQUEST_TIMED_OUT while
+    /// `acks_pending` is set.
     pub error: Option<KafkaError>,
 }
 
-/// A produce request that waits, over all its partitions.
+/// A waiting produce request, with a status for each of its partitions.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[deprecated(note = "runs have one partition and use `PartitionStatus`")]
 pub struct DelayedProduce<P: Ord> {
@@ -33,7 +33,8 @@ pub struct DelayedProduce<P: Ord> {
 }
 
 impl PartitionStatus {
-    /// After the local append: a partition that failed waits for nothing, any other for its replicas.
+    /// The status after the local append: complete if the append failed, otherwise waiting for
+    /// replication.
     pub fn after_append(error: Option<KafkaError>) -> PartitionStatus {
         match error {
             Some(_) => PartitionStatus {
@@ -47,7 +48,8 @@ impl PartitionStatus {
         }
     }
 
-    /// Takes an answer, if it still waits (`DelayedProduce.tryComplete`); true when it is settled now or was before.
+    /// Applies a replication check to a waiting partition (`DelayedProduce.tryComplete`). Returns
+    /// whether the partition is complete.
     pub fn check(&mut self, reply: EnoughReplicas) -> bool {
         if self.acks_pending && (reply.enough || reply.error.is_some()) {
             self.acks_pending = false;
@@ -59,7 +61,7 @@ impl PartitionStatus {
 
 #[allow(deprecated)]
 impl<P: Ord> DelayedProduce<P> {
-    /// A request whose partitions had these results of the local append.
+    /// Creates a request from each partition's local append error, if any.
     pub fn new(appended: impl IntoIterator<Item = (P, Option<KafkaError>)>) -> DelayedProduce<P> {
         let status = |(partition, error)| (partition, PartitionStatus::after_append(error));
         DelayedProduce {
@@ -67,8 +69,8 @@ impl<P: Ord> DelayedProduce<P> {
         }
     }
 
-    /// Looks at every partition that waits; true when all are settled, which is when the answer goes out
-    /// (`DelayedProduce.tryComplete`). `reply` is asked only of partitions that wait; none = nothing new of it.
+    /// Checks each waiting partition with `reply`, which returns `None` if nothing changed. Returns
+    /// whether all partitions are complete (`DelayedProduce.tryComplete`).
     pub fn try_complete(&mut self, mut reply: impl FnMut(&P) -> Option<EnoughReplicas>) -> bool {
         for (partition, status) in &mut self.partitions {
             if status.acks_pending
@@ -87,8 +89,9 @@ impl<P: Ord> DelayedProduce<P> {
 }
 
 impl Leader {
-    /// Whether the replicas have everything below `required` (`Partition.checkEnoughReplicasReachOffset`): that is so when
-    /// the HW is there, and it is an error after all when the maximal ISR (of `isr_size` members) is below `min` then.
+    /// Checks whether the HW has reached `required` (`Partition.checkEnoughReplicasReachOffset`).
+    /// If it has, but the size of the maximal ISR is below `min`, the result is
+    /// NOT_ENOUGH_REPLICAS_AFTER_APPEND.
     pub fn enough_replicas(
         &self,
         hw: Offset,

@@ -97,7 +97,7 @@ impl EpochCache {
         self.0.clear();
     }
 
-    /// The latest epoch, none when the cache is empty (`LeaderEpochFileCache.latestEpoch`).
+    /// The latest epoch, if the cache has any (`LeaderEpochFileCache.latestEpoch`).
     pub fn latest(&self) -> Option<LeaderEpoch> {
         self.0.last().map(|entry| entry.0)
     }
@@ -129,7 +129,7 @@ impl EpochCache {
         self.0.get(place).map(|entry| entry.0)
     }
 
-    /// The epoch that the record at `offset` belongs to; none before the first entry
+    /// The epoch that the record at `offset` belongs to, or `None` before the first entry
     /// (`LeaderEpochFileCache.epochForOffset`).
     pub fn epoch_for_offset(&self, offset: Offset) -> Option<LeaderEpoch> {
         let place = self.0.partition_point(|entry| entry.1 <= offset);

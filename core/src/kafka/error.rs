@@ -38,19 +38,20 @@ errors! {
     NotLeaderForPartition = 6 "NOT_LEADER_FOR_PARTITION";
     /// The request waited longer than its timeout.
     RequestTimedOut = 7 "REQUEST_TIMED_OUT";
-    /// The connection broke before an answer arrived.
+    /// The connection broke before a response arrived.
     NetworkException = 13 "NETWORK_EXCEPTION";
     /// The ISR is smaller than the effective min ISR; nothing was appended.
     NotEnoughReplicas = 19 "NOT_ENOUGH_REPLICAS";
     /// The records were appended, then the ISR fell below the effective min ISR.
     NotEnoughReplicasAfterAppend = 20 "NOT_ENOUGH_REPLICAS_AFTER_APPEND";
-    /// acks was none of -1, 0, 1.
+    /// `acks` is not -1, 0 or 1.
     InvalidRequiredAcks = 21 "INVALID_REQUIRED_ACKS";
     /// Invalid config value or a config that may not be changed now.
     InvalidConfig = 40 "INVALID_CONFIG";
-    /// The receiver is not the active controller, or the sender knows more than it.
+    /// The receiver is not the active controller, or the request has a newer epoch than the
+    /// controller.
     NotController = 41 "NOT_CONTROLLER";
-    /// The request contradicts itself or the state.
+    /// The request is malformed or conflicts with the current state.
     InvalidRequest = 42 "INVALID_REQUEST";
     /// The sequence number does not follow the last one.
     OutOfOrderSequenceNumber = 45 "OUT_OF_ORDER_SEQUENCE_NUMBER";
@@ -58,9 +59,9 @@ errors! {
     DuplicateSequenceNumber = 46 "DUPLICATE_SEQUENCE_NUMBER";
     /// The producer epoch is older than the known one.
     InvalidProducerEpoch = 47 "INVALID_PRODUCER_EPOCH";
-    /// The transaction is not in a state that allows this.
+    /// The operation is not allowed in the transaction's current state.
     InvalidTxnState = 48 "INVALID_TXN_STATE";
-    /// An item of a request was not looked at.
+    /// The operation was not attempted.
     OperationNotAttempted = 55 "OPERATION_NOT_ATTEMPTED";
     /// The log directory failed.
     KafkaStorageError = 56 "KAFKA_STORAGE_ERROR";
@@ -90,9 +91,9 @@ errors! {
     DuplicateBrokerRegistration = 101 "DUPLICATE_BROKER_REGISTRATION";
     /// The broker is not registered.
     BrokerIdNotRegistered = 102 "BROKER_ID_NOT_REGISTERED";
-    /// A proposed ISR member is fenced, shutting down, or of another broker epoch.
+    /// A proposed ISR member is fenced, is shutting down, or has a stale broker epoch.
     IneligibleReplica = 107 "INELIGIBLE_REPLICA";
-    /// The change was written and moved the leader.
+    /// The ISR change was committed, and it elected a different leader.
     NewLeaderElected = 108 "NEW_LEADER_ELECTED";
     /// The assignment is invalid, or reverting it would need an unclean election.
     InvalidReplicaAssignment = 39 "INVALID_REPLICA_ASSIGNMENT";
@@ -107,12 +108,12 @@ errors! {
 }
 
 impl KafkaError {
-    /// The error of that name, if the model knows it.
+    /// Looks up an error by its Kafka name.
     pub fn from_name(name: &str) -> Option<KafkaError> {
         KafkaError::ALL.iter().copied().find(|e| e.name() == name)
     }
 
-    /// Whether this is error 6, under either name.
+    /// Whether this is NOT_LEADER_OR_FOLLOWER or its older name, NOT_LEADER_FOR_PARTITION.
     pub fn is_not_leader(self) -> bool {
         matches!(
             self,
@@ -120,7 +121,7 @@ impl KafkaError {
         )
     }
 
-    /// Whether a producer sends the batch again on this answer (rules 4.2).
+    /// Whether a producer retries after this error (rules 4.2).
     pub fn retriable(self) -> bool {
         matches!(
             self,
@@ -138,7 +139,7 @@ impl KafkaError {
         )
     }
 
-    /// Whether the answer proves that the broker appended nothing (rules 9: only these exclude an append).
+    /// Whether this error proves that the broker appended nothing (rules 4.1, 4.3).
     pub fn excludes_append(self) -> bool {
         matches!(
             self,

@@ -18,7 +18,7 @@ pub struct Event {
     pub id: EventId,
     /// When the event happened.
     pub at: Millis,
-    /// Its position among the events of that millisecond, from 0.
+    /// The event's position among the events of that millisecond, from 0.
     pub sequence: u32,
     /// The kind of event, with its details.
     pub kind: EventKind,
@@ -197,7 +197,7 @@ pub enum EventKind {
     // --- script steps and faults ---
     /// A step of the script was carried out.
     Step {
-        /// Its index in the script.
+        /// The step's index in the script.
         step: u32,
     },
     /// The process ended.
@@ -229,7 +229,7 @@ pub enum EventKind {
     BrokerExited {
         /// The broker.
         broker: BrokerId,
-        /// Its LEO.
+        /// The follower's LEO.
         leo: Offset,
         /// The leader's LEO.
         leader_leo: Offset,
@@ -418,7 +418,7 @@ pub enum EventKind {
         broker: BrokerId,
         /// The epoch.
         epoch: LeaderEpoch,
-        /// Its first offset.
+        /// The epoch's first offset.
         start: Offset,
     },
 
@@ -502,7 +502,7 @@ pub enum EventKind {
         follower: BrokerId,
         /// The follower's LEO.
         leo: Offset,
-        /// When it was last caught up, if ever.
+        /// When the follower was last caught up, if ever.
         last_caught_up: Option<Millis>,
     },
     /// The leader proposes another ISR (with ZooKeeper: writes it).
@@ -534,7 +534,7 @@ pub enum EventKind {
         epoch: LeaderEpoch,
         /// The LEO at election (`leaderEpochStartOffset`).
         epoch_start: Offset,
-        /// Its HW, kept from before.
+        /// The broker's HW, which the election does not change.
         hw: Offset,
         /// The committed ISR.
         isr: BrokerSet,
@@ -622,9 +622,9 @@ pub enum EventKind {
     BrokerRegistered {
         /// The broker.
         broker: BrokerId,
-        /// Its new broker epoch.
+        /// The new broker epoch.
         epoch: BrokerEpoch,
-        /// Whether it proved a clean shutdown.
+        /// Whether the broker proved a clean shutdown.
         clean: bool,
     },
     /// A registration was refused: the old session is still valid.
@@ -680,7 +680,7 @@ pub enum EventKind {
     },
     /// The consumer threw an exception because it has no reset policy.
     ConsumerStopped {
-        /// Its position.
+        /// The consumer's position.
         position: Offset,
         /// `LogTruncationException` if true, otherwise `OffsetOutOfRangeException`.
         truncated: bool,

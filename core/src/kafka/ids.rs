@@ -118,7 +118,7 @@ impl BrokerSet {
         self.0.contains(&broker)
     }
 
-    /// Adds `broker`; false when it was a member already.
+    /// Adds `broker`. Returns false if it was already a member.
     pub fn insert(&mut self, broker: BrokerId) -> bool {
         match self.0.binary_search(&broker) {
             Ok(_) => false,
@@ -129,7 +129,7 @@ impl BrokerSet {
         }
     }
 
-    /// Removes `broker`; false when it was not a member.
+    /// Removes `broker`. Returns false if it was not a member.
     pub fn remove(&mut self, broker: BrokerId) -> bool {
         match self.0.binary_search(&broker) {
             Ok(place) => {

@@ -27,9 +27,10 @@ pub struct FollowerState {
     pub last_fetch: Option<Millis>,
     /// The leader's LEO at the follower's last fetch.
     pub last_fetch_leader_leo: Option<Offset>,
-    /// Whether it has fetched from this leader.
+    /// Whether the follower has fetched from this leader.
     pub fetched: bool,
-    /// The HW read for its last fetch; tracked only where a new HW completes a waiting fetch.
+    /// The HW sent for the follower's last fetch. Tracked only in 2.4 and 2.5, where a new HW
+    /// completes a waiting fetch.
     pub last_sent_hw: Offset,
     /// The broker epoch in the follower's last fetch, if it sent one.
     pub broker_epoch: Option<BrokerEpoch>,

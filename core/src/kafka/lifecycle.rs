@@ -13,7 +13,7 @@ use super::message::{
 use super::rules::ControllerKind;
 use super::sink::{Sink, Timer};
 
-/// The first wait before a refused registration is tried again; it doubles up to the session timeout
+/// The initial back-off after a failed registration. It doubles up to the session timeout
 /// (`BrokerLifecycleManager`).
 const REGISTRATION_BACKOFF: Millis = Millis(100);
 
@@ -21,7 +21,8 @@ const REGISTRATION_BACKOFF: Millis = Millis(100);
 const REGISTRATION_TIMEOUT: Millis = Millis(60_000);
 
 impl Broker {
-    /// The process ends without telling anybody. What is on its disk stays, or loses the tail that was not flushed.
+    /// Kills the process. If `keep` is set, the records from that offset on were unflushed and are
+    /// lost.
     pub fn crash<S: Sink>(&mut self, context: &Context<'_>, keep: Option<Offset>, sink: &mut S) {
         if self.process == Process::Down {
             return;
@@ -33,7 +34,7 @@ impl Broker {
         self.end_process(how, rule, checkpointed, sink);
     }
 
-    /// The process ends: what is in memory is gone.
+    /// Stops the process and discards its in-memory state.
     fn end_process<S: Sink>(&mut self, how: Stop, rule: Rule, checkpointed: Offset, sink: &mut S) {
         self.process = Process::Down;
         self.role = Role::None;
@@ -62,12 +63,12 @@ impl Broker {
         });
     }
 
-    /// What the checkpoint file of a dead broker holds (not clamped to its LEO until it is loaded).
+    /// The HW in a stopped broker's checkpoint file. It can exceed the LEO until the log is loaded.
     pub fn checkpoint_on_disk(&self) -> Offset {
         self.checkpoint.written()
     }
 
-    /// The process starts: the log is loaded, then it registers.
+    /// Starts the process, loads the log and registers with the controller.
     pub fn start<S: Sink>(&mut self, context: &Context<'_>, clean: Option<bool>, sink: &mut S) {
         if self.process != Process::Down {
             return;
@@ -132,7 +133,7 @@ impl Broker {
         self.end_process(Stop::Clean, rule, self.log.hw(), sink);
     }
 
-    /// Sends the registration, unless it is registered already.
+    /// Sends a registration request, unless the broker is already registered.
     pub fn register<S: Sink>(&mut self, sink: &mut S) {
         if self.process != Process::Registering {
             return;
@@ -156,7 +157,7 @@ impl Broker {
         self.registration_in_flight = Some(sent);
     }
 
-    /// The registration was answered, or the connection broke (`response` none).
+    /// Handles a registration response, or a disconnection if `response` is `None`.
     pub fn registration_answered<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -180,7 +181,7 @@ impl Broker {
                         incarnation,
                     },
                 );
-                // The image may have come before this answer: it was kept, and is applied now.
+                // Apply any metadata that arrived before this response.
                 let image = std::mem::take(&mut self.metadata);
                 self.apply_metadata(context, &image, sink);
             }
@@ -209,7 +210,7 @@ impl Broker {
         }
     }
 
-    /// The connection to the controller broke while a registration was on its way.
+    /// Handles a broken connection to the controller during registration.
     pub fn registration_disconnected<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -244,7 +245,7 @@ impl Broker {
         self.heartbeat_in_flight = Some(sent);
     }
 
-    /// The heartbeat timer: sends one, and asks for the next.
+    /// Sends the periodic heartbeat and schedules the next.
     pub fn heartbeat_due<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -264,7 +265,7 @@ impl Broker {
         );
     }
 
-    /// A heartbeat was answered, or the connection broke (`response` none).
+    /// Handles a heartbeat response, or a disconnection if `response` is `None`.
     pub fn heartbeat_answered<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -282,12 +283,13 @@ impl Broker {
                 return self.stop_now(sink);
             }
             if response.error.is_none() && !self.shutdown_heard {
-                // `BrokerLifecycleManager`: after the first answer it asks again at once, then at the usual pace.
+                // `BrokerLifecycleManager` sends the second shutdown heartbeat immediately, and
+                // later ones at the usual interval.
                 self.shutdown_heard = true;
                 self.send_heartbeat(sink);
             }
         } else if response.error.is_some() {
-            // The controller knows another incarnation: this one registers anew.
+            // The controller has a different broker epoch, so register again.
             self.process = Process::Registering;
             self.registration_attempts = 0;
             sink.timer(
@@ -300,11 +302,11 @@ impl Broker {
         }
     }
 
-    /// SIGTERM: asks the controller for leave (controlled.shutdown.enable).
+    /// Begins a controlled shutdown, as SIGTERM does with `controlled.shutdown.enable`.
     pub fn begin_shutdown<S: Sink>(&mut self, sink: &mut S) {
         if self.process == Process::Registering {
-            // Not registered: there is nobody to ask. The file holds the epoch of this process, which has none (-1,
-            // `BrokerLifecycleManager.brokerEpoch`): it proves nothing of the process that was registered before.
+            // An unregistered broker stops immediately. It writes epoch -1 to the clean-shutdown
+            // file (`BrokerLifecycleManager.brokerEpoch`), so its next start counts as unclean.
             self.stop_now(sink);
             self.clean_shutdown = None;
             return;
@@ -316,14 +318,15 @@ impl Broker {
         }
     }
 
-    /// The controller lets it go: logs are flushed, the clean-shutdown file is written.
+    /// Completes a clean shutdown: flushes the log and writes the clean-shutdown file.
     fn stop_now<S: Sink>(&mut self, sink: &mut S) {
         self.clean_shutdown = self.epoch;
         let hw = self.log.hw();
         self.end_process(Stop::Clean, Rule::Script, hw, sink);
     }
 
-    /// The process stops and starts with its log, unnoticed by anybody (the pre-registration era's bounce).
+    /// Crashes and restarts the broker without the controller noticing, as was possible before
+    /// broker epochs.
     pub fn bounce<S: Sink>(&mut self, context: &Context<'_>, keep: Option<Offset>, sink: &mut S) {
         if self.process == Process::Down {
             return;
@@ -347,7 +350,8 @@ impl Broker {
                 Cause::of(Rule::LogLoad).number(Quantity::Hw(self.id), checkpointed),
             )
         });
-        // It has to be told anew, or it would take its own metadata for old and stay without a role.
+        // Clear the metadata first, or it would be ignored as already applied and the broker would
+        // have no role.
         self.metadata = MetadataImage::default();
         self.apply_metadata(context, &metadata, sink);
     }

@@ -123,7 +123,7 @@ pub struct ProduceResponse {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct FetchRequest {
-    /// The follower, or none for a consumer (`replicaId` -1).
+    /// The follower, or `None` for a consumer (`replicaId` -1).
     pub replica: Option<BrokerId>,
     /// The follower's broker epoch (`replicaEpoch`).
     pub broker_epoch: Option<BrokerEpoch>,
@@ -191,7 +191,7 @@ pub struct DivergingEpoch {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct OffsetsForLeaderEpochRequest {
-    /// The follower, or none for a client.
+    /// The follower, or `None` for a client.
     pub replica: Option<BrokerId>,
     /// `currentLeaderEpoch`. `None` skips the epoch check.
     pub current_leader_epoch: Option<LeaderEpoch>,
@@ -217,7 +217,8 @@ pub struct OffsetsForLeaderEpochResponse {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct ListOffsetsRequest {
-    /// The follower (answered with LEO), or none for a client (answered with HW or LSO).
+    /// The requesting follower, or `None` for a client. A follower gets the LEO, and a client the
+    /// HW or LSO.
     pub replica: Option<BrokerId>,
     /// The client's isolation level.
     pub isolation: Isolation,
@@ -303,7 +304,7 @@ pub struct RegistrationResponse {
 pub struct HeartbeatRequest {
     /// The broker.
     pub broker: BrokerId,
-    /// Its broker epoch.
+    /// The broker epoch.
     pub broker_epoch: BrokerEpoch,
     /// The metadata offset that it has applied.
     pub metadata_offset: MetadataOffset,
@@ -354,10 +355,10 @@ impl MetadataImage {
 pub struct BrokerImage {
     /// The broker.
     pub id: BrokerId,
-    /// Its broker epoch.
+    /// The broker epoch.
     pub epoch: BrokerEpoch,
-    /// Whether it is fenced.
+    /// Whether the broker is fenced.
     pub fenced: bool,
-    /// Whether it is in controlled shutdown.
+    /// Whether the broker is in controlled shutdown.
     pub in_controlled_shutdown: bool,
 }

@@ -56,7 +56,7 @@ impl PartitionState {
         !self.adding.is_empty() || !self.removing.is_empty()
     }
 
-    /// The replicas from before the reassignment in progress, or all if there is none.
+    /// The assignment without the replicas that a reassignment is adding.
     pub fn original_replicas(&self) -> Vec<BrokerId> {
         self.replicas
             .iter()

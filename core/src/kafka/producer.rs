@@ -21,7 +21,7 @@ use sequences::SequenceState;
 /// The clients' `metadata.max.age.ms`.
 pub(crate) const METADATA_MAX_AGE: Millis = Millis(300_000);
 
-/// Before KIP-91 a send has no deadline; a run then waits for at most this many attempts.
+/// Before KIP-91 a send has no deadline, so the simulator waits for at most this many retries.
 const AWAITED_ATTEMPTS: u32 = 10;
 
 /// The result of a client's metadata request.

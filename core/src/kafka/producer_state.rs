@@ -17,7 +17,7 @@ pub struct SequencedBatch {
     pub first_sequence: u32,
     /// The sequence number of its last record.
     pub last_sequence: u32,
-    /// Its base offset.
+    /// The batch's base offset.
     pub base: Offset,
     /// The batch's exclusive end offset.
     pub end: Offset,
@@ -28,7 +28,7 @@ pub struct SequencedBatch {
 pub struct ProducerEntry {
     /// The producer.
     pub id: ProducerId,
-    /// Its epoch, as of its last batch or marker.
+    /// The epoch, as of its last batch or marker.
     pub epoch: u32,
     /// The producer's last five batches in its current epoch, oldest first.
     pub batches: Vec<SequencedBatch>,

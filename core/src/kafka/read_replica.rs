@@ -12,9 +12,9 @@ use super::sink::Sink;
 pub struct ReplicaView {
     /// The broker.
     pub id: BrokerId,
-    /// Its `broker.rack`.
+    /// The replica's `broker.rack`.
     pub rack: Option<String>,
-    /// Its LEO, as the leader knows it.
+    /// The replica's LEO, as the leader knows it.
     pub leo: Offset,
     /// How long ago it was caught up; 0 for the leader.
     pub since_caught_up: Millis,

@@ -55,7 +55,7 @@ pub enum Payload {
 pub struct Batch {
     /// The offset of its first record.
     pub base: Offset,
-    /// How many offsets it takes, at least 1.
+    /// The number of offsets in the batch, at least 1.
     pub count: u64,
     /// The leader epoch it was appended in.
     pub epoch: LeaderEpoch,
@@ -86,7 +86,8 @@ impl Batch {
         (count > 0).then_some(Batch { count, ..*self })
     }
 
-    /// The part from `start` on, with its own record numbers and sequence numbers; none when nothing is left.
+    /// The part from `start` on, with its own record numbers and sequence numbers, or `None` when
+    /// nothing is left.
     pub fn starting_at(&self, start: Offset) -> Option<Batch> {
         let dropped = start.since(self.base);
         if dropped == 0 {

@@ -38,7 +38,7 @@ impl Version {
         Release::parse(release).map(|release| release.version)
     }
 
-    /// The patch release that the bare name means: the first, except where a later one was recorded.
+    /// The patch number assumed when none is given: 0, unless the recordings used a later patch.
     fn default_patch(self) -> u32 {
         match self {
             Version::V0_10 => 2,
@@ -59,7 +59,7 @@ impl fmt::Display for Version {
 pub struct Release {
     /// The release line.
     pub version: Version,
-    /// The third number, if this release has other features than the bare line.
+    /// The patch number, if its features differ from those of the line's default patch.
     pub patch: Option<u32>,
     /// The requested major and minor number, if the model does not know that line. It runs as `version`, with a warning.
     pub unknown_line: Option<(u32, u32)>,
@@ -194,7 +194,7 @@ macro_rules! features {
             /// Every feature, oldest first.
             pub const ALL: &'static [Feature] = &[$(Feature::$name),*];
 
-            /// The release line from which on every release has the feature.
+            /// The first release line in which every patch has the feature.
             pub fn since(self) -> Version {
                 match self { $(Feature::$name => Version::$since,)* }
             }

@@ -7,71 +7,79 @@ use super::reassignment::Completion;
 pub use super::release::Version;
 use super::release::{Feature, Release};
 
-/// How a replica makes its log agree with a new leader's (rules 6.3).
+/// How a follower finds its truncation point after a leader change (rules 6.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Truncation {
-    /// Up to 0.10.2: cut to the own HW when becoming follower (`ReplicaManager.makeFollowers`).
+    /// Up to 0.10.2: a new follower truncates to its own HW (`ReplicaManager.makeFollowers`).
     HighWatermark,
-    /// KIP-101 (0.11): ask the leader for the end of the own last epoch; the answer carries an offset only.
+    /// KIP-101 (0.11): the follower asks the leader where its last epoch ends. The response has
+    /// only an offset.
     LeaderEpoch,
-    /// KIP-279 (2.0): the answer carries the epoch too; ask again until it is known.
+    /// KIP-279 (2.0): the response also has an epoch. The follower repeats the request until both
+    /// logs have that epoch.
     LeaderEpochAndOffset,
     /// KAFKA-10554 (2.8): the fetch carries `lastFetchedEpoch`, the leader answers with `divergingEpoch`.
     InFetch,
 }
 
-/// Who keeps the partition's state.
+/// The kind of controller that manages the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ControllerKind {
-    /// Before 3.0 (rules 5.8): the leader writes the ISR itself.
+    /// The ZooKeeper controller, which the model uses before 3.0 (rules 5.8).
     ZooKeeper,
     /// KRaft: the leader proposes, the controller decides (AlterPartition, KIP-497).
     KRaft,
 }
 
-/// When the last known leader is remembered and may be elected (rules 5.1 item 8, 5.2).
+/// When the last known leader is remembered and may be elected (rules 5.1, 5.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum LastKnownLeader {
-    /// Never.
+    /// The last leader is not remembered.
     Off,
     /// 4.0 and 4.1: remembered when the ISR becomes empty.
     ByEmptyIsr,
-    /// 4.2+: remembered when the leader becomes none.
+    /// Since 4.2: remembered when the partition loses its leader.
     ByLeader,
 }
 
 /// The behaviour of a release. Scripts and the checker can override single rules.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Rules {
-    /// How logs are made to agree.
+    /// How a follower finds its truncation point.
     pub truncation: Truncation,
     /// KIP-320 (2.1): fetch and truncation carry the leader epoch and are fenced by it.
     pub epoch_fencing: bool,
-    /// KAFKA-7415 (2.0): a leader notes (epoch, LEO) in its cache at election, before anything is written.
+    /// KAFKA-7415 (2.0.1): a new leader records its epoch's start offset at election, before any
+    /// write.
     pub epoch_recorded_at_election: bool,
-    /// 2.1: a replica joins the ISR only from `leaderEpochStartOffset` on (`Partition.isFollowerInSync`).
+    /// 2.1: a replica joins the ISR only after reaching `leaderEpochStartOffset`
+    /// (`Partition.isFollowerInSync`).
     pub epoch_start_rule: bool,
-    /// 2.7 (KIP-497): the HW and acks count a proposed member before the controller agreed (`maximalIsr`).
+    /// 2.7 (KIP-497): the HW waits for a proposed ISR member before the controller confirms it
+    /// (`maximalIsr`).
     pub maximal_isr: bool,
     /// 3.5 (KIP-903): a joining replica's broker epoch must be the registered one.
     pub broker_epoch_check: bool,
     /// 3.3 (KIP-841): fenced and shutting-down replicas stay out of the ISR.
     pub fenced_kept_out_of_isr: bool,
-    /// 3.7 (KAFKA-15583): the HW stands still while the committed ISR is below the effective min ISR.
+    /// 3.7 (KAFKA-15583): the HW does not advance while the committed ISR is below the effective
+    /// min ISR.
     pub hw_gated_by_min_isr: bool,
-    /// 3.7: min.insync.replicas counts as at most the number of replicas.
+    /// 3.7: `min.insync.replicas` is capped at the replication factor.
     pub min_isr_capped_at_rf: bool,
-    /// Who keeps the state.
+    /// The kind of controller that manages the partition.
     pub controller: ControllerKind,
     /// Whether the version has ELR at all (4.0+); the setting switches it on.
     pub elr_available: bool,
     /// When the last known leader is remembered.
     pub last_known_leader: LastKnownLeader,
-    /// KAFKA-19522 (4.1): a fenced last known leader is not elected. False = 4.0's fault.
+    /// KAFKA-19522 (4.1): a fenced last known leader is not elected. False reproduces the bug in
+    /// 4.0.
     pub last_known_leader_must_be_live: bool,
     /// An ISR shrink also bumps the leader epoch (metadata version below 3.6-IV0, KAFKA-15021).
     pub leader_epoch_bump_on_isr_shrink: bool,
-    /// 4.0: a truncation begins the wait after the last failed fetch anew, while the follower got nothing since. Seen on 4.4.0.
+    /// 4.0: a truncation restarts the back-off of the last failed fetch if no records have arrived
+    /// since. Observed on 4.4.0.
     pub truncation_delays_again: bool,
     /// KAFKA-18723 (4.1, 4.0.1): a follower skips batches of an epoch higher than its own.
     pub higher_epoch_batches_skipped: bool,
@@ -82,18 +90,19 @@ pub struct Rules {
     pub unclean_election_config: bool,
     /// 3.9 (KAFKA-12670): the controller looks for leaderless partitions with unclean election on a timer.
     pub unclean_election_timer: bool,
-    /// An unclean registration leaves the ELR (KIP-966; 4.0+).
+    /// 4.0 (KIP-966): a broker that registers after an unclean shutdown leaves the ELR.
     pub unclean_registration_leaves_elr: bool,
     /// Up to 2.0.0: a follower longer than its leader exits instead of truncating when unclean election is off.
     pub exits_rather_than_truncate: bool,
     /// Kafka 0.8.2 and older (removed by KIP-16): a follower this many records behind leaves the ISR.
     pub replica_lag_max_messages: Option<u64>,
-    /// A leader answers OffsetsForLeaderEpoch for an epoch above all that it knows with its latest epoch and its LEO, as the
-    /// published models of KIP-279 have it. No release does: the answer is "undefined", and the follower cuts to its HW.
+    /// For an epoch newer than any it knows, the leader responds to OffsetsForLeaderEpoch with its
+    /// latest epoch and LEO. Published models of KIP-279 assume this. Real releases return
+    /// "undefined", and the follower truncates to its HW.
     pub higher_epoch_answered: bool,
     /// KIP-392 (2.4): the leader sends a consumer to the replica of its rack.
     pub preferred_read_replica: bool,
-    /// KIP-360 (2.5): an idempotent producer whose sequence numbers do not fit the log goes on with a new epoch.
+    /// KIP-360 (2.5): an idempotent producer recovers from a sequence error by bumping its epoch.
     pub producer_epoch_bump: bool,
     /// KIP-207 (2.2): `ListOffsets(latest)` answers OFFSET_NOT_AVAILABLE while HW < leader epoch start.
     pub offset_not_available: bool,
@@ -131,7 +140,7 @@ pub struct Rules {
     pub transaction_v2: bool,
     /// The error for a nonzero sequence number from an unknown producer; `None` accepts it.
     pub unknown_producer_error: Option<KafkaError>,
-    /// Error 6, under the name it has in the release.
+    /// NOT_LEADER_OR_FOLLOWER, or NOT_LEADER_FOR_PARTITION before 2.6.
     pub not_leader_error: KafkaError,
     /// When a reassignment is complete.
     pub reassignment: Completion,

@@ -12,14 +12,14 @@ pub use described::{
     Contradiction, PartitionLine, TopicLine, read_describe, read_partition, read_topic,
 };
 
-/// What is wrong with a pasted text.
+/// An error in pasted text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mistake {
     /// The line, from 1.
     pub line: usize,
-    /// What was found there.
+    /// The invalid text.
     pub found: String,
-    /// What was expected.
+    /// A description of the expected text.
     pub expected: &'static str,
 }
 
@@ -36,7 +36,7 @@ impl core::fmt::Display for Mistake {
     }
 }
 
-/// Longer lines are cut when they are quoted.
+/// The maximum number of characters quoted in an error.
 const QUOTED: usize = 60;
 
 fn mistake(line: usize, found: &str, expected: &'static str) -> Mistake {

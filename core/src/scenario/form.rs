@@ -143,7 +143,7 @@ fn print_pairs(pairs: &[(u32, u64)], mark: char) -> String {
     }
 }
 
-/// Whether a name may be given: 1 to 64 characters, none of them a control character.
+/// Whether a name is valid: 1 to 64 characters, with no control characters.
 pub(crate) fn valid_name(name: &str) -> bool {
     !name.is_empty()
         && name.chars().take(65).count() <= 64

@@ -377,7 +377,7 @@ pub fn set_all(
     }
 }
 
-/// The value of a setting as a script writes it; none for an unknown name.
+/// The value of a setting as a script writes it, or `None` for an unknown name.
 pub fn get(settings: &Settings, name: &str) -> Option<String> {
     find(name).map(|setting| setting.get(settings))
 }

@@ -86,17 +86,17 @@ impl Start {
 pub struct StartReplica {
     /// The broker.
     pub broker: BrokerId,
-    /// Its log as ranges: each epoch with the number of records written in it. Offsets begin at `log_start`.
+    /// The log as pairs of leader epoch and record count, beginning at `log_start`.
     pub log: Vec<(LeaderEpoch, u64)>,
-    /// Where its log begins.
+    /// The log start offset.
     pub log_start: Offset,
     /// The epoch cache, if it cannot be derived from the log, as when an epoch has no records.
     pub epochs: Option<Vec<(LeaderEpoch, Offset)>>,
-    /// Its HW.
+    /// The replica's HW.
     pub hw: Offset,
     /// Whether its process is down.
     pub down: bool,
-    /// Whether it was stopped cleanly (only when it is down).
+    /// Whether a broker that is down was stopped cleanly.
     pub clean: bool,
 }
 

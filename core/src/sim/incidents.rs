@@ -59,7 +59,7 @@ impl Simulation {
         self.is_frozen(broker) || self.is_blackholed(broker)
     }
 
-    /// Why the release or an incident rules a step out, if it does.
+    /// The reason that a step is impossible, if the release lacks it or its broker is unresponsive.
     pub(super) fn obstacle(&self, action: &Action) -> Option<&'static str> {
         let (settings, controller) = (&self.cluster.settings, &self.cluster.controller);
         let replaces_move =

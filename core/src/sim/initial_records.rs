@@ -6,7 +6,8 @@ use crate::kafka::record::Payload;
 use crate::scenario::Start;
 use core::ops::Range;
 
-/// The offsets below some replica's initial HW whose record none of `survivors` holds, ascending.
+/// The sorted offset ranges that were below some replica's initial HW and are missing from all
+/// `survivors`.
 ///
 /// Offsets below a survivor's log start were deleted by retention, not lost.
 pub(super) fn lost(start: &Start, survivors: &[&Broker]) -> Vec<Range<Offset>> {

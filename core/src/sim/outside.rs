@@ -91,7 +91,7 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Every broker but this one, and the controller.
+    /// The controller and all the other brokers.
     fn neighbours(&self, broker: BrokerId) -> Vec<Node> {
         let brokers = self
             .cluster
@@ -117,7 +117,8 @@ impl Simulation {
         self.break_requests(broken);
     }
 
-    /// A healed link to the controller: the broker fetches the metadata it missed, and its waiting requests go out.
+    /// Restores a link. A broker that reconnects to the controller receives the metadata that it
+    /// missed.
     fn heal(&mut self, a: Node, b: Node, event: EventId, recorder: &mut Recorder) {
         if !self.network.heal_link(a, b) {
             return;
@@ -192,7 +193,8 @@ impl Simulation {
                 let result = self.on_controller(event, recorder, |c, context, out| {
                     c.propose(context.rules(), context.settings, context.now, &isr, out)
                 });
-                // A leader proposes to remove only whom it finds out of sync.
+                // A real leader removes only lagging followers, so mark the removed ones as
+                // lagging.
                 let leader = self.cluster.controller.partition.leader;
                 let leader = leader.and_then(|id| self.cluster.broker_mut(id));
                 if let (Ok(()), Some(leader)) = (&result, leader.and_then(|b| b.leader_mut())) {
@@ -214,12 +216,12 @@ impl Simulation {
         result.map_or_else(StepOutcome::Error, |()| StepOutcome::Done)
     }
 
-    /// Whether leaders propose only in steps.
+    /// Whether ISR changes happen only in `propose-isr` steps.
     fn by_hand(&self) -> bool {
         self.cluster.settings.isr_mode == IsrMode::Manual
     }
 
-    /// The acting leader proposes, with a real request; false when it may not.
+    /// Makes the acting leader send AlterPartition for `isr`. Returns false if it cannot.
     fn leader_proposes(
         &mut self,
         isr: &BrokerSet,
@@ -239,7 +241,7 @@ impl Simulation {
         proposed
     }
 
-    /// A single question, answered at once: what the broker would say now. Nothing of the state changes.
+    /// Evaluates a query step against the broker's current state, without changing it.
     pub(super) fn perform_query(
         &mut self,
         index: usize,
@@ -364,7 +366,8 @@ fn epoch_end(broker: &Broker, context: &Context<'_>, epoch: LeaderEpoch) -> Quer
     }
 }
 
-/// What ListOffsets(latest) at the leader answers a client of that isolation level now; none = no live leader.
+/// The leader's current response to a client's ListOffsets for the latest offset, or `None` without
+/// a running leader.
 pub fn latest_at_leader(
     simulation: &Simulation,
     isolation: Isolation,

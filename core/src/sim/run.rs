@@ -42,7 +42,7 @@ pub struct MessageRecord {
     pub sent_at: Millis,
     /// The message's `MessageSent` event.
     pub sent_event: EventId,
-    /// When it arrived, if it did.
+    /// When the message arrived, if it did.
     pub arrived_at: Option<Millis>,
     /// The event of the message's arrival or loss. `None` while it is in transit or held.
     pub end_event: Option<EventId>,

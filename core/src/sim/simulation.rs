@@ -1,4 +1,5 @@
-//! The simulator: a cluster, its links, an agenda and a script. `advance` performs one thing at a time.
+//! The simulator: a cluster, its links, scheduled inputs and a script. `advance` processes one
+//! input at a time.
 
 use super::agenda::{Agenda, Due, is_recurring};
 use super::connections::Connections;
@@ -23,24 +24,24 @@ use crate::kafka::sink::{Sink, Timer};
 use crate::scenario::value::Scenario;
 use std::sync::Arc;
 
-/// A simulation: everything that the rest of a run follows from.
+/// The complete state of a simulation, which determines the rest of the run.
 #[derive(Clone, Debug)]
 pub struct Simulation {
     /// The script, shared by all checkpoints of a run.
     pub scenario: Arc<Scenario>,
     /// The cluster.
     pub cluster: Cluster,
-    /// The links.
+    /// The state of all links between nodes.
     pub network: Network,
     pub(super) connections: Connections,
     pub(super) transactions: Transactions,
-    /// What is to come.
+    /// The scheduled arrivals and timers.
     pub agenda: Agenda,
     /// The script's progress.
     pub progress: Progress,
-    /// The present.
+    /// The current time.
     pub now: Millis,
-    /// Brokers find a controller that came back not before this instant.
+    /// The earliest time at which brokers can reconnect to a restarted controller.
     pub controller_found_at: Millis,
     pub(super) stalls: Stalls,
     /// The wiped brokers whose new log directory the controller does not know yet.
@@ -48,7 +49,7 @@ pub struct Simulation {
     pub(crate) isr_order: IsrOrder,
 }
 
-/// The outputs of one input, on their way to links, agenda and recorder.
+/// The simulator's sink. It records events and buffers the messages and timers of one input.
 pub struct Outputs<'a> {
     /// Where events and messages are recorded.
     pub recorder: &'a mut Recorder,
@@ -57,7 +58,7 @@ pub struct Outputs<'a> {
 }
 
 impl<'a> Outputs<'a> {
-    /// Nothing yet.
+    /// Creates an empty sink.
     pub fn new(recorder: &'a mut Recorder) -> Outputs<'a> {
         let (sends, timers) = recorder.take_lists();
         Outputs {
@@ -95,7 +96,7 @@ impl Sink for Outputs<'_> {
 }
 
 impl Simulation {
-    /// The state that a scenario starts from; `recorder` gets nothing yet.
+    /// Builds a scenario's initial state and records its start-up events.
     pub fn new(scenario: &Scenario, recorder: &mut Recorder) -> Simulation {
         let settings = &scenario.settings;
         let controller_start = scenario
@@ -154,7 +155,7 @@ impl Simulation {
         simulation
     }
 
-    /// Metadata is known everywhere, timers run, followers and consumer ask for the first time.
+    /// Applies the initial metadata, starts the timers and sends the first fetches.
     fn begin(&mut self, recorder: &mut Recorder) {
         let image = self.cluster.controller.image();
         let epoch = image.partition.leader_epoch;
@@ -216,8 +217,8 @@ impl Simulation {
         });
     }
 
-    /// Performs one thing: a step of the script when it is due, else what is next on the agenda.
-    /// False when neither is left before `until` (inclusive).
+    /// Processes the next script step or scheduled input; a step wins a tie. Returns false if
+    /// nothing is due at or before `until`.
     pub fn advance(&mut self, until: Millis, recorder: &mut Recorder) -> bool {
         self.finish_active(recorder);
         let due = self.agenda.next_at();
@@ -324,7 +325,7 @@ impl Simulation {
         );
     }
 
-    /// Whether the receiver's process does not run, or is not found yet.
+    /// Whether the receiver is down or not yet accepting connections.
     fn nobody_answers(&self, message: &Message) -> bool {
         match message.to {
             // `BrokerServer.startup` opens the listeners for clients and followers once the broker is registered.
@@ -343,7 +344,7 @@ impl Simulation {
         }
     }
 
-    /// A message was lost: whoever asked learns that the connection broke.
+    /// Schedules a disconnection for the requester after a request or its response is lost.
     fn breaks(&mut self, id: MessageId, message: &Message, response_lost: bool) {
         let (request, asked, requester) = match message.reply_to {
             Some(request) => (request, message.from, message.to),
@@ -356,7 +357,8 @@ impl Simulation {
         };
         let settings = &self.cluster.settings;
         let at = match requester {
-            // The break takes the lost message's place on the link, behind the responses already in transit.
+            // The disconnection arrives when the lost message would have, after the responses
+            // already in transit.
             Node::Producer => self.network.arrival(settings, self.now, message),
             _ => self.now.plus(settings.link_latency.max(Millis(1))),
         };
@@ -371,7 +373,7 @@ impl Simulation {
         );
     }
 
-    /// Hands an input to the cluster and performs what it puts out.
+    /// Passes an input to the cluster and schedules its outputs.
     pub fn input(&mut self, recorder: &mut Recorder, trigger: Option<EventId>, input: &Input<'_>) {
         self.with_outputs(recorder, trigger, |simulation, outputs| {
             simulation.cluster.step(simulation.now, input, outputs);
@@ -387,7 +389,8 @@ impl Simulation {
         });
     }
 
-    /// Runs `act` with a sink, then performs its outputs and looks at processes that ended.
+    /// Runs `act` with a sink, schedules its messages and timers, and closes the connections of any
+    /// broker that stopped.
     pub fn with_outputs<R>(
         &mut self,
         recorder: &mut Recorder,
@@ -395,7 +398,8 @@ impl Simulation {
         act: impl FnOnce(&mut Simulation, &mut Outputs<'_>) -> R,
     ) -> R {
         recorder.begin(self.now, trigger);
-        // One bit a broker: this is done for every input. There are never more than 64.
+        // This runs for every input, so track running brokers in a bit mask. There are never more
+        // than 64.
         let bit = |place: usize| 1_u64.checked_shl(place as u32).unwrap_or(0);
         let up = |simulation: &Simulation| {
             let brokers = simulation.cluster.brokers.iter().enumerate();
@@ -468,7 +472,7 @@ impl Simulation {
         }
     }
 
-    /// Lets a waiting message go now.
+    /// Schedules the arrival of messages that were held.
     pub fn let_go(&mut self, waiting: Vec<Waiting>) {
         for (id, message) in waiting {
             if is_request(&message.body) && !self.network.is_outstanding(id) {
@@ -481,7 +485,8 @@ impl Simulation {
         }
     }
 
-    /// Lets a follower's waiting fetch request pass, when its gate is open or a round is due.
+    /// Releases a follower's held request if it is not paused, or if a `fetch` step allows another
+    /// round trip.
     pub fn pass_rounds(&mut self, follower: BrokerId) {
         let current = self
             .cluster
@@ -495,7 +500,7 @@ impl Simulation {
             return;
         };
         let is_fetch = matches!(message.body, Body::FetchRequest(_));
-        // A request of a fetcher that is gone never passes.
+        // Never release a request from a replaced fetcher.
         if current.is_some() && current != Some(*id) {
             return;
         }
@@ -503,14 +508,14 @@ impl Simulation {
             if gate.rounds == 0 || gate.in_round.is_some() {
                 return;
             }
-            // What comes before a fetch, to truncate, belongs to the round of that fetch.
+            // Truncation requests before a fetch do not count as round trips.
             gate.in_round = is_fetch.then_some(*id);
         }
         let waiting = gate.waiting.take();
         self.let_go(waiting.into_iter().collect());
     }
 
-    /// A fetch round is over when its answer arrived or was lost.
+    /// Completes a fetch round trip after its response arrived or was lost.
     fn round_ends(&mut self, request: MessageId) {
         for gate in self.network.gates.values_mut() {
             if gate.in_round == Some(request) {
@@ -520,7 +525,7 @@ impl Simulation {
         }
     }
 
-    /// A process ended: connections to it break.
+    /// Breaks all connections to a node whose process ended.
     pub fn node_died(&mut self, node: Node) {
         let broken = self.network.node_died(node);
         self.break_requests(broken);
@@ -545,7 +550,7 @@ impl Simulation {
         }
     }
 
-    /// Records an event of the outside world.
+    /// Records an event that originates outside the cluster, such as a script step.
     pub fn tell(&self, recorder: &mut Recorder, kind: EventKind, rule: Rule) -> EventId {
         recorder.event(|| (kind, Cause::of(rule)))
     }

@@ -12,8 +12,9 @@ use crate::kafka::settings::Settings;
 use crate::kafka::sink::Sink;
 
 impl Controller {
-    /// `ReplicationControlManager.alterPartition`. NEW_LEADER_ELECTED is the one error with which the change is written:
-    /// the new ISR completed a reassignment that moved the leader.
+    /// Validates and commits a proposed ISR (`ReplicationControlManager.alterPartition`).
+    /// NEW_LEADER_ELECTED is the only error returned after a commit: the new ISR completed a
+    /// reassignment that changed the leader.
     pub(super) fn alter_partition<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
@@ -56,7 +57,7 @@ impl Controller {
         self.answer(moved.then(|| release.error_for(KafkaError::NewLeaderElected)))
     }
 
-    /// `validateAlterPartitionData`, in Kafka's order.
+    /// Runs the checks of `validateAlterPartitionData` in Kafka's order.
     fn validate(&self, rules: &Rules, request: &AlterPartitionRequest) -> Result<(), Refusal> {
         let refuse = |error| {
             Err(Refusal {
@@ -106,8 +107,8 @@ impl Controller {
         }
     }
 
-    /// `ineligibleReplicasForIsr`: registered, not fenced, not shutting down (KIP-841), of the registered broker epoch
-    /// (KIP-903; none = -1 is not compared).
+    /// Whether a broker may be in the ISR (`ineligibleReplicasForIsr`). It must be active
+    /// (KIP-841), and `epoch`, if given, must match its registration (KIP-903).
     fn may_join(&self, rules: &Rules, broker: BrokerId, epoch: Option<BrokerEpoch>) -> bool {
         let Some(registration) = self.brokers.get(&broker) else {
             return !rules.fenced_kept_out_of_isr;
@@ -157,8 +158,12 @@ impl Controller {
         }
     }
 
-    /// A script has the leader's proposal for `isr` made and decided now, with the epochs as they are. The leader learns
-    /// of it by metadata. Errors: as AlterPartition's; LEADER_NOT_AVAILABLE when nobody leads.
+    /// Submits `isr` on the leader's behalf with the current epochs, for a script step. The leader
+    /// learns the result from metadata.
+    ///
+    /// # Errors
+    ///
+    /// Any AlterPartition error, or LEADER_NOT_AVAILABLE if there is no leader.
     pub fn propose<S: Sink>(
         &mut self,
         rules: &Rules,
@@ -189,9 +194,9 @@ impl Controller {
     }
 }
 
-/// Why a proposal is refused.
+/// The reason for rejecting an ISR proposal.
 struct Refusal {
     error: KafkaError,
-    /// The member that may not join, with the broker epoch that the request gave it.
+    /// The ineligible member, and its broker epoch in the request.
     member: Option<(BrokerId, Option<BrokerEpoch>)>,
 }

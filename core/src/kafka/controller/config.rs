@@ -13,9 +13,14 @@ use crate::kafka::sink::Sink;
 use crate::kafka::topic::ConfigChange;
 
 impl Controller {
-    /// `ConfigurationControlManager.incrementalAlterConfigs` for the topic. A value that is there already writes nothing.
-    /// A changed min.insync.replicas clears the ELR while ELR is on. Turning unclean election on elects nobody.
-    /// Errors: INVALID_CONFIG for min.insync.replicas 0; REQUEST_TIMED_OUT when the controller's process is down.
+    /// Changes a topic config (`ConfigurationControlManager.incrementalAlterConfigs`).
+    ///
+    /// An unchanged value writes no record. Changing `min.insync.replicas` clears the ELR. With
+    /// KRaft, enabling unclean election does not trigger one.
+    ///
+    /// # Errors
+    ///
+    /// INVALID_CONFIG for a min ISR of 0; REQUEST_TIMED_OUT if the controller is down.
     pub fn set_config<S: Sink>(
         &mut self,
         rules: &Rules,
@@ -68,8 +73,8 @@ impl Controller {
         Ok(())
     }
 
-    /// ClearElrRecord (`ReplicationControlManager.replay(ClearElrRecord)`): the partition epoch moves only when there was
-    /// something to clear, the leader epoch never.
+    /// Clears the ELR (`ReplicationControlManager.replay(ClearElrRecord)`). Increments the
+    /// partition epoch only if there was something to clear, and keeps the leader epoch.
     fn clear_elr<S: Sink>(&mut self, step: &mut Step<'_, S>, trigger: Option<EventId>) {
         let partition = &self.partition;
         if partition.elr.is_empty() && partition.last_known_elr.is_empty() {

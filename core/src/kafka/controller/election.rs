@@ -12,9 +12,14 @@ use crate::kafka::sink::Sink;
 use crate::kafka::topic::ElectionKind;
 
 impl Controller {
-    /// `ReplicationControlManager.electLeader`, or the script's named winner. Errors: ELECTION_NOT_NEEDED when there is
-    /// nothing to elect, PREFERRED_LEADER_NOT_AVAILABLE or ELIGIBLE_LEADERS_NOT_AVAILABLE when nobody can be, and
-    /// REQUEST_TIMED_OUT when the controller's process is down.
+    /// Holds an election requested by an operator or a script
+    /// (`ReplicationControlManager.electLeader`).
+    ///
+    /// # Errors
+    ///
+    /// ELECTION_NOT_NEEDED if it would change nothing; PREFERRED_LEADER_NOT_AVAILABLE or
+    /// ELIGIBLE_LEADERS_NOT_AVAILABLE if no candidate qualifies; REQUEST_TIMED_OUT if the
+    /// controller is down.
     pub fn elect<S: Sink>(
         &mut self,
         rules: &Rules,
@@ -78,8 +83,8 @@ impl Controller {
         Ok(())
     }
 
-    /// The timer that looks for leaderless partitions where unclean election is on (`maybeElectUncleanLeaders`,
-    /// KAFKA-12670); every `unclean.leader.election.interval.ms`.
+    /// Tries an unclean election if it is enabled and there is no leader
+    /// (`maybeElectUncleanLeaders`, KAFKA-12670). Runs every `unclean.leader.election.interval.ms`.
     pub fn periodic_unclean<S: Sink>(
         &mut self,
         rules: &Rules,
@@ -99,8 +104,8 @@ impl Controller {
         });
     }
 
-    /// The timer that moves leadership back to the preferred leader (`maybeBalancePartitionLeaders`); every
-    /// `leader.imbalance.check.interval.seconds`, if `auto.leader.rebalance.enable` (the caller looks at it).
+    /// Tries to elect the preferred leader (`maybeBalancePartitionLeaders`). Runs every
+    /// `leader.imbalance.check.interval.seconds`; the caller checks `auto.leader.rebalance.enable`.
     pub fn periodic_preferred<S: Sink>(
         &mut self,
         rules: &Rules,
@@ -143,7 +148,7 @@ impl Controller {
             .build()
     }
 
-    /// An election in which nobody else may lead; only if it is clean.
+    /// Builds a change that elects `winner`, if that election is clean.
     fn named(&self, rules: &Rules, winner: BrokerId) -> Option<BuiltChange> {
         let builder = PartitionChangeBuilder::new(
             &self.partition,

@@ -5,17 +5,19 @@ use crate::kafka::ids::{BrokerId, BrokerSet};
 use crate::kafka::map::Map;
 use crate::kafka::sink::Sink;
 
-/// Entries of `BrokersToElrs` for brokers that are not in the ELR any more. A ClearElr record empties the ELR and leaves the
-/// list as it was (`ReplicationControlManager.removeTopicElrs`; every release up to 4.4), and a broker that comes into the
-/// ELR again gets one more entry. Seen on 4.4.0: its next unclean registration then writes the same change twice.
+/// Stale entries in Kafka's `BrokersToElrs` index.
+///
+/// Up to 4.4, a ClearElr record empties the ELR without updating the index
+/// (`ReplicationControlManager.removeTopicElrs`), so a broker that re-enters the ELR gets a second
+/// entry. Its next unclean registration then writes the same change twice. Observed on 4.4.0.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ElrIndex {
-    /// How many entries a broker has besides the one that it has as a member.
+    /// The number of stale entries for each broker.
     pub left_over: Map<BrokerId, u32>,
 }
 
 impl ElrIndex {
-    /// The ELR was emptied by a ClearElr record.
+    /// Adds a stale entry for each member of an ELR that is being cleared.
     pub(super) fn cleared(&mut self, elr: &BrokerSet) {
         for broker in elr.iter() {
             let entries = self.left_over.entry(broker).or_default();
@@ -25,9 +27,9 @@ impl ElrIndex {
 }
 
 impl Controller {
-    /// The broker leaves ISR and ELR and may not lead: an unclean registration, or the end of its registration. One record
-    /// for each place where it is listed, all of them built before the first is applied
-    /// (`ReplicationControlManager.handleBrokerShutdown`, `handleBrokerUnregistered`).
+    /// Removes a broker from the ISR and ELR after an unclean registration or an unregistration.
+    /// Kafka writes one identical record per index entry, because it builds them all before
+    /// applying any (`ReplicationControlManager.handleBrokerShutdown`, `handleBrokerUnregistered`).
     pub(super) fn leave_isr_and_elr<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,

@@ -10,24 +10,25 @@ use crate::kafka::rules::Rules;
 /// Why a partition record is written.
 #[derive(Clone, Copy)]
 pub(super) struct Because {
-    /// The reason in the event.
+    /// The reason to report in the event.
     pub reason: ChangeReason,
-    /// The rule that acts, when no election does.
+    /// The rule to report if no election took place.
     pub rule: Rule,
-    /// The event that triggered it; none = what is being handled.
+    /// The triggering event. `None` means the message or timer being handled.
     pub trigger: Option<EventId>,
 }
 
-/// What the rules of an election look at besides the partition.
+/// The inputs of an election other than the partition state.
 pub(super) struct Looked {
     min_isr: u32,
     unclean_election: bool,
-    /// Per replica: fenced, in controlled shutdown. A replica that is not registered counts as fenced.
+    /// Each replica as `(id, fenced, in controlled shutdown)`. An unregistered one counts as
+    /// fenced.
     replicas: Vec<(BrokerId, bool, bool)>,
 }
 
 impl Looked {
-    /// Takes down what there is now. Cheap: at most five replicas.
+    /// Captures the current inputs.
     pub fn at(controller: &Controller, rules: &Rules) -> Looked {
         let replicas = controller.partition.replicas.iter().map(|id| {
             let registration = controller.brokers.get(id);
@@ -42,8 +43,8 @@ impl Looked {
         }
     }
 
-    /// The cause of a record: the election's rule when the leader was chosen, the ELR's when only it moved, otherwise
-    /// the rule of the action.
+    /// Builds the cause of a partition change. An election's rule takes precedence, then an ELR
+    /// update's, then the action's own.
     pub fn cause(
         &self,
         before: &PartitionState,

@@ -10,9 +10,9 @@ use crate::kafka::settings::Settings;
 use crate::kafka::sink::Sink;
 
 impl Controller {
-    /// Fences every broker whose session has expired, one at a time, the longest silent first, so that the effect of
-    /// each is there before the next (`ReplicationControlManager.maybeFenceOneStaleBroker`). To be called every
-    /// `broker.session.timeout.ms` / 8 (`QuorumController.maybeFenceStaleBrokerPeriodNs`).
+    /// Fences the brokers whose sessions have expired, oldest first, committing each change before
+    /// the next (`ReplicationControlManager.maybeFenceOneStaleBroker`). Call it every eighth of
+    /// `broker.session.timeout.ms` (`QuorumController.maybeFenceStaleBrokerPeriodNs`).
     pub fn check_sessions<S: Sink>(
         &mut self,
         rules: &Rules,
@@ -43,8 +43,8 @@ impl Controller {
             .map(|(id, _)| *id)
     }
 
-    /// A script ends the broker's session now; its heartbeats do not bring it back before [`Controller::unfence`] or a
-    /// new start of its process.
+    /// Fences a broker for a script step. It stays fenced until [`Controller::unfence`] or a
+    /// restart.
     pub fn fence<S: Sink>(
         &mut self,
         rules: &Rules,
@@ -65,7 +65,7 @@ impl Controller {
         .ok_or(KafkaError::RequestTimedOut)
     }
 
-    /// The broker's next heartbeat may unfence it again.
+    /// Allows the broker's next heartbeat to unfence it.
     pub fn unfence(&mut self, broker: BrokerId) -> Result<(), KafkaError> {
         let registration = self
             .brokers
@@ -75,8 +75,8 @@ impl Controller {
         Ok(())
     }
 
-    /// `handleBrokerFenced`: out of the ISR, another leader if it led, then its registration is fenced.
-    /// Nothing is written for a broker that is fenced already.
+    /// Fences a broker, removes it from the ISR and replaces it as leader (`handleBrokerFenced`).
+    /// Writes nothing if it is already fenced.
     pub(super) fn fence_now<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
@@ -110,7 +110,8 @@ impl Controller {
         trigger
     }
 
-    /// `handleBrokerUnfenced`: only a leaderless partition is looked at, and nobody re-enters the ISR by it.
+    /// Unfences a broker and holds an election if there is no leader (`handleBrokerUnfenced`).
+    /// Unfencing does not restore ISR membership.
     pub(super) fn unfence_now<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
@@ -150,7 +151,8 @@ impl Controller {
         concerns.new_disk.is_some() && elects(Concerns::default()) && !elects(concerns)
     }
 
-    /// `handleBrokerInControlledShutdown`: as fencing, but its registration says that it is shutting down.
+    /// Marks a broker as shutting down, removes it from the ISR and replaces it as leader
+    /// (`handleBrokerInControlledShutdown`).
     pub(super) fn enter_controlled_shutdown<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
@@ -169,7 +171,8 @@ impl Controller {
         let reason = ChangeReason::ControlledShutdown(broker);
         let why = because(reason, Rule::ControlledShutdown, trigger);
         self.remove_from_isr(step, broker, why);
-        // It may go when everybody knows what was written here (`QuorumController`'s processBatchEndOffset).
+        // The broker may stop once all active brokers have applied these records
+        // (`QuorumController`'s processBatchEndOffset).
         let written = self.offset;
         if let Some(registration) = self.brokers.get_mut(&broker) {
             registration
@@ -178,7 +181,7 @@ impl Controller {
         }
     }
 
-    /// Puts a broker into controlled shutdown, as a heartbeat that asks for it does while it leads.
+    /// Puts a broker into controlled shutdown, as a leader's heartbeat with `wantShutDown` does.
     pub fn begin_controlled_shutdown<S: Sink>(
         &mut self,
         rules: &Rules,
@@ -192,7 +195,8 @@ impl Controller {
         });
     }
 
-    /// `handleBrokerUnregistered`: out of ISR and ELR, and the registration is gone.
+    /// Removes a broker from the ISR and ELR and deletes its registration
+    /// (`handleBrokerUnregistered`).
     pub fn unregister<S: Sink>(
         &mut self,
         rules: &Rules,

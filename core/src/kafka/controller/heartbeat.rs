@@ -7,21 +7,21 @@ use crate::kafka::ids::{BrokerId, MetadataOffset};
 use crate::kafka::message::{HeartbeatRequest, HeartbeatResponse};
 use crate::kafka::sink::Sink;
 
-/// `BrokerControlState`.
+/// A broker's state as the controller sees it (`BrokerControlState`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum BrokerState {
-    /// May not lead, nor join the ISR.
+    /// The broker cannot lead or join the ISR.
     Fenced,
-    /// The usual state.
+    /// The broker is active.
     Unfenced,
-    /// Its leaderships move away.
+    /// The broker is handing over its leaderships before it stops.
     ControlledShutdown,
-    /// It may stop; counts as fenced.
+    /// The broker may stop. It counts as fenced.
     ShutdownNow,
 }
 
 impl BrokerState {
-    /// Kafka's word.
+    /// The state's name in Kafka.
     pub fn name(self) -> &'static str {
         match self {
             BrokerState::Fenced => "FENCED",
@@ -38,7 +38,7 @@ impl BrokerState {
 }
 
 impl Controller {
-    /// `currentBrokerState`; none = not registered.
+    /// The state of a registered broker (`currentBrokerState`).
     pub fn broker_state(&self, broker: BrokerId) -> Option<BrokerState> {
         let registration = self.brokers.get(&broker)?;
         Some(if registration.controlled_shutdown_offset.is_some() {
@@ -50,7 +50,7 @@ impl Controller {
         })
     }
 
-    /// The lowest metadata offset among active brokers; none = no broker is active.
+    /// The lowest metadata offset among the active brokers, if there are any.
     pub fn lowest_active_offset(&self) -> Option<MetadataOffset> {
         self.brokers
             .values()
@@ -59,7 +59,7 @@ impl Controller {
             .min()
     }
 
-    /// `calculateNextBrokerState`: what the heartbeat leads to; none = not registered.
+    /// The state of a registered broker after this heartbeat (`calculateNextBrokerState`).
     pub fn next_broker_state(
         &self,
         request: &HeartbeatRequest,
@@ -92,7 +92,7 @@ impl Controller {
         })
     }
 
-    /// `ReplicationControlManager.processBrokerHeartbeat`.
+    /// Handles a heartbeat (`ReplicationControlManager.processBrokerHeartbeat`).
     pub(super) fn heartbeat<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,

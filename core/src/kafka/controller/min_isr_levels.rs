@@ -15,10 +15,10 @@ pub enum ConfigLevel {
     Broker(BrokerId),
 }
 
-/// `min.insync.replicas` above the topic.
+/// `min.insync.replicas` at the cluster and broker levels.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MinIsrLevels {
-    /// What the active controller's own file says; none = nothing, so 1.
+    /// The value in the active controller's properties file. Defaults to 1.
     pub controller_static: Option<u32>,
     /// The cluster-wide dynamic value.
     pub cluster: Option<u32>,
@@ -29,8 +29,9 @@ pub struct MinIsrLevels {
 }
 
 impl MinIsrLevels {
-    /// `ConfigurationControlManager.maybeGenerateElrSafetyRecords`: afterwards there is a cluster-wide value and no
-    /// broker's own, so that the controller's view is everybody's.
+    /// Enables ELR. Sets a cluster-wide value and removes the per-broker ones, so that the
+    /// controller and the brokers agree
+    /// (`ConfigurationControlManager.maybeGenerateElrSafetyRecords`).
     pub fn enable_elr(&mut self) {
         let value = self.cluster.or(self.controller_static).unwrap_or(1);
         self.cluster = Some(value);
@@ -38,8 +39,11 @@ impl MinIsrLevels {
         self.elr_enabled = true;
     }
 
-    /// Sets a value, or removes it (none). Errors while ELR is on: INVALID_CONFIG for any broker's value, and for
-    /// removing the cluster-wide one.
+    /// Sets a value, or removes it if `value` is `None`.
+    ///
+    /// # Errors
+    ///
+    /// With ELR on, INVALID_CONFIG for changing a broker's value or removing the cluster-wide one.
     pub fn alter(&mut self, level: ConfigLevel, value: Option<u32>) -> Result<(), KafkaError> {
         let forbidden = match level {
             ConfigLevel::Broker(_) => true,

@@ -62,7 +62,7 @@ impl Controller {
         let mut builder = self
             .builder(step.rules, Concerns::default())
             .target_replicas(replicas);
-        // As in Kafka, an empty list leaves that of an earlier reassignment in place.
+        // As in Kafka, an empty list does not overwrite the list from an earlier reassignment.
         if !adding.is_empty() {
             builder = builder.target_adding(adding.iter().collect());
         }
@@ -74,7 +74,7 @@ impl Controller {
         Ok(())
     }
 
-    /// `PartitionReassignmentRevert`.
+    /// Restores the original assignment (`PartitionReassignmentRevert`).
     fn revert<S: Sink>(&mut self, step: &mut Step<'_, S>) -> Result<(), KafkaError> {
         if !self.partition.is_reassigning() {
             return Err(KafkaError::NoReassignmentInProgress);

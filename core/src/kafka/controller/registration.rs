@@ -11,8 +11,9 @@ use crate::kafka::settings::Settings;
 use crate::kafka::sink::Sink;
 
 impl Controller {
-    /// Whether the broker's session is valid: heard of within `broker.session.timeout.ms`. A fenced broker has none
-    /// (`BrokerHeartbeatManager.hasValidSession`; 4.x counts its heartbeats too, which only delays a restart).
+    /// Whether the broker is unfenced and has made contact within `broker.session.timeout.ms`
+    /// (`BrokerHeartbeatManager.hasValidSession`). Kafka 4.x also counts a fenced broker's
+    /// heartbeats, which only delays a restart.
     pub fn has_valid_session(&self, settings: &Settings, now: Millis, broker: BrokerId) -> bool {
         self.brokers.get(&broker).is_some_and(|registration| {
             let silent = now.since(registration.last_contact);
@@ -20,8 +21,9 @@ impl Controller {
         })
     }
 
-    /// `ClusterControlManager.registerBroker`. A new incarnation is refused while the old one's session is valid,
-    /// unless the old one is shutting down; accepted, it is fenced until its first heartbeat that has caught up.
+    /// Registers a broker (`ClusterControlManager.registerBroker`). A new incarnation is rejected
+    /// while the previous session is valid, unless that process was shutting down. It starts
+    /// fenced, until a heartbeat shows that its metadata has caught up.
     pub(super) fn register<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
@@ -82,8 +84,8 @@ impl Controller {
         RegistrationResponse { result: Ok(epoch) }
     }
 
-    /// `ReplicationControlManager.handleBrokerShutdown`: an unclean one leaves ISR and ELR when ELR is on; otherwise it
-    /// is as if the broker was fenced.
+    /// Removes a restarted broker from the ISR, and also from the ELR if its shutdown was unclean
+    /// (`ReplicationControlManager.handleBrokerShutdown`).
     pub(super) fn shutdown_detected<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
@@ -100,7 +102,7 @@ impl Controller {
         }
     }
 
-    /// The detection alone, without a registration.
+    /// Applies the partition change for a clean or unclean shutdown without registering the broker.
     pub fn detect_shutdown<S: Sink>(
         &mut self,
         rules: &Rules,

@@ -16,8 +16,11 @@ use crate::kafka::sink::Sink;
 use crate::kafka::topic::ElectionKind;
 
 impl Controller {
-    /// A leader writes its ISR into ZooKeeper: there is nobody to refuse it, except that a broker which is no longer the
-    /// leader fails on the znode's version. Errors: NOT_LEADER_OR_FOLLOWER for such a broker.
+    /// Writes a leader's ISR directly to ZooKeeper, without the controller's validation.
+    ///
+    /// # Errors
+    ///
+    /// NOT_LEADER_OR_FOLLOWER for a former leader, whose write fails the znode version check.
     #[deprecated(note = "runs pass an AlterPartition request to `Controller::handle`")]
     pub fn write_isr<S: Sink>(
         &mut self,
@@ -44,7 +47,7 @@ impl Controller {
         };
         let reason = ChangeReason::AlterPartition(leader);
         let why = because(reason, Rule::ZooKeeperIsr, None);
-        // ZooKeeper takes the write even while no controller runs; then nobody is told yet.
+        // ZooKeeper accepts the write while the controller is down, but no metadata is published.
         let mut step = Step::new(rules, settings, now, sink);
         let before = self.offset;
         self.commit(&mut step, built, why);
@@ -54,8 +57,9 @@ impl Controller {
         Ok(())
     }
 
-    /// `KafkaController.onBrokerFailure`: out of the ISR, except the last member while unclean election is off; another
-    /// leader if it led.
+    /// Removes a failed broker from the ISR and replaces it as leader
+    /// (`KafkaController.onBrokerFailure`). The last ISR member stays listed, except before 1.1
+    /// with unclean election on.
     pub(super) fn zookeeper_broker_is_gone<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
@@ -63,8 +67,8 @@ impl Controller {
         reason: ChangeReason,
         trigger: Option<EventId>,
     ) {
-        // The controller is one of the brokers: when the last one goes, nobody is left to change anything. Seen on 0.10.2.2
-        // to 2.0.1: the partition keeps the leader that was stopped last.
+        // The controller runs on a broker, so nothing changes when the last broker stops: it stays
+        // listed as leader. Observed on 0.10.2.2 to 2.0.1.
         if !self
             .brokers
             .iter()
@@ -91,7 +95,8 @@ impl Controller {
         }
     }
 
-    /// `KafkaController.onBrokerStartup`: a partition without a leader is looked at.
+    /// Holds an election when a broker returns, if there is no live leader
+    /// (`KafkaController.onBrokerStartup`).
     pub(super) fn zookeeper_broker_is_back<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
@@ -100,7 +105,8 @@ impl Controller {
     ) {
         let kind = EventKind::BrokerUnfenced { broker };
         let trigger = step.sink.event(|| (kind, cause));
-        // A controller that takes over elects for a leader that is gone too (`PartitionStateMachine.triggerOnlinePartitionStateChange`).
+        // A newly elected controller also replaces a leader that is listed but dead
+        // (`PartitionStateMachine.triggerOnlinePartitionStateChange`).
         let leader_lives = |leader| leader != broker && self.is_active(leader);
         if self.partition.leader.is_some_and(leader_lives) {
             return;
@@ -116,8 +122,9 @@ impl Controller {
         }
     }
 
-    /// A session is kept alive; one that had ended begins anew (`KafkaHealthcheck.handleNewSession`); a controlled
-    /// shutdown ends it at once (`KafkaController.doControlledShutdown`).
+    /// Keeps a ZooKeeper session alive or renews an expired one
+    /// (`KafkaHealthcheck.handleNewSession`). A controlled shutdown ends the session immediately
+    /// (`KafkaController.doControlledShutdown`).
     pub(super) fn zookeeper_heartbeat<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
@@ -149,7 +156,8 @@ impl Controller {
         }
     }
 
-    /// An election that was asked for: preferred (only if it is live and in the ISR), unclean, or a named clean winner.
+    /// Builds the change for a requested election. A preferred or named leader must be live and in
+    /// the ISR.
     pub(super) fn zookeeper_election(&self, kind: ElectionKind) -> Option<BuiltChange> {
         let isr = self.partition.isr.clone();
         let wanted = match kind {
@@ -173,8 +181,9 @@ impl Controller {
         self.zookeeper_change(isr, Some((Some(winner), Election::FromIsr)))
     }
 
-    /// `OfflinePartitionLeaderElectionStrategy`: the first live member of the ISR in assignment order; with unclean
-    /// election otherwise the first live replica, alone in the ISR.
+    /// Elects the first live ISR member in assignment order
+    /// (`OfflinePartitionLeaderElectionStrategy`). An unclean election falls back to the first live
+    /// replica, which becomes the whole ISR.
     fn offline_election(
         &self,
         rules: &Rules,
@@ -200,7 +209,8 @@ impl Controller {
         replicas.filter(|b| self.is_active(*b)).find(|b| may(*b))
     }
 
-    /// The record for another ISR and perhaps another leader; none when both are as they were.
+    /// Builds the change for a new ISR and an optional election result. Returns `None` if nothing
+    /// changes.
     fn zookeeper_change(
         &self,
         isr: BrokerSet,

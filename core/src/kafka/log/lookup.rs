@@ -39,13 +39,13 @@ impl Log {
         found
     }
 
-    /// The batch that holds the record at `offset`; none outside the log.
+    /// The batch that holds the record at `offset`, or `None` outside the log.
     pub fn batch_at(&self, offset: Offset) -> Option<&Batch> {
         let batch = self.batches_after(offset).first()?;
         (batch.base <= offset && offset >= self.log_start).then_some(batch)
     }
 
-    /// The leader epoch of the record at `offset`; none outside the log.
+    /// The leader epoch of the record at `offset`, or `None` outside the log.
     pub fn epoch_at(&self, offset: Offset) -> Option<LeaderEpoch> {
         self.batch_at(offset).map(|batch| batch.epoch)
     }

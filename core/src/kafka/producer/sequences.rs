@@ -27,7 +27,7 @@ pub(super) struct SequenceState {
 }
 
 impl Producer {
-    /// The idempotent producer at `place`, created on first use.
+    /// The idempotent producer with the given index, created on first use.
     pub fn identity(&mut self, place: usize) -> &mut Identity {
         while self.identities.len() <= place {
             let id = ProducerId(self.identities.len() as u64 + 1);
@@ -49,7 +49,8 @@ impl Producer {
             .filter(|_| !call.standalone)
     }
 
-    /// Numbers a batch when it first leaves the queue, so that one that expires unsent leaves no gap.
+    /// Assigns sequence numbers when a batch is first sent, so a batch that expires unsent leaves
+    /// no gap.
     pub(super) fn assign_sequence(&mut self, place: usize) {
         let call = &mut self.calls[place];
         if let (false, Some(identity), Some(stamp)) =
@@ -63,7 +64,8 @@ impl Producer {
         }
     }
 
-    /// Numbers a batch, and the open ones before it, so that the script can send an exact copy.
+    /// Assigns sequence numbers to a batch and the open ones before it, so that the script can send
+    /// an exact copy.
     pub(crate) fn assign_sequences_through(&mut self, place: usize) {
         for earlier in self.open_from..place {
             if self.calls[earlier].is_open()
@@ -113,7 +115,7 @@ impl Producer {
         }
     }
 
-    /// Any failed send dooms its transaction (`maybeTransitionToErrorState`).
+    /// A failed send forces its transaction to abort (`maybeTransitionToErrorState`).
     pub(super) fn note_outcome(&mut self, place: usize, outcome: Outcome) {
         let Some((identity, _)) = self.managed(place).filter(|(_, stamp)| stamp.transactional)
         else {
@@ -165,7 +167,8 @@ impl Producer {
         })
     }
 
-    /// Starts over after a batch has finally failed for its sequence number (`handleFailedBatch`).
+    /// Resets the producer after a batch fails permanently with a sequence error
+    /// (`handleFailedBatch`).
     pub(super) fn reset_after_failure(
         &mut self,
         place: usize,
@@ -196,7 +199,8 @@ impl Producer {
         }
     }
 
-    /// Starts over unless a later acknowledgement proved that an expired batch was written (`maybeResolveSequences`).
+    /// Resets the producer after a batch expired, unless a later acknowledgement proves that it was
+    /// written (`maybeResolveSequences`).
     pub(super) fn resolve_sequences(&mut self, context: &Context<'_>) {
         for identity in 0..self.sequences.len() {
             if self.sequences[identity].unresolved.is_none()

@@ -14,14 +14,15 @@ pub struct OffsetEntry {
     pub offset: Offset,
 }
 
-/// No file has more entries than this.
+/// The maximum number of entries accepted in a file.
 const MOST: usize = 100_000;
 
-/// `leader-epoch-checkpoint`: the epochs with their start offsets, as they stand in the file.
+/// Parses a `leader-epoch-checkpoint` file into epochs and start offsets.
 ///
 /// # Errors
-/// Where the text is not such a file: a version other than 0, a count that does not fit, an entry that is no pair of
-/// numbers, and entries that do not increase (Kafka would drop the earlier ones at the next load).
+///
+/// A version other than 0, a wrong entry count, a malformed entry, or entries that do not increase
+/// (Kafka would drop the earlier ones when loading).
 pub fn read_epochs(text: &str) -> Result<Vec<(LeaderEpoch, Offset)>, Mistake> {
     let mut last: Option<(LeaderEpoch, Offset)> = None;
     entries(text, |number, line| {
@@ -46,10 +47,12 @@ pub fn read_epochs(text: &str) -> Result<Vec<(LeaderEpoch, Offset)>, Mistake> {
     })
 }
 
-/// `replication-offset-checkpoint`, `recovery-point-offset-checkpoint` or `log-start-offset-checkpoint`.
+/// Parses `replication-offset-checkpoint`, `recovery-point-offset-checkpoint` or
+/// `log-start-offset-checkpoint`.
 ///
 /// # Errors
-/// Where the text is not such a file.
+///
+/// The first malformed line.
 pub fn read_offsets(text: &str) -> Result<Vec<OffsetEntry>, Mistake> {
     entries(text, |number, line| {
         let expected = "a topic, a partition and an offset, such as `orders 0 118`";
@@ -72,7 +75,7 @@ fn entries<T>(
     text: &str,
     mut read: impl FnMut(usize, &str) -> Result<T, Mistake>,
 ) -> Result<Vec<T>, Mistake> {
-    // What is pasted may be indented and may have blank lines around it.
+    // Pasted text may have indentation and blank lines.
     let mut lines = text
         .lines()
         .enumerate()

@@ -4,7 +4,7 @@
 use super::{Mistake, mistake};
 use crate::kafka::ids::{BrokerId, BrokerSet};
 
-/// The line of a topic.
+/// A topic line of `--describe` output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TopicLine {
     /// The name.
@@ -19,32 +19,31 @@ pub struct TopicLine {
     pub configs: Vec<(String, String)>,
 }
 
-/// The line of a partition.
+/// A partition line of `--describe` output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PartitionLine {
     /// The topic; empty when the line does not say.
     pub topic: String,
     /// The partition; 0 when the line does not say.
     pub partition: u32,
-    /// The leader; none = `none` or -1.
+    /// The leader, or `None` if the line has `none` or -1.
     pub leader: Option<BrokerId>,
     /// The assignment, in order.
     pub replicas: Vec<BrokerId>,
-    /// The ISR; its order says nothing.
+    /// The ISR.
     pub isr: BrokerSet,
     /// Replicas that a reassignment adds.
     pub adding: Vec<BrokerId>,
     /// Replicas that a reassignment removes.
     pub removing: Vec<BrokerId>,
-    /// The ELR; none = not printed, or `N/A`.
+    /// The ELR, or `None` if it is absent or `N/A`.
     pub elr: Option<BrokerSet>,
-    /// The last known ELR; none = not printed, or `N/A`.
+    /// The last known ELR, or `None` if it is absent or `N/A`.
     pub last_known_elr: Option<Vec<BrokerId>>,
 }
 
 impl PartitionLine {
-    /// What cannot be so: a leader or an ISR member that is no replica, a leader outside the ISR, an ELR member that is in
-    /// the ISR, a replica that is named twice.
+    /// Lists the inconsistencies between the line's fields.
     pub fn contradictions(&self) -> Vec<Contradiction> {
         let mut found = Vec::new();
         let stranger = |broker: BrokerId| !self.replicas.contains(&broker);
@@ -71,7 +70,7 @@ impl PartitionLine {
     }
 }
 
-/// What cannot be so in a partition's line.
+/// An inconsistency in a partition line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Contradiction {
     /// A replica is listed twice.
@@ -84,10 +83,11 @@ pub enum Contradiction {
     InIsrAndElr(BrokerId),
 }
 
-/// A whole answer of the tool: the topics' lines and the partitions' lines. Other lines are mistakes; blank ones are not.
+/// Parses the tool's whole output into topic and partition lines, skipping blank lines.
 ///
 /// # Errors
-/// The first line that is neither, or a field of it that cannot be read.
+///
+/// The first unrecognised line or invalid field.
 pub fn read_describe(text: &str) -> Result<(Vec<TopicLine>, Vec<PartitionLine>), Mistake> {
     let (mut topics, mut partitions) = (Vec::new(), Vec::new());
     for (place, line) in text.lines().enumerate() {
@@ -118,10 +118,11 @@ const PARTITION: &str = "`Topic: … Partition: … Leader: … Replicas: … Is
 const BROKERS: &str = "broker ids with commas between them";
 const NUMBER: &str = "a number";
 
-/// The line of a topic.
+/// Parses a topic line.
 ///
 /// # Errors
-/// A field that is missing or cannot be read.
+///
+/// A missing or invalid field.
 pub fn read_topic(line: &str) -> Result<TopicLine, Mistake> {
     let names = [
         "Topic",
@@ -150,10 +151,11 @@ pub fn read_topic(line: &str) -> Result<TopicLine, Mistake> {
     })
 }
 
-/// The line of a partition.
+/// Parses a partition line.
 ///
 /// # Errors
-/// A field that is missing or cannot be read.
+///
+/// A missing or invalid field.
 pub fn read_partition(line: &str) -> Result<PartitionLine, Mistake> {
     let names = [
         "Topic",
@@ -176,7 +178,7 @@ pub fn read_partition(line: &str) -> Result<PartitionLine, Mistake> {
         Some(value) => brokers(value).map(Some),
     };
     let leader = need("Leader")?;
-    // What people paste often has neither.
+    // Pasted lines often omit the topic and the partition.
     let partition = field(&fields, "Partition").unwrap_or("0");
     Ok(PartitionLine {
         topic: field(&fields, "Topic").unwrap_or_default().to_owned(),
@@ -205,7 +207,7 @@ fn field<'a>(fields: &[Field<'a>], name: &str) -> Option<&'a str> {
         .map(|(_, value)| *value)
 }
 
-/// Cuts a line at the names that it is known to have.
+/// Splits a line at the known field names.
 fn fields<'a>(
     line: &'a str,
     names: &[&'static str],
