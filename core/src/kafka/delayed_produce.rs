@@ -1,8 +1,6 @@
 //! Per-partition completion conditions of a delayed produce request (`DelayedProduce`, rules 4.1).
 
 use super::error::KafkaError;
-use super::ids::Offset;
-use super::leader::Leader;
 use super::map::Map;
 
 /// The result of checking whether an appended batch is replicated
@@ -85,22 +83,5 @@ impl<P: Ord> DelayedProduce<P> {
     /// Every partition with its status.
     pub fn statuses(&self) -> &Map<P, PartitionStatus> {
         &self.partitions
-    }
-}
-
-impl Leader {
-    /// Checks whether the HW has reached `required` (`Partition.checkEnoughReplicasReachOffset`).
-    /// If it has, but the size of the maximal ISR is below `min`, the result is
-    /// NOT_ENOUGH_REPLICAS_AFTER_APPEND.
-    pub fn enough_replicas(
-        &self,
-        hw: Offset,
-        required: Offset,
-        isr_size: u32,
-        min: u32,
-    ) -> EnoughReplicas {
-        let enough = hw >= required;
-        let error = (enough && isr_size < min).then_some(KafkaError::NotEnoughReplicasAfterAppend);
-        EnoughReplicas { enough, error }
     }
 }

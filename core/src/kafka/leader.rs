@@ -2,7 +2,7 @@
 //! produce requests.
 
 use super::context::Context;
-use super::delayed_produce::PartitionStatus;
+use super::delayed_produce::{EnoughReplicas, PartitionStatus};
 use super::error::KafkaError;
 use super::event::IsrChange;
 use super::ids::{
@@ -192,6 +192,21 @@ pub struct FetchPosition {
 }
 
 impl Leader {
+    /// Checks whether the HW has reached `required` (`Partition.checkEnoughReplicasReachOffset`).
+    /// If it has, but the size of the maximal ISR is below `min`, the result is
+    /// NOT_ENOUGH_REPLICAS_AFTER_APPEND.
+    pub fn enough_replicas(
+        &self,
+        hw: Offset,
+        required: Offset,
+        isr_size: u32,
+        min: u32,
+    ) -> EnoughReplicas {
+        let enough = hw >= required;
+        let error = (enough && isr_size < min).then_some(KafkaError::NotEnoughReplicasAfterAppend);
+        EnoughReplicas { enough, error }
+    }
+
     /// The ISR used for the HW and for acknowledgements (`maximalIsr`, rules 1.2). It includes
     /// replicas whose addition or removal is pending.
     ///
