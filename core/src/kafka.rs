@@ -58,7 +58,7 @@ pub mod epoch_cache;
 pub mod error;
 pub mod event;
 mod fetch;
-mod fetch_answer;
+mod fetch_response;
 mod fetcher;
 pub mod follower;
 mod high_watermark;

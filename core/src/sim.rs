@@ -40,6 +40,7 @@ mod blocker;
 mod chain;
 mod client_links;
 mod client_steps;
+mod cluster_steps;
 pub mod compare;
 mod conditions;
 mod connections;
@@ -52,7 +53,6 @@ pub mod json;
 mod judge;
 pub mod matrix;
 mod network;
-mod outside;
 mod progress;
 mod recorder;
 #[cfg(feature = "json")]
@@ -68,10 +68,10 @@ pub mod verdict;
 pub mod waits;
 
 pub use agenda::Due;
+pub use cluster_steps::latest_at_leader;
 pub use impact::{Impact, impact};
 pub use judge::verdict;
 pub use network::{Gate, Network};
-pub use outside::latest_at_leader;
 pub use progress::{ActiveStep, Progress};
 pub use recorder::{Recorder, message_is_idle};
 pub use run::{EVENT_LIMIT, Instant, MessageRecord, Run, State, StepRecord, run, run_watched};

@@ -237,7 +237,7 @@ impl Consumer {
             None => {
                 match (response.preferred_read_replica, from) {
                     (Some(replica), Node::Broker(by)) => {
-                        self.go_to(context, replica, by, response, sink);
+                        self.switch_read_replica(context, replica, by, response, sink);
                     }
                     _ => self.take(context, from, response, sink),
                 }
@@ -276,7 +276,7 @@ impl Consumer {
 
     /// Switches to the read replica that the leader selected
     /// (`SubscriptionState.updatePreferredReadReplica`).
-    fn go_to<S: Sink>(
+    fn switch_read_replica<S: Sink>(
         &mut self,
         context: &Context<'_>,
         replica: BrokerId,

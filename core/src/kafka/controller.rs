@@ -39,7 +39,7 @@ use super::settings::Settings;
 use super::sink::Sink;
 use super::topic::TopicConfig;
 use elr_index::ElrIndex;
-use explain::{Because, Looked};
+use explain::{ChangeCause, ElectionInputs};
 
 /// The controller's record of a broker. With ZooKeeper, `fenced` means that its ephemeral node is
 /// gone.
@@ -132,7 +132,7 @@ impl<'a, S> Step<'a, S> {
 /// The brokers that a partition change excludes
 /// (`ReplicationControlManager.generateLeaderAndIsrUpdates`).
 #[derive(Clone, Copy, Default)]
-struct Concerns {
+struct Exclusions {
     /// A broker that leaves the ISR and cannot be elected.
     remove: Option<BrokerId>,
     /// A broker that leaves both the ISR and the ELR, and cannot be elected.
@@ -329,7 +329,7 @@ impl Controller {
     }
 
     /// Advances the metadata offset by one record.
-    fn wrote(&mut self) {
+    fn advance_offset(&mut self) {
         self.offset.0 = self.offset.0.saturating_add(1);
     }
 
@@ -357,7 +357,7 @@ impl Controller {
     fn builder<'a>(
         &'a self,
         rules: &'a Rules,
-        excluded: Concerns,
+        excluded: Exclusions,
     ) -> PartitionChangeBuilder<'a, impl Fn(BrokerId) -> bool + 'a> {
         let acceptable = move |broker: BrokerId| {
             let out =
@@ -379,7 +379,7 @@ impl Controller {
     }
 
     /// The type of an automatic election: unclean if the topic allows it.
-    fn usual_election(&self, rules: &Rules) -> ElectionType {
+    fn default_election(&self, rules: &Rules) -> ElectionType {
         match self.unclean_enabled(rules) {
             true => ElectionType::Unclean,
             false => ElectionType::Online,
@@ -391,10 +391,10 @@ impl Controller {
     fn update_leader_and_isr<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
-        concerns: Concerns,
-        because: Because,
+        exclusions: Exclusions,
+        because: ChangeCause,
     ) {
-        if let Some(built) = self.leader_and_isr_update(step, concerns) {
+        if let Some(built) = self.leader_and_isr_update(step, exclusions) {
             self.commit(step, built, because);
         }
     }
@@ -403,17 +403,17 @@ impl Controller {
     fn leader_and_isr_update<S>(
         &self,
         step: &Step<'_, S>,
-        concerns: Concerns,
+        exclusions: Exclusions,
     ) -> Option<BuiltChange> {
-        let out: BrokerSet = concerns
+        let out: BrokerSet = exclusions
             .remove
             .into_iter()
-            .chain(concerns.unclean)
+            .chain(exclusions.unclean)
             .collect();
-        self.builder(step.rules, concerns)
-            .election(self.usual_election(step.rules))
+        self.builder(step.rules, exclusions)
+            .election(self.default_election(step.rules))
             .target_isr(self.partition.isr.minus(&out))
-            .unclean_shutdown(concerns.unclean.into_iter().collect())
+            .unclean_shutdown(exclusions.unclean.into_iter().collect())
             .build()
     }
 
@@ -422,15 +422,15 @@ impl Controller {
         &mut self,
         step: &mut Step<'_, S>,
         built: BuiltChange,
-        because: Because,
+        because: ChangeCause,
     ) -> Option<EventId> {
-        let looked = Looked::at(self, step.rules);
+        let inputs = ElectionInputs::at(self, step.rules);
         let after = built.change.merge_into(&self.partition);
         let before = std::mem::replace(&mut self.partition, after);
-        self.wrote();
+        self.advance_offset();
         let (after, election) = (&self.partition, built.election);
         step.sink.event(|| {
-            let cause = looked.cause(&before, after, election, because);
+            let cause = inputs.cause(&before, after, election, because);
             let kind = EventKind::PartitionChanged {
                 before: Box::new(before),
                 after: Box::new(after.clone()),
@@ -448,8 +448,8 @@ pub fn is_kept_without_controller(rules: &Rules, body: &Body) -> bool {
     rules.leader_writes_isr() && matches!(body, Body::AlterPartitionRequest(_))
 }
 
-fn because(reason: ChangeReason, rule: Rule, trigger: Option<EventId>) -> Because {
-    Because {
+fn because(reason: ChangeReason, rule: Rule, trigger: Option<EventId>) -> ChangeCause {
+    ChangeCause {
         reason,
         rule,
         trigger,

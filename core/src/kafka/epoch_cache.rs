@@ -62,11 +62,11 @@ impl EpochCache {
                 end_offset: Some(leo),
             };
         }
-        let place = self.after(epoch);
-        let Some((_, next_start)) = self.0.get(place) else {
+        let index = self.after(epoch);
+        let Some((_, next_start)) = self.0.get(index) else {
             return undefined;
         };
-        let floor = self.0[..place].last().map_or(epoch, |entry| entry.0);
+        let floor = self.0[..index].last().map_or(epoch, |entry| entry.0);
         DivergingEpoch {
             epoch: Some(floor),
             end_offset: Some(*next_start),
@@ -85,9 +85,9 @@ impl EpochCache {
     /// (`LeaderEpochFileCache.truncateFromStart`). Does nothing for `None`.
     pub fn truncate_from_start(&mut self, start: impl Into<Option<Offset>>) {
         let Some(start) = start.into() else { return };
-        let place = self.0.partition_point(|entry| entry.1 <= start);
-        self.0.drain(..place.saturating_sub(1));
-        if let (Some(first), true) = (self.0.first_mut(), place > 0) {
+        let index = self.0.partition_point(|entry| entry.1 <= start);
+        self.0.drain(..index.saturating_sub(1));
+        if let (Some(first), true) = (self.0.first_mut(), index > 0) {
             first.1 = start;
         }
     }
@@ -125,15 +125,15 @@ impl EpochCache {
 
     /// The smallest epoch above `epoch`, or the first one when none is given (`LeaderEpochFileCache.nextEpoch`).
     pub fn next_epoch(&self, epoch: impl Into<Option<LeaderEpoch>>) -> Option<LeaderEpoch> {
-        let place = epoch.into().map_or(0, |epoch| self.after(epoch));
-        self.0.get(place).map(|entry| entry.0)
+        let index = epoch.into().map_or(0, |epoch| self.after(epoch));
+        self.0.get(index).map(|entry| entry.0)
     }
 
     /// The epoch that the record at `offset` belongs to, or `None` before the first entry
     /// (`LeaderEpochFileCache.epochForOffset`).
     pub fn epoch_for_offset(&self, offset: Offset) -> Option<LeaderEpoch> {
-        let place = self.0.partition_point(|entry| entry.1 <= offset);
-        self.0[..place].last().map(|entry| entry.0)
+        let index = self.0.partition_point(|entry| entry.1 <= offset);
+        self.0[..index].last().map(|entry| entry.0)
     }
 
     /// The index of the first entry above `epoch`.

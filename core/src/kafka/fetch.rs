@@ -43,7 +43,7 @@ impl Broker {
             self.check_epoch(fetch.current_leader_epoch),
             self.preferred_read_replica(fetch, context),
         ) {
-            return self.send_elsewhere(request, from, fetch, replica, sink);
+            return self.redirect_consumer(request, from, fetch, replica, sink);
         }
         let mut read = self.read(fetch, context);
         let new_hw = self.has_new_hw_for(fetch, context);
@@ -51,7 +51,7 @@ impl Broker {
             && found.diverging.is_none()
         {
             let leo = found.leo;
-            if let Err(error) = self.note_follower(context, follower, fetch, leo, sink) {
+            if let Err(error) = self.update_follower_state(context, follower, fetch, leo, sink) {
                 read = Err(error);
             }
         }
@@ -200,7 +200,7 @@ impl Broker {
 
     /// Records a follower's position, then tries to expand the ISR, advance the HW and complete
     /// waiting requests, in that order (rules 2.3).
-    fn note_follower<S: Sink>(
+    fn update_follower_state<S: Sink>(
         &mut self,
         context: &Context<'_>,
         follower: BrokerId,
@@ -410,8 +410,8 @@ impl Broker {
             .parked_fetches
             .iter()
             .position(|w| w.request == request && w.until <= context.now);
-        let Some(place) = found else { return };
-        let wait = self.parked_fetches.remove(place);
+        let Some(index) = found else { return };
+        let wait = self.parked_fetches.remove(index);
         let read = self.read(&wait.fetch, context);
         self.serve(
             wait.request,

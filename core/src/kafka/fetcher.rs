@@ -40,7 +40,7 @@ impl Broker {
     }
 
     /// Remembers the ignored HW of a diverging response, or clears it.
-    pub(super) fn pass_over_hw(&mut self, hw: Option<Offset>) {
+    pub(super) fn set_ignored_hw(&mut self, hw: Option<Offset>) {
         if let Role::Follower(follower) = &mut self.role {
             follower.passed_over_hw = hw;
         }
@@ -53,15 +53,15 @@ impl Broker {
     }
 
     /// Sends the next request, at once or after the script's delay.
-    pub(super) fn ask_again<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
+    pub(super) fn schedule_next_request<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         if self.fetch_delay == Millis(0) {
             return self.ask_leader(context, sink);
         }
         let at = context.now.plus(self.fetch_delay);
-        self.ask_at(at, sink);
+        self.schedule_request_at(at, sink);
     }
 
-    fn ask_at<S: Sink>(&mut self, at: Millis, sink: &mut S) {
+    fn schedule_request_at<S: Sink>(&mut self, at: Millis, sink: &mut S) {
         let id = self.id;
         let Role::Follower(follower) = &mut self.role else {
             return;
@@ -150,7 +150,7 @@ impl Broker {
     }
 
     /// Clears the request in flight if it is `request`. Returns false for an outdated response.
-    pub(super) fn awaited(&mut self, request: MessageId) -> bool {
+    pub(super) fn complete_request(&mut self, request: MessageId) -> bool {
         match &mut self.role {
             Role::Follower(follower) if follower.in_flight == Some(request) => {
                 follower.in_flight = None;
@@ -175,7 +175,7 @@ impl Broker {
 
     /// Records a successful response. The first one, or one with records, clears the stored
     /// back-off.
-    pub(super) fn was_answered(&mut self, with_records: bool) {
+    pub(super) fn record_successful_fetch(&mut self, with_records: bool) {
         if let Role::Follower(follower) = &mut self.role {
             follower.keeps_delay &= follower.answered && !with_records;
             follower.answered = true;
@@ -183,12 +183,12 @@ impl Broker {
     }
 
     /// Resumes fetching after a truncation. Since 4.0, a stored back-off is applied again first.
-    pub(super) fn ask_after_truncation<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
+    pub(super) fn resume_after_truncation<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         let delayed = self.follower().is_some_and(|follower| follower.keeps_delay);
         if context.rules().truncation_delays_again && delayed {
             return self.wait_before_fetch(Rule::TruncationDelay, None, context, sink);
         }
-        self.ask_again(context, sink);
+        self.schedule_next_request(context, sink);
     }
 
     fn wait_before_fetch<S: Sink>(
@@ -209,7 +209,7 @@ impl Broker {
                 Cause::of(rule).number(Quantity::Backoff, context.settings.replica_fetch_backoff),
             )
         });
-        self.ask_at(until, sink);
+        self.schedule_request_at(until, sink);
     }
 
     /// Handles a broken connection to the leader.
@@ -219,8 +219,8 @@ impl Broker {
         request: MessageId,
         sink: &mut S,
     ) {
-        if self.awaited(request) {
-            self.pass_over_hw(None);
+        if self.complete_request(request) {
+            self.set_ignored_hw(None);
             self.back_off(None, context, sink);
         }
     }

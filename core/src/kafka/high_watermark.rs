@@ -103,11 +103,11 @@ impl Broker {
         self.checkpoint
             .hw_changes(context.settings.hw_checkpoint_interval, context.now, from);
         self.log.raise_hw(to);
-        self.tell_lso(lso, sink);
+        self.emit_lso_change(lso, sink);
     }
 
     /// Emits `LsoChanged` if the LSO differs from `before`.
-    pub(super) fn tell_lso<S: Sink>(&self, before: Offset, sink: &mut S) {
+    pub(super) fn emit_lso_change<S: Sink>(&self, before: Offset, sink: &mut S) {
         let (lso, hw) = (self.log.lso(), self.log.hw());
         if lso == before {
             return;
@@ -175,14 +175,14 @@ impl Broker {
         let Role::Leader(leader) = &mut self.role else {
             return;
         };
-        let Some(place) = leader
+        let Some(index) = leader
             .parked
             .iter()
             .position(|p| p.request == request && p.until <= context.now)
         else {
             return;
         };
-        let produce = leader.parked.remove(place);
+        let produce = leader.parked.remove(index);
         let cause = || {
             Cause::of(Rule::DelayedProduceExpired)
                 .number(Quantity::Hw(id), hw)

@@ -122,8 +122,8 @@ impl BrokerSet {
     pub fn insert(&mut self, broker: BrokerId) -> bool {
         match self.0.binary_search(&broker) {
             Ok(_) => false,
-            Err(place) => {
-                self.0.insert(place, broker);
+            Err(index) => {
+                self.0.insert(index, broker);
                 true
             }
         }
@@ -132,8 +132,8 @@ impl BrokerSet {
     /// Removes `broker`. Returns false if it was not a member.
     pub fn remove(&mut self, broker: BrokerId) -> bool {
         match self.0.binary_search(&broker) {
-            Ok(place) => {
-                self.0.remove(place);
+            Ok(index) => {
+                self.0.remove(index);
                 true
             }
             Err(_) => false,
@@ -183,8 +183,8 @@ impl FromIterator<BrokerId> for BrokerSet {
 
 impl fmt::Display for BrokerSet {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (place, broker) in self.iter().enumerate() {
-            if place > 0 {
+        for (index, broker) in self.iter().enumerate() {
+            if index > 0 {
                 f.write_str(",")?;
             }
             write!(f, "{broker}")?;

@@ -57,7 +57,7 @@ impl Broker {
             }
             cause
         };
-        let cause = sink_cause(sink, cause);
+        let cause = cause_if_recorded(sink, cause);
         self.propose(IsrChange::Shrink, isr, out, cause, context, sink);
     }
 
@@ -91,7 +91,7 @@ impl Broker {
                 .number(Quantity::EpochStart(id), leader.epoch_start)
                 .number(Quantity::CommittedIsr(id), &leader.committed_isr)
         };
-        let cause = sink_cause(sink, cause);
+        let cause = cause_if_recorded(sink, cause);
         self.propose(
             IsrChange::Expand,
             isr,
@@ -272,14 +272,14 @@ impl Broker {
             None => {
                 // A success with mismatched epochs counts as a failure and leaves the proposal
                 // pending. Report it with the error for that epoch.
-                let misfit = if response.leader_epoch != leader.epoch {
+                let mismatch = if response.leader_epoch != leader.epoch {
                     Some(KafkaError::FencedLeaderEpoch)
                 } else if response.partition_epoch < leader.partition_epoch {
                     Some(KafkaError::InvalidUpdateVersion)
                 } else {
                     None
                 };
-                if let Some(error) = misfit.map(|error| context.rules().isr_change_error(error)) {
+                if let Some(error) = mismatch.map(|error| context.rules().isr_change_error(error)) {
                     pending.stuck = true;
                     sink.event(|| {
                         (
@@ -302,7 +302,7 @@ impl Broker {
                             leader: id,
                             result: Ok(response.isr.clone()),
                         },
-                        Cause::of(answered_by(context))
+                        Cause::of(isr_commit_rule(context))
                             .number(Quantity::PartitionEpoch, response.partition_epoch),
                     )
                 });
@@ -358,7 +358,7 @@ impl Broker {
 }
 
 /// Calls `make` only if the sink records events; otherwise returns a placeholder.
-fn sink_cause<S: Sink>(sink: &S, make: impl FnOnce() -> Cause) -> Cause {
+fn cause_if_recorded<S: Sink>(sink: &S, make: impl FnOnce() -> Cause) -> Cause {
     if sink.records_events() {
         make()
     } else {
@@ -368,7 +368,7 @@ fn sink_cause<S: Sink>(sink: &S, make: impl FnOnce() -> Cause) -> Cause {
 
 /// The rule that committed an ISR proposal: a ZooKeeper write or the controller's response (rules
 /// 5.8).
-fn answered_by(context: &Context<'_>) -> Rule {
+fn isr_commit_rule(context: &Context<'_>) -> Rule {
     if context.rules().leader_writes_isr() {
         Rule::ZooKeeperIsr
     } else {

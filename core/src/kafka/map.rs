@@ -44,7 +44,7 @@ impl<K: Ord, V> Map<K, V> {
         Map(Vec::new())
     }
 
-    fn place<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
+    fn search<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
     {
@@ -60,7 +60,7 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        let place = self.place(key).ok()?;
+        let place = self.search(key).ok()?;
         self.0.get(place).map(|(_, value)| value)
     }
 
@@ -69,7 +69,7 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        let place = self.place(key).ok()?;
+        let place = self.search(key).ok()?;
         self.0.get_mut(place).map(|(_, value)| value)
     }
 
@@ -78,7 +78,7 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).is_ok()
+        self.search(key).is_ok()
     }
 
     /// The entry for `key`.
@@ -88,7 +88,7 @@ impl<K: Ord, V> Map<K, V> {
 
     /// Inserts a value and returns the previous one.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        match self.place(&key) {
+        match self.search(&key) {
             Ok(place) => self
                 .0
                 .get_mut(place)
@@ -102,7 +102,7 @@ impl<K: Ord, V> Map<K, V> {
 
     /// Returns the value of `key`, inserting the result of `make` if it is absent.
     pub fn get_or(&mut self, key: K, make: impl FnOnce() -> V) -> &mut V {
-        let place = match self.place(&key) {
+        let place = match self.search(&key) {
             Ok(place) => place,
             Err(place) => {
                 self.0.insert(place, (key, make()));
@@ -117,7 +117,7 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        let place = self.place(key).ok()?;
+        let place = self.search(key).ok()?;
         Some(self.0.remove(place).1)
     }
 
@@ -181,7 +181,7 @@ impl<T: Ord> Set<T> {
         Set(Vec::new())
     }
 
-    fn place(&self, member: &T) -> Result<usize, usize> {
+    fn search(&self, member: &T) -> Result<usize, usize> {
         match self.0.last() {
             Some(last) if last < member => Err(self.0.len()),
             _ => self.0.binary_search(member),
@@ -190,12 +190,12 @@ impl<T: Ord> Set<T> {
 
     /// Whether the set contains `member`.
     pub fn contains(&self, member: &T) -> bool {
-        self.place(member).is_ok()
+        self.search(member).is_ok()
     }
 
     /// Adds a member. Returns false if it was already present.
     pub fn insert(&mut self, member: T) -> bool {
-        match self.place(&member) {
+        match self.search(&member) {
             Ok(_) => false,
             Err(place) => {
                 self.0.insert(place, member);
@@ -206,7 +206,7 @@ impl<T: Ord> Set<T> {
 
     /// Removes a member. Returns false if it was absent.
     pub fn remove(&mut self, member: &T) -> bool {
-        match self.place(member) {
+        match self.search(member) {
             Ok(place) => {
                 self.0.remove(place);
                 true

@@ -89,8 +89,8 @@ impl Broker {
                 self.answer_or_park(context, request, produce, base, end, sink);
             }
             Ok(Appended::Batch(batch)) => {
-                self.tell_append(batch, Some(produce), sink);
-                self.tell_lso(lso, sink);
+                self.emit_append(batch, Some(produce), sink);
+                self.emit_lso_change(lso, sink);
                 self.try_hw(context, sink);
                 self.answer_or_park(context, request, produce, batch.base, batch.end(), sink);
                 self.complete_parked_fetches(context, sink);
@@ -118,8 +118,8 @@ impl Broker {
             self.log
                 .append_leader(1, epoch, Some(stamp), Payload::Marker { commit })
         {
-            self.tell_append(batch, None, sink);
-            self.tell_lso(lso, sink);
+            self.emit_append(batch, None, sink);
+            self.emit_lso_change(lso, sink);
             self.try_hw(context, sink);
             self.complete_parked_fetches(context, sink);
         }
@@ -142,7 +142,7 @@ impl Broker {
         }
     }
 
-    fn tell_append<S: Sink>(
+    fn emit_append<S: Sink>(
         &self,
         batch: super::record::Batch,
         produce: Option<&ProduceRequest>,

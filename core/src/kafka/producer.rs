@@ -91,8 +91,8 @@ impl Producer {
         sink: &mut S,
     ) -> SendId {
         let settings = context.settings;
-        let place = self.calls.len();
-        let send = SendId(u32::try_from(place).unwrap_or(u32::MAX));
+        let index = self.calls.len();
+        let send = SendId(u32::try_from(index).unwrap_or(u32::MAX));
         let raw = is_raw(context);
         let identity = spec
             .stamp
@@ -151,9 +151,9 @@ impl Producer {
         }
         self.calls.push(call);
         if raw {
-            self.assign_sequence(place);
+            self.assign_sequence(index);
         }
-        self.client_of(place).waiting.push_back(place);
+        self.client_of(index).waiting.push_back(index);
         send
     }
 
@@ -172,8 +172,8 @@ impl Producer {
         self.resolve_sequences(context);
         for client in 0..self.clients.len() {
             // Only the head of a queue is drained, so a batch that must wait holds back the rest.
-            while let Some(&place) = self.clients[client].waiting.front() {
-                if self.calls[place].is_open() && !self.try_send(place, context, lookup, sink) {
+            while let Some(&index) = self.clients[client].waiting.front() {
+                if self.calls[index].is_open() && !self.try_send(index, context, lookup, sink) {
                     break;
                 }
                 self.clients[client].waiting.pop_front();
@@ -185,79 +185,79 @@ impl Producer {
     /// Returns false if the batch has to stay in its queue.
     fn try_send<S: Sink>(
         &mut self,
-        place: usize,
+        index: usize,
         context: &Context<'_>,
         lookup: LeaderLookup,
         sink: &mut S,
     ) -> bool {
-        let Some(to) = self.target(place, context, lookup) else {
+        let Some(to) = self.target(index, context, lookup) else {
             if is_raw(context) {
                 let outcome = self
                     .known_leader
                     .map_or(Outcome::NoLeader, |_| Outcome::LeaderDown);
-                self.calls[place].attempt += 1;
-                self.finish(place, outcome, Rule::ProducerSend, context, sink);
+                self.calls[index].attempt += 1;
+                self.finish(index, outcome, Rule::ProducerSend, context, sink);
                 return true;
             }
-            self.poll_later(place, context, sink);
+            self.poll_later(index, context, sink);
             return false;
         };
         let backs_off =
-            context.now < self.calls[place].not_before && !self.has_new_leader(place, context);
+            context.now < self.calls[index].not_before && !self.has_new_leader(index, context);
         let limit = context.settings.max_in_flight.max(1) as usize;
         if backs_off
-            || self.awaits_earlier_batch(place)
-            || !self.client_of(place).has_room(to, limit)
+            || self.awaits_earlier_batch(index)
+            || !self.client_of(index).has_room(to, limit)
         {
             return false;
         }
-        self.send_attempt(place, to, context, sink);
+        self.send_attempt(index, to, context, sink);
         true
     }
 
     /// The broker to send to, if a connection to it is ready (`NetworkClient.ready`).
     fn target(
         &mut self,
-        place: usize,
+        index: usize,
         context: &Context<'_>,
         lookup: LeaderLookup,
     ) -> Option<BrokerId> {
-        if let Some(named) = self.calls[place].to {
+        if let Some(named) = self.calls[index].to {
             return Some(named);
         }
-        if !self.is_ready(place, context, lookup.cached_up) {
+        if !self.is_ready(index, context, lookup.cached_up) {
             self.refresh_metadata(lookup);
             let accepts = self.known_leader == lookup.leader && lookup.leader_up;
-            if !self.is_ready(place, context, accepts) {
+            if !self.is_ready(index, context, accepts) {
                 return None;
             }
         }
         self.known_leader
     }
 
-    fn is_ready(&mut self, place: usize, context: &Context<'_>, accepts: bool) -> bool {
+    fn is_ready(&mut self, index: usize, context: &Context<'_>, accepts: bool) -> bool {
         self.known_leader.is_some_and(|leader| {
             let silent = self.reachability.silent.contains(leader);
             accepts
                 && self
-                    .client_of(place)
+                    .client_of(index)
                     .can_connect(leader, silent, context.now)
         })
     }
 
-    fn poll_later<S: Sink>(&mut self, place: usize, context: &Context<'_>, sink: &mut S) {
+    fn poll_later<S: Sink>(&mut self, index: usize, context: &Context<'_>, sink: &mut S) {
         if self.next_poll <= context.now {
             self.next_poll = context
                 .now
                 .plus(context.settings.retry_backoff.max(RECONNECT_BACKOFF));
-            let Call { send, attempt, .. } = self.calls[place];
+            let Call { send, attempt, .. } = self.calls[index];
             sink.timer(self.next_poll, Timer::ProducerRetry { send, attempt });
         }
     }
 
     /// A retry skips its back-off when the leader has changed (`RecordAccumulator.shouldBackoff`, KIP-951).
-    fn has_new_leader(&self, place: usize, context: &Context<'_>) -> bool {
-        let call = &self.calls[place];
+    fn has_new_leader(&self, index: usize, context: &Context<'_>) -> bool {
+        let call = &self.calls[index];
         context.rules().leader_hint
             && call.to.is_none()
             && self.known_leader.is_some()
@@ -266,13 +266,13 @@ impl Producer {
 
     fn send_attempt<S: Sink>(
         &mut self,
-        place: usize,
+        index: usize,
         to: BrokerId,
         context: &Context<'_>,
         sink: &mut S,
     ) {
-        self.assign_sequence(place);
-        let call = &mut self.calls[place];
+        self.assign_sequence(index);
+        let call = &mut self.calls[index];
         call.attempt = call.attempt.saturating_add(1);
         call.leader_epoch = self.known_epoch;
         call.renumbered = false;
@@ -301,23 +301,23 @@ impl Producer {
         });
         let request = sink.request(Node::Producer, Node::Broker(to), body);
         let unused = ConnectionId(self.connections_opened);
-        let connection = self.client_of(place).connect(to, unused);
+        let connection = self.client_of(index).connect(to, unused);
         if acks != Acks::None {
-            connection.in_flight.push(place);
+            connection.in_flight.push(index);
         }
         let connection = connection.id;
         self.connections_opened += u32::from(connection == unused);
-        self.calls[place].request = Some((request, connection));
+        self.calls[index].request = Some((request, connection));
         if acks == Acks::None {
             return self.finish(
-                place,
+                index,
                 Outcome::NoAnswerExpected,
                 Rule::AcksNone,
                 context,
                 sink,
             );
         }
-        self.calls[place].state = CallState::InFlight(request);
+        self.calls[index].state = CallState::InFlight(request);
         if !is_raw(context) {
             sink.timer(
                 context.now.plus(timeout),
@@ -326,14 +326,14 @@ impl Producer {
         }
     }
 
-    fn client_of(&mut self, place: usize) -> &mut Client {
-        let key = self.calls[place].client();
+    fn client_of(&mut self, index: usize) -> &mut Client {
+        let key = self.calls[index].client();
         let found = self.clients.iter().position(|client| client.key == key);
-        let index = found.unwrap_or_else(|| {
+        let client_index = found.unwrap_or_else(|| {
             self.clients.push(Client::new(key));
             self.clients.len() - 1
         });
-        &mut self.clients[index]
+        &mut self.clients[client_index]
     }
 
     /// The incomplete calls of an idempotent producer, oldest first.
@@ -343,32 +343,32 @@ impl Producer {
             .filter(move |call| call.identity == Some(identity) && call.is_open())
     }
 
-    fn close(&mut self, place: usize, outcome: Outcome, now: Millis) {
-        self.calls[place].state = CallState::Done(outcome);
+    fn close(&mut self, index: usize, outcome: Outcome, now: Millis) {
+        self.calls[index].state = CallState::Done(outcome);
         self.completed_at = now;
         self.open_from += self.calls[self.open_from..]
             .iter()
             .take_while(|call| !call.is_open())
             .count();
-        self.note_outcome(place, outcome);
+        self.note_outcome(index, outcome);
     }
 
     /// Completes a call and reports its outcome.
     pub(crate) fn finish<S: Sink>(
         &mut self,
-        place: usize,
+        index: usize,
         outcome: Outcome,
         rule: Rule,
         context: &Context<'_>,
         sink: &mut S,
     ) {
-        self.close(place, outcome, context.now);
+        self.close(index, outcome, context.now);
         let Call {
             send,
             attempt,
             timeout,
             ..
-        } = self.calls[place];
+        } = self.calls[index];
         sink.event(|| {
             let mut cause = Cause::of(rule).number(Quantity::Attempt, attempt);
             if rule == Rule::ProducerRequestTimeout {

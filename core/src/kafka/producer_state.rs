@@ -71,8 +71,8 @@ impl ProducerStates {
 
     /// Looks up a producer's state.
     pub fn entry(&self, id: ProducerId) -> Option<&ProducerEntry> {
-        let place = self.place(id).ok()?;
-        self.entries.get(place)
+        let index = self.search(id).ok()?;
+        self.entries.get(index)
     }
 
     /// Checks a batch before the leader appends it. Returns the original base and end offsets for a
@@ -236,24 +236,24 @@ impl ProducerStates {
             .any(|ended| ended.producer == stamp.id && ended.first <= batch.base)
     }
 
-    fn place(&self, id: ProducerId) -> Result<usize, usize> {
+    fn search(&self, id: ProducerId) -> Result<usize, usize> {
         self.entries.binary_search_by_key(&id, |entry| entry.id)
     }
 
     fn entry_or_new(&mut self, stamp: &ProducerStamp) -> Option<&mut ProducerEntry> {
-        let place = match self.place(stamp.id) {
-            Ok(place) => place,
-            Err(place) => {
+        let index = match self.search(stamp.id) {
+            Ok(index) => index,
+            Err(index) => {
                 let entry = ProducerEntry {
                     id: stamp.id,
                     epoch: stamp.epoch,
                     batches: Vec::new(),
                     open: None,
                 };
-                self.entries.insert(place, entry);
-                place
+                self.entries.insert(index, entry);
+                index
             }
         };
-        self.entries.get_mut(place)
+        self.entries.get_mut(index)
     }
 }

@@ -84,7 +84,7 @@ impl Broker {
     }
 
     /// Sends an empty response that redirects the consumer to `replica`.
-    pub(super) fn send_elsewhere<S: Sink>(
+    pub(super) fn redirect_consumer<S: Sink>(
         &self,
         request: MessageId,
         from: Node,

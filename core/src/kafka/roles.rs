@@ -81,7 +81,7 @@ impl Broker {
         partition: &PartitionState,
         sink: &mut S,
     ) -> bool {
-        if self.knows_newer(partition) {
+        if self.is_outdated(partition) {
             return false;
         }
         let newer_epoch = self.is_newer_epoch(partition);
@@ -200,7 +200,7 @@ impl Broker {
         partition: &PartitionState,
         sink: &mut S,
     ) -> bool {
-        if self.knows_newer(partition) {
+        if self.is_outdated(partition) {
             return false;
         }
         let newer = self.is_newer_epoch(partition);
@@ -280,7 +280,7 @@ impl Broker {
 
     /// Whether `partition` is outdated. An equal partition epoch is accepted, because an
     /// AlterPartition response can deliver the epoch before the metadata does.
-    fn knows_newer(&self, partition: &PartitionState) -> bool {
+    fn is_outdated(&self, partition: &PartitionState) -> bool {
         self.known_epochs()
             .is_some_and(|(_, known)| partition.partition_epoch < known)
     }

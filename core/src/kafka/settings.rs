@@ -392,13 +392,13 @@ impl Settings {
     /// Whether idempotence is in effect, which requires `acks=all` and `retries` above 0
     /// (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
     pub fn idempotence_in_force(&self) -> bool {
-        let gives_way =
+        let disabled_by_conflict =
             self.idempotence_by_default && self.max_in_flight > self.idempotent_in_flight_limit();
         self.idempotence
             && self.acks == Acks::All
             && self.retries > 0
             && self.rules.idempotence
-            && !gives_way
+            && !disabled_by_conflict
     }
 
     /// `min(min.insync.replicas, RF)` since 3.7, the raw value before (rules 1.3).

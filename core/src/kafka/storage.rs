@@ -13,7 +13,7 @@ impl Broker {
     pub fn apply_retention<S: Sink>(&mut self, context: &Context<'_>, start: Offset, sink: &mut S) {
         let lso = self.log.lso();
         self.advance_log_start(start, Rule::Retention, context, sink);
-        self.tell_lso(lso, sink);
+        self.emit_lso_change(lso, sink);
     }
 
     pub(super) fn advance_log_start<S: Sink>(

@@ -1,7 +1,7 @@
 //! Parses the arguments that follow a verb.
 
 use super::error::{Expected, ScriptError};
-use super::form::{Form, Kind, Param, Place, Value};
+use super::form::{Form, Kind, Param, Syntax, Value};
 use super::lexer::{Mark, Token};
 use super::unmodelled;
 use super::verbs::Verb;
@@ -11,7 +11,7 @@ use super::words::nearest;
 pub(super) fn option_words(verb: &Verb) -> Expected {
     let options = verb.params.iter();
     let words: Vec<&'static str> = options
-        .filter(|p| matches!(p.place, Place::Option | Place::NeededOption))
+        .filter(|p| matches!(p.syntax, Syntax::OptionalNamed | Syntax::RequiredNamed))
         .map(|p| p.name)
         .collect();
     if words.is_empty() {
@@ -35,13 +35,13 @@ pub(super) fn arguments(
     let mut positions = verb
         .params
         .iter()
-        .filter(|p| matches!(p.place, Place::Needed | Place::Maybe));
+        .filter(|p| matches!(p.syntax, Syntax::Required | Syntax::Optional));
     for token in tokens {
         let flag = |p: &&Param| {
             p.kind == Kind::Flag && token.key.is_none() && !token.quoted && p.name == token.text
         };
         let (param, value, mark) = if let Some(param) = verb.params.iter().find(flag) {
-            (param, Value::Truth(true), token.mark)
+            (param, Value::Bool(true), token.mark)
         } else if let Some(key) = token.key {
             let named = |p: &&Param| p.name == key && p.kind != Kind::Flag;
             let Some(param) = verb.params.iter().find(named) else {
@@ -69,7 +69,7 @@ pub(super) fn arguments(
         marks.push((param.name, mark));
     }
     let missing = verb.params.iter().find(|p| {
-        matches!(p.place, Place::Needed | Place::NeededOption) && form.get(p.name).is_none()
+        matches!(p.syntax, Syntax::Required | Syntax::RequiredNamed) && form.get(p.name).is_none()
     });
     match missing {
         Some(param) => Err(end.error("", missing_argument(param))),
@@ -78,8 +78,8 @@ pub(super) fn arguments(
 }
 
 fn missing_argument(param: &Param) -> Expected {
-    match param.place {
-        Place::NeededOption => Expected::Argument(param.name),
+    match param.syntax {
+        Syntax::RequiredNamed => Expected::Argument(param.name),
         _ => param.kind.expected(),
     }
 }

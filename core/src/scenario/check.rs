@@ -111,7 +111,7 @@ impl Checker<'_> {
                 Value::Name(name) => valid_name(name),
                 Value::Ranges(pairs) => valid_pairs(pairs, false),
                 Value::Starts(pairs) => valid_pairs(pairs, true),
-                Value::Truth(_) => true,
+                Value::Bool(_) => true,
                 other => param.kind.read(&other.print()).is_ok(),
             };
             if !fits {

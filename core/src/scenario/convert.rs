@@ -226,7 +226,7 @@ fn config_form(change: ConfigChange) -> Form {
             Form::default().with("min.insync.replicas", Value::Number(u64::from(min)))
         }
         ConfigChange::UncleanLeaderElection(on) => {
-            Form::default().with("unclean.leader.election.enable", Value::Truth(on))
+            Form::default().with("unclean.leader.election.enable", Value::Bool(on))
         }
     }
 }

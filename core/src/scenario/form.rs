@@ -35,7 +35,7 @@ pub(crate) enum Kind {
     /// `all`, `1`, `0`.
     Acks,
     /// `true` or `false`.
-    Truth,
+    Bool,
     /// A flag without a value.
     Flag,
     /// `preferred`, `unclean`, or a broker id.
@@ -62,7 +62,7 @@ pub(crate) enum Value {
     /// A network node.
     Node(Node),
     /// A boolean, or `true` for a flag that is present.
-    Truth(bool),
+    Bool(bool),
     /// Pairs of epoch and record count.
     Ranges(Vec<(u32, u64)>),
     /// Pairs of epoch and start offset.
@@ -71,15 +71,15 @@ pub(crate) enum Value {
 
 /// How an argument is written, and whether it is required.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Place {
+pub(crate) enum Syntax {
     /// Positional and required.
-    Needed,
+    Required,
     /// Positional and optional.
-    Maybe,
+    Optional,
     /// Written as `name=value`, and required.
-    NeededOption,
+    RequiredNamed,
     /// Written as `name=value`, and optional.
-    Option,
+    OptionalNamed,
 }
 
 /// A parameter of a verb.
@@ -87,7 +87,7 @@ pub(crate) enum Place {
 pub(crate) struct Param {
     pub name: &'static str,
     pub kind: Kind,
-    pub place: Place,
+    pub syntax: Syntax,
 }
 
 /// The arguments of one line, as names and values.
@@ -96,8 +96,8 @@ pub(crate) struct Form(pub Vec<(&'static str, Value)>);
 
 const WINNERS: &[&str] = &["preferred", "unclean"];
 const ACKS: &[&str] = &["all", "1", "0"];
-const TRUTH: &[&str] = &["true", "false"];
-const OFF: &[(&str, Node)] = &[
+const BOOLEANS: &[&str] = &["true", "false"];
+const NAMED_NODES: &[(&str, Node)] = &[
     ("controller", Node::Controller),
     ("producer", Node::Producer),
     ("consumer", Node::Consumer),
@@ -175,7 +175,7 @@ impl Kind {
             Kind::Leader => word_of(&["none"], text).or_else(|| broker(text)),
             Kind::Winner => word_of(WINNERS, text).or_else(|| broker(text)),
             Kind::Brokers => read_brokers(text).map(Value::Brokers),
-            Kind::Node => OFF
+            Kind::Node => NAMED_NODES
                 .iter()
                 .find(|(word, _)| *word == text)
                 .map(|(_, node)| *node)
@@ -190,9 +190,9 @@ impl Kind {
             Kind::Name => valid_name(text).then(|| Value::Name(text.to_owned())),
             Kind::Word(words) => word_of(words, text),
             Kind::Acks => word_of(ACKS, if text == "-1" { "all" } else { text }),
-            Kind::Truth | Kind::Flag => match text {
-                "true" | "on" => Some(Value::Truth(true)),
-                "false" | "off" => Some(Value::Truth(false)),
+            Kind::Bool | Kind::Flag => match text {
+                "true" | "on" => Some(Value::Bool(true)),
+                "false" | "off" => Some(Value::Bool(false)),
                 _ => None,
             },
             Kind::Ranges => read_pairs(text, ':', false).map(Value::Ranges),
@@ -219,7 +219,7 @@ impl Kind {
             Kind::Name => Expected::Name,
             Kind::Word(words) => Expected::OneOf(words),
             Kind::Acks => Expected::OneOf(ACKS),
-            Kind::Truth | Kind::Flag => Expected::OneOf(TRUTH),
+            Kind::Bool | Kind::Flag => Expected::OneOf(BOOLEANS),
             Kind::Winner => Expected::BrokerOr("preferred or unclean"),
             Kind::Ranges => Expected::LogRanges,
             Kind::Starts => Expected::EpochStarts,
@@ -237,7 +237,7 @@ impl Value {
             Value::Name(name) => print_name(name),
             Value::Brokers(list) => print_brokers(list.iter().copied()),
             Value::Node(node) => print_node(*node),
-            Value::Truth(truth) => truth.to_string(),
+            Value::Bool(truth) => truth.to_string(),
             Value::Ranges(pairs) => print_pairs(pairs, ':'),
             Value::Starts(pairs) => print_pairs(pairs, '@'),
         }
@@ -247,7 +247,7 @@ impl Value {
 fn print_node(node: Node) -> String {
     match node {
         Node::Broker(broker) => broker.to_string(),
-        other => OFF
+        other => NAMED_NODES
             .iter()
             .find(|(_, n)| *n == other)
             .map_or("", |(word, _)| word)
@@ -312,7 +312,7 @@ impl Form {
 
     pub(crate) fn truth(&self, name: &str) -> Option<bool> {
         match self.get(name)? {
-            Value::Truth(truth) => Some(*truth),
+            Value::Bool(truth) => Some(*truth),
             _ => None,
         }
     }
@@ -370,6 +370,6 @@ impl Form {
     }
 
     pub(crate) fn with_flag(self, name: &'static str, given: bool) -> Form {
-        self.maybe(name, given.then_some(Value::Truth(true)))
+        self.maybe(name, given.then_some(Value::Bool(true)))
     }
 }

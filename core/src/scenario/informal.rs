@@ -3,7 +3,7 @@
 //! Every character keeps its original column, so errors point at what the user wrote.
 
 use super::error::{Expected, ScriptError};
-use super::form::{Kind, Place};
+use super::form::{Kind, Syntax};
 use super::verbs::{self, Verb};
 use super::{lists, names, normalize, time};
 
@@ -101,7 +101,7 @@ fn spell_statement(mut words: Vec<Word>, in_steps: bool) -> Vec<Word> {
     let Some(first) = words.first_mut() else {
         return words;
     };
-    *first = first.replaced(&spell_pair(&first.text, None));
+    *first = first.replaced(&normalize_pair(&first.text, None));
     let key = first.text.split_once('=').map(|(key, _)| key);
     if key.is_some_and(names::is_known) {
         let set = first.replaced("set");
@@ -111,13 +111,13 @@ fn spell_statement(mut words: Vec<Word>, in_steps: bool) -> Vec<Word> {
         words.insert(0, then);
     }
     let (verb, arguments) = match verb_index(&words) {
-        Some(index) => (spell_step(&mut words, index), index + 1),
+        Some(index) => (normalize_step(&mut words, index), index + 1),
         None if words[0].is("start") => (Some(&verbs::START), 1),
         None if words[0].is("broker") => (Some(&verbs::BROKER_LINE), 1),
         None => (None, 1),
     };
     let rest = words.split_off(arguments.min(words.len()));
-    words.extend(spell_arguments(verb, &rest));
+    words.extend(normalize_arguments(verb, &rest));
     words
 }
 
@@ -211,7 +211,7 @@ fn merge(parts: Vec<Word>) -> Vec<Word> {
         let continues = |before: &str| {
             part.text.starts_with(['=', ','])
                 || (before.ends_with('=') && !part.text.contains('='))
-                || (before.ends_with(',') && spell_value(&part.text).starts_with(is_digit))
+                || (before.ends_with(',') && normalize_value(&part.text).starts_with(is_digit))
                 || (before.ends_with(is_digit)
                     && unit(part.text.trim_end_matches([',', ':'])).is_some())
         };
@@ -244,9 +244,9 @@ fn unit(word: &str) -> Option<&'static str> {
 }
 
 /// Normalizes a step's time and verb. The verb may be typed as two words.
-fn spell_step(words: &mut Vec<Word>, index: usize) -> Option<&'static Verb> {
+fn normalize_step(words: &mut Vec<Word>, index: usize) -> Option<&'static Verb> {
     if let (2, Some(time)) = (index, words.get_mut(1)) {
-        *time = time.replaced(&spell_value(&time.text));
+        *time = time.replaced(&normalize_value(&time.text));
     }
     let find = |word: &Word| {
         verbs::find_in_script(&word.text.to_ascii_lowercase().replace(['_', ' '], "-"))
@@ -261,11 +261,11 @@ fn spell_step(words: &mut Vec<Word>, index: usize) -> Option<&'static Verb> {
     Some(verb)
 }
 
-fn spell_arguments(verb: Option<&Verb>, words: &[Word]) -> Vec<Word> {
+fn normalize_arguments(verb: Option<&Verb>, words: &[Word]) -> Vec<Word> {
     let params = verb.map_or(&[][..], |verb| verb.params);
     let positional = params
         .iter()
-        .find(|param| matches!(param.place, Place::Needed | Place::Maybe));
+        .find(|param| matches!(param.syntax, Syntax::Required | Syntax::Optional));
     let mut spelled = Vec::new();
     for word in words {
         let param = match word.text.split_once('=') {
@@ -281,14 +281,14 @@ fn spell_arguments(verb: Option<&Verb>, words: &[Word]) -> Vec<Word> {
             .iter()
             .any(|filler| word.is(filler));
         if !filler || kind.is_none_or(|kind| kind == Kind::Name) {
-            spelled.push(word.replaced(&spell_pair(&word.text, kind)));
+            spelled.push(word.replaced(&normalize_pair(&word.text, kind)));
         }
     }
     spelled
 }
 
 /// Normalizes `key=value` or a bare value. Names of calls and racks are case-sensitive.
-fn spell_pair(word: &str, kind: Option<Kind>) -> String {
+fn normalize_pair(word: &str, kind: Option<Kind>) -> String {
     let split = word
         .find('=')
         .filter(|_| !word.starts_with('"'))
@@ -298,11 +298,11 @@ fn spell_pair(word: &str, kind: Option<Kind>) -> String {
     if kind == Some(Kind::Name) || key.ends_with("rack=") {
         key + value
     } else {
-        key + &spell_value(value)
+        key + &normalize_value(value)
     }
 }
 
-fn spell_value(value: &str) -> String {
+fn normalize_value(value: &str) -> String {
     let value = value.to_ascii_lowercase();
     let suffix = value.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.' || c == ',');
     if let Some(unit) = unit(suffix).filter(|_| suffix.len() < value.len()) {

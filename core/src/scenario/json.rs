@@ -15,8 +15,8 @@
 use super::check::{MAX_STEPS, Place, check};
 use super::convert::{action_of, form_of, form_of_replica, form_of_start, replica_of, start_of};
 use super::error::{Counted, Expected, ScriptError};
-use super::form::{Form, Kind, Place as Stands, Value};
-use super::json_item::{Item, Read, Segment, Wrong, as_text, document};
+use super::form::{Form, Kind, Syntax, Value};
+use super::json_item::{Item, JsonError, Read, Segment, as_text, document};
 use super::parser::{MAX_BYTES, MAX_ERRORS, with_records};
 use super::value::{Scenario, Step, When};
 use super::verbs::{self, BROKER_LINE, START, VERBS, Verb};
@@ -30,7 +30,7 @@ pub fn from_json(text: &str) -> Result<Scenario, Vec<ScriptError>> {
         let scenario = scenario(root, &mut faults).map_err(|wrong| vec![wrong])?;
         if faults.is_empty() {
             let list = check(&scenario).into_iter().take(MAX_ERRORS);
-            faults.extend(list.map(|fault| Wrong {
+            faults.extend(list.map(|fault| JsonError {
                 path: path_of(fault.place),
                 found: fault.found,
                 expected: fault.expected,
@@ -68,7 +68,7 @@ fn path_of(place: Place) -> Vec<Segment> {
     }
 }
 
-fn scenario(root: &Item<'_>, faults: &mut Vec<Wrong>) -> Read<Scenario> {
+fn scenario(root: &Item<'_>, faults: &mut Vec<JsonError>) -> Read<Scenario> {
     root.only(&["title", "settings", "start", "steps"])?;
     let mut scenario = Scenario::default();
     if let Some(title) = root.maybe("title") {
@@ -94,7 +94,11 @@ fn scenario(root: &Item<'_>, faults: &mut Vec<Wrong>) -> Read<Scenario> {
     Ok(scenario)
 }
 
-fn read_settings(item: &Item<'_>, scenario: &mut Scenario, faults: &mut Vec<Wrong>) -> Read<()> {
+fn read_settings(
+    item: &Item<'_>,
+    scenario: &mut Scenario,
+    faults: &mut Vec<JsonError>,
+) -> Read<()> {
     let entries = item.entries()?;
     let mut texts = Vec::new();
     for (name, value) in &entries {
@@ -117,7 +121,7 @@ fn read_settings(item: &Item<'_>, scenario: &mut Scenario, faults: &mut Vec<Wron
         .unwrap_or_default()
     {
         let path = entries.get(place).map(|(_, item)| item.path.clone());
-        faults.push(Wrong {
+        faults.push(JsonError {
             path: path.unwrap_or_default(),
             found: error.found,
             expected: error.expected,
@@ -138,7 +142,7 @@ fn arguments(verb: &'static Verb, item: &Item<'_>, others: &[&'static str]) -> R
                 form = form.with_flag(param.name, item.truth()?);
             }
             Some(item) => form = form.with(param.name, item.value(param.kind)?),
-            None if matches!(param.place, Stands::Needed | Stands::NeededOption) => {
+            None if matches!(param.syntax, Syntax::Required | Syntax::RequiredNamed) => {
                 item.need(param.name)?;
             }
             None => {}
@@ -160,7 +164,7 @@ fn read_start(item: &Item<'_>) -> Read<super::value::Start> {
 fn read_step(item: &Item<'_>, before: &[Step]) -> Read<Step> {
     let what = item.need("do")?;
     let word = what.text()?;
-    let verb = verbs::find(&normalize::keyword(word)).ok_or_else(|| Wrong {
+    let verb = verbs::find(&normalize::keyword(word)).ok_or_else(|| JsonError {
         instead: nearest(word, VERBS.iter().map(|v| v.word)).map(str::to_owned),
         ..what.wrong(Expected::Action)
     })?;
@@ -243,7 +247,7 @@ fn print_value(value: &Value, kind: Option<Kind>) -> String {
     match value {
         Value::Number(number) => number.to_string(),
         Value::Time(time) => time.to_string(),
-        Value::Truth(truth) => truth.to_string(),
+        Value::Bool(truth) => truth.to_string(),
         Value::Word("none") if kind == Some(Kind::Leader) => "null".to_owned(),
         Value::Word(word) => quote(word),
         Value::Name(name) => quote(name),

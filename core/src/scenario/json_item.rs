@@ -5,7 +5,7 @@ use serde_json::Value as Json;
 use super::error::{Expected, ScriptError, shorten};
 use super::form::{Kind, Value};
 use super::lexer::Mark;
-use super::parser::{place_after, too_long};
+use super::parser::{position_after, too_long};
 
 /// One component of a JSON path.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,7 +16,7 @@ pub(crate) enum Segment {
 
 /// An error at a path in a JSON document.
 #[derive(Clone, Debug)]
-pub(crate) struct Wrong {
+pub(crate) struct JsonError {
     pub path: Vec<Segment>,
     pub found: String,
     pub expected: Expected,
@@ -30,14 +30,14 @@ pub(crate) struct Item<'a> {
     pub path: Vec<Segment>,
 }
 
-pub(crate) type Read<T> = Result<T, Wrong>;
+pub(crate) type Read<T> = Result<T, JsonError>;
 
 /// Parses a document of at most `max` bytes, passes it to `read`, and adds a line and column to
 /// each error.
 pub(crate) fn document<T>(
     text: &str,
     max: usize,
-    read: impl FnOnce(&Item<'_>) -> Result<T, Vec<Wrong>>,
+    read: impl FnOnce(&Item<'_>) -> Result<T, Vec<JsonError>>,
 ) -> Result<T, Vec<ScriptError>> {
     if text.len() > max {
         return Err(vec![too_long(text.len(), max)]);
@@ -70,11 +70,11 @@ pub(crate) fn document<T>(
     read(&root).map_err(|list| list.into_iter().map(|w| w.placed(text)).collect())
 }
 
-impl Wrong {
+impl JsonError {
     /// Resolves the error's path to a line and column in `text`.
     fn placed(self, text: &str) -> ScriptError {
         let offset = find(text, &self.path);
-        let mut mark = place_after(text.get(..offset).unwrap_or(""));
+        let mut mark = position_after(text.get(..offset).unwrap_or(""));
         mark.length = 0;
         ScriptError {
             path: print(&self.path),
@@ -103,14 +103,14 @@ pub(crate) fn print(path: &[Segment]) -> String {
 
 impl<'a> Item<'a> {
     /// Creates an error for this value.
-    pub(crate) fn wrong(&self, expected: Expected) -> Wrong {
+    pub(crate) fn wrong(&self, expected: Expected) -> JsonError {
         let found = match self.value {
             Json::String(text) => text.clone(),
             Json::Array(_) => "an array".to_owned(),
             Json::Object(_) => "an object".to_owned(),
             other => other.to_string(),
         };
-        Wrong {
+        JsonError {
             path: self.path.clone(),
             found: shorten(&found),
             expected,
@@ -132,7 +132,7 @@ impl<'a> Item<'a> {
 
     /// The value of a required key.
     pub(crate) fn need(&self, key: &'static str) -> Read<Item<'a>> {
-        self.maybe(key).ok_or_else(|| Wrong {
+        self.maybe(key).ok_or_else(|| JsonError {
             path: self.path.clone(),
             found: String::new(),
             expected: Expected::Argument(key),
@@ -154,7 +154,7 @@ impl<'a> Item<'a> {
     pub(crate) fn only(&self, known: &[&'static str]) -> Read<()> {
         for (key, item) in self.entries()? {
             if !known.contains(&key) {
-                return Err(Wrong {
+                return Err(JsonError {
                     found: shorten(key),
                     expected: Expected::Words(known.to_vec()),
                     instead: super::words::nearest(key, known.iter().copied()).map(str::to_owned),
@@ -289,7 +289,7 @@ pub(crate) fn duplicate_keys(text: &str, object: &str) -> Option<Vec<ScriptError
     while bytes.get(at) == Some(&b'"') && duplicates.len() < super::parser::MAX_ERRORS {
         let key: String = serde_json::from_str(text.get(at..skip(bytes, at)?)?).ok()?;
         if let Some(key) = seen.replace(key) {
-            duplicates.push(place_after(text.get(..at)?).error(&key, Expected::Once));
+            duplicates.push(position_after(text.get(..at)?).error(&key, Expected::Once));
         }
         at = next(next(at)?)?;
     }

@@ -1,7 +1,7 @@
 //! Parses text into a scenario, recording the line of each step and the position of each error.
 
 use super::arguments::{arguments, option_words};
-use super::check::{MAX_STEPS, Place as Where, check, valid_title};
+use super::check::{MAX_STEPS, Place, check, valid_title};
 use super::convert::{replica_of, start_of};
 use super::error::{Counted, Expected, ScriptError};
 use super::lexer::{Mark, Token, words};
@@ -61,7 +61,7 @@ pub fn decode(bytes: &[u8]) -> Result<String, ScriptError> {
             .split_whitespace()
             .any(|word| word.starts_with('#') || word.starts_with("//"));
         if !in_comment {
-            return Err(place_after(&text).error(&format!("byte 0x{byte:02x}"), Expected::Utf8));
+            return Err(position_after(&text).error(&format!("byte 0x{byte:02x}"), Expected::Utf8));
         }
         text.push(char::REPLACEMENT_CHARACTER);
     }
@@ -69,7 +69,7 @@ pub fn decode(bytes: &[u8]) -> Result<String, ScriptError> {
 }
 
 /// The position just after the end of `text`.
-pub(crate) fn place_after(text: &str) -> Mark {
+pub(crate) fn position_after(text: &str) -> Mark {
     let line = text.bytes().filter(|b| *b == b'\n').count() + 1;
     let last = text.rsplit('\n').next().unwrap_or("");
     Mark {
@@ -167,7 +167,7 @@ struct Pair {
 struct Parser {
     parsed: Parsed,
     pairs: Vec<Pair>,
-    marks: Vec<(Where, Mark)>,
+    marks: Vec<(Place, Mark)>,
     has_title: bool,
     /// Whether a step line has been seen, even an invalid one.
     has_steps: bool,
@@ -269,10 +269,10 @@ impl Parser {
             return Err(first.mark.error(first.text, Expected::Once));
         }
         self.parsed.scenario.start = Some(Start::default());
-        self.marks.push((Where::Start(""), first.mark));
+        self.marks.push((Place::Start(""), first.mark));
         let (form, marks) = arguments(&START, rest, end)?;
         for (name, mark) in marks {
-            self.marks.push((Where::Start(name), mark));
+            self.marks.push((Place::Start(name), mark));
         }
         self.parsed.scenario.start = Some(start_of(&form));
         Ok(())
@@ -286,9 +286,9 @@ impl Parser {
         let index = start.replicas.len();
         let (form, marks) = arguments(&BROKER_LINE, rest, end)?;
         start.replicas.push(replica_of(&form));
-        self.marks.push((Where::Replica(index, ""), first.mark));
+        self.marks.push((Place::Replica(index, ""), first.mark));
         for (name, mark) in marks {
-            self.marks.push((Where::Replica(index, name), mark));
+            self.marks.push((Place::Replica(index, name), mark));
         }
         Ok(())
     }
@@ -344,7 +344,7 @@ impl Parser {
                 self.require_room(1, token)?;
                 let index = self.parsed.scenario.steps.len();
                 for &(name, mark) in &line.marks {
-                    self.marks.push((Where::Step(index, name), mark));
+                    self.marks.push((Place::Step(index, name), mark));
                 }
                 self.parsed.step_lines.push(token.mark.line);
                 self.parsed.scenario.steps.push(Step { when, action });
@@ -381,7 +381,7 @@ impl Parser {
             let mut faults = check(&self.parsed.scenario);
             let lines = &self.parsed.step_lines;
             faults.dedup_by(|a, b| match (a.place, b.place) {
-                (Where::Step(a, _), Where::Step(b, _)) => a != b && lines.get(a) == lines.get(b),
+                (Place::Step(a, _), Place::Step(b, _)) => a != b && lines.get(a) == lines.get(b),
                 _ => false,
             });
             for fault in faults.into_iter().take(MAX_ERRORS) {
@@ -399,12 +399,12 @@ impl Parser {
     }
 
     /// The source position of an argument, or of its line if the argument is absent.
-    fn mark(&self, place: Where) -> Mark {
+    fn mark(&self, place: Place) -> Mark {
         let line = match place {
-            Where::Title => Where::Title,
-            Where::Start(_) => Where::Start(""),
-            Where::Replica(index, _) => Where::Replica(index, ""),
-            Where::Step(index, _) => Where::Step(index, "do"),
+            Place::Title => Place::Title,
+            Place::Start(_) => Place::Start(""),
+            Place::Replica(index, _) => Place::Replica(index, ""),
+            Place::Step(index, _) => Place::Step(index, "do"),
         };
         let find = |place| self.marks.iter().find(|(p, _)| *p == place);
         let found = find(place).or_else(|| find(line));

@@ -1,7 +1,7 @@
 //! The canonical text of a scenario. `parse(print(s)) == s` for every scenario that `check` accepts.
 
 use super::convert::{form_of, form_of_replica, form_of_start};
-use super::form::{Form, Kind, Place};
+use super::form::{Form, Kind, Syntax};
 use super::names::entries;
 use super::time;
 use super::value::{Action, Scenario, Step, When};
@@ -12,9 +12,9 @@ fn print_form(out: &mut String, verb: &Verb, form: &Form) {
     for (name, value) in &form.0 {
         let param = verb.params.iter().find(|p| p.name == *name);
         out.push(' ');
-        match param.map(|p| (p.kind, p.place)) {
+        match param.map(|p| (p.kind, p.syntax)) {
             Some((Kind::Flag, _)) => out.push_str(name),
-            Some((_, Place::Needed | Place::Maybe)) => out.push_str(&value.print()),
+            Some((_, Syntax::Required | Syntax::Optional)) => out.push_str(&value.print()),
             _ => {
                 out.push_str(name);
                 out.push('=');

@@ -1,6 +1,6 @@
 //! Action verbs and their arguments, in the order of the language reference.
 
-use super::form::{Kind, OFFSET_MAX, Param, Place};
+use super::form::{Kind, OFFSET_MAX, Param, Syntax};
 use super::names::INT_MAX;
 
 /// The keyword and parameters of an action or a start section line.
@@ -27,7 +27,7 @@ const fn needed(name: &'static str, kind: Kind) -> Param {
     Param {
         name,
         kind,
-        place: Place::Needed,
+        syntax: Syntax::Required,
     }
 }
 
@@ -35,7 +35,7 @@ const fn maybe(name: &'static str, kind: Kind) -> Param {
     Param {
         name,
         kind,
-        place: Place::Maybe,
+        syntax: Syntax::Optional,
     }
 }
 
@@ -43,7 +43,7 @@ const fn option(name: &'static str, kind: Kind) -> Param {
     Param {
         name,
         kind,
-        place: Place::Option,
+        syntax: Syntax::OptionalNamed,
     }
 }
 
@@ -51,7 +51,7 @@ const fn needed_option(name: &'static str, kind: Kind) -> Param {
     Param {
         name,
         kind,
-        place: Place::NeededOption,
+        syntax: Syntax::RequiredNamed,
     }
 }
 
@@ -111,7 +111,7 @@ pub(crate) static VERBS: &[Verb] = verbs! {
     "deliver-metadata": BROKER, option("count", ROUNDS);
     "elect": needed("winner", Kind::Winner);
     "config": option("min.insync.replicas", Kind::Number(1, INT_MAX)),
-        option("unclean.leader.election.enable", Kind::Truth);
+        option("unclean.leader.election.enable", Kind::Bool);
     "propose-isr": needed("isr", Kind::Brokers);
     "isr-check": BROKER;
     "consume": needed("offset", OFFSET), option("from", Kind::Broker), option("epoch", EPOCH),

@@ -110,7 +110,7 @@ impl Simulation {
         let transactional = produce.transactional && self.progress.transaction.is_some();
         let place = match (&produce.producer, self.progress.transaction) {
             (_, Some(place)) if transactional => place,
-            (Some(name), _) => self.progress.producer_place(name.clone()),
+            (Some(name), _) => self.progress.producer_index(name.clone()),
             (None, _) if idempotent => 0,
             _ => return None,
         };

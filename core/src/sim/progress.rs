@@ -54,13 +54,13 @@ impl Progress {
     /// Begins a transaction with a new producer identity, and returns that identity's index.
     pub(super) fn begin_transaction(&mut self) -> usize {
         self.transactions += 1;
-        let place = self.producer_place(format!("transaction {}", self.transactions));
+        let place = self.producer_index(format!("transaction {}", self.transactions));
         self.transaction = Some(place);
         place
     }
 
     /// The index of a named producer, assigned on first use. Index 0 is the default producer.
-    pub(super) fn producer_place(&mut self, name: String) -> usize {
+    pub(super) fn producer_index(&mut self, name: String) -> usize {
         let next = self.producers.len() + 1;
         *self.producers.entry(name).or_insert(next)
     }

@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 /// How much of a run is recorded.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-enum Keeps {
+enum Mode {
     /// All events, messages and steps.
     #[default]
     All,
@@ -35,7 +35,7 @@ pub struct Recorder {
     pub steps: Vec<StepRecord>,
     /// Which event set a quantity last, by [`Quantity::key`].
     set_by: Map<u64, EventId>,
-    keeps: Keeps,
+    mode: Mode,
     event_count: u32,
     message_count: u32,
     now: Millis,
@@ -55,7 +55,7 @@ impl Recorder {
     /// Creates a recorder that continues this one's numbering but stores nothing.
     pub fn counting(&self) -> Recorder {
         Recorder {
-            keeps: Keeps::Counts,
+            mode: Mode::Counts,
             event_count: self.event_count,
             message_count: self.message_count,
             now: self.now,
@@ -69,14 +69,14 @@ impl Recorder {
     /// of a run.
     pub fn of_facts() -> Recorder {
         Recorder {
-            keeps: Keeps::Facts,
+            mode: Mode::Facts,
             ..Recorder::default()
         }
     }
 
     /// Whether all events, messages and steps are stored.
     pub fn keeps_all(&self) -> bool {
-        self.keeps == Keeps::All
+        self.mode == Mode::All
     }
 
     /// Takes the reusable output buffers. Return them with [`Recorder::keep_lists`].
@@ -126,10 +126,10 @@ impl Recorder {
             self.last_significant = self.now;
         }
         let about_messages = is_about_message(&kind);
-        let kept = match self.keeps {
-            Keeps::All => true,
-            Keeps::Facts => !idle,
-            Keeps::Counts => false,
+        let kept = match self.mode {
+            Mode::All => true,
+            Mode::Facts => !idle,
+            Mode::Counts => false,
         };
         if self.keeps_all() {
             if cause.trigger.is_none() {

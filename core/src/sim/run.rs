@@ -2,7 +2,7 @@
 
 use super::conditions::Conditions;
 use super::recorder::Recorder;
-use super::settle::{self, Rest};
+use super::settle::{self, RunStatus};
 use super::simulation::Simulation;
 use super::verdict::CutOff;
 use crate::kafka::cluster::Cluster;
@@ -153,13 +153,13 @@ fn record(
     let mut inputs = 0;
     let end = loop {
         let events_before = recorder.event_count();
-        match settle::rest(&simulation, &recorder) {
-            Rest::Over(end) => break end,
-            Rest::CutOff(end) => {
+        match settle::run_status(&simulation, &recorder) {
+            RunStatus::Over(end) => break end,
+            RunStatus::CutOff(end) => {
                 cut_off = true;
                 break end;
             }
-            Rest::Until(until) => {
+            RunStatus::Until(until) => {
                 simulation.advance(until, &mut recorder);
                 watch(&simulation, &recorder.events);
             }

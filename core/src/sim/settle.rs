@@ -17,7 +17,7 @@ const QUIET_ROUNDS: u64 = 2;
 
 /// Whether a run should continue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Rest {
+pub enum RunStatus {
     /// Continue at least until this time.
     Until(Millis),
     /// The run finished at this time.
@@ -27,20 +27,20 @@ pub enum Rest {
 }
 
 /// Decides whether the run should continue.
-pub fn rest(simulation: &Simulation, recorder: &Recorder) -> Rest {
+pub fn run_status(simulation: &Simulation, recorder: &Recorder) -> RunStatus {
     let progress = &simulation.progress;
     if progress.next < simulation.scenario.steps.len() || progress.active.is_some() {
-        return Rest::Until(Millis(u64::MAX));
+        return RunStatus::Until(Millis(u64::MAX));
     }
     let producer = &simulation.cluster.producer;
     if producer.is_busy() && simulation.now <= producer.deadline {
-        return Rest::Until(producer.deadline.plus(Millis(1)));
+        return RunStatus::Until(producer.deadline.plus(Millis(1)));
     }
     let limit = progress.done_at.max(producer.completed_at).plus(TAIL_LIMIT);
     // A starting broker either registers or gives up.
     let starting = |broker: &Broker| broker.process == Process::Registering;
     if simulation.now < limit && simulation.cluster.brokers.iter().any(starting) {
-        return Rest::Until(limit);
+        return RunStatus::Until(limit);
     }
     let last = recorder.last_significant.max(progress.done_at);
     let settings = &simulation.cluster.settings;
@@ -60,12 +60,12 @@ pub fn rest(simulation: &Simulation, recorder: &Recorder) -> Rest {
     };
     let until = last.plus(Millis(quiet)).min(limit);
     if simulation.now < until {
-        return Rest::Until(until);
+        return RunStatus::Until(until);
     }
     if until == limit && is_due(simulation) {
-        Rest::CutOff(limit.max(simulation.now))
+        RunStatus::CutOff(limit.max(simulation.now))
     } else {
-        Rest::Over(last)
+        RunStatus::Over(last)
     }
 }
 

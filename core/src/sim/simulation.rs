@@ -8,7 +8,7 @@ use super::isr_order::IsrOrder;
 use super::network::{Fate, Network, Waiting, is_request};
 use super::progress::Progress;
 use super::recorder::Recorder;
-use super::start::{controller_start, leader_at_work, load};
+use super::start::{controller_start, establish_leader, load};
 use super::transaction_state::Transactions;
 use crate::kafka::broker::{Broker, Process};
 use crate::kafka::cause::{Cause, Rule};
@@ -171,7 +171,7 @@ impl Simulation {
                     broker.apply_metadata(context, &image, outputs)
                 });
                 if simulation.scenario.start.is_some() {
-                    leader_at_work(cluster, id, began);
+                    establish_leader(cluster, id, began);
                 }
                 let half = Millis((settings.replica_lag_time_max.0 / 2).max(1));
                 let phase = Millis(settings.isr_tick_phase.0 % half.0);
@@ -288,7 +288,7 @@ impl Simulation {
         let is_produce = matches!(message.body, Body::ProduceRequest(_));
         let loss = if self.network.is_cut(message.from, message.to) {
             Some(Loss::LinkCut)
-        } else if self.nobody_answers(message) {
+        } else if self.receiver_is_down(message) {
             Some(Loss::ReceiverDown)
         } else if (is_request(&message.body) && !self.network.is_outstanding(id))
             || (is_produce && self.connections.is_severed(id))
@@ -299,7 +299,7 @@ impl Simulation {
         };
         if let Some(why) = loss {
             recorder.lost(id, message, why);
-            return self.breaks(id, message, false);
+            return self.notify_disconnect(id, message, false);
         }
         recorder.arrived(id, message);
         if is_produce {
@@ -326,7 +326,7 @@ impl Simulation {
     }
 
     /// Whether the receiver is down or not yet accepting connections.
-    fn nobody_answers(&self, message: &Message) -> bool {
+    fn receiver_is_down(&self, message: &Message) -> bool {
         match message.to {
             // `BrokerServer.startup` opens the listeners for clients and followers once the broker is registered.
             Node::Broker(broker) => {
@@ -345,7 +345,7 @@ impl Simulation {
     }
 
     /// Schedules a disconnection for the requester after a request or its response is lost.
-    fn breaks(&mut self, id: MessageId, message: &Message, response_lost: bool) {
+    fn notify_disconnect(&mut self, id: MessageId, message: &Message, response_lost: bool) {
         let (request, asked, requester) = match message.reply_to {
             Some(request) => (request, message.from, message.to),
             None if is_request(&message.body) || message.from == Node::Producer => {
@@ -455,11 +455,11 @@ impl Simulation {
             Fate::Arrives(at) => self.agenda.add(at, Due::Arrival { id, message }),
             Fate::Dropped => {
                 recorder.lost(id, &message, Loss::Dropped);
-                self.breaks(id, &message, message.reply_to.is_some());
+                self.notify_disconnect(id, &message, message.reply_to.is_some());
             }
             Fate::Cut => {
                 recorder.lost(id, &message, Loss::LinkCut);
-                self.breaks(id, &message, false);
+                self.notify_disconnect(id, &message, false);
             }
             Fate::Held => {
                 recorder.held(id);

@@ -32,7 +32,7 @@ pub(super) fn load(broker: &mut Broker, replica: &StartReplica, open: Option<Ope
     if let Some((first, stamp)) = open {
         batches = batches
             .iter()
-            .flat_map(|batch| around(batch, first, stamp))
+            .flat_map(|batch| split_at_transaction(batch, first, stamp))
             .collect();
     }
     let from_log = || EpochCache::from_entries(batches.iter().map(|b| (b.epoch, b.base)));
@@ -58,7 +58,7 @@ pub(super) fn load(broker: &mut Broker, replica: &StartReplica, open: Option<Ope
 
 /// Makes a start section's leader an established one rather than newly elected. Its epoch starts at
 /// `began`, and it knows the ISR members' LEOs if its HW equals their minimum.
-pub(super) fn leader_at_work(cluster: &mut Cluster, leader: BrokerId, began: Option<Offset>) {
+pub(super) fn establish_leader(cluster: &mut Cluster, leader: BrokerId, began: Option<Offset>) {
     let replicas: Vec<(BrokerId, Option<BrokerEpoch>, Offset, Offset)> = cluster
         .brokers
         .iter()
@@ -90,7 +90,7 @@ pub(super) fn leader_at_work(cluster: &mut Cluster, leader: BrokerId, began: Opt
 
 /// Splits the record at `first` out of `batch`, if it is there, and marks it as the start of a
 /// transaction.
-fn around(batch: &Batch, first: Offset, stamp: ProducerStamp) -> Vec<Batch> {
+fn split_at_transaction(batch: &Batch, first: Offset, stamp: ProducerStamp) -> Vec<Batch> {
     if first < batch.base || first >= batch.end() {
         return vec![*batch];
     }

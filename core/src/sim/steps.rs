@@ -67,12 +67,12 @@ impl Simulation {
         self.progress.active = None;
         self.progress.done_at = at;
         self.now = self.now.max(at);
-        self.after_active(&action);
+        self.restore_fetch_gate(&action);
         recorder.step_done(active.step, at, outcome);
     }
 
     /// Restores the fetch gate after a `fetch` or `catch-up` step.
-    fn after_active(&mut self, action: &Action) {
+    fn restore_fetch_gate(&mut self, action: &Action) {
         match action {
             Action::Fetch { broker, .. } => {
                 if let Some(gate) = self.network.gates.get_mut(broker) {
@@ -137,7 +137,7 @@ impl Simulation {
             // An `at` step interrupts the step in progress.
             let action = scenario.steps.get(active.step).map(|s| s.action.clone());
             if let Some(action) = action {
-                self.after_active(&action);
+                self.restore_fetch_gate(&action);
             }
             recorder.step_done(active.step, self.now, StepOutcome::NeverHappened);
         }
@@ -252,9 +252,9 @@ impl Simulation {
         // Pausing also holds a request in transit. One already waiting at the leader still gets its
         // response.
         let follower = self.cluster.broker(broker).and_then(Broker::follower);
-        let on_its_way = follower.and_then(|f| f.in_flight).filter(|_| held);
+        let in_transit = follower.and_then(|f| f.in_flight).filter(|_| held);
         let withdrawn =
-            on_its_way.and_then(|id| self.agenda.withdraw(id).map(|message| (id, message)));
+            in_transit.and_then(|id| self.agenda.withdraw(id).map(|message| (id, message)));
         if let Some(gate) = self.network.gates.get_mut(&broker) {
             gate.held = held;
             if withdrawn.is_some() {
@@ -357,7 +357,7 @@ impl Simulation {
 
     /// Whether an admin call fails immediately, as it does with raw clients when no broker is
     /// running.
-    pub(super) fn nobody_runs(&self) -> bool {
+    pub(super) fn admin_call_fails(&self) -> bool {
         self.cluster.settings.producer_metadata == ProducerMetadata::Fresh
             && !self.cluster.brokers.iter().any(Broker::is_up)
     }

@@ -1,6 +1,6 @@
 //! AlterPartition: the leader proposes an ISR, the controller decides (rules 3.4).
 
-use super::{Concerns, Controller, Step, because};
+use super::{Controller, Exclusions, Step, because};
 use crate::kafka::cause::{Cause, Quantity, Rule};
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::{ChangeReason, EventKind};
@@ -30,8 +30,8 @@ impl Controller {
             return self.answer(Some(error));
         }
         let built = self
-            .builder(step.rules, Concerns::default())
-            .election(self.usual_election(step.rules))
+            .builder(step.rules, Exclusions::default())
+            .election(self.default_election(step.rules))
             .target_isr(request.isr.iter().map(|(id, _)| *id).collect())
             .target_recovery(request.recovery)
             .build();
@@ -86,8 +86,8 @@ impl Controller {
         }
         let isr: BrokerSet = request.isr.iter().map(|(id, _)| *id).collect();
         let duplicates = isr.len() != request.isr.len();
-        let strangers = isr.iter().any(|b| !partition.replicas.contains(&b));
-        if duplicates || strangers || !isr.contains(request.broker) {
+        let unassigned = isr.iter().any(|b| !partition.replicas.contains(&b));
+        if duplicates || unassigned || !isr.contains(request.broker) {
             return refuse(KafkaError::InvalidRequest);
         }
         let recovering = request.recovery == Recovery::Recovering;

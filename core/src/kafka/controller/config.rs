@@ -40,7 +40,7 @@ impl Controller {
                     let changed = controller.config.unclean_leader_election != value;
                     controller.config.unclean_leader_election = value;
                     if changed {
-                        controller.wrote();
+                        controller.advance_offset();
                     }
                     config_set(step, "unclean.leader.election.enable", value, Ok(()));
                     Ok(())
@@ -64,7 +64,7 @@ impl Controller {
         let changed = self.config.min_insync_replicas != value;
         self.config.min_insync_replicas = value;
         if changed {
-            self.wrote();
+            self.advance_offset();
         }
         let trigger = config_set(step, name, value, Ok(()));
         if changed && self.elr_enabled {
@@ -78,7 +78,7 @@ impl Controller {
     fn clear_elr<S: Sink>(&mut self, step: &mut Step<'_, S>, trigger: Option<EventId>) {
         let partition = &self.partition;
         if partition.elr.is_empty() && partition.last_known_elr.is_empty() {
-            self.wrote();
+            self.advance_offset();
             return;
         }
         let built = BuiltChange {

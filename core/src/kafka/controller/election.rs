@@ -1,6 +1,6 @@
 //! Elections triggered by a client, a script or a timer (rules 5.5, 5.6).
 
-use super::{Because, Concerns, Controller, Step, because};
+use super::{ChangeCause, Controller, Exclusions, Step, because};
 use crate::kafka::cause::{Cause, Rule};
 use crate::kafka::change_builder::{BuiltChange, ElectionType, PartitionChangeBuilder};
 use crate::kafka::error::KafkaError;
@@ -29,7 +29,7 @@ impl Controller {
         sink: &mut S,
     ) -> Result<(), KafkaError> {
         let answered = self.act(rules, settings, now, sink, |controller, step| {
-            let result = controller.election_asked(step, kind);
+            let result = controller.run_requested_election(step, kind);
             step.sink.event(|| {
                 let kind = EventKind::ElectionAnswered { result };
                 (kind, Cause::of(Rule::ElectLeaders))
@@ -39,7 +39,7 @@ impl Controller {
         answered.unwrap_or(Err(KafkaError::RequestTimedOut))
     }
 
-    fn election_asked<S: Sink>(
+    fn run_requested_election<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
         kind: ElectionKind,
@@ -69,9 +69,9 @@ impl Controller {
         }
         let built = match kind {
             _ if step.zookeeper() => self.zookeeper_election(kind),
-            ElectionKind::Preferred => self.built(step.rules, ElectionType::Preferred),
-            ElectionKind::Unclean => self.built(step.rules, ElectionType::Unclean),
-            ElectionKind::Named(winner) => self.named(step.rules, winner),
+            ElectionKind::Preferred => self.build_election(step.rules, ElectionType::Preferred),
+            ElectionKind::Unclean => self.build_election(step.rules, ElectionType::Unclean),
+            ElectionKind::Named(winner) => self.build_named_election(step.rules, winner),
         };
         let reason = match kind {
             ElectionKind::Preferred => ChangeReason::PreferredElection,
@@ -99,7 +99,7 @@ impl Controller {
         let reason = ChangeReason::UncleanElectionTimer;
         let why = because(reason, Rule::UncleanTimer, None);
         self.act(rules, settings, now, sink, |controller, step| {
-            let built = controller.built(step.rules, ElectionType::Unclean);
+            let built = controller.build_election(step.rules, ElectionType::Unclean);
             controller.commit_if(step, built, why);
         });
     }
@@ -125,7 +125,7 @@ impl Controller {
             let built = match step.zookeeper() {
                 true if postponed => None,
                 true => controller.zookeeper_election(ElectionKind::Preferred),
-                false => controller.built(step.rules, ElectionType::Preferred),
+                false => controller.build_election(step.rules, ElectionType::Preferred),
             };
             controller.commit_if(step, built, why);
         });
@@ -135,21 +135,21 @@ impl Controller {
         &mut self,
         step: &mut Step<'_, S>,
         built: Option<BuiltChange>,
-        why: Because,
+        why: ChangeCause,
     ) {
         if let Some(built) = built {
             self.commit(step, built, why);
         }
     }
 
-    fn built(&self, rules: &Rules, election: ElectionType) -> Option<BuiltChange> {
-        self.builder(rules, Concerns::default())
+    fn build_election(&self, rules: &Rules, election: ElectionType) -> Option<BuiltChange> {
+        self.builder(rules, Exclusions::default())
             .election(election)
             .build()
     }
 
     /// Builds a change that elects `winner`, if that election is clean.
-    fn named(&self, rules: &Rules, winner: BrokerId) -> Option<BuiltChange> {
+    fn build_named_election(&self, rules: &Rules, winner: BrokerId) -> Option<BuiltChange> {
         let builder = PartitionChangeBuilder::new(
             &self.partition,
             |broker| broker == winner && self.is_active(broker),

@@ -1,6 +1,6 @@
 //! The controller's index of ELR members, and the records it writes for each entry.
 
-use super::{Because, Concerns, Controller, Step};
+use super::{ChangeCause, Controller, Exclusions, Step};
 use crate::kafka::ids::{BrokerId, BrokerSet};
 use crate::kafka::map::Map;
 use crate::kafka::sink::Sink;
@@ -34,7 +34,7 @@ impl Controller {
         &mut self,
         step: &mut Step<'_, S>,
         broker: BrokerId,
-        why: Because,
+        why: ChangeCause,
     ) {
         let partition = &self.partition;
         let left_over = self.elr_index.left_over.get(&broker).copied();
@@ -44,11 +44,11 @@ impl Controller {
         if entries == 0 {
             return;
         }
-        let concerns = Concerns {
+        let exclusions = Exclusions {
             unclean: Some(broker),
-            ..Concerns::default()
+            ..Exclusions::default()
         };
-        let Some(built) = self.leader_and_isr_update(step, concerns) else {
+        let Some(built) = self.leader_and_isr_update(step, exclusions) else {
             return;
         };
         for _ in 0..entries {

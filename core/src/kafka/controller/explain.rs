@@ -9,7 +9,7 @@ use crate::kafka::rules::Rules;
 
 /// Why a partition record is written.
 #[derive(Clone, Copy)]
-pub(super) struct Because {
+pub(super) struct ChangeCause {
     /// The reason to report in the event.
     pub reason: ChangeReason,
     /// The rule to report if no election took place.
@@ -19,7 +19,7 @@ pub(super) struct Because {
 }
 
 /// The inputs of an election other than the partition state.
-pub(super) struct Looked {
+pub(super) struct ElectionInputs {
     min_isr: u32,
     unclean_election: bool,
     /// Each replica as `(id, fenced, in controlled shutdown)`. An unregistered one counts as
@@ -27,16 +27,16 @@ pub(super) struct Looked {
     replicas: Vec<(BrokerId, bool, bool)>,
 }
 
-impl Looked {
+impl ElectionInputs {
     /// Captures the current inputs.
-    pub fn at(controller: &Controller, rules: &Rules) -> Looked {
+    pub fn at(controller: &Controller, rules: &Rules) -> ElectionInputs {
         let replicas = controller.partition.replicas.iter().map(|id| {
             let registration = controller.brokers.get(id);
             let fenced = registration.is_none_or(|r| r.fenced);
             let shutting_down = registration.is_some_and(|r| r.in_controlled_shutdown);
             (*id, fenced, shutting_down)
         });
-        Looked {
+        ElectionInputs {
             min_isr: controller.effective_min_isr(),
             unclean_election: controller.unclean_enabled(rules),
             replicas: replicas.collect(),
@@ -50,7 +50,7 @@ impl Looked {
         before: &PartitionState,
         after: &PartitionState,
         election: Election,
-        because: Because,
+        because: ChangeCause,
     ) -> Cause {
         let preferred = after.replicas.first().copied();
         let asked = matches!(

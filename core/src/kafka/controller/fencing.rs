@@ -1,6 +1,6 @@
 //! Fencing, unfencing, controlled shutdown, unregistering (rules 5.3).
 
-use super::{Concerns, Controller, Step, because};
+use super::{Controller, Exclusions, Step, because};
 use crate::kafka::cause::{Cause, Quantity, Rule};
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::{ChangeReason, EventKind};
@@ -102,11 +102,11 @@ impl Controller {
             false => ChangeReason::ControlledShutdown(broker),
         };
         if step.zookeeper() {
-            self.zookeeper_broker_is_gone(step, broker, reason, trigger);
+            self.zookeeper_broker_failed(step, broker, reason, trigger);
         } else {
             self.remove_from_isr(step, broker, because(reason, Rule::Fence, trigger));
         }
-        self.wrote();
+        self.advance_offset();
         trigger
     }
 
@@ -122,13 +122,13 @@ impl Controller {
             return;
         };
         registration.fenced = false;
-        self.wrote();
-        let concerns = Concerns {
+        self.advance_offset();
+        let exclusions = Exclusions {
             new_disk: step.new_disk,
-            ..Concerns::default()
+            ..Exclusions::default()
         };
         // `Event::skips_new_disk` reads this.
-        let cause = if self.stays_leaderless_for_new_disk(step, concerns) {
+        let cause = if self.stays_leaderless_for_new_disk(step, exclusions) {
             cause.number(Quantity::Leo(broker), Offset(0))
         } else {
             cause
@@ -138,17 +138,17 @@ impl Controller {
             .event(|| (EventKind::BrokerUnfenced { broker }, cause));
         if self.partition.leader.is_none() {
             let why = because(ChangeReason::Unfenced(broker), Rule::Unfence, trigger);
-            self.update_leader_and_isr(step, concerns, why);
+            self.update_leader_and_isr(step, exclusions, why);
         }
     }
 
     /// Whether only the log directory check keeps an election from finding a leader.
-    fn stays_leaderless_for_new_disk<S>(&self, step: &Step<'_, S>, concerns: Concerns) -> bool {
-        let elects = |concerns| {
-            self.leader_and_isr_update(step, concerns)
+    fn stays_leaderless_for_new_disk<S>(&self, step: &Step<'_, S>, exclusions: Exclusions) -> bool {
+        let elects = |exclusions| {
+            self.leader_and_isr_update(step, exclusions)
                 .is_some_and(|built| built.change.leader.flatten().is_some())
         };
-        concerns.new_disk.is_some() && elects(Concerns::default()) && !elects(concerns)
+        exclusions.new_disk.is_some() && elects(Exclusions::default()) && !elects(exclusions)
     }
 
     /// Marks a broker as shutting down, removes it from the ISR and replaces it as leader
@@ -162,7 +162,7 @@ impl Controller {
             return;
         };
         registration.in_controlled_shutdown = true;
-        self.wrote();
+        self.advance_offset();
         let leader = self.partition.leader;
         let trigger = step.sink.event(|| {
             let cause = Cause::of(Rule::ControlledShutdown).number(Quantity::Leader, leader);
@@ -212,7 +212,7 @@ impl Controller {
             let why = because(ChangeReason::Unregistered(broker), Rule::Fence, None);
             controller.leave_isr_and_elr(step, broker, why);
             controller.brokers.remove(&broker);
-            controller.wrote();
+            controller.advance_offset();
         })
         .ok_or(KafkaError::RequestTimedOut)
     }
@@ -221,15 +221,15 @@ impl Controller {
         &mut self,
         step: &mut Step<'_, S>,
         broker: BrokerId,
-        why: super::Because,
+        why: super::ChangeCause,
     ) {
         if !self.partition.isr.contains(broker) {
             return;
         }
-        let concerns = Concerns {
+        let exclusions = Exclusions {
             remove: Some(broker),
-            ..Concerns::default()
+            ..Exclusions::default()
         };
-        self.update_leader_and_isr(step, concerns, why);
+        self.update_leader_and_isr(step, exclusions, why);
     }
 }

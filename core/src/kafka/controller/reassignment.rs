@@ -1,6 +1,6 @@
 //! Starting and cancelling a reassignment (KIP-455). The change builder completes it.
 
-use super::{Concerns, Controller, Step, because};
+use super::{Controller, Exclusions, Step, because};
 use crate::kafka::cause::Rule;
 use crate::kafka::change_builder::BuiltChange;
 use crate::kafka::context::Context;
@@ -60,7 +60,7 @@ impl Controller {
         let (adding, removing) = (wanted.minus(&current), current.minus(&wanted));
         let replicas = target.iter().copied().chain(removing.iter()).collect();
         let mut builder = self
-            .builder(step.rules, Concerns::default())
+            .builder(step.rules, Exclusions::default())
             .target_replicas(replicas);
         // As in Kafka, an empty list does not overwrite the list from an earlier reassignment.
         if !adding.is_empty() {
@@ -94,8 +94,8 @@ impl Controller {
             isr.insert(*first.ok_or(KafkaError::InvalidReplicaAssignment)?);
         }
         let mut built = self
-            .builder(step.rules, Concerns::default())
-            .election(self.usual_election(step.rules))
+            .builder(step.rules, Exclusions::default())
+            .election(self.default_election(step.rules))
             .target_isr(isr)
             .target_replicas(replicas)
             .target_adding(Vec::new())

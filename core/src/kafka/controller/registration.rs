@@ -69,7 +69,7 @@ impl Controller {
         let new_incarnation = same.is_none();
         self.brokers.insert(broker, registration);
         if step.zookeeper() {
-            self.zookeeper_broker_is_back(
+            self.zookeeper_broker_started(
                 step,
                 broker,
                 Cause::of(Rule::Registration).after(trigger),
@@ -77,7 +77,7 @@ impl Controller {
         } else if new_incarnation {
             self.shutdown_detected(step, broker, clean, trigger);
         }
-        self.wrote();
+        self.advance_offset();
         if let Some(registration) = self.brokers.get_mut(&broker) {
             registration.registered_at = self.offset;
         }

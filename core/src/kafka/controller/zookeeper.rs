@@ -60,7 +60,7 @@ impl Controller {
     /// Removes a failed broker from the ISR and replaces it as leader
     /// (`KafkaController.onBrokerFailure`). The last ISR member stays listed, except before 1.1
     /// with unclean election on.
-    pub(super) fn zookeeper_broker_is_gone<S: Sink>(
+    pub(super) fn zookeeper_broker_failed<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
         broker: BrokerId,
@@ -97,7 +97,7 @@ impl Controller {
 
     /// Holds an election when a broker returns, if there is no live leader
     /// (`KafkaController.onBrokerStartup`).
-    pub(super) fn zookeeper_broker_is_back<S: Sink>(
+    pub(super) fn zookeeper_broker_started<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
         broker: BrokerId,
@@ -146,8 +146,8 @@ impl Controller {
         }
         if registration.fenced && !registration.kept_fenced && !request.want_fence {
             registration.fenced = false;
-            self.wrote();
-            self.zookeeper_broker_is_back(step, broker, Cause::of(Rule::Registration));
+            self.advance_offset();
+            self.zookeeper_broker_started(step, broker, Cause::of(Rule::Registration));
             return BrokerState::Unfenced;
         }
         match registration.fenced {

@@ -61,10 +61,10 @@ impl Log {
             let Payload::Records { first } = batch.payload else {
                 return None;
             };
-            let place = number
+            let index = number
                 .checked_sub(first)
-                .filter(|place| *place < batch.count)?;
-            let offset = batch.base.plus(place);
+                .filter(|index| *index < batch.count)?;
+            let offset = batch.base.plus(index);
             (offset >= self.log_start).then_some(offset)
         })
     }
@@ -88,8 +88,8 @@ impl Log {
 
     /// The batches that end after `offset`.
     fn batches_after(&self, offset: Offset) -> &[Batch] {
-        let place = self.batches.partition_point(|batch| batch.end() <= offset);
-        self.batches.get(place..).unwrap_or_default()
+        let index = self.batches.partition_point(|batch| batch.end() <= offset);
+        self.batches.get(index..).unwrap_or_default()
     }
 }
 
@@ -114,11 +114,11 @@ impl Iterator for Differences<'_> {
                 (Some(left), Some(right)) => {
                     (!left.agrees_at(&right, at), left.end().min(right.end()))
                 }
-                (Some(batch), None) => (true, goes_on(self.theirs, batch.end())),
-                (None, Some(batch)) => (true, goes_on(self.mine, batch.end())),
+                (Some(batch), None) => (true, next_base(self.theirs, batch.end())),
+                (None, Some(batch)) => (true, next_base(self.mine, batch.end())),
                 (None, None) => {
-                    let end = goes_on(self.mine, self.end);
-                    (false, goes_on(self.theirs, end))
+                    let end = next_base(self.mine, self.end);
+                    (false, next_base(self.theirs, end))
                 }
             };
             let end = end.min(self.end);
@@ -134,7 +134,7 @@ impl Iterator for Differences<'_> {
 }
 
 /// The base offset of the first batch, capped at `end`.
-fn goes_on(batches: &[Batch], end: Offset) -> Offset {
+fn next_base(batches: &[Batch], end: Offset) -> Offset {
     batches.first().map_or(end, |batch| batch.base.min(end))
 }
 

@@ -18,16 +18,16 @@ impl Producer {
 
     /// The connection on which this attempt awaits its response, if it still does.
     pub(crate) fn awaiting(&mut self, send: SendId, attempt: u32) -> Option<ConnectionId> {
-        let place = send.0 as usize;
+        let index = send.0 as usize;
         let (_, id) = self
             .calls
-            .get(place)
+            .get(index)
             .filter(|call| call.attempt == attempt)?
             .request?;
-        self.client_of(place)
+        self.client_of(index)
             .connection(id)?
             .in_flight
-            .contains(&place)
+            .contains(&index)
             .then_some(id)
     }
 
@@ -39,18 +39,18 @@ impl Producer {
         response: &ProduceResponse,
         sink: &mut S,
     ) {
-        let place = response.send.0 as usize;
+        let index = response.send.0 as usize;
         if let Some(id) = self.awaiting(response.send, response.attempt)
-            && let Some(connection) = self.client_of(place).connection(id)
+            && let Some(connection) = self.client_of(index).connection(id)
         {
-            connection.in_flight.retain(|call| *call != place);
+            connection.in_flight.retain(|call| *call != index);
             if let Ok(base) = response.result {
-                self.note_acknowledged(place, base);
+                self.note_acknowledged(index, base);
             }
         }
         if self
             .calls
-            .get(place)
+            .get(index)
             .is_none_or(|call| call.state != CallState::InFlight(request))
         {
             let kind = EventKind::MessageIgnored {
@@ -64,7 +64,7 @@ impl Producer {
         let error = match response.result {
             Ok(base) => {
                 return self.finish(
-                    place,
+                    index,
                     Outcome::Ok(base),
                     Rule::ProducerAnswer,
                     context,
@@ -73,19 +73,19 @@ impl Producer {
             }
             Err(error) => error,
         };
-        if self.has_attempts_left(place, context)
-            && let Some(rule) = self.recover(place, error, context)
+        if self.has_attempts_left(index, context)
+            && let Some(rule) = self.recover(index, error, context)
         {
-            return self.retry(place, Outcome::Refused(error), rule, context, sink);
+            return self.retry(index, Outcome::Refused(error), rule, context, sink);
         }
         self.finish(
-            place,
+            index,
             Outcome::Refused(error),
             Rule::ProducerAnswer,
             context,
             sink,
         );
-        self.reset_after_failure(place, error, context);
+        self.reset_after_failure(index, error, context);
     }
 
     /// Fails every request on the connection that carried `request` (`NetworkClient.cancelInFlightRequests`).
@@ -102,8 +102,8 @@ impl Producer {
         } else {
             Outcome::ConnectionClosed
         };
-        if let Some(place) = self.calls.iter().rposition(carried) {
-            self.close_connection(place, outcome, Rule::ProducerDisconnect, context, sink);
+        if let Some(index) = self.calls.iter().rposition(carried) {
+            self.close_connection(index, outcome, Rule::ProducerDisconnect, context, sink);
         }
     }
 
@@ -133,20 +133,20 @@ impl Producer {
 
     fn close_connection<S: Sink>(
         &mut self,
-        place: usize,
+        index: usize,
         outcome: Outcome,
         rule: Rule,
         context: &Context<'_>,
         sink: &mut S,
     ) {
-        let Some((_, id)) = self.calls[place].request else {
+        let Some((_, id)) = self.calls[index].request else {
             return;
         };
-        let Some((broker, in_flight)) = self.client_of(place).disconnect(id, context.now) else {
+        let Some((broker, in_flight)) = self.client_of(index).disconnect(id, context.now) else {
             return;
         };
         // With acks=0 no send fails, so nothing else would show the disconnection.
-        if self.calls[place].acks == Acks::None && !is_raw(context) {
+        if self.calls[index].acks == Acks::None && !is_raw(context) {
             sink.event(|| {
                 (
                     EventKind::ClientDisconnected {
@@ -157,14 +157,14 @@ impl Producer {
                 )
             });
         }
-        for place in in_flight {
-            if !self.calls[place].is_open() {
+        for index in in_flight {
+            if !self.calls[index].is_open() {
                 continue;
             }
-            if self.has_attempts_left(place, context) {
-                self.retry(place, outcome, rule, context, sink);
+            if self.has_attempts_left(index, context) {
+                self.retry(index, outcome, rule, context, sink);
             } else {
-                self.finish(place, outcome, rule, context, sink);
+                self.finish(index, outcome, rule, context, sink);
             }
         }
     }
@@ -176,10 +176,10 @@ impl Producer {
         send: SendId,
         sink: &mut S,
     ) {
-        let place = send.0 as usize;
+        let index = send.0 as usize;
         let Some(call) = self
             .calls
-            .get(place)
+            .get(index)
             .filter(|call| call.is_open() && call.expires_at <= context.now)
         else {
             return;
@@ -192,13 +192,13 @@ impl Producer {
         } else {
             return;
         };
-        self.mark_unresolved(place);
-        self.close(place, Outcome::NoAnswer, context.now);
+        self.mark_unresolved(index);
+        self.close(index, Outcome::NoAnswer, context.now);
         sink.event(|| (EventKind::DeliveryTimedOut { send }, cause));
     }
 
-    fn has_attempts_left(&self, place: usize, context: &Context<'_>) -> bool {
-        let call = &self.calls[place];
+    fn has_attempts_left(&self, index: usize, context: &Context<'_>) -> bool {
+        let call = &self.calls[index];
         call.retries_left > 0
             && (context.now < call.expires_at || !context.rules().delivery_timeout)
             && self.has_current_id(call)
@@ -206,18 +206,18 @@ impl Producer {
 
     fn retry<S: Sink>(
         &mut self,
-        place: usize,
+        index: usize,
         outcome: Outcome,
         rule: Rule,
         context: &Context<'_>,
         sink: &mut S,
     ) {
-        let (backoff, rule) = match (self.has_new_leader(place, context), rule) {
+        let (backoff, rule) = match (self.has_new_leader(index, context), rule) {
             (true, Rule::ProducerRetry) => (Millis(0), Rule::ProducerNewLeader),
             (true, _) => (Millis(0), rule),
-            (false, _) => (backoff(self.calls[place].attempt, context), rule),
+            (false, _) => (backoff(self.calls[index].attempt, context), rule),
         };
-        let call = &mut self.calls[place];
+        let call = &mut self.calls[index];
         call.retries_left -= 1;
         call.state = CallState::Waiting;
         call.not_before = context.now.plus(backoff);
@@ -249,13 +249,13 @@ impl Producer {
         }
         // `RecordAccumulator.reenqueue` restores the order only with idempotence. Without it each batch goes to the
         // front, so batches that fail together are retried in reverse.
-        let waiting = &mut self.client_of(place).waiting;
+        let waiting = &mut self.client_of(index).waiting;
         let position = if sequenced {
-            waiting.partition_point(|other| *other < place)
+            waiting.partition_point(|other| *other < index)
         } else {
             0
         };
-        waiting.insert(position, place);
+        waiting.insert(position, index);
     }
 }
 

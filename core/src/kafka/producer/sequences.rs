@@ -28,8 +28,8 @@ pub(super) struct SequenceState {
 
 impl Producer {
     /// The idempotent producer with the given index, created on first use.
-    pub fn identity(&mut self, place: usize) -> &mut Identity {
-        while self.identities.len() <= place {
+    pub fn identity(&mut self, index: usize) -> &mut Identity {
+        while self.identities.len() <= index {
             let id = ProducerId(self.identities.len() as u64 + 1);
             self.identities.push(Identity {
                 id,
@@ -38,12 +38,12 @@ impl Producer {
             });
             self.sequences.push(SequenceState::default());
         }
-        &mut self.identities[place]
+        &mut self.identities[index]
     }
 
     /// A call's identity and stamp, if the client manages its sequence numbers.
-    fn managed(&self, place: usize) -> Option<(usize, ProducerStamp)> {
-        let call = &self.calls[place];
+    fn managed(&self, index: usize) -> Option<(usize, ProducerStamp)> {
+        let call = &self.calls[index];
         call.identity
             .zip(call.batch.producer)
             .filter(|_| !call.standalone)
@@ -51,8 +51,8 @@ impl Producer {
 
     /// Assigns sequence numbers when a batch is first sent, so a batch that expires unsent leaves
     /// no gap.
-    pub(super) fn assign_sequence(&mut self, place: usize) {
-        let call = &mut self.calls[place];
+    pub(super) fn assign_sequence(&mut self, index: usize) {
+        let call = &mut self.calls[index];
         if let (false, Some(identity), Some(stamp)) =
             (call.sequenced, call.identity, &mut call.batch.producer)
         {
@@ -66,24 +66,24 @@ impl Producer {
 
     /// Assigns sequence numbers to a batch and the open ones before it, so that the script can send
     /// an exact copy.
-    pub(crate) fn assign_sequences_through(&mut self, place: usize) {
-        for earlier in self.open_from..place {
+    pub(crate) fn assign_sequences_through(&mut self, index: usize) {
+        for earlier in self.open_from..index {
             if self.calls[earlier].is_open()
-                && self.calls[earlier].identity == self.calls[place].identity
+                && self.calls[earlier].identity == self.calls[index].identity
             {
                 self.assign_sequence(earlier);
             }
         }
-        self.assign_sequence(place);
+        self.assign_sequence(index);
     }
 
     /// Retries go one at a time, and new batches wait for unresolved ones
     /// (`RecordAccumulator.shouldStopDrainBatchesForPartition`).
-    pub(super) fn awaits_earlier_batch(&self, place: usize) -> bool {
-        let Some((identity, _)) = self.managed(place) else {
+    pub(super) fn awaits_earlier_batch(&self, index: usize) -> bool {
+        let Some((identity, _)) = self.managed(index) else {
             return false;
         };
-        let (call, state) = (&self.calls[place], &self.sequences[identity]);
+        let (call, state) = (&self.calls[index], &self.sequences[identity]);
         if !call.sequenced {
             return state.blocked || state.unresolved.is_some() || state.failure.is_some();
         }
@@ -100,8 +100,8 @@ impl Producer {
             .is_none_or(|(identity, stamp)| self.identities[identity].id == stamp.id)
     }
 
-    pub(super) fn note_acknowledged(&mut self, place: usize, base: Offset) {
-        let call = &self.calls[place];
+    pub(super) fn note_acknowledged(&mut self, index: usize, base: Offset) {
+        let call = &self.calls[index];
         let Some((identity, stamp)) = call.identity.zip(call.batch.producer) else {
             return;
         };
@@ -116,8 +116,8 @@ impl Producer {
     }
 
     /// A failed send forces its transaction to abort (`maybeTransitionToErrorState`).
-    pub(super) fn note_outcome(&mut self, place: usize, outcome: Outcome) {
-        let Some((identity, _)) = self.managed(place).filter(|(_, stamp)| stamp.transactional)
+    pub(super) fn note_outcome(&mut self, index: usize, outcome: Outcome) {
+        let Some((identity, _)) = self.managed(index).filter(|(_, stamp)| stamp.transactional)
         else {
             return;
         };
@@ -132,16 +132,16 @@ impl Producer {
     /// Prepares a retry and returns its reason, or `None` if the error is final (`canRetry`).
     pub(super) fn recover(
         &mut self,
-        place: usize,
+        index: usize,
         error: KafkaError,
         context: &Context<'_>,
     ) -> Option<Rule> {
         if error.retriable() {
             return Some(Rule::ProducerRetry);
         }
-        let (identity, stamp) = self.managed(place)?;
+        let (identity, stamp) = self.managed(index)?;
         let state = &self.sequences[identity];
-        let renumbered = self.calls[place].renumbered;
+        let renumbered = self.calls[index].renumbered;
         let can_bump = context.rules().producer_epoch_bump && !stamp.transactional;
         match error {
             KafkaError::OutOfOrderSequenceNumber => {
@@ -171,7 +171,7 @@ impl Producer {
     /// (`handleFailedBatch`).
     pub(super) fn reset_after_failure(
         &mut self,
-        place: usize,
+        index: usize,
         error: KafkaError,
         context: &Context<'_>,
     ) {
@@ -179,19 +179,19 @@ impl Producer {
         if matches!(
             error,
             KafkaError::OutOfOrderSequenceNumber | KafkaError::UnknownProducerId
-        ) && let Some((identity, stamp)) = self.managed(place)
+        ) && let Some((identity, stamp)) = self.managed(index)
             && !stamp.transactional
-            && self.has_current_id(&self.calls[place])
+            && self.has_current_id(&self.calls[index])
         {
             self.reset_identity(identity, context);
         }
     }
 
-    pub(super) fn mark_unresolved(&mut self, place: usize) {
-        let call = &self.calls[place];
+    pub(super) fn mark_unresolved(&mut self, index: usize) {
+        let call = &self.calls[index];
         let in_retry = call.sequenced && (call.attempt > 1 || call.state == CallState::Waiting);
         if let Some((identity, stamp)) = self
-            .managed(place)
+            .managed(index)
             .filter(|(_, stamp)| in_retry && !stamp.transactional)
         {
             self.sequences[identity].unresolved =
@@ -216,12 +216,12 @@ impl Producer {
     }
 
     /// Bumps the producer epoch (KIP-360); older clients request a new producer id.
-    fn reset_identity(&mut self, place: usize, context: &Context<'_>) {
-        let identity = &mut self.identities[place];
-        self.sequences[place] = SequenceState::default();
+    fn reset_identity(&mut self, index: usize, context: &Context<'_>) {
+        let identity = &mut self.identities[index];
+        self.sequences[index] = SequenceState::default();
         if context.rules().producer_epoch_bump {
             identity.epoch = identity.epoch.saturating_add(1);
-            self.renumber(place);
+            self.renumber(index);
         } else {
             identity.id.0 += ID_BLOCK;
             identity.next_sequence = 0;
@@ -232,15 +232,15 @@ impl Producer {
     fn renumber(&mut self, identity: usize) {
         self.identities[identity].next_sequence = 0;
         self.sequences[identity].acked_sequence = 0;
-        for place in self.open_from..self.calls.len() {
-            let call = &mut self.calls[place];
+        for index in self.open_from..self.calls.len() {
+            let call = &mut self.calls[index];
             if call.identity == Some(identity)
                 && call.is_open()
                 && call.sequenced
                 && !call.standalone
             {
                 (call.sequenced, call.renumbered) = (false, true);
-                self.assign_sequence(place);
+                self.assign_sequence(index);
             }
         }
     }
@@ -263,11 +263,11 @@ impl Producer {
         context: &Context<'_>,
         sink: &mut S,
     ) {
-        for place in self.open_from..self.calls.len() {
-            let call = &self.calls[place];
+        for index in self.open_from..self.calls.len() {
+            let call = &self.calls[index];
             if call.identity == Some(identity) && call.is_open() && !call.sequenced {
                 self.finish(
-                    place,
+                    index,
                     Outcome::Refused(error),
                     Rule::TransactionUnusable,
                     context,

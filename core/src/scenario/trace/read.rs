@@ -6,7 +6,7 @@ use crate::kafka::settings::{Acks, FetchMode, ProducerMetadata, Settings};
 use super::super::check::{Place, check};
 use super::super::error::ScriptError;
 use super::super::form::Kind;
-use super::super::json_item::{Item, Read, Segment, Wrong, as_text, document};
+use super::super::json_item::{Item, JsonError, Read, Segment, as_text, document};
 use super::super::names::{self, INT_MAX};
 use super::super::parser::MAX_ERRORS;
 use super::super::value::{Action, Produce};
@@ -26,7 +26,7 @@ pub fn read(text: &str) -> Result<Trace, Vec<ScriptError>> {
         if list.is_empty() {
             return Ok(trace);
         }
-        let wrong = |fault: super::super::check::Fault| Wrong {
+        let wrong = |fault: super::super::check::Fault| JsonError {
             path: path_of(&trace, fault.place),
             found: fault.found,
             expected: fault.expected,

@@ -5,7 +5,7 @@ use super::{StepResult, Trace, TraceStep};
 use crate::kafka::ids::Millis;
 use crate::scenario::error::Expected;
 use crate::scenario::form::OFFSET_MAX;
-use crate::scenario::json_item::{Item, Read, Wrong};
+use crate::scenario::json_item::{Item, JsonError, Read};
 use crate::scenario::{Scenario, parse, print_action};
 
 pub(super) fn read_scripted(root: &Item<'_>) -> Read<Trace> {
@@ -73,7 +73,7 @@ fn script(item: &Item<'_>) -> Read<Scenario> {
         let line = lines
             .get((error.line as usize).saturating_sub(1))
             .unwrap_or(item);
-        Wrong {
+        JsonError {
             found: error.found,
             ..line.wrong(error.expected)
         }

@@ -5,7 +5,7 @@ use crate::kafka::settings::{Acks, Isolation};
 
 use super::super::error::Expected;
 use super::super::form::{Kind, OFFSET_MAX, Value};
-use super::super::json_item::{Item, Read, Wrong};
+use super::super::json_item::{Item, JsonError, Read};
 use super::super::names::{INT_MAX, find as find_setting};
 use super::super::time;
 use super::super::value::{Action, ConfigChange, ElectionKind, Produce};
@@ -71,7 +71,7 @@ pub(super) fn read_step(item: &Item<'_>) -> Read<TraceStep> {
     let shape = SHAPES
         .iter()
         .find(|s| s.word == word)
-        .ok_or_else(|| Wrong {
+        .ok_or_else(|| JsonError {
             instead: nearest(word, words()).map(str::to_owned),
             ..what.wrong(Expected::Words(words().collect()))
         })?;
@@ -280,13 +280,13 @@ fn config_changes(item: &Item<'_>) -> Read<Vec<Action>> {
                 Value::Number(min) => ConfigChange::MinInsyncReplicas(narrow(min)),
                 _ => continue,
             },
-            Some("unclean.leader.election.enable") => match value.value(Kind::Truth)? {
-                Value::Truth(on) => ConfigChange::UncleanLeaderElection(on),
+            Some("unclean.leader.election.enable") => match value.value(Kind::Bool)? {
+                Value::Bool(on) => ConfigChange::UncleanLeaderElection(on),
                 _ => continue,
             },
             _ => {
                 let known = &["min.insync.replicas", "unclean.leader.election.enable"];
-                return Err(Wrong {
+                return Err(JsonError {
                     found: name.to_owned(),
                     ..value.wrong(Expected::OneOf(known))
                 });

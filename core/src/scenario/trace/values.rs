@@ -8,7 +8,7 @@ use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Offset, PartitionEpoch
 use crate::kafka::partition::Recovery;
 use crate::scenario::error::Expected;
 use crate::scenario::form::OFFSET_MAX;
-use crate::scenario::json_item::{Item, Read, Wrong};
+use crate::scenario::json_item::{Item, JsonError, Read};
 use crate::scenario::lists::{read_broker, read_number};
 use crate::scenario::names::INT_MAX;
 
@@ -159,7 +159,7 @@ fn by_broker<T>(
     };
     let mut map = BTreeMap::new();
     for (key, value) in item.entries()? {
-        let broker = read_broker(key).ok_or_else(|| Wrong {
+        let broker = read_broker(key).ok_or_else(|| JsonError {
             found: key.to_owned(),
             ..value.wrong(Expected::BrokerId)
         })?;

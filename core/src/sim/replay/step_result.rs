@@ -10,7 +10,7 @@ use crate::kafka::producer::CallState;
 use crate::kafka::record::Batch;
 use crate::scenario::trace::{LogEntry, StepResult};
 use crate::scenario::value::StepOutcome;
-use crate::sim::outside::NO_BROKER_RUNNING;
+use crate::sim::cluster_steps::NO_BROKER_RUNNING;
 use crate::sim::{Simulation, StepRecord};
 
 /// The model's result, or a description of an outcome that no recorded result can equal.

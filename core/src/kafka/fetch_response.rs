@@ -25,11 +25,11 @@ impl Broker {
         response: &FetchResponse,
         sink: &mut S,
     ) {
-        if !self.awaited(request) {
+        if !self.complete_request(request) {
             return;
         }
-        if !self.fits(response) {
-            return self.ask_again(context, sink);
+        if !self.is_current(response) {
+            return self.schedule_next_request(context, sink);
         }
         match (response.error, response.diverging) {
             (None, Some(diverging)) => {
@@ -43,27 +43,27 @@ impl Broker {
                     context,
                     sink,
                 );
-                self.pass_over_hw(Some(response.high_watermark));
-                self.ask_after_truncation(context, sink);
+                self.set_ignored_hw(Some(response.high_watermark));
+                self.resume_after_truncation(context, sink);
             }
             (None, None) => {
-                if !self.is_left_out(response) {
-                    self.pass_over_hw(None);
+                if !self.omits_partition(response) {
+                    self.set_ignored_hw(None);
                     let before = self.log.leo();
-                    self.take_batches(context, response, sink);
-                    self.was_answered(self.log.leo() > before);
+                    self.apply_fetched_data(context, response, sink);
+                    self.record_successful_fetch(self.log.leo() > before);
                 }
-                self.ask_again(context, sink);
+                self.schedule_next_request(context, sink);
             }
             (Some(error), _) => {
-                self.pass_over_hw(None);
+                self.set_ignored_hw(None);
                 self.fetch_failed(error, response.request_leader_epoch, context, sink)
             }
         }
     }
 
     /// Whether the follower's fetch offset and leader epoch are unchanged since the request.
-    fn fits(&self, response: &FetchResponse) -> bool {
+    fn is_current(&self, response: &FetchResponse) -> bool {
         let Role::Follower(follower) = &self.role else {
             return false;
         };
@@ -75,14 +75,14 @@ impl Broker {
 
     /// Whether Kafka's incremental fetch response would omit the partition because nothing changed
     /// since a diverging response. The follower then keeps its old HW. Observed on 4.4.0.
-    fn is_left_out(&self, response: &FetchResponse) -> bool {
+    fn omits_partition(&self, response: &FetchResponse) -> bool {
         let passed_over = self.follower().and_then(|f| f.passed_over_hw);
         response.batches.is_empty() && passed_over == Some(response.high_watermark)
     }
 
     /// Appends the batches, then adopts the leader's HW and log start
     /// (`ReplicaFetcherThread.processPartitionData`, rules 1.4).
-    fn take_batches<S: Sink>(
+    fn apply_fetched_data<S: Sink>(
         &mut self,
         context: &Context<'_>,
         response: &FetchResponse,
@@ -93,11 +93,11 @@ impl Broker {
         };
         let (id, epoch) = (self.id, follower.epoch);
         let limit = self.fetch_limit.map(|most| self.log.leo().plus(most));
-        for (place, batch) in response.batches.iter().enumerate() {
+        for (index, batch) in response.batches.iter().enumerate() {
             if context.rules().higher_epoch_batches_skipped && batch.epoch > epoch {
                 break;
             }
-            let Some(batch) = within(limit, place == 0, batch) else {
+            let Some(batch) = limit_batch(limit, index == 0, batch) else {
                 break;
             };
             if !self.log.append_follower(batch) {
@@ -192,7 +192,7 @@ impl Broker {
         response: &OffsetsForLeaderEpochResponse,
         sink: &mut S,
     ) {
-        if !self.awaited(request) {
+        if !self.complete_request(request) {
             return;
         }
         if let Some(error) = response.error {
@@ -229,7 +229,7 @@ impl Broker {
         response: &ListOffsetsResponse,
         sink: &mut S,
     ) {
-        if !self.awaited(request) {
+        if !self.complete_request(request) {
             return;
         }
         if let Some(error) = response.error {
@@ -264,7 +264,7 @@ impl Broker {
             });
         }
         self.set_phase(Phase::Fetching);
-        self.was_answered(true);
+        self.record_successful_fetch(true);
         self.ask_leader(context, sink);
     }
 
@@ -345,7 +345,7 @@ impl Broker {
 /// Returns the part of `batch` that a throttled follower appends. Pre-existing records are split at
 /// `limit`. Other batches are never split, and the first is always accepted, as with
 /// `replica.fetch.max.bytes`.
-fn within(limit: Option<Offset>, first: bool, batch: &Batch) -> Option<Batch> {
+fn limit_batch(limit: Option<Offset>, first: bool, batch: &Batch) -> Option<Batch> {
     match limit {
         Some(end) if batch.payload == Payload::Before => batch.up_to(end),
         Some(end) if batch.end() > end && !first => None,

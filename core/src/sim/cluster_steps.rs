@@ -150,7 +150,7 @@ impl Simulation {
         event: EventId,
         recorder: &mut Recorder,
     ) -> StepOutcome {
-        if matches!(action, Action::Elect(_) | Action::SetConfig(_)) && self.nobody_runs() {
+        if matches!(action, Action::Elect(_) | Action::SetConfig(_)) && self.admin_call_fails() {
             return StepOutcome::Impossible(NO_BROKER_RUNNING);
         }
         let result = match action.clone() {
@@ -182,7 +182,7 @@ impl Simulation {
             Action::SetConfig(change) => self.on_controller(event, recorder, |c, context, out| {
                 c.set_config(context.rules(), context.settings, context.now, change, out)
             }),
-            Action::ProposeIsr(isr) if self.by_hand() => {
+            Action::ProposeIsr(isr) if self.isr_is_manual() => {
                 return match self.leader_proposes(&isr, event, recorder) {
                     true => StepOutcome::Done,
                     false => StepOutcome::Impossible("no leader may propose that ISR now"),
@@ -217,7 +217,7 @@ impl Simulation {
     }
 
     /// Whether ISR changes happen only in `propose-isr` steps.
-    fn by_hand(&self) -> bool {
+    fn isr_is_manual(&self) -> bool {
         self.cluster.settings.isr_mode == IsrMode::Manual
     }
 
