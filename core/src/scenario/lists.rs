@@ -2,7 +2,12 @@
 
 use crate::kafka::ids::BrokerId;
 
-use super::names::{INT_MAX, MAX_BROKERS};
+/// Java's `Integer.MAX_VALUE`.
+pub const INT_MAX: u64 = 2_147_483_647;
+/// The maximum number of replicas.
+pub const MAX_REPLICAS: usize = 6;
+/// The maximum number of brokers.
+pub const MAX_BROKERS: usize = 9;
 
 /// Parses a comma-separated list of distinct broker ids. `none` is the empty list.
 pub(crate) fn read_brokers(text: &str) -> Option<Vec<BrokerId>> {

@@ -14,12 +14,7 @@ use super::normalize::setting_name;
 use super::words::nearest;
 use super::{lists, time, unmodelled};
 
-/// Java's `Integer.MAX_VALUE`.
-pub const INT_MAX: u64 = 2_147_483_647;
-/// The maximum number of replicas.
-pub const MAX_REPLICAS: usize = 6;
-/// The maximum number of brokers.
-pub const MAX_BROKERS: usize = 9;
+pub use super::lists::{INT_MAX, MAX_BROKERS, MAX_REPLICAS};
 
 /// The shorthand that gives the producer a client library's defaults. It can be set, but is not one of [`ALL`].
 pub const CLIENT: &str = "client";

@@ -1,7 +1,7 @@
 //! The queue of pending arrivals and timers. Ties in time are broken by kind, receiver and sequence, so an unrelated
 //! addition does not reorder them.
 
-use crate::kafka::ids::{EventId, MessageId, Millis};
+use crate::kafka::ids::{BrokerSet, EventId, MessageId, Millis};
 use crate::kafka::message::{Message, Node};
 use crate::kafka::sink::Timer;
 use std::cmp::Reverse;
@@ -136,6 +136,33 @@ impl Agenda {
     }
 }
 
+/// The frozen and blackholed brokers, and the agenda entries that wait for them.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Stalls {
+    pub frozen: BrokerSet,
+    pub blackholed: BrokerSet,
+    pub deferred: Vec<Due>,
+}
+
+impl Stalls {
+    /// Whether an agenda entry has to wait.
+    pub fn blocks(&self, due: &Due) -> bool {
+        if self.frozen.is_empty() && self.blackholed.is_empty() {
+            return false;
+        }
+        let among = |set: &BrokerSet, node| matches!(node, Node::Broker(id) if set.contains(id));
+        let (from, to) = match due {
+            Due::Arrival { message, .. } => (message.from, message.to),
+            Due::Broken {
+                asked, requester, ..
+            } => (*asked, *requester),
+            Due::Timer { timer, .. } => return among(&self.frozen, timer_owner(*timer)),
+            _ => return false,
+        };
+        among(&self.frozen, to) || among(&self.blackholed, to) || among(&self.blackholed, from)
+    }
+}
+
 /// Orders simultaneous inputs by kind, then receiver. Both are packed in one integer to keep
 /// comparisons fast.
 fn rank(kind: u64, receiver: Node) -> u64 {
@@ -149,7 +176,7 @@ fn rank(kind: u64, receiver: Node) -> u64 {
 }
 
 /// The node that a timer runs on.
-pub(super) fn timer_owner(timer: Timer) -> Node {
+fn timer_owner(timer: Timer) -> Node {
     match timer {
         Timer::ProduceExpires { broker, .. }
         | Timer::FetchExpires { broker, .. }

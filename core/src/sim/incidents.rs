@@ -3,45 +3,17 @@
 //! Pauses and outages close no connection. Whatever cannot be delivered waits, as it would in a socket buffer or
 //! TCP's retransmission queue, so other nodes notice only through their timeouts.
 
-use super::agenda::{Due, timer_owner};
 use super::recorder::Recorder;
 use super::simulation::Simulation;
 use crate::kafka::cause::Rule;
 use crate::kafka::event::{EventKind, Incident};
-use crate::kafka::ids::{BrokerId, BrokerSet, EventId, MessageId};
+use crate::kafka::ids::{BrokerId, EventId, MessageId};
 use crate::kafka::message::{Body, Node};
 use crate::kafka::release::Feature;
 use crate::kafka::rules::ControllerKind;
 use crate::kafka::settings::IsrMode;
 use crate::scenario::notices::missing_for;
 use crate::scenario::value::{Action, StepOutcome};
-
-/// The frozen and blackholed brokers, and the agenda entries that wait for them.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Stalls {
-    frozen: BrokerSet,
-    pub blackholed: BrokerSet,
-    pub deferred: Vec<Due>,
-}
-
-impl Stalls {
-    /// Whether an agenda entry has to wait.
-    pub fn blocks(&self, due: &Due) -> bool {
-        if self.frozen.is_empty() && self.blackholed.is_empty() {
-            return false;
-        }
-        let among = |set: &BrokerSet, node| matches!(node, Node::Broker(id) if set.contains(id));
-        let (from, to) = match due {
-            Due::Arrival { message, .. } => (message.from, message.to),
-            Due::Broken {
-                asked, requester, ..
-            } => (*asked, *requester),
-            Due::Timer { timer, .. } => return among(&self.frozen, timer_owner(*timer)),
-            _ => return false,
-        };
-        among(&self.frozen, to) || among(&self.blackholed, to) || among(&self.blackholed, from)
-    }
-}
 
 impl Simulation {
     /// Whether the broker's process is paused.

@@ -9,8 +9,9 @@ mod value;
 
 use super::impact::Impact;
 use super::judge;
+use super::recorder::{MessageRecord, StepRecord};
 use super::replay::StepComparison;
-use super::run::{MessageRecord, Run, StepRecord};
+use super::run::Run;
 use super::verdict::Verdict;
 use crate::kafka::cause::Cause;
 use crate::kafka::event::{Event, EventKind};

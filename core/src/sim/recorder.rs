@@ -1,7 +1,6 @@
 //! Records a run's events with their causes, and its messages with their delivery results.
 
 use super::network::Waiting;
-use super::run::{MessageRecord, StepRecord};
 use crate::kafka::cause::{Cause, Rule};
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::{Event, EventKind, Loss};
@@ -11,6 +10,37 @@ use crate::kafka::message::{Body, Message};
 use crate::kafka::sink::Timer;
 use crate::scenario::value::StepOutcome;
 use std::sync::Arc;
+
+/// A message and its delivery result.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MessageRecord {
+    /// The message id.
+    pub id: MessageId,
+    /// The message.
+    pub message: Arc<Message>,
+    /// When the message was sent.
+    pub sent_at: Millis,
+    /// The message's `MessageSent` event.
+    pub sent_event: EventId,
+    /// When the message arrived, if it did.
+    pub arrived_at: Option<Millis>,
+    /// The event of the message's arrival or loss. `None` while it is in transit or held.
+    pub end_event: Option<EventId>,
+}
+
+/// The timing and outcome of a script step.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
+pub struct StepRecord {
+    /// When the step began, or `None` if the run ended first.
+    pub began: Option<Millis>,
+    /// When the step completed.
+    pub done: Option<Millis>,
+    /// The event that marks the start of the step.
+    pub event: Option<EventId>,
+    /// The outcome of a step.
+    pub outcome: StepOutcome,
+}
 
 /// How much of a run is recorded.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

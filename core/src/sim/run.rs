@@ -1,16 +1,14 @@
 //! A run: its events, messages and steps, and the state at any instant.
 
 use super::conditions::Conditions;
-use super::recorder::Recorder;
+use super::recorder::{MessageRecord, Recorder, StepRecord};
 use super::settle::{self, RunStatus};
 use super::simulation::Simulation;
 use super::verdict::CutOff;
 use crate::kafka::cluster::Cluster;
 use crate::kafka::event::Event;
-use crate::kafka::ids::{EventId, MessageId, Millis};
-use crate::kafka::message::Message;
+use crate::kafka::ids::{EventId, Millis};
 use crate::scenario::value::{Scenario, StepOutcome};
-use std::sync::Arc;
 
 /// The minimum number of events between checkpoints. [`Run::at`] replays from the nearest one.
 const CHECKPOINT_EVENTS: u32 = 256;
@@ -29,37 +27,6 @@ pub struct Instant {
     pub at: Millis,
     /// How many events of that millisecond have already happened.
     pub position: u32,
-}
-
-/// A message and its delivery result.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MessageRecord {
-    /// The message id.
-    pub id: MessageId,
-    /// The message.
-    pub message: Arc<Message>,
-    /// When the message was sent.
-    pub sent_at: Millis,
-    /// The message's `MessageSent` event.
-    pub sent_event: EventId,
-    /// When the message arrived, if it did.
-    pub arrived_at: Option<Millis>,
-    /// The event of the message's arrival or loss. `None` while it is in transit or held.
-    pub end_event: Option<EventId>,
-}
-
-/// The timing and outcome of a script step.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "json", derive(serde::Serialize))]
-pub struct StepRecord {
-    /// When the step began, or `None` if the run ended first.
-    pub began: Option<Millis>,
-    /// When the step completed.
-    pub done: Option<Millis>,
-    /// The event that marks the start of the step.
-    pub event: Option<EventId>,
-    /// The outcome of a step.
-    pub outcome: StepOutcome,
 }
 
 /// A run of a scenario: everything that happened, in order.

@@ -1,9 +1,8 @@
 //! The simulator: a cluster, its links, scheduled inputs and a script. `advance` processes one
 //! input at a time.
 
-use super::agenda::{Agenda, Due, is_recurring};
+use super::agenda::{Agenda, Due, Stalls, is_recurring};
 use super::connections::Connections;
-use super::incidents::Stalls;
 use super::isr_order::IsrOrder;
 use super::network::{Fate, Network, Waiting, is_request};
 use super::progress::Progress;
