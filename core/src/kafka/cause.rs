@@ -530,9 +530,9 @@ rules! {
     AlterConfig: "ConfigurationControlManager.incrementalAlterConfigs", None;
     /// The consumer reads the records that are visible to it.
     ConsumerRead: "Fetcher.collectFetch", None;
-    /// The consumer is bounded by the HW.
+    /// A `read_uncommitted` consumer reads only below the HW.
     ConsumerHw: "Partition.readRecords", None;
-    /// The consumer is bounded by the LSO.
+    /// A `read_committed` consumer reads only below the LSO.
     ConsumerLso: "UnifiedLog.lastStableOffset", Some(98);
     /// The consumer's position is outside the log.
     ConsumerReset: "SubscriptionState.maybeSeekUnvalidated", None;

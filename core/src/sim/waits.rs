@@ -65,7 +65,7 @@ pub enum Wait {
         /// The replicas that have the record.
         has: BrokerSet,
     },
-    /// The HW stands still below min ISR (rules 1.3).
+    /// The HW does not advance below min ISR (rules 1.3).
     BelowMinIsr {
         /// The committed ISR.
         isr: BrokerSet,

@@ -43,8 +43,8 @@ impl ElectionInputs {
         }
     }
 
-    /// Builds the cause of a partition change. An election's rule takes precedence, then an ELR
-    /// update's, then the action's own.
+    /// Builds the cause of a partition change. It names the election rule if there was an election,
+    /// and otherwise the rule that updated the ELR or requested the change.
     pub fn cause(
         &self,
         before: &PartitionState,
