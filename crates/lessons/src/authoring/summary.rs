@@ -20,9 +20,10 @@ pub fn summaries(runs: [&RunResult; 2], selected: Option<u64>, text: &Text) -> [
         record: &record,
         text,
     });
-    let differing = |[a, b]: [Vec<Option<String>>; 2]| -> Vec<[String; 2]> {
+    let differing = |[a, b]: [Vec<Option<Fact>>; 2]| -> Vec<[String; 2]> {
         let pairs = a.into_iter().zip(b).filter_map(|(a, b)| Some([a?, b?]));
-        pairs.filter(|[a, b]| a != b).take(MAX_FACTS).collect()
+        let pairs = pairs.filter(|[a, b]| a.differs_from(b)).take(MAX_FACTS);
+        pairs.map(|pair| pair.map(|fact| fact.sentence)).collect()
     };
     let mut pairs = differing(facts.map(Facts::seen_by_clients));
     if pairs.is_empty() {
@@ -34,7 +35,29 @@ pub fn summaries(runs: [&RunResult; 2], selected: Option<u64>, text: &Text) -> [
     [0, 1].map(|side| text.sentences(pairs.iter().map(|pair| pair[side].clone())))
 }
 
-/// Sentences about the end of one run, the most important first. `None` means that a fact does not apply.
+struct Fact {
+    sentence: String,
+    duration: Option<Millis>,
+}
+
+impl Fact {
+    fn plain(sentence: String) -> Fact {
+        Fact {
+            sentence,
+            duration: None,
+        }
+    }
+
+    /// Durations must differ by half. A smaller difference comes from the phase of a timer and is not a step's point.
+    fn differs_from(&self, other: &Fact) -> bool {
+        match self.duration.zip(other.duration) {
+            Some((a, b)) => a.0.abs_diff(b.0) * 2 > a.0.min(b.0),
+            None => self.sentence != other.sentence,
+        }
+    }
+}
+
+/// The facts at the end of one run, the most important first. `None` means that a fact does not apply.
 #[derive(Clone, Copy)]
 struct Facts<'a> {
     result: &'a RunResult,
@@ -47,52 +70,58 @@ impl Facts<'_> {
         eval::value(self.result, self.result.run.end(), query).ok()
     }
 
-    fn word(self, query: &str) -> Option<String> {
-        Some(self.value(query)?.localized(self.text))
+    fn plain(self, query: &str, sentence: impl Fn(String) -> String) -> Option<Fact> {
+        Some(Fact::plain(sentence(
+            self.value(query)?.localized(self.text),
+        )))
     }
 
-    fn delay(self, from: &str, to: &str) -> Option<String> {
-        self.word(&format!("time from {0}.{from} to {0}.{to}", self.record))
+    fn timed(self, duration: Millis, sentence: impl Fn(String) -> String) -> Fact {
+        Fact {
+            sentence: sentence(Value::Millis(duration).localized(self.text)),
+            duration: Some(duration),
+        }
     }
 
-    fn seen_by_clients(self) -> Vec<Option<String>> {
+    /// The time between two events of the record, if both happen.
+    fn delay(self, from: &str, to: &str, sentence: impl Fn(String) -> String) -> Option<Fact> {
+        match self.value(&format!("time from {0}.{from} to {0}.{to}", self.record))? {
+            Value::Millis(duration) => Some(self.timed(duration, sentence)),
+            _ => None,
+        }
+    }
+
+    fn seen_by_clients(self) -> Vec<Option<Fact>> {
         let Facts { record, text, .. } = self;
         let downtime = match self.result.impact.downtime() {
-            None => say!(text, ContrastStillDown),
-            Some(Millis(0)) => say!(text, ContrastNoDowntime),
-            Some(time) => say!(
-                text,
-                ContrastDowntime,
-                time = Value::Millis(time).localized(text)
-            ),
+            None => Fact::plain(say!(text, ContrastStillDown)),
+            Some(Millis(0)) => Fact::plain(say!(text, ContrastNoDowntime)),
+            Some(total) => self.timed(total, |time| say!(text, ContrastDowntime, time = time)),
         };
-        let response = match self.delay("sent", "acknowledged") {
-            Some(time) => Some(say!(
-                text,
-                ContrastAcknowledged,
-                record = record,
-                time = time
-            )),
-            None => self
-                .word(&format!("outcome of {record}"))
-                .map(|why| say!(text, ContrastUnacknowledged, record = record, why = why)),
-        };
-        let read = match self.delay("sent", "read") {
-            Some(time) => say!(text, ContrastRead, record = record, time = time),
-            None => say!(text, ContrastUnread, record = record),
-        };
+        let acknowledged = self.delay("sent", "acknowledged", |time| {
+            say!(text, ContrastAcknowledged, record = record, time = time)
+        });
+        let failed = self.plain(&format!("outcome of {record}"), |why| {
+            say!(text, ContrastUnacknowledged, record = record, why = why)
+        });
+        let read = self.delay("sent", "read", |time| {
+            say!(text, ContrastRead, record = record, time = time)
+        });
+        let unread = Fact::plain(say!(text, ContrastUnread, record = record));
         vec![
-            self.word("acknowledged and lost")
-                .map(|list| say!(text, ContrastLost, list = list)),
-            self.word("duplicated")
-                .map(|list| say!(text, ContrastDuplicated, list = list)),
-            response,
+            self.plain("acknowledged and lost", |list| {
+                say!(text, ContrastLost, list = list)
+            }),
+            self.plain("duplicated", |list| {
+                say!(text, ContrastDuplicated, list = list)
+            }),
+            acknowledged.or(failed),
             Some(downtime),
-            Some(read),
+            read.or(Some(unread)),
         ]
     }
 
-    fn internal(self) -> Vec<Option<String>> {
+    fn internal(self) -> Vec<Option<Fact>> {
         let Facts {
             result,
             record,
@@ -100,31 +129,33 @@ impl Facts<'_> {
         } = self;
         let replicas = &result.run.scenario.settings.replicas;
         let logs = replicas.iter().map(|id| {
-            let log = self.word(&format!("log of {id}"))?;
-            Some(say!(text, ContrastLog, broker = *id, list = log))
+            self.plain(&format!("log of {id}"), |log| {
+                say!(text, ContrastLog, broker = *id, list = log)
+            })
         });
         let truncations = replicas.iter().map(|id| {
             let at = anchor::instant(result, &format!("truncated {id}")).ok()?;
             let leo = eval::value(result, at, &format!("leo of {id}")).ok()?;
-            Some(say!(
+            Some(Fact::plain(say!(
                 text,
                 ContrastTruncated,
                 broker = *id,
                 offset = leo.localized(text)
-            ))
+            )))
         });
-        let epoch = self
-            .word("leader_epoch")
-            .map(|epoch| say!(text, ContrastEpoch, epoch = epoch));
+        let epoch = self.plain("leader_epoch", |epoch| {
+            say!(text, ContrastEpoch, epoch = epoch)
+        });
         let hw_lag = replicas.last().and_then(|id| {
-            let time = self.delay("committed", &format!("known@{id}"))?;
-            Some(say!(
-                text,
-                ContrastHwLag,
-                broker = *id,
-                record = record,
-                time = time
-            ))
+            self.delay("committed", &format!("known@{id}"), |time| {
+                say!(
+                    text,
+                    ContrastHwLag,
+                    broker = *id,
+                    record = record,
+                    time = time
+                )
+            })
         });
         truncations.chain(logs).chain([epoch, hw_lag]).collect()
     }

@@ -94,11 +94,13 @@ impl Explainer<'_> {
         match (name, of, target, &actual) {
             ("lost" | "acknowledged and lost", _, "none", Value::Records(lost)) => {
                 let since = records.find(|record| lost.contains(&record.record))?.lost?;
-                let lost = say!(text, GoalLost, list = actual.localized(text));
-                Some((
-                    text.sentences([lost, self.caption(since.event)?]),
-                    Some(since.at),
-                ))
+                let state = result.run.at(result.run.after(since.event));
+                let list = actual.localized(text);
+                let reason = match state.cluster().controller.partition.leader {
+                    Some(leader) => say!(text, GoalLostByElection, broker = leader, list = list),
+                    None => say!(text, GoalLost, list = list),
+                };
+                Some((reason, Some(since.at)))
             }
             ("count", "acknowledged", "records", _) => {
                 self.unacknowledged(records.find(|record| record.acknowledged.is_none())?)

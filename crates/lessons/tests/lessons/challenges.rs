@@ -119,7 +119,7 @@ fn a_failed_goal_names_its_cause_and_the_move_to_undo() {
             "recover-the-cluster",
             "do=start+1",
             1,
-            ["lost m2 and m3", "before move 1"],
+            ["without m2 and m3", "before move 1"],
         ),
         (
             "three-different-logs",

@@ -144,6 +144,9 @@ fn the_captions_of_two_runs_state_a_difference() {
             assert_ne!(a, b, "{}", step.heading);
         }
     }
+    // These two runs also differ by a few milliseconds of downtime.
+    let diverged = &lesson("leader-epochs").steps[1].captions[1];
+    assert!(diverged.contains("ends with m1 m2"), "{diverged}");
 }
 
 #[test]

@@ -107,7 +107,6 @@ pub fn member(result: &RunResult, at: Instant, what: &str, of: BrokerId) -> Opti
         let slots = [
             broker_slot(of),
             (slot::at, Value::Millis(when)),
-            (slot::leo, Value::Number(follower.leo?.0)),
             (slot::hw, Value::Number(broker.hw().0)),
         ];
         return Some(Message::new(Key::FeedbackJoined, slots));

@@ -317,7 +317,7 @@ pub fn answer(
         .map(|append| append.since.event);
     let appended = appends.find(|event| *event < answered);
     // Look at what the record was waiting for just before the response.
-    let waited = completed.or(parked).map(|event| Instant {
+    let waited = completed.or(result.event(answered)).map(|event| Instant {
         at: event.at,
         position: event.sequence,
     });
