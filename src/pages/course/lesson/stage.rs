@@ -69,7 +69,8 @@ fn AuthoredRun(
     let initial = lab.playhead.get_untracked();
     on_first_visible(element, move || {
         let untouched = lab.peek(|session| !session.playing() && session.playhead() == initial);
-        if untouched && initial <= pause && !prefers_reduced_motion() {
+        // Timelines show the whole step at once.
+        if main == View::Cluster && untouched && initial <= pause && !prefers_reduced_motion() {
             lab.dispatch(Command::Play {
                 from: Some(start),
                 to: None,

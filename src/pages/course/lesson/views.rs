@@ -28,22 +28,25 @@ pub struct Figure {
 /// One view of the store in context.
 #[component]
 pub fn SceneView(figure: Figure, kind: View) -> impl IntoView {
-    let content = match kind {
-        View::Cluster => return view! { <Cluster figure /> }.into_any(),
-        View::Timelines if figure.scene.read_value().views.first() == Some(&kind) => {
-            let panels = [0, 1, 2].map(|panel| panel == figure.scene.read_value().panel);
+    let scene = figure.scene.read_value();
+    match kind {
+        View::Cluster => view! { <Cluster figure /> }.into_any(),
+        View::Timelines if scene.views.first() == Some(&kind) => {
+            let panels = [0, 1, 2].map(|panel| panel == scene.panel);
             view! { <Timelines panels=Signal::stored(panels) /> }.into_any()
         }
-        // Static pages load folded timelines as a picture, which also replaces the views that need the app.
-        _ if !LIVE => {
-            let alt = say!(use_text(), LessonViewTimelines);
-            view! { <img src=format!("step-{}.svg", figure.number) alt=alt loading="lazy" tabindex="0" /> }.into_any()
+        View::Timelines if LIVE => view! { <Timelines /> }.into_any(),
+        // A static page has every step, and a folded image costs nothing until it is opened.
+        View::Timelines => {
+            let (src, alt) = (
+                format!("step-{}.svg", figure.number),
+                say!(use_text(), LessonViewTimelines),
+            );
+            view! { <div class="lesson-timelines"><img src=src alt=alt loading="lazy" tabindex="0" /></div> }.into_any()
         }
-        View::Timelines => view! { <Timelines /> }.into_any(),
-        View::Messages => return view! { <MessagesView /> }.into_any(),
-        View::Inspector => return view! { <Inspector /> }.into_any(),
-    };
-    view! { <div class="lesson-timelines">{content}</div> }.into_any()
+        View::Messages => view! { <MessagesView /> }.into_any(),
+        View::Inspector => view! { <Inspector /> }.into_any(),
+    }
 }
 
 #[component]
