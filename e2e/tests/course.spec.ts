@@ -49,7 +49,7 @@ for (const viewport of [
     await expect(page.getByRole("img", { name: "Failed" })).toHaveCount(0);
     await button(page, "Skip to the result").click();
     const reason = page.locator(".challenge-report");
-    await expect(reason).toContainText(/Failed: Every write is acknowledged\..*Broker 1 crashed.*before move 1/);
+    await expect(reason).toContainText(/Failed: “Every write is acknowledged”\..*Broker 1 crashed.*before move 1/);
     await expectBesidePicture(page, reason);
     await button(page, "Undo").click();
     await expect(reason).not.toContainText("Failed");

@@ -1,5 +1,7 @@
 //! Grading and sharing of challenges.
 
+use highwater_core::kafka::settings::Settings;
+use highwater_core::scenario::names;
 use highwater_diagram::cluster::{COLUMNS, Snapshot};
 use highwater_i18n::{Text, say};
 use highwater_lab::session::RunResult;
@@ -164,4 +166,17 @@ fn only_actions_that_change_nothing_are_pointless() {
     let mut pointless = rules.actions.clone();
     pointless.retain(|action| is_pointless(&rules.action(action).unwrap(), &cluster));
     assert_eq!(pointless, ["pause-fetch 2", "resume-fetch 3", "start 1"]);
+}
+
+#[test]
+fn settings_are_spelled_as_the_page_reads_them_back() {
+    for challenge in &COURSE.challenges {
+        for (name, values) in &challenge.rules.settings {
+            for value in values {
+                let mut settings = Settings::default();
+                names::set(&mut settings, name, value).unwrap();
+                assert_eq!(names::get(&settings, name).as_ref(), Some(value));
+            }
+        }
+    }
 }
