@@ -180,11 +180,15 @@ pub(super) fn open_transaction<'a>(
 
 fn read_replica(simulation: &Simulation) -> Option<(BrokerId, Offset)> {
     let cluster = &simulation.cluster;
-    let (id, _) = cluster.consumer.preferred?;
+    let settings = &cluster.settings;
+    let pinned = settings.consumer_reads_from.filter(|id| {
+        settings.rules.follower_reads && cluster.broker(*id).is_some_and(Broker::is_up)
+    });
+    let id = pinned.or(cluster.consumer.preferred.map(|(id, _)| id))?;
     let follower = cluster
         .broker(id)
         .filter(|broker| broker.follower().is_some())?;
-    let end = match cluster.settings.isolation {
+    let end = match settings.isolation {
         Isolation::ReadUncommitted => follower.hw(),
         Isolation::ReadCommitted => follower.log.lso(),
     };

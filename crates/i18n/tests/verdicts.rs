@@ -152,6 +152,15 @@ fn a_send_to_a_former_leader_blames_the_cache_and_retries() {
 }
 
 #[test]
+fn a_read_replica_hides_a_record_until_it_learns_the_hw() {
+    assert_verdict(
+        "set consumer.reads.from=2 / at 10 pause-fetch 3 / at 20 produce / at 30 resume-fetch 3",
+        Severity::Good,
+        "m1 was hidden from consumers … follower 2",
+    );
+}
+
+#[test]
 fn an_aborted_record_has_not_survived() {
     assert_verdict(
         "set defaults=kafka / then begin-transaction / then produce transactional / then abort-transaction",
