@@ -11,14 +11,16 @@ mod network;
 
 use highwater_core::kafka::ids::Offset;
 use highwater_diagram::cluster::{COLUMNS, Parts, Snapshot, labels};
-use highwater_i18n::say;
+use highwater_i18n::{Text, say};
 use highwater_lab::controls::Controls;
+use highwater_lab::toggle::Toggle;
 use leptos::prelude::*;
 
 use self::board::Board;
 use self::card::Card;
 use self::network::Network;
 use super::term::Term;
+use super::toggles::{toggle_label, value_label};
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -69,17 +71,29 @@ pub fn ClusterView(
     }
 }
 
+/// A setting and its value. The two longest toggle names are shortened to fit half of a phone's width.
+fn setting_label(text: &Text, name: &str, value: &str) -> String {
+    match Toggle::from_name(name) {
+        Some(toggle @ (Toggle::Unclean | Toggle::Elr)) => format!(
+            "{} {}",
+            toggle_label(text, toggle),
+            value_label(text, value)
+        ),
+        _ => format!("{name}={value}"),
+    }
+}
+
 /// The cluster of one run.
 #[component]
 fn Nodes(board: Board, is_b: bool) -> impl IntoView {
-    let lab = use_lab();
+    let (lab, text) = (use_lab(), use_text());
     let letter = if is_b { "B" } else { "A" };
     let heading = move || {
         let compared = lab.run_b.get()?;
         let changed = compared.changed(&lab.settings.read());
         let settings: Vec<_> = changed
             .iter()
-            .map(|(name, a, b)| format!("{name}={}", if is_b { b } else { a }))
+            .map(|(name, a, b)| setting_label(text, name, if is_b { b } else { a }))
             .collect();
         let settings = settings.join(", ");
         Some(

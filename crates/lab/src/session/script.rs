@@ -38,9 +38,18 @@ pub fn times(scenario: &Scenario, records: &[StepRecord]) -> Vec<Millis> {
 }
 
 /// Inserts a step at `at`, after any others in that millisecond. Returns its index.
-pub fn add(scenario: &mut Scenario, times: &[Millis], action: Action, at: Millis) -> usize {
+pub fn add(scenario: &mut Scenario, times: &[Millis], mut action: Action, at: Millis) -> usize {
     let place = times.iter().take_while(|time| **time <= at).count();
     pin(scenario, times, place);
+    // Traffic continues during a restart, so waiting for the restart would be reported as a timeout.
+    if let Action::Start { wait, .. } = &mut action
+        && let Some(Step {
+            action: Action::Produce(_),
+            ..
+        }) = scenario.steps.get(place)
+    {
+        *wait = false;
+    }
     let step = Step {
         when: When::At(at),
         action,

@@ -99,3 +99,19 @@ fn a_rewritten_script_has_the_edited_steps_and_all_its_comments() {
         assert_eq!(parse(&edited).ok(), expected, "{edited}");
     });
 }
+
+#[test]
+fn a_restart_under_traffic_does_not_wait() {
+    let mut session = open(&format!("at 0ms kill 3\n{TRAFFIC}"));
+    session.apply(Command::Seek(at(450)));
+    session.apply(Command::Act(Action::Start {
+        broker: BrokerId(3),
+        clean: None,
+        wait: true,
+    }));
+    assert!(
+        session
+            .text()
+            .contains("at 451ms start 3 no-wait\nat 500ms produce\n")
+    );
+}
