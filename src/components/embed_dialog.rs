@@ -7,7 +7,7 @@ mod preview;
 
 use highwater_i18n::{Text, say};
 use highwater_lab::link;
-use highwater_lab::session::query;
+use highwater_lab::session::naming;
 use highwater_lab::snippet::{Embed, EmbedForm};
 use leptos::prelude::*;
 use leptos::{html, task};
@@ -44,7 +44,7 @@ pub fn EmbedDialog(
     });
     let embed = Memo::new(move |_| checked.get().ok());
     let save_script = move |_| {
-        let name = query::file_name(text, &session.read_value(), "hw");
+        let name = naming::file_name(text, &session.read_value(), "hw");
         download::save(&name, "text/plain", lab.script.get().as_bytes());
     };
     let too_long = move || {

@@ -4,7 +4,7 @@ use highwater_diagram::style::Theme;
 use highwater_i18n::say;
 use highwater_lab::export::png::PngError;
 use highwater_lab::export::{Export, ExportOptions, name_suffix};
-use highwater_lab::session::query;
+use highwater_lab::session::naming;
 use leptos::prelude::*;
 
 use super::segmented::Segmented;
@@ -57,7 +57,7 @@ pub fn ExportButtons() -> impl IntoView {
             let export = draw();
             let ending = format!("{}.{}", name_suffix(&export.svg), format.to_lowercase());
             (
-                lab.peek(|session| query::file_name(text, session, &ending)),
+                lab.peek(|session| naming::file_name(text, session, &ending)),
                 export,
             )
         });

@@ -7,7 +7,7 @@ use highwater_i18n::say;
 use highwater_i18n::warnings::Severity;
 use highwater_lab::export::main_settings;
 use highwater_lab::question;
-use highwater_lab::session::{Session, query};
+use highwater_lab::session::{Session, naming};
 use leptos::prelude::*;
 
 use crate::components::cluster::ClusterView;
@@ -35,7 +35,7 @@ pub fn EmbedPage(
     let title = Memo::new(move |_| {
         widget
             .lab
-            .peek(|session| query::name(language.text(), session))
+            .peek(|session| naming::name(language.text(), session))
     });
     Effect::new(move || document().set_title(&format!("{} · Highwater", title.get())));
     let height = format!("{}px", widget.height());

@@ -47,6 +47,7 @@ pub fn LabPage() -> impl IntoView {
     provide_context(lab);
     provide_context(page);
     address::synchronize(page);
+    files::load_recordings(page);
     files::accept_drop_and_paste(page);
     keyboard::handle_shortcuts(page);
     view! {

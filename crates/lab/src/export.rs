@@ -15,7 +15,7 @@ use highwater_i18n::because::Narrator;
 use highwater_i18n::{Text, say};
 
 pub use self::options::{ExportOptions, WIDTH, WIDTH_OF_TWO, WIDTHS};
-use crate::session::{Session, query};
+use crate::session::{Session, naming, query};
 use crate::toggle::Toggle;
 
 /// An exported picture.
@@ -42,7 +42,7 @@ impl Export {
         // As in a widget, choosing panels or asking a question implies the timelines.
         session.messages &= !options.hidden.contains(&true) && session.question().is_none();
         let width = options.width_for(session.compared().is_some());
-        let name = query::name(text, &session);
+        let name = naming::name(text, &session);
         let (drawing, legend) = figures::draw(&session, text, options, width);
         let (title, mut about) = describe(&session, text, &name, legend);
         if !options.caption.is_empty() {

@@ -54,7 +54,7 @@ impl Embed {
             form,
             site: site.to_owned(),
             query,
-            title: crate::session::query::name(text, session),
+            title: crate::session::naming::name(text, session),
             file_stem: file_stem(&name),
         };
         match embed.frame_url().len() {

@@ -46,7 +46,7 @@ impl MessagesState {
         let (in_b, selected) = (RwSignal::new(false), RwSignal::new(None));
         // Message ids mean nothing in another run.
         Effect::new(move || {
-            lab.with_content(|_| ());
+            lab.track_content();
             in_b.set(false);
             selected.set(None);
         });

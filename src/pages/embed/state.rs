@@ -88,7 +88,7 @@ impl Widget {
         });
         // The feedback on an answer does not apply to another run.
         Effect::new(move || {
-            lab.with_content(|_| ());
+            lab.track_content();
             if self.response.read_untracked().is_some() {
                 self.prompt.set(None);
             }

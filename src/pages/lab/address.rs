@@ -5,13 +5,11 @@ use highwater_lab::link::{self, LONGEST};
 use highwater_lab::session::{Command, Session};
 use leptos::ev;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use wasm_bindgen::JsValue;
 
 use super::state::Page;
 use crate::browser::observe::on_window;
 use crate::i18n::use_language;
-use crate::recordings;
 
 /// Browsers limit how often a page may change its address.
 const THROTTLE_MS: u32 = 350;
@@ -45,24 +43,7 @@ pub fn synchronize(page: Page) {
         let verdict = lab.run.read().headline(text).title;
         document().set_title(&format!("{verdict} · {name} · Highwater"));
     });
-    load_recordings(page);
     track_history(page);
-}
-
-fn load_recordings(page: Page) {
-    let requested = page
-        .lab
-        .select(|session| session.wanted_recording().map(str::to_owned));
-    Effect::new(move || {
-        if requested.read().is_some() {
-            spawn_local(async move {
-                if let Err(error) = recordings::load_requested(page.lab).await {
-                    page.lab.dispatch(Command::CloseLink);
-                    page.report(Some(error.message(page.text())));
-                }
-            });
-        }
-    });
 }
 
 /// A change of this value adds a history entry. Other changes replace the current entry.

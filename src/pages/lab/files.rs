@@ -1,9 +1,9 @@
-//! Opens chosen, dropped and pasted content, and saves the script.
+//! Opens chosen, dropped and pasted content and requested recordings, and saves the script.
 
 use highwater_core::scenario::normalize;
 use highwater_i18n::say;
 use highwater_lab::open_file::{self, MAX_FILE_BYTES, OpenError};
-use highwater_lab::session::{Command, query};
+use highwater_lab::session::{Command, naming};
 use leptos::ev;
 use leptos::html::Input;
 use leptos::prelude::*;
@@ -15,7 +15,7 @@ use super::state::{Page, Tab, use_page};
 use crate::browser::download;
 use crate::browser::observe::on_window;
 use crate::i18n::use_text;
-use crate::import_handover;
+use crate::{import_handover, recordings};
 
 pub fn accept_drop_and_paste(page: Page) {
     on_window(ev::dragover, |event| {
@@ -53,6 +53,23 @@ pub fn accept_drop_and_paste(page: Page) {
                 pasted.as_bytes(),
                 open_file::pasted(&pasted),
             );
+        }
+    });
+}
+
+/// Downloads and opens each recording that a link or the picker asks for.
+pub fn load_recordings(page: Page) {
+    let requested = page
+        .lab
+        .select(|session| session.wanted_recording().map(str::to_owned));
+    Effect::new(move || {
+        if requested.read().is_some() {
+            spawn_local(async move {
+                if let Err(error) = recordings::load_requested(page.lab).await {
+                    page.lab.dispatch(Command::CloseLink);
+                    page.report(Some(error.message(page.text())));
+                }
+            });
         }
     });
 }
@@ -128,7 +145,7 @@ pub fn OpenButton() -> impl IntoView {
 pub fn SaveButton() -> impl IntoView {
     let (lab, text) = (use_page().lab, use_text());
     let save = move |_| {
-        let name = lab.peek(|session| query::file_name(text, session, "hw"));
+        let name = lab.peek(|session| naming::file_name(text, session, "hw"));
         download::save(&name, "text/plain", lab.script.get().as_bytes());
     };
     view! { <button type="button" class="btn" on:click=save>{say!(text, SaveScript)}</button> }

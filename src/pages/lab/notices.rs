@@ -5,7 +5,7 @@ use highwater_i18n::say;
 use highwater_lab::link::{self, LONGEST, LinkError};
 use highwater_lab::session::link::Opened;
 use highwater_lab::session::state::CommandError;
-use highwater_lab::session::{Command, library, query};
+use highwater_lab::session::{Command, library, naming};
 use leptos::prelude::*;
 
 use super::address;
@@ -66,7 +66,7 @@ pub fn Notices() -> impl IntoView {
             <Show when=move || page.tab.get() != Tab::Script><ScriptErrors /></Show>
             {oversized}
             <Show when=move || loading.get()><p class="quiet" role="status">{say!(text, MenuLoading)}</p></Show>
-            <Show when=move || lab.with_content(query::is_shortened)>
+            <Show when=move || lab.with_content(naming::is_shortened)>
                 <p class="quiet" role="note">{say!(text, ScenarioShortened)}</p>
             </Show>
             <RunWarnings />

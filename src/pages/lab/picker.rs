@@ -4,7 +4,7 @@ use highwater_i18n::say;
 use highwater_lab::link;
 use highwater_lab::recording::IndexEntry;
 use highwater_lab::session::library::{self, Entry, matches_search};
-use highwater_lab::session::{Command, query};
+use highwater_lab::session::{Command, naming};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
@@ -21,7 +21,7 @@ pub fn PickerDialog() -> impl IntoView {
     let search = RwSignal::new(String::new());
     let show_all = RwSignal::new(false);
     let expanded = move || show_all.get() || !search.read().trim().is_empty();
-    let current = page.lab.peek(query::library_entry).map(|entry| entry.id);
+    let current = page.lab.peek(naming::library_entry).map(|entry| entry.id);
     let scenarios = move || {
         let others =
             library::entries().filter(|entry| expanded() && !library::FEATURED.contains(&entry.id));

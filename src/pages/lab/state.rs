@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use highwater_i18n::Text;
-use highwater_lab::session::{Command, query};
+use highwater_lab::session::{Command, naming};
 use leptos::prelude::*;
 
 use crate::browser::focus;
@@ -91,7 +91,7 @@ impl Page {
             tab,
             comparing,
             name: Memo::new(move |_| {
-                lab.with_content(|session| query::name(language.text(), session))
+                lab.with_content(|session| naming::name(language.text(), session))
             }),
             modal,
             error,

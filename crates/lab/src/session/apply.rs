@@ -2,23 +2,19 @@
 
 use std::sync::Arc;
 
-use highwater_core::clients::Client;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::map::Set;
-use highwater_core::scenario::value::{Action, Scenario};
-use highwater_core::scenario::{names, normalize, parse};
+use highwater_core::scenario::value::Scenario;
+use highwater_core::scenario::{normalize, parse};
 use highwater_core::sim::Instant;
 
 use super::command::Command;
 use super::history::{Group, Snapshot};
-use super::lines;
+use super::library;
 use super::matrix::Matrix;
 use super::run_result::RunResult;
 use super::state::{CommandError, Origin, Session, clock_of};
-use super::{library, query, rewrite, script};
-use crate::explain::no_effect;
 use crate::recording::Recording;
-use crate::toggle::Toggle;
 
 impl Session {
     /// Applies a command. If it is rejected, [`Session::error`] says why.
@@ -159,7 +155,7 @@ impl Session {
         let Some(entry) = library::find(id) else {
             return;
         };
-        self.edit(None);
+        self.begin_edit(None);
         self.opened = None;
         self.origin = Origin::Library(entry.id);
         self.open(Arc::from(entry.text));
@@ -168,7 +164,7 @@ impl Session {
     fn load_trace(&mut self, id: &str, file: &str) {
         match Recording::read(id, file) {
             Ok(recorded) => {
-                self.edit(None);
+                self.begin_edit(None);
                 let text = recorded.text.clone();
                 self.origin = Origin::Recording(Arc::new(recorded));
                 self.open(text);
@@ -189,167 +185,8 @@ impl Session {
         self.focus_on_outcome();
     }
 
-    fn set_setting(&mut self, name: String, value: String) {
-        let mut scenario = Scenario::clone(&self.scenario);
-        if let Err(error) = names::set(&mut scenario.settings, &name, &value) {
-            self.error = Some(CommandError::Setting { name, value, error });
-            return;
-        }
-        if scenario == *self.scenario && self.errors.is_empty() {
-            self.error = None;
-            return;
-        }
-        self.edit(None);
-        if self.errors.is_empty() {
-            let unedited = query::library_entry(self)
-                .filter(|entry| entry.script(&self.scenario.settings) == *self.text);
-            let text = Arc::<str>::from(match unedited {
-                Some(entry) => entry.script(&scenario.settings),
-                // A client's defaults depend on the release, so they must not be written out.
-                None if name == "kafka.version" && lines::sets(&self.text, names::CLIENT) => {
-                    lines::with_setting(&self.text, &name, &value)
-                }
-                None => rewrite::with_settings(&self.text, &scenario.settings),
-            });
-            // With fewer brokers, for example, some steps are no longer valid.
-            let Ok(scenario) = parse(&text) else {
-                self.take_text(text);
-                return self.run_valid_lines();
-            };
-            let before = self.result.clone();
-            self.take_scenario(scenario, text);
-            self.no_effect = Toggle::from_name(&name)
-                .and_then(|toggle| no_effect(toggle, &before, &self.result));
-            return;
-        }
-        // The script is invalid, so apply the setting both to its text and to the last valid scenario.
-        let text: Arc<str> = lines::with_setting(&self.text, &name, &value).into();
-        match parse(&text) {
-            Ok(scenario) => self.take_scenario(scenario, text),
-            Err(errors) => {
-                self.errors = Arc::new(errors);
-                self.text = text;
-                self.run(Arc::new(scenario));
-            }
-        }
-    }
-
-    fn set_client(&mut self, client: Client) {
-        if !self.errors.is_empty() {
-            self.error = Some(CommandError::InvalidScript);
-            return;
-        }
-        let mut settings = self.scenario.settings.clone();
-        client.apply(&mut settings);
-        let implicit = lines::without_setting(&self.text, "enable.idempotence");
-        let named = lines::with_setting(&implicit, names::CLIENT, client.id());
-        let text = if parse(&named).is_ok() {
-            &*named
-        } else {
-            &*self.text
-        };
-        // This removes the script's own producer settings, which would override the client's.
-        let text = rewrite::with_settings(text, &settings);
-        self.edit(None);
-        self.take_text(text.into());
-    }
-
-    fn edit_text(&mut self, text: &str) {
-        if *self.text == *text {
-            return;
-        }
-        self.edit(Some(Group::Text));
-        self.take_text(Arc::from(text));
-    }
-
-    pub(super) fn add_step(&mut self, action: Action) {
-        let at = self.playhead.at;
-        self.edit_steps(None, |scenario, times| {
-            Some(script::add(scenario, times, action, at))
-        });
-    }
-
-    fn move_step(&mut self, step: usize, at: Millis) {
-        if self.result.times.get(step) == Some(&at) {
-            return;
-        }
-        self.edit_steps(Some(Group::Drag), |scenario, times| {
-            script::move_to(scenario, times, step, at)
-        });
-    }
-
-    fn remove_step(&mut self, step: usize) {
-        self.edit_steps(None, |scenario, times| {
-            script::remove(scenario, times, step).then_some(step)
-        });
-    }
-
-    fn edit_step(&mut self, step: usize, action: String) {
-        if !self.errors.is_empty() {
-            self.error = Some(CommandError::InvalidScript);
-            return;
-        }
-        let isolated = rewrite::isolate_step(&self.text, step);
-        let when = self.scenario.steps.get(step).map(|step| step.when);
-        let (Some((text, line)), Some(when)) = (isolated, when) else {
-            return;
-        };
-        let Some(text) = lines::with_action(&text, line, when, &action) else {
-            return;
-        };
-        match parse(&text) {
-            Ok(scenario) if scenario == *self.scenario => self.error = None,
-            Ok(scenario) => {
-                self.edit(None);
-                self.touched = Some(step);
-                self.take_scenario(scenario, text.into());
-            }
-            Err(errors) => {
-                self.error = errors.into_iter().next().map(|error| CommandError::Step {
-                    step,
-                    action,
-                    error,
-                });
-            }
-        }
-    }
-
-    pub(super) fn edit_steps(
-        &mut self,
-        group: Option<Group>,
-        change: impl FnOnce(&mut Scenario, &[Millis]) -> Option<usize>,
-    ) {
-        if !self.errors.is_empty() {
-            self.error = Some(CommandError::InvalidScript);
-            return;
-        }
-        let mut scenario = Scenario::clone(&self.scenario);
-        let Some(place) = change(&mut scenario, &self.result.times) else {
-            return;
-        };
-        let mut text = rewrite::with_steps(&self.text, &scenario.steps);
-        if query::title_source(self).is_some() {
-            text = lines::without_title(&text);
-        }
-        // An edit can make the script invalid, for example by moving a retry before its first attempt.
-        match parse(&text) {
-            Ok(scenario) => {
-                self.edit(group);
-                self.touched = Some(place);
-                self.take_scenario(scenario, text.into());
-            }
-            Err(errors) => {
-                self.error = errors.into_iter().next().map(|error| CommandError::Step {
-                    step: place,
-                    action: String::new(),
-                    error,
-                });
-            }
-        }
-    }
-
     /// Records an undo point. Call it before the change.
-    pub(super) fn edit(&mut self, group: Option<Group>) {
+    pub(super) fn begin_edit(&mut self, group: Option<Group>) {
         let before = self.snapshot();
         self.history.record(before, group);
         self.no_effect = None;
@@ -357,7 +194,7 @@ impl Session {
         self.touched = None;
     }
 
-    fn take_text(&mut self, text: Arc<str>) {
+    pub(super) fn take_text(&mut self, text: Arc<str>) {
         let text: Arc<str> = normalize::line_ends(&text).into();
         match parse(&text) {
             Ok(scenario) => self.take_scenario(scenario, text),

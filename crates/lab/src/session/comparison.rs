@@ -206,14 +206,14 @@ impl Session {
         match command {
             Command::Compare(changes) => self.compare_with(changes, overrides),
             Command::CopyToB => {
-                self.edit(None);
+                self.begin_edit(None);
                 let copied = values(&self.scenario.settings, TOGGLES.iter());
                 self.set_compared(Some(Arc::new(copied)));
             }
             Command::CopyToA => self.adopt_overrides(overrides, false),
             Command::Swap => self.adopt_overrides(overrides, true),
             Command::CloseB if overrides.is_some() => {
-                self.edit(None);
+                self.begin_edit(None);
                 self.set_compared(None);
             }
             Command::NextDifference => self.next_difference(),
@@ -246,7 +246,7 @@ impl Session {
             }
         }
         if self.compared.as_ref().is_none_or(|b| *b.overrides != next) {
-            self.edit(None);
+            self.begin_edit(None);
             let before = self.compared().map_or(&self.result, |b| &b.result).clone();
             self.set_compared(Some(Arc::new(next)));
             self.no_effect = self.no_effect_on_b(&before);
@@ -274,7 +274,7 @@ impl Session {
         if scenario == *self.scenario {
             return;
         }
-        self.edit(None);
+        self.begin_edit(None);
         let text = rewrite::with_settings(&self.text, &scenario.settings).into();
         self.take_scenario(scenario, text);
         if swap {

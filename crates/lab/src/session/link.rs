@@ -211,7 +211,7 @@ impl Session {
 
     /// Opens a script. Invalid lines are left out of the run.
     pub(super) fn open_text(&mut self, text: String) {
-        self.edit(None);
+        self.begin_edit(None);
         self.opened = None;
         self.open(text.as_str().into());
         if !self.errors.is_empty() {

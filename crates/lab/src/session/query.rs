@@ -3,10 +3,8 @@
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::kafka::map::Set;
-use highwater_core::scenario::{Scenario, parse};
 
-use super::library;
-use super::state::{Origin, Session};
+use super::state::Session;
 use highwater_diagram::charts::Charts;
 use highwater_diagram::messages::Layout;
 use highwater_diagram::steps::Steps;
@@ -145,71 +143,7 @@ pub fn explain_row(
     sentences
 }
 
-/// The library entry with the open scenario's title, start and steps. Its settings may differ.
-pub fn library_entry(session: &Session) -> Option<&'static library::Entry> {
-    let scenario = session.scenario();
-    library::entries()
-        .find(|entry| entry.has_title(&scenario.title))
-        .filter(|entry| {
-            same_steps(entry.text, scenario)
-                || same_steps(&entry.script(&scenario.settings), scenario)
-        })
-}
-
-/// Whether the open library scenario runs without some of its lines, because the cluster has too few brokers.
-pub fn is_shortened(session: &Session) -> bool {
-    library_entry(session).is_some_and(|entry| !same_steps(entry.text, session.scenario()))
-}
-
-fn same_steps(script: &str, scenario: &Scenario) -> bool {
-    parse(script).is_ok_and(|other| other.steps == scenario.steps && other.start == scenario.start)
-}
-
-/// The script of the library entry or recording that the open scenario's title comes from.
-pub(super) fn title_source(session: &Session) -> Option<&str> {
-    let title = &session.scenario().title;
-    match session.origin() {
-        Origin::Recording(recording)
-            if parse(&recording.text).is_ok_and(|recorded| recorded.title == *title) =>
-        {
-            Some(&recording.text)
-        }
-        _ => library::entries()
-            .find(|entry| entry.has_title(title))
-            .map(|entry| entry.text),
-    }
-}
-
-/// The name of the open scenario. A built-in title no longer applies once the steps have been edited.
-pub fn name(text: &Text, session: &Session) -> String {
-    let scenario = session.scenario();
-    if let Some(entry) = library_entry(session) {
-        text.fill(entry.name, &[])
-    } else if scenario.title.is_empty()
-        || title_source(session).is_some_and(|script| !same_steps(script, scenario))
-    {
-        say!(text, Untitled)
-    } else {
-        scenario.title.clone()
-    }
-}
-
-/// A file name derived from the scenario's name.
-pub fn file_name(text: &Text, session: &Session, extension: &str) -> String {
-    let name = name(text, session);
-    let words: Vec<&str> = name
-        .split(|c: char| !c.is_alphanumeric())
-        .filter(|word| !word.is_empty())
-        .collect();
-    let stem = if words.is_empty() {
-        "scenario".to_owned()
-    } else {
-        words.join("-")
-    };
-    format!("{stem}.{extension}")
-}
-
-/// The step that was carried out last at the playhead.
+/// The index of the last step that began at or before the playhead.
 pub fn step_at(session: &Session) -> Option<usize> {
     let at = session.playhead().at;
     let count = session.result().times.partition_point(|time| *time <= at);

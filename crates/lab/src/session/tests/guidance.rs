@@ -4,7 +4,7 @@ use highwater_i18n::{Key, Text};
 
 use super::*;
 use crate::difference::trade_off;
-use crate::session::query;
+use crate::session::naming;
 use crate::toggle::Toggle;
 
 /// The session after each possible change of a toggle.
@@ -146,7 +146,7 @@ fn a_comparison_states_gains_and_costs() {
 
 #[test]
 fn editing_the_steps_drops_a_built_in_title() {
-    let name = |session: &Session| query::name(&Text::english(), session);
+    let name = |session: &Session| naming::name(&Text::english(), session);
     let untitled = name(&open("at 0ms produce"));
     let mut session = Session::new("state-e");
     let original = name(&session);

@@ -7,7 +7,7 @@ use highwater_diagram::cluster::{COLUMNS, Parts, Snapshot, labels};
 use highwater_i18n::Text;
 
 use super::{at, open, set};
-use crate::session::{Command, RunResult, Session, library, query};
+use crate::session::{Command, RunResult, Session, library, naming};
 use crate::toggle::Toggle;
 
 const TRAFFIC: [&str; 3] = [
@@ -99,16 +99,16 @@ fn the_hw_scenarios_show_the_leos_that_decide_the_hw() {
 fn a_script_with_a_former_title_is_still_recognized() {
     let entry = library::find("input-lost-response").unwrap();
     let session = open(&entry.text.replace(entry.title(), "The answer is lost"));
-    assert_eq!(query::library_entry(&session).unwrap().id, entry.id);
+    assert_eq!(naming::library_entry(&session).unwrap().id, entry.id);
 }
 
 #[test]
 fn fewer_brokers_shorten_a_scenario_until_they_are_restored() {
     let link = "?scenario=input-isr-two&replication.factor=2&v=1";
     let mut session = Session::from_link(link);
-    assert!(session.errors().is_empty() && query::is_shortened(&session));
+    assert!(session.errors().is_empty() && naming::is_shortened(&session));
     assert_eq!(
-        query::name(&Text::english(), &session),
+        naming::name(&Text::english(), &session),
         "Are two copies enough?"
     );
     assert_eq!(session.link(None), link);

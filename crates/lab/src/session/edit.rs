@@ -1,0 +1,174 @@
+//! Edits the settings, the steps and the text of a session's script.
+
+use std::sync::Arc;
+
+use highwater_core::clients::Client;
+use highwater_core::kafka::ids::Millis;
+use highwater_core::scenario::{Action, Scenario, names, parse};
+
+use super::history::Group;
+use super::state::{CommandError, Session};
+use super::{lines, naming, rewrite, script};
+use crate::explain::no_effect;
+use crate::toggle::Toggle;
+
+impl Session {
+    pub(super) fn set_setting(&mut self, name: String, value: String) {
+        let mut scenario = Scenario::clone(&self.scenario);
+        if let Err(error) = names::set(&mut scenario.settings, &name, &value) {
+            self.error = Some(CommandError::Setting { name, value, error });
+            return;
+        }
+        if scenario == *self.scenario && self.errors.is_empty() {
+            self.error = None;
+            return;
+        }
+        self.begin_edit(None);
+        if self.errors.is_empty() {
+            let unedited = naming::library_entry(self)
+                .filter(|entry| entry.script(&self.scenario.settings) == *self.text);
+            let text = Arc::<str>::from(match unedited {
+                Some(entry) => entry.script(&scenario.settings),
+                // A client's defaults depend on the release, so they must not be written out.
+                None if name == "kafka.version" && lines::sets(&self.text, names::CLIENT) => {
+                    lines::with_setting(&self.text, &name, &value)
+                }
+                None => rewrite::with_settings(&self.text, &scenario.settings),
+            });
+            // With fewer brokers, for example, some steps are no longer valid.
+            let Ok(scenario) = parse(&text) else {
+                self.take_text(text);
+                return self.run_valid_lines();
+            };
+            let before = self.result.clone();
+            self.take_scenario(scenario, text);
+            self.no_effect = Toggle::from_name(&name)
+                .and_then(|toggle| no_effect(toggle, &before, &self.result));
+            return;
+        }
+        // The script is invalid, so apply the setting both to its text and to the last valid scenario.
+        let text: Arc<str> = lines::with_setting(&self.text, &name, &value).into();
+        match parse(&text) {
+            Ok(scenario) => self.take_scenario(scenario, text),
+            Err(errors) => {
+                self.errors = Arc::new(errors);
+                self.text = text;
+                self.run(Arc::new(scenario));
+            }
+        }
+    }
+
+    pub(super) fn set_client(&mut self, client: Client) {
+        if !self.errors.is_empty() {
+            self.error = Some(CommandError::InvalidScript);
+            return;
+        }
+        let mut settings = self.scenario.settings.clone();
+        client.apply(&mut settings);
+        let implicit = lines::without_setting(&self.text, "enable.idempotence");
+        let named = lines::with_setting(&implicit, names::CLIENT, client.id());
+        let text = if parse(&named).is_ok() {
+            &*named
+        } else {
+            &*self.text
+        };
+        // This removes the script's own producer settings, which would override the client's.
+        let text = rewrite::with_settings(text, &settings);
+        self.begin_edit(None);
+        self.take_text(text.into());
+    }
+
+    pub(super) fn edit_text(&mut self, text: &str) {
+        if *self.text == *text {
+            return;
+        }
+        self.begin_edit(Some(Group::Text));
+        self.take_text(Arc::from(text));
+    }
+
+    pub(super) fn add_step(&mut self, action: Action) {
+        let at = self.playhead.at;
+        self.edit_steps(None, |scenario, times| {
+            Some(script::add(scenario, times, action, at))
+        });
+    }
+
+    pub(super) fn move_step(&mut self, step: usize, at: Millis) {
+        if self.result.times.get(step) == Some(&at) {
+            return;
+        }
+        self.edit_steps(Some(Group::Drag), |scenario, times| {
+            script::move_to(scenario, times, step, at)
+        });
+    }
+
+    pub(super) fn remove_step(&mut self, step: usize) {
+        self.edit_steps(None, |scenario, times| {
+            script::remove(scenario, times, step).then_some(step)
+        });
+    }
+
+    pub(super) fn edit_step(&mut self, step: usize, action: String) {
+        if !self.errors.is_empty() {
+            self.error = Some(CommandError::InvalidScript);
+            return;
+        }
+        let isolated = rewrite::isolate_step(&self.text, step);
+        let when = self.scenario.steps.get(step).map(|step| step.when);
+        let (Some((text, line)), Some(when)) = (isolated, when) else {
+            return;
+        };
+        let Some(text) = lines::with_action(&text, line, when, &action) else {
+            return;
+        };
+        match parse(&text) {
+            Ok(scenario) if scenario == *self.scenario => self.error = None,
+            Ok(scenario) => {
+                self.begin_edit(None);
+                self.touched = Some(step);
+                self.take_scenario(scenario, text.into());
+            }
+            Err(errors) => {
+                self.error = errors.into_iter().next().map(|error| CommandError::Step {
+                    step,
+                    action,
+                    error,
+                });
+            }
+        }
+    }
+
+    pub(super) fn edit_steps(
+        &mut self,
+        group: Option<Group>,
+        change: impl FnOnce(&mut Scenario, &[Millis]) -> Option<usize>,
+    ) {
+        if !self.errors.is_empty() {
+            self.error = Some(CommandError::InvalidScript);
+            return;
+        }
+        let mut scenario = Scenario::clone(&self.scenario);
+        let Some(place) = change(&mut scenario, &self.result.times) else {
+            return;
+        };
+        let mut text = rewrite::with_steps(&self.text, &scenario.steps);
+        if naming::title_source(self).is_some() {
+            text = lines::without_title(&text);
+        }
+        // An edit can make the script invalid, for example by moving a retry before its first attempt.
+        match parse(&text) {
+            Ok(scenario) => {
+                self.begin_edit(group);
+                self.touched = Some(place);
+                self.take_scenario(scenario, text.into());
+            }
+            Err(errors) => {
+                self.error = errors.into_iter().next().map(|error| CommandError::Step {
+                    step: place,
+                    action: String::new(),
+                    error,
+                });
+            }
+        }
+    }
+}
