@@ -95,6 +95,7 @@ test("the walk-through leads to the lost record with whole captions @phone", asy
     await page.keyboard.press("ArrowRight");
     await expect(player(page)).toContainText(`Step ${step} of`);
     await expect(player(page).getByRole("paragraph")).toBeInViewport({ ratio: 0.99 });
+    for (const broker of [1, 3]) await expect(log(page, broker)).toBeInViewport({ ratio: 0.99 });
   }
   await expect(log(page, 1)).toHaveAccessibleName(/removed: m3/);
   await expect(card(page, "Producer")).toContainText("m3 not on leader");
