@@ -49,7 +49,14 @@ pub fn ClusterView(
             } else {
                 COLUMNS
             };
-            Snapshot::new(&lab.result(is_b).run, lab.playhead.get(), columns)
+            let result = lab.result(is_b);
+            // Longer record names need wider cells.
+            let extra_digits = result.verdict.records.len().clamp(1, 100).ilog10();
+            Snapshot::new(
+                &result.run,
+                lab.playhead.get(),
+                columns - u64::from(extra_digits),
+            )
         });
         Board::new(snapshot, parts, controls, hw_guess.filter(|_| !is_b))
     };

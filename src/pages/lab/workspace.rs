@@ -39,10 +39,17 @@ fn tab_id(tab: Tab) -> String {
 #[component]
 pub fn Workspace() -> impl IntoView {
     let page = use_page();
+    // On a short screen, playback would otherwise run out of sight.
+    let walk_step = page.lab.select(Session::walk_step);
+    Effect::new(move || {
+        if walk_step.get().is_some() || page.lab.playing.get() {
+            focus::scroll_down_to(".lab-cluster .cl-boards, .lab-views");
+        }
+    });
     view! {
         <div class="lab-workspace">
             <Show when=move || !page.comparing.get()>
-                <div class="lab-cluster"><Cluster /></div>
+                <div class="lab-cluster"><ClusterView controls=Controls::ALL /></div>
             </Show>
             <div class="lab-views">
                 <div class="lab-tabbar"><Tabs /><UndoButtons /></div>
@@ -60,7 +67,7 @@ fn TabPanel(tab: Tab) -> impl IntoView {
         focus::after_render(action_id(step));
     });
     let content = match tab {
-        Tab::Cluster => view! { <Cluster /> }.into_any(),
+        Tab::Cluster => view! { <ClusterView controls=Controls::ALL /> }.into_any(),
         Tab::Timelines => view! { <Timelines editor=StepEditor::new(on_edit_step) /> }.into_any(),
         Tab::Messages => view! { <MessagesView /> }.into_any(),
         Tab::Records => view! { <WhyNot /><RecordsTable /> }.into_any(),
@@ -157,17 +164,4 @@ fn UndoButtons() -> impl IntoView {
             </button>
         }
     })
-}
-
-/// The cluster with every control. Starting playback or a walk-through brings it into view.
-#[component]
-fn Cluster() -> impl IntoView {
-    let lab = use_page().lab;
-    let walk_step = lab.select(Session::walk_step);
-    Effect::new(move || {
-        if walk_step.get().is_some() || lab.playing.get() {
-            focus::scroll_down_to(".lab .cl-boards");
-        }
-    });
-    view! { <ClusterView controls=Controls::ALL /> }
 }

@@ -112,10 +112,15 @@ impl Flight {
 
     /// Its position at `now`, from 0 at the sender to 1 at the receiver.
     pub fn progress(&self, now: Millis, motion: Option<Motion>) -> f64 {
-        let FlightState::Travelling { departure, arrival } = self.state else {
-            return RESTING;
+        // Fetch requests rest near their senders. Near the leader they would cover each other.
+        let resting = match self.message.body {
+            Body::FetchRequest(_) => 1.0 - RESTING,
+            _ => RESTING,
         };
-        let ahead = motion.map_or(RESTING, |motion| {
+        let FlightState::Travelling { departure, arrival } = self.state else {
+            return resting;
+        };
+        let ahead = motion.map_or(resting, |motion| {
             motion.until.min(arrival).since(now).0 as f64 * motion.fraction
         });
         ((now.since(departure).0 as f64 + ahead) / arrival.since(departure).0.max(1) as f64)
