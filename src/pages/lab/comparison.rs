@@ -1,7 +1,7 @@
 //! A/B: choosing run B, and where it first differs from run A.
 
 use highwater_i18n::{Key, say};
-use highwater_lab::difference::summarize;
+use highwater_lab::difference::{summarize, trade_off};
 use highwater_lab::session::Command;
 use highwater_lab::toggle::Toggle;
 use leptos::prelude::*;
@@ -79,7 +79,12 @@ pub fn ComparisonActions() -> impl IntoView {
 pub fn Difference() -> impl IntoView {
     let (lab, text) = (use_page().lab, use_text());
     move || {
-        let summary = summarize(text, &lab.run.get(), &*lab.run_b.get()?);
+        let (a, b) = (lab.run.get(), lab.run_b.get()?);
+        let summary = summarize(text, &a, &b);
+        // If only the timing differs, the verdict's trade-off already says by how much.
+        if summary.count == 0 && trade_off(text, &a, &b.result).is_some() {
+            return None;
+        }
         let first = (summary.count > 0).then(
             || view! { <CommandButton command=Command::FirstDifference label=Key::GoToIt /> },
         );
