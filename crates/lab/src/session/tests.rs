@@ -1,4 +1,4 @@
-//! What each command does, and that every edit can be taken back.
+//! Tests of the commands and of undo.
 #![allow(clippy::unwrap_used)]
 
 mod cluster;
@@ -158,7 +158,7 @@ fn wrong_text_stays_as_typed_and_the_last_good_run_goes_on() {
     });
     assert_eq!(session.error(), Some(&CommandError::InvalidScript));
     assert_eq!(&**session.text(), wrong);
-    // A toggle works all the same, in the text and in the run.
+    // A toggle still applies, both to the text and to the run.
     session.apply(set("acks", "1"));
     assert_eq!(session.scenario().settings.acks, Acks::Leader);
     assert_eq!(
