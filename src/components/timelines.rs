@@ -47,6 +47,9 @@ pub fn Timelines(
     /// Lets the user move and remove script steps.
     #[prop(optional)]
     editor: Option<StepEditor>,
+    /// Flattens the charts.
+    #[prop(optional, into)]
+    compact: Signal<bool>,
 ) -> impl IntoView {
     let (lab, text, models) = (use_lab(), use_text(), use_models());
     let options = lab.select(move |session| query::options(session, panels.get()));
@@ -64,7 +67,7 @@ pub fn Timelines(
             </div>
             {move || match style.get() {
                 Style::Steps => view! { <StepsView models options editor /> }.into_any(),
-                Style::Charts => view! { <ChartsView models options /> }.into_any(),
+                Style::Charts => view! { <ChartsView models options compact /> }.into_any(),
             }}
         </div>
     }

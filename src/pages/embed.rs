@@ -53,6 +53,7 @@ pub fn EmbedPage(
 #[component]
 fn Content(widget: Widget) -> impl IntoView {
     let (lab, text, options) = (widget.lab, use_text(), widget.options.get_value());
+    let compact = Signal::derive(move || !widget.expanded.get());
     let asking = lab.select(|session| session.question().is_some());
     view! {
         {move || asking.get().then(Settings)}
@@ -62,7 +63,7 @@ fn Content(widget: Widget) -> impl IntoView {
         <Verdict />
         <div class="widget-diagrams" class:widget-pair=move || lab.run_b.read().is_some()>
             {options.cluster.then(|| view! { <ClusterView /> })}
-            {options.show.contains(&true).then(|| view! { <Timelines panels=options.show /> })}
+            {options.show.contains(&true).then(|| view! { <Timelines panels=options.show compact /> })}
         </div>
         <Playback />
         <Show when=move || widget.expanded.get() && !asking.get()>

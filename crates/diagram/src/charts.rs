@@ -20,6 +20,8 @@ use series::Chart;
 pub struct Charts {
     /// The first and the last millisecond of the time axis.
     pub range: (Millis, Millis),
+    /// Whether the plots are flattened to fit in a widget.
+    pub compact: bool,
     sides: Vec<RunCharts>,
 }
 
@@ -62,6 +64,7 @@ impl Charts {
         };
         Charts {
             range,
+            compact: false,
             sides: sources.iter().map(side).collect(),
         }
     }

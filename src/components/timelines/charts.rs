@@ -21,11 +21,14 @@ use crate::store::{shared_memo, use_lab};
 const STATIC_WIDTH: u32 = 480;
 
 #[component]
-pub fn ChartsView(models: Models, options: Memo<Options>) -> impl IntoView {
+pub fn ChartsView(models: Models, options: Memo<Options>, compact: Signal<bool>) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let charts = shared_memo(move || {
         let (models, options) = (models.get(), options.get());
-        Arc::new(lab.peek(|session| Charts::new(&query::sources(session, &models), &options, text)))
+        let mut charts =
+            lab.peek(|session| Charts::new(&query::sources(session, &models), &options, text));
+        charts.compact = compact.get();
+        Arc::new(charts)
     });
     let pointer = RwSignal::new(None);
     view! {

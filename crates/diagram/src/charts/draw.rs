@@ -17,6 +17,8 @@ pub const RIGHT: i32 = 10;
 const LINE: i32 = 16;
 /// The height of a plot and the most intervals on its axis: for one run, and under the two verdicts of a comparison.
 const PLOTS: [(i32, u64); 2] = [(88, 4), (54, 3)];
+/// The height that compact plots share.
+const COMPACT_PLOTS: i32 = 108;
 const SYMBOL_STRIP: i32 = 9;
 const SWATCH: i32 = 20;
 const MAX_PEAK_LABELS: usize = 4;
@@ -166,7 +168,11 @@ impl Canvas<'_> {
             .max()
             .unwrap_or(0) as i32;
         let top = top + (last_line + 1) * LINE + 4;
-        let (height, intervals) = PLOTS[usize::from(peers.len() > 1)];
+        let (height, intervals) = if self.charts.compact {
+            (COMPACT_PLOTS / self.charts.sides[0].charts.len() as i32, 3)
+        } else {
+            PLOTS[usize::from(peers.len() > 1)]
+        };
         // One line above the plot stays free for the label of the highest peak.
         let bottom = top + strips * SYMBOL_STRIP + LINE + 2 + height;
         for incident in incidents {
