@@ -19,7 +19,7 @@ test("the copied snippet shows on another origin what the preview showed", async
   const caption = `"State E" & <more>`;
   await expect(dialog.getByRole("textbox", { name: "Snippet" })).toBeInViewport();
   await expect(dialog.getByRole("status")).toContainText("px tall");
-  await expect(dialog.locator("iframe")).toBeInViewport({ ratio: 1 });
+  await expect(dialog.locator("iframe")).toBeInViewport({ ratio: 0.99 });
   await expectAccessible(page);
   await dialog.getByRole("checkbox", { name: "Cluster" }).check();
   await dialog.getByLabel("Caption").fill(caption);

@@ -246,7 +246,7 @@ test("the example post says what its widgets show", async ({ page }) => {
   };
   await expect(cluster(await reach(0))).toContainText(/LEO 6.*LEO 4.*LEO 5/);
   const charts = await reach(1);
-  const longWaits = timelines(charts).getByText(/^1\d\.\d s$/);
+  const longWaits = timelines(charts).getByText(/^1\d\.\d\ss$/);
   await expect(longWaits).toHaveCount(2);
   await toggle(charts, "acks", "1").check();
   await expect(longWaits).toHaveCount(1);

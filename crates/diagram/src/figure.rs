@@ -28,7 +28,7 @@ impl Figure {
         let mut flow = Flow::new(width);
         flow.push(
             style,
-            &text.split_whitespace().collect::<Vec<_>>().join(" "),
+            &text.split_ascii_whitespace().collect::<Vec<_>>().join(" "),
         );
         flow.finish()
     }

@@ -135,7 +135,7 @@ fn causes(session: &Session, text: &Text, width: u32) -> Figure {
     )];
     for (number, event) in (1..).zip(chain.iter().filter_map(|id| result.event(*id))) {
         let line = format!(
-            "{number}. {}: {}",
+            "({number}) {}: {}",
             millis(event.at),
             narrator.caption(event)
         );

@@ -24,7 +24,7 @@ impl Font {
 fn advances(c: char) -> [u32; 2] {
     match c {
         'i' | 'j' | 'l' | 'I' | 'J' | '\'' => [29, 35],
-        ' ' | '.' | ',' | ':' | ';' | '/' | '·' | '’' => [32, 38],
+        ' ' | '\u{a0}' | '.' | ',' | ':' | ';' | '/' | '·' | '’' => [32, 38],
         'f' | 'r' | 't' | '(' | ')' | '[' | ']' | '-' | '!' => [40, 48],
         'c' | 's' | 'z' | '_' | '–' | '?' | 'L' => [55, 60],
         'm' | 'W' | '%' | '@' => [98, 106],
@@ -53,7 +53,7 @@ fn line_end(text: &str, font: Font, width: u32, may_split_word: bool) -> usize {
     for (index, c) in text.char_indices() {
         match previous {
             Some(previous) if can_break(previous, c) => word = Some(index),
-            Some('_' | '.' | '=' | '-' | '–') => punctuation = Some(index),
+            Some('_' | '.' | '=' | '-' | '–' | '\u{a0}') => punctuation = Some(index),
             _ => {}
         }
         let end = index + c.len_utf8();
@@ -88,6 +88,7 @@ mod tests {
     fn lines_break_where_readers_expect() {
         for (text, indent, width, expected) in [
             ("one two three", 0, 50, ["one two", "three"]),
+            ("LEO\u{a0}500", 0, 40, ["LEO", "500"]),
             ("three", 40, 50, ["", "three"]),
             ("레코드가 유실됩니다", 0, 70, ["레코드가", "유실됩니다"]),
             ("一条记录，丢了", 0, 40, ["一条记", "录，丢了"]),
