@@ -78,7 +78,7 @@ fn json_is_the_same_scenario() {
 fn a_changed_setting_changes_the_run() {
     let name = file("set.scenario", LOST);
     let all = printed(&[&name, "--set", "acks=all", "--set=min.insync.replicas=1"]);
-    assert!(!all.contains("acknowledged record was lost"), "{all}");
+    assert!(all.contains("No acknowledged record was lost"), "{all}");
     assert!(all.contains("with acks=all"), "{all}");
 }
 

@@ -376,6 +376,11 @@ impl Narrator<'_> {
     fn why_client(&self, rule: Rule) -> Option<String> {
         let text = self.text;
         Some(match rule {
+            Rule::ConsumerRead | Rule::ConsumerLso
+                if !self.run.scenario.settings.rules.transactions =>
+            {
+                say!(text, WhyConsumerHw)
+            }
             Rule::ConsumerRead => say!(text, WhyConsumerRead),
             Rule::ConsumerHw => say!(text, WhyConsumerHw),
             Rule::ConsumerLso => say!(text, WhyConsumerLso),
