@@ -60,10 +60,13 @@ fn every_message_is_drawn_or_counted_and_no_labels_overlap() {
                 .map(|arrow| 1 + arrow.others.len())
                 .sum();
             let counted: usize = diagram.pauses.iter().map(|pause| pause.messages).sum();
-            assert_eq!(
-                drawn + counted,
-                run.messages.len() - if idle { 0 } else { index.idle() }
-            );
+            // The simulator polls on for a while after the run's end, to see that nothing more happens.
+            let end = Clock::new(&[&run], &Set::new()).end();
+            let expected = run
+                .messages
+                .iter()
+                .filter(|message| message.sent_at <= end && (idle || !index.is_idle(message.id)));
+            assert_eq!(drawn + counted, expected.count());
             for labels in [&diagram.labels, &diagram.names] {
                 for (position, a) in labels.iter().enumerate() {
                     assert!(
