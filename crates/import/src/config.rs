@@ -145,6 +145,13 @@ impl Config {
             _ => (TYPICAL_REPLICAS, Origin::Unknown),
         };
         self.assume(DEFAULT_REPLICATION_FACTOR, &factor.to_string(), origin);
+        // With neither a topic nor a producer, every part of the answer would be a guess.
+        if only_clients
+            && !reading.has_standard_client
+            && self.row(IDEMPOTENCE).is_none_or(|row| row.value != "true")
+        {
+            self.assume(ACKS, "1", Origin::Unknown);
+        }
         if only_clients
             && !self.is_unread(MIN_ISR)
             && self

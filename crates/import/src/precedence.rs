@@ -53,6 +53,9 @@ pub fn resolve<'a>(
     // One producer's idempotence must not be combined with another's acks=1.
     if let Some(Range { worst, best }) = ranges.get(&(None, ACKS))
         && safety(worst) != safety(best)
+        && ranges
+            .get(&(None, IDEMPOTENCE))
+            .is_some_and(|range| range.worst.value == "true")
     {
         ranges.remove(&(None, IDEMPOTENCE));
     }

@@ -103,12 +103,16 @@ pub struct Reading {
     pub joined_sections: BTreeSet<Section>,
     /// The keys that a file has only once, by the sections in which they were seen.
     pub signatures: BTreeSet<(Section, &'static str)>,
+    /// The containers that run a broker and have all of its settings in their environment.
+    pub containers: BTreeMap<Section, Location>,
     pub brokers: BTreeSet<u32>,
     /// The number of brokers that a deployment asks for.
     pub broker_count: Option<(Location, usize)>,
     pub combined_nodes: bool,
     pub filtered: Option<Location>,
     pub has_client: bool,
+    /// Whether a key shows that a client is Java's or librdkafka, which have the same default `acks`.
+    pub has_standard_client: bool,
     /// Whether a client's default `acks` depends on a version that the input does not show.
     pub has_ambiguous_client: bool,
     /// Whether the brokers report an ELR, even an empty one.
@@ -229,6 +233,7 @@ impl Reading {
             .trim_end_matches([',', ';'])
             .trim_matches(['"', '\'']);
         let value = keys::canonical_value(name, resolve_placeholder(name, value));
+        let is_code = format == Format::Properties && layer.key.is_none();
         let means_default = value == "null"
             || (name == keys::REPLICATION_FACTOR && value == "-1")
             || (name == keys::VOTERS && value.is_empty());
@@ -243,7 +248,7 @@ impl Reading {
                 at,
                 layer,
             });
-        } else if is_expression(&value) {
+        } else if is_expression(&value) || (is_code && value.starts_with(char::is_alphabetic)) {
             self.formats.insert(format);
             self.warn(at, Problem::Unresolved(name.to_owned()));
         } else {

@@ -7,7 +7,8 @@ use crate::problem::Problem;
 use crate::reading::Reading;
 
 /// How errors of Kafka's tools, kcat, the JVM, kubectl, Docker and ssh begin.
-const ERROR_STARTS: [&str; 12] = [
+const ERROR_STARTS: [&str; 13] = [
+    "^C",
     "Error ",
     "Error: ",
     "error: ",

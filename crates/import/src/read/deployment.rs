@@ -47,8 +47,18 @@ impl Deployment<'_> {
                     .reading
                     .warn((self.locate)(file), Problem::Unresolved(MIN_ISR.to_owned()));
             }
+            if node.has_any(&["environment", "env"]) {
+                self.reading
+                    .containers
+                    .insert(self.context.layer.section, (self.locate)(source));
+            }
         }
-        if image.is_some() || node.has_any(&CHART_KEYS) {
+        // Confluent's charts for other components have the same keys, and its operator names an `application`.
+        let has_node_groups = node.get("controller/replicaCount").is_some()
+            && node.has_any(&["extraConfig", "broker", "provisioning"]);
+        let is_chart =
+            (has_node_groups || node.has_any(&CHART_KEYS)) && node.text("image").is_none();
+        if is_chart || (image.is_some() && node.get("image/application").is_none()) {
             self.configures_broker();
             self.chart(node);
         }
@@ -57,7 +67,14 @@ impl Deployment<'_> {
 
     /// Strimzi's or Confluent's `Kafka`.
     fn kafka_resource(&mut self, node: &Node) {
-        self.configures_broker();
+        self.reading.formats.insert(self.context.format);
+        // Confluent's operator generates settings of its own, so Kafka's defaults cannot be assumed.
+        if !node
+            .text("apiVersion")
+            .is_some_and(|api| api.contains("confluent"))
+        {
+            self.configures_broker();
+        }
         self.release(node.get("spec/kafka/version"));
         if let Some(zookeeper) = node
             .get("spec/zookeeper")
@@ -240,6 +257,7 @@ fn runs_tool(node: &Node) -> bool {
             "kafka-topics",
             "kafka-console",
             "kafka-configs",
+            "perf-test",
             "sleep",
             "tail ",
         ]

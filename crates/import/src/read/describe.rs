@@ -86,7 +86,7 @@ fn labels(text: &str) -> impl Iterator<Item = (Field, Range<usize>)> {
 fn starts_record(line: &str) -> bool {
     let has = |wanted| labels(line).any(|(field, _)| field == wanted);
     line.trim_start().starts_with("Topic:")
-        || has(Field::PartitionCount)
+        || (has(Field::PartitionCount) && has(Field::Topic))
         || (has(Field::Leader) && has(Field::Replicas))
 }
 

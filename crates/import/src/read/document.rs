@@ -99,7 +99,14 @@ impl<'a> Visitor<'a> {
             }
             Value::List(items) => {
                 self.keys.push(key);
-                items.iter().for_each(|item| self.visit(item, context));
+                let lists_topics = items.iter().any(|item| self.is_topic(item, context));
+                for item in items.iter() {
+                    // A topic that has only a name inherits all of its settings.
+                    if lists_topics && item.has_any(&["name"]) && !self.is_topic(item, context) {
+                        self.topic(item, &mut context.clone());
+                    }
+                    self.visit(item, context);
+                }
                 self.keys.pop();
             }
             Value::Map(_) => self.map(node, context.clone()),

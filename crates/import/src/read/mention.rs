@@ -5,7 +5,7 @@ use crate::keys::{
 };
 
 /// Parts of [`keys::dotted`] text, and the setting that each suggests.
-const PHRASES: [(&str, &str); 24] = [
+const PHRASES: [(&str, &str); 23] = [
     (".acks.", ACKS),
     (".requiredacks.", ACKS),
     (".producer.ack.", ACKS),
@@ -20,7 +20,6 @@ const PHRASES: [(&str, &str); 24] = [
     (".replica.factor.", REPLICATION_FACTOR),
     (".replica.assignment", REPLICATION_FACTOR),
     (".replicas.assignment", REPLICATION_FACTOR),
-    (".new.new.topic.", REPLICATION_FACTOR),
     (".topic.builder.name.", REPLICATION_FACTOR),
     (".admin.create.topic", REPLICATION_FACTOR),
     (".client.create.topic", REPLICATION_FACTOR),
@@ -33,7 +32,8 @@ const PHRASES: [(&str, &str); 24] = [
 ];
 
 /// Words in the names of real settings that only resemble ours, such as `config.storage.replication.factor`.
-const OTHER_COMPONENTS: [&str; 17] = [
+const OTHER_COMPONENTS: [&str; 18] = [
+    "reporter",
     "confluent",
     "storage",
     "coordinator",
@@ -59,6 +59,10 @@ pub fn settings(text: &str) -> Vec<&'static str> {
     let found = PHRASES.iter().filter(|(phrase, _)| words.contains(phrase));
     let mut names = Vec::from_iter(found.map(|(_, name)| *name));
     names.dedup();
+    // Its replication factor is a positional argument.
+    if text.contains("NewTopic(") && !names.contains(&REPLICATION_FACTOR) {
+        names.push(REPLICATION_FACTOR);
+    }
     names
 }
 
@@ -79,6 +83,12 @@ pub fn in_key(key: &str) -> Option<&'static str> {
 pub fn is_partition(text: &str) -> bool {
     let words = keys::dotted(text);
     let has = |wanted: &[&str]| words.split('.').any(|word| wanted.contains(&word));
-    has(&["isr", "isrs", "insync"]) && has(&["leader", "replicas", "partition"])
-        || has(&["partition"]) && has(&["leader"]) && has(&["replicas"])
+    let columns: [&[&str]; 4] = [
+        &["isr", "isrs", "insync"],
+        &["leader"],
+        &["replicas"],
+        &["partition"],
+    ];
+    text.contains(|c: char| c.is_ascii_digit())
+        && columns.into_iter().filter(|names| has(names)).count() >= 3
 }

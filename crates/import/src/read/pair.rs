@@ -58,6 +58,8 @@ pub fn read(
     release::read_setting(&own_key, value, at, reading);
     read_signature(&own_key, value, context, reading);
     client::read_framework(path, key, value, at, context.format, &mut layer, reading);
+    reading.has_standard_client |=
+        layer.spring_rank.is_some() || key.ends_with("bootstrap.servers");
     if key == "KAFKA_CREATE_TOPICS" {
         read_created_topics(value, at, context, reading);
     }
@@ -76,8 +78,10 @@ pub fn read(
         );
         return None;
     };
-    let is_misspelt =
-        key.contains("in.sync") || (key.starts_with("KAFKA_") && key.contains("IN_SYNC"));
+    let needs_exact_name = path.contains("spec.config") || path.contains("spec.kafka.config");
+    let is_misspelt = (needs_exact_name && own_key == name && key != name)
+        || key.contains("in.sync")
+        || (key.starts_with("KAFKA_") && key.contains("IN_SYNC"));
     if is_misspelt
         || client::spring_ignores(path)
         || image.is_some_and(|image| owner != Owner::Broker || !image.maps(key, name))
@@ -133,6 +137,9 @@ fn read_signature(key: &str, value: &str, context: &Context, reading: &mut Readi
     if broker.is_some() {
         reading.broker_sections.insert(section);
     }
+    if signature == "process.roles" && !value.contains("broker") {
+        reading.containers.remove(&section);
+    }
     if let Some(id) = id(value).filter(|_| signature.ends_with(".id")) {
         reading.add_broker(id);
     }
@@ -183,4 +190,25 @@ pub fn apply_sections(reading: &mut Reading) {
         !is_ignored
     });
     reading.entries = entries;
+    add_container_defaults(reading);
+}
+
+/// A container that omits a setting disagrees with one that states it.
+fn add_container_defaults(reading: &mut Reading) {
+    for name in [DEFAULT_REPLICATION_FACTOR, MIN_ISR] {
+        let mut omitting = reading.containers.clone();
+        for entry in reading
+            .entries
+            .iter()
+            .filter(|entry| entry.name == name && entry.layer.scope == Scope::Static)
+        {
+            omitting.remove(&entry.layer.section);
+        }
+        if omitting.len() < reading.containers.len()
+            && !reading.unread_settings.contains(name)
+            && let Some(at) = omitting.into_values().next()
+        {
+            reading.add_setting(Format::Yaml, at, Layer::default(), name, "1");
+        }
+    }
 }

@@ -55,6 +55,7 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
 /// Reads what it can of a command or a line of code, and warns about the rest.
 fn read_statement(text: &str, at: Location, mut context: Context, reading: &mut Reading) {
     let mut unread = mention::settings(text);
+    let is_partition = unread.is_empty() && mention::is_partition(text);
     if command::read(text, at, &mut context, reading) {
         unread.retain(|name| *name != keys::REPLICATION_FACTOR);
     }
@@ -65,9 +66,12 @@ fn read_statement(text: &str, at: Location, mut context: Context, reading: &mut 
     if unread.contains(&ACKS) && client::read_literal_acks(text, at, &context, reading) {
         unread.retain(|name| *name != ACKS);
     }
-    // A search for a setting does not set it.
-    if !text.contains("grep ") && !text.contains("--describe") {
-        if unread.is_empty() && mention::is_partition(text) {
+    // Searches and lists of metrics name a setting without setting it.
+    if !["grep ", "--describe", "metrics.include="]
+        .iter()
+        .any(|mark| text.contains(mark))
+    {
+        if is_partition {
             reading.warn(at, Problem::UnreadPartition);
         }
         for name in unread {
@@ -114,7 +118,11 @@ pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
             let left = left.trim_end_matches(is_padding);
             let before = left.trim_end_matches(is_key_character);
             let is_inside_value = index > 0 && before.is_empty();
-            if is_inside_value || before.ends_with("_CONFIG:") || before.ends_with('#') {
+            if is_inside_value
+                || right.starts_with('>')
+                || before.ends_with("_CONFIG:")
+                || before.ends_with('#')
+            {
                 return None;
             }
             let key = &left[before.len()..];
