@@ -25,6 +25,8 @@ pub struct LadderReport {
     pub rungs: [SearchReport; Failure::ALL.len()],
     /// The smallest change that makes the first losing rung safe.
     pub fix: Option<Query>,
+    /// Whether a change could not be checked completely, so that it may help although it is not suggested.
+    pub fix_unfinished: bool,
     /// Whether acks=0, so that the rungs are about sent records.
     pub unacknowledged: bool,
     /// Whether the KRaft controller stood in for ZooKeeper, which the search does not model.
@@ -65,6 +67,26 @@ struct Task {
     goal: Goal,
     failure: Failure,
     settings: Settings,
+}
+
+impl Task {
+    /// The length of the longest counterexample worth searching for, if there is a limit.
+    ///
+    /// A loss by one fault that does not depend on the unknown settings is about as short with their other values.
+    /// Searching on would rarely change the result, which is "unknown" even if those values turn out safe.
+    fn max_events(&self) -> Option<u32> {
+        let Goal::Confirm(loss) = &self.goal else {
+            return None;
+        };
+        let is_one_fault = !matches!(
+            self.failure,
+            Failure::TwoCrashes | Failure::CrashesAndPowerLoss
+        );
+        match loss.outcome {
+            Some(Outcome::Violated { events, .. }) if is_one_fault => Some(events + 1),
+            _ => None,
+        }
+    }
 }
 
 #[derive(PartialEq)]
@@ -110,7 +132,7 @@ impl Ladder {
             let search = || self.search(&task).last().unwrap_or_default();
             let mut is_own = false;
             let mut result = shared
-                .slot(task.failure, &task.settings)
+                .slot(task.failure, task.max_events(), &task.settings)
                 .get_or_init(|| {
                     is_own = true;
                     search()
@@ -166,7 +188,9 @@ impl Ladder {
             Goal::Fix(change) if result.outcome == Some(Outcome::Safe) => {
                 self.report.fix = Some(change)
             }
-            Goal::Fix(_) => {}
+            Goal::Fix(_) => {
+                self.report.fix_unfinished |= matches!(result.outcome, Some(Outcome::Unknown(_)))
+            }
         }
     }
 
@@ -194,7 +218,7 @@ impl Ladder {
         if task.goal == Goal::Rung {
             search
         } else {
-            search.without_script()
+            search.without_script().up_to(task.max_events())
         }
     }
 }

@@ -60,6 +60,7 @@ enum State {
         property: Property,
         max_states: u64,
         with_script: bool,
+        max_depth: Option<u32>,
     },
     Decided(Outcome),
     Finished,
@@ -81,6 +82,7 @@ impl Search {
                 property,
                 max_states,
                 with_script: true,
+                max_depth: None,
             }),
             Err(error) => Search::decided(Outcome::Unsupported(error.to_string())),
         }
@@ -90,6 +92,14 @@ impl Search {
     pub(crate) fn without_script(mut self) -> Search {
         if let State::Running { with_script, .. } = &mut self.0 {
             *with_script = false;
+        }
+        self
+    }
+
+    /// Gives up once there is no counterexample of this many events.
+    pub(crate) fn up_to(mut self, events: Option<u32>) -> Search {
+        if let State::Running { max_depth, .. } = &mut self.0 {
+            *max_depth = events;
         }
         self
     }
@@ -114,14 +124,17 @@ impl Iterator for Search {
                 property,
                 max_states,
                 with_script,
+                max_depth,
             } => {
-                let progress = checker.advance(SLICE);
+                // A shallow search is smaller than a usual slice.
+                let progress = checker.advance(max_depth.map_or(SLICE, |_| SLICE / 20));
+                let is_deep_enough = max_depth.is_some_and(|depth| progress.depth >= depth);
                 SearchReport {
                     states: progress.states,
                     depth: progress.depth,
                     queued: progress.queue,
                     bytes: progress.bytes,
-                    outcome: (progress.done || progress.states >= *max_states)
+                    outcome: (progress.done || is_deep_enough || progress.states >= *max_states)
                         .then(|| outcome(checker, *property, *with_script)),
                 }
             }

@@ -9,16 +9,23 @@ use highwater_core::kafka::settings::Settings;
 use crate::failure::Failure;
 use crate::search::SearchReport;
 
+/// The rung, the limit on events, and the settings.
+type Key = (Failure, Option<u32>, Settings);
 /// Empty while a thread is searching.
 type Slot = Arc<OnceLock<SearchReport>>;
 
 /// The results of finished searches, for ladders that have the same limit on states.
 #[derive(Default)]
-pub struct SharedSearches(Mutex<BTreeMap<(Failure, Settings), Slot>>);
+pub struct SharedSearches(Mutex<BTreeMap<Key, Slot>>);
 
 impl SharedSearches {
     /// Returns the slot that equivalent settings share. Broker ids and settings without effect make no difference.
-    pub(crate) fn slot(&self, failure: Failure, settings: &Settings) -> Slot {
+    pub(crate) fn slot(
+        &self,
+        failure: Failure,
+        max_events: Option<u32>,
+        settings: &Settings,
+    ) -> Slot {
         let replicas: Vec<BrokerId> = (1..).take(settings.replicas.len()).map(BrokerId).collect();
         let canonical = Settings {
             brokers: replicas.clone(),
@@ -28,6 +35,6 @@ impl SharedSearches {
             ..settings.clone()
         };
         let mut slots = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        Arc::clone(slots.entry((failure, canonical)).or_default())
+        Arc::clone(slots.entry((failure, max_events, canonical)).or_default())
     }
 }

@@ -64,6 +64,7 @@ pub fn advice(text: &Text, report: &LadderReport) -> Option<String> {
     let rung = failure(text, report.first_loss().filter(|_| report.done)?);
     Some(match &report.fix {
         Some(change) => say!(text, LadderFix, failure = rung, change = settings(change)),
+        None if report.fix_unfinished => return None,
         None => say!(text, LadderNoFix, failure = rung),
     })
 }
