@@ -70,8 +70,8 @@ pub(super) fn normalise_controller(settings: &Settings, controller: &mut Control
     }
 }
 
-/// The question's settings, adjusted for the search: immediate fetches, and no automatic retries,
-/// ISR changes or rebalancing.
+/// The settings being checked, adjusted for the search: immediate fetches, and no automatic retries,
+/// ISR changes or rebalancing. `stamped` turns idempotence on.
 pub(super) fn settings(asked: &Settings, stamped: bool) -> Settings {
     let mut replicas = asked.replicas.clone();
     replicas.sort_unstable();

@@ -84,7 +84,7 @@ impl Counterexample {
     }
 }
 
-/// The question's settings, adjusted so that the simulator follows the search's conventions.
+/// The settings being checked, adjusted so that the simulator follows the search's conventions.
 fn settings(question: &Question, order: Vec<BrokerId>) -> Settings {
     let asked = &question.settings;
     let stamped = asked.idempotence && question.faults.allows(super::question::Fault::Retry);
@@ -363,7 +363,7 @@ impl Writer {
         );
         let later = Millis(at.0 + self.period.0 / 2);
         self.step(later, Action::HoldMetadata(broker));
-        // One image for the registration and one for the unfencing.
+        // The controller publishes metadata twice: when the broker registers and when it is unfenced.
         self.published(2, partition);
         if let Some((_, waiting)) = self.waiting.iter_mut().find(|(id, _)| *id == broker) {
             waiting.clear();

@@ -36,9 +36,9 @@ pub enum ControllerKind {
 pub enum LastKnownLeader {
     /// The last leader is not remembered.
     Off,
-    /// 4.0 and 4.1: remembered when the ISR becomes empty.
+    /// 4.0 and 4.1: the controller records the last leader when the ISR becomes empty.
     ByEmptyIsr,
-    /// Since 4.2: remembered when the partition loses its leader.
+    /// Since 4.2: the controller records the last leader when the partition becomes leaderless.
     ByLeader,
 }
 

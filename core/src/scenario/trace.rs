@@ -27,7 +27,7 @@ pub struct Trace {
     pub title: String,
     /// The release that was recorded, such as `4.4.0`.
     pub kafka: String,
-    /// The number of takes.
+    /// How many times the scenario was recorded.
     pub recorded: u64,
     /// The settings of the cluster and its clients.
     pub settings: Settings,
@@ -52,11 +52,11 @@ pub struct TraceStep {
     pub word: String,
     /// One action, or several if a `set_config` changes several configs.
     pub actions: Vec<Action>,
-    /// The time since the first step, on the recorder's clock.
+    /// The wall-clock time since the first step.
     pub at: Millis,
-    /// The values that changed since the previous step, or the whole state in a recorded script.
+    /// The observed state. Raw recordings list only the changes; Java client recordings list every value.
     pub observed: Observation,
-    /// Values (`hw/2`, `partition_epoch`) that are unknown from here on, until they are named again.
+    /// Values (`hw/2`, `partition_epoch`) that are unknown until a later step observes them.
     pub varies: Vec<String>,
     /// The response, if the step is a request.
     pub result: Option<StepResult>,

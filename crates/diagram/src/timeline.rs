@@ -1,6 +1,6 @@
 //! The timeline model: a run as marks (instants) and spans (intervals) in lanes.
 //!
-//! It holds neither pixels nor words. [`Steps`](crate::steps::Steps) and [`Charts`](crate::charts::Charts) read it.
+//! It has no positions or text. [`Steps`](crate::steps::Steps) and [`Charts`](crate::charts::Charts) render it.
 
 mod consumer;
 mod producer;
@@ -48,9 +48,9 @@ pub enum Lane {
 /// Consecutive records, such as m1–m500.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Records {
-    /// The number of the first: m1 is 1.
+    /// The first record's number: m1 is 1.
     pub first: u64,
-    /// How many there are.
+    /// The number of records.
     pub count: u64,
 }
 
@@ -80,22 +80,22 @@ impl From<&std::ops::Range<u64>> for Records {
     }
 }
 
-/// Something that happens at an instant.
+/// A point event on the timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// Where it is shown.
+    /// The lane that shows the mark.
     pub lane: Lane,
-    /// When it happens.
+    /// The time of the mark.
     pub at: Millis,
-    /// What happens.
+    /// The kind of mark, with its data.
     pub kind: MarkKind,
-    /// The records that it concerns.
+    /// The affected records.
     pub records: Option<Records>,
-    /// The event that explains it.
+    /// The simulator event behind the mark.
     pub event: Option<EventId>,
     /// Its number in the verdict's chain of causes, from 1.
     pub cause: Option<usize>,
-    /// How often it happens. Repeated failures are folded into the first.
+    /// The number of occurrences. Repeated failures are merged into the first.
     pub times: u32,
     /// The time of the last repetition.
     pub last: Millis,
@@ -107,7 +107,7 @@ pub type Waits = (Millis, Millis);
 /// The kinds of [`Mark`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MarkKind {
-    /// The mark's event says everything: a step, an election, an error.
+    /// A step, election or error that is labelled from its event alone.
     Event,
     /// An event that is shown only because it is among the verdict's causes.
     Cause,
@@ -151,16 +151,16 @@ pub enum MarkKind {
     Read(Offset, Offset),
 }
 
-/// Something that lasts.
+/// A state that holds over an interval of the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
-    /// Where it is shown.
+    /// The lane that shows the span.
     pub lane: Lane,
     /// Its first millisecond.
     pub start: Millis,
     /// Its end (exclusive), or `None` if it outlasts the timeline.
     pub end: Option<Millis>,
-    /// What lasts.
+    /// The kind of span, with its data.
     pub kind: SpanKind,
 }
 
@@ -188,15 +188,15 @@ pub enum SpanKind {
 /// The ways in which a broker can be impaired.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// Its process is not running.
+    /// The broker process is not running.
     Down,
-    /// Its process is paused.
+    /// The broker process is suspended, as in a long GC pause.
     Frozen,
-    /// It reaches neither the other replicas nor the controller.
+    /// The broker can reach neither the other replicas nor the controller.
     Isolated,
-    /// Its link to the leader or to the controller is cut.
+    /// The broker's link to the leader or to the controller is cut.
     CutFrom(Node),
-    /// It does not fetch.
+    /// The broker runs, but its replica fetching is paused.
     Paused,
 }
 
@@ -242,7 +242,7 @@ impl Missing {
     }
 }
 
-/// A run, limited to the part that the reader may know.
+/// A run, cut off at an unanswered question so that the answer stays hidden.
 struct Known<'a> {
     run: &'a Run,
     verdict: &'a Verdict,
@@ -331,7 +331,7 @@ impl Timeline {
         }
     }
 
-    /// Merges the like marks of each lane and millisecond, so that a burst of batches reads as one.
+    /// Merges similar marks in each lane and millisecond, so that a burst of batches reads as one.
     fn merge_marks(&mut self) {
         for mark in std::mem::take(&mut self.marks) {
             let earlier = self.marks.iter_mut().rev();

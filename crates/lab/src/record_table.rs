@@ -46,14 +46,14 @@ impl Tone {
     }
 }
 
-/// One cell.
+/// One cell of the record table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
-    /// The fact. Two runs differ in a cell if this differs.
+    /// The cell's main text. Only this field is compared between runs A and B.
     pub value: String,
-    /// When it happened, or empty.
+    /// The formatted time of the event that the cell reports, or empty.
     pub timing: String,
-    /// The emphasis.
+    /// Selects the cell's colour.
     pub tone: Tone,
 }
 

@@ -9,7 +9,7 @@ use super::arrow::{Arrow, End};
 use super::labels::Label;
 use crate::svg::{Px, Tenths, at, escape, px};
 
-/// Denser arrows cannot be told apart, so only every second, fourth … one is written.
+/// The most arrows drawn at once. Beyond this they overlap, so only every nth one is drawn.
 const MAX_ARROWS: usize = 320;
 const CROSS: &str = "m-4-4l8 8m0-8l-8 8";
 
@@ -31,7 +31,7 @@ impl Diagram {
             .enumerate()
             .take_while(|(_, arrow)| arrow.from.y <= bottom);
         let inside: Vec<_> = begun.filter(|(_, arrow)| arrow.to.y >= top).collect();
-        // A power of two, applied to the index among all arrows, omits the same ones while scrolling.
+        // Use a power-of-two stride over the global index, so that scrolling omits the same arrows.
         let every = inside.len().div_ceil(MAX_ARROWS).next_power_of_two();
         let drawn = inside.iter().filter(|(index, arrow)| {
             index % every == 0 || arrow.carries || arrow.end != End::Arrived
