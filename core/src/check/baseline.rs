@@ -1,4 +1,5 @@
-//! The search's settings, the time at which its events run, and the metadata and controller state between events.
+//! Fixed values for the search: its settings, its clock, and the counters that are reset after every event so that
+//! equivalent states compare equal.
 
 use crate::kafka::controller::Controller;
 use crate::kafka::ids::{BrokerEpoch, BrokerId, MetadataOffset, Millis, PartitionEpoch};
@@ -9,17 +10,17 @@ use crate::kafka::settings::Settings;
 
 /// The time of every event. It is so late that every stored timestamp has expired.
 pub(super) const NOW: Millis = Millis(1 << 50);
-/// The value to which the current partition epoch is normalised between events.
+/// The partition epoch is reset to this after every event, so that equivalent states compare equal.
 pub(super) const BASE_PARTITION_EPOCH: PartitionEpoch = PartitionEpoch(100);
-/// The value to which the current metadata offset is normalised between events.
+/// The metadata offset is reset to this after every event, so that equivalent states compare equal.
 pub(super) const BASE_METADATA_OFFSET: MetadataOffset = MetadataOffset(100);
 
-/// The normalised epoch of a broker's current registration.
+/// The fixed broker epoch that the search gives to a broker's current registration.
 pub(super) fn current_epoch(broker: BrokerId) -> BrokerEpoch {
     BrokerEpoch(u64::from(broker.0) + 1)
 }
 
-/// A normalised metadata image for `partition`, with every broker active.
+/// Builds a metadata image of `partition` with the search's fixed offset and broker epochs, and every broker active.
 pub(super) fn image(settings: &Settings, partition: PartitionState) -> MetadataImage {
     let brokers = settings.brokers.iter().map(|&id| BrokerImage {
         id,

@@ -70,7 +70,7 @@ impl World {
         found
     }
 
-    /// Like [`World::outcomes`], for an event in which a broker takes part.
+    /// Computes the distinct election outcomes of an event that changes a broker as well as the controller.
     fn broker_outcomes(
         &mut self,
         kind: Kind,

@@ -129,7 +129,7 @@ fn snapshot(world: &World, state: &State) -> Snapshot {
     }
 }
 
-/// Converts a compact choice to a [`CheckEvent`].
+/// Expands the search's compact encoding of an event into a [`CheckEvent`].
 fn describe_choice(world: &World, before: &State, choice: Choice, after: &State) -> CheckEvent {
     let id = |index: u8| -> BrokerId { world.ids[usize::from(index)] };
     let broker = id(choice.index);

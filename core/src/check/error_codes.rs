@@ -7,7 +7,8 @@ use crate::kafka::rules::Rules;
 use crate::scenario::value::StepOutcome;
 use crate::sim::Run;
 
-/// Looks at every event, response and step. A run with overridden rules belongs to no release and passes.
+/// Checks the error of every event, response and step. A run with overridden rules matches no release, so it is
+/// skipped.
 pub(super) fn check(run: &Run) -> Result<(), String> {
     let settings = &run.scenario.settings;
     let release = settings.release();

@@ -15,7 +15,7 @@ pub(super) enum Act {
     /// The leader proposes adding this replica to the ISR, or removing it.
     ChangeIsr(u8),
     ChangeIsrLost(u8),
-    /// The broker applies the partition history up to this position.
+    /// The broker applies the controller's partition changes up to this index in the state's history.
     Learn(u8),
     Clean,
     Crash,

@@ -12,7 +12,7 @@ pub struct BoundsHit {
     pub records: bool,
     /// The epoch limit prevented a new leader epoch.
     pub epochs: bool,
-    /// Some broker lagged behind by more partition records than a state can hold.
+    /// A broker had more unapplied partition changes than a search state can store.
     pub history: bool,
 }
 
@@ -305,7 +305,7 @@ impl Expansion<'_> {
         self.found.add(choice, self.state)
     }
 
-    /// Applies `effect` to replica `changed` in the last successor, and finishes that successor.
+    /// Stores the result of an event on replica `changed` in the successor state being built, and completes that state.
     fn apply_effect(&mut self, changed: u8, effect: Effect) {
         if let Some((_, after)) = self.found.found_mut().last_mut() {
             after.brokers[usize::from(changed)] = effect.first;
@@ -314,8 +314,8 @@ impl Expansion<'_> {
         self.finish();
     }
 
-    /// Charges any fault to the budget, then normalises the last successor and updates its history
-    /// variables.
+    /// Completes the successor state being built: deducts any fault from the budget, puts the state in canonical form,
+    /// and records what became visible.
     fn finish(&mut self) {
         let Some((choice, after)) = self.found.found_mut().last_mut() else {
             return;

@@ -170,16 +170,16 @@ impl Writer {
                 ..
             } => self.fetch(at, broker, lost, asked),
             CheckEvent::ChangeIsr { leader, lost, .. } => {
-                // A proposing leader has every partition record already. Deliver the remaining
-                // broker records too.
+                // The leader already has every partition change. Deliver the held registration changes too, so that it
+                // knows which brokers may join the ISR.
                 self.deliver_all(Millis(at.0 - 20), leader);
                 if lost {
                     self.step(at, Action::LoseAlterPartitionResponse(leader));
                 }
                 self.step(at, Action::ProposeIsr(partition.isr.clone()));
                 if lost {
-                    // Let the retry through. It is rejected as stale, and the proposal then waits
-                    // for metadata.
+                    // Deliver the leader's second AlterPartition request. The controller rejects it as stale, so the
+                    // leader waits for metadata.
                     let later = Millis(at.0 + 20);
                     self.step(later, Action::ReleaseAlterPartition(leader));
                 }
@@ -275,7 +275,7 @@ impl Writer {
             .iter()
             .rposition(wanted)
             .map_or(0, |index| index + 1);
-        // A leader that missed its demotion applies that change first.
+        // If the broker lost its leadership without learning of it, deliver that metadata change first.
         let led = find(before).and_then(|b| b.leader().map(|leader| leader.epoch));
         let demoted = match led {
             Some(old) if leads && old < epoch => {

@@ -2,7 +2,7 @@
 //!
 //! Violating such a property is a bug in the model or its rules. Any other violation is one that
 //! the settings, release or faults allow. [`must_hold`] is a conservative reading of Kafka's rules
-//! and of exhaustive searches over small clusters. "Golden row R7" cites one such search in
+//! and of exhaustive searches over small clusters. A row such as R7 cites one such search in
 //! `core/cases/checker-golden.json`.
 
 use super::ghosts::Ghosts;
@@ -34,10 +34,10 @@ pub struct Faults {
     pub unclean_shutdowns: u32,
     /// A log lost records that were not flushed.
     pub tail_lost: bool,
-    /// A broker lost records and restarted without the controller noticing (golden row R21).
+    /// A broker lost records and restarted without the controller noticing (`checker-golden.json` row R21).
     pub lost_unnoticed: bool,
-    /// The leader lost records and restarted unnoticed. Its epoch then has two histories, which
-    /// epoch-based truncation cannot distinguish. Golden row R21 covers only followers.
+    /// The leader lost records and restarted unnoticed. Its epoch then has two histories, which epoch-based truncation
+    /// cannot distinguish. `checker-golden.json` row R21 covers only followers.
     pub leader_lost_unnoticed: bool,
     /// A broker restarted unnoticed. A leader then forgets an ISR proposal that the controller may
     /// have accepted.
@@ -143,7 +143,8 @@ impl Faults {
                 }
                 self.isr_forced |= *reason == ChangeReason::ReassignmentCancelled
                     && !after.isr.minus(&before.isr).is_empty();
-                // Dropping ISR members deletes copies that min ISR counted on.
+                // A reassignment that removes ISR members deletes their copies, so a committed record may have fewer
+                // than min ISR copies.
                 if before
                     .isr
                     .union(&before.elr)
@@ -243,8 +244,8 @@ pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> Prope
             must.remove(Property::EffIsrSuperset);
         }
     } else if keeps_logs_consistent(&settings.rules) {
-        // Only golden row R17, which lacks epoch fencing (KIP-320), lets epochs decrease along a
-        // log.
+        // Leader epochs can decrease along a log only without epoch fencing (KIP-320; row R17 of
+        // `checker-golden.json`).
         if !faults.leader_lost_unnoticed {
             must.insert(Property::LogEpochsMonotone);
         }
@@ -257,7 +258,7 @@ pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> Prope
         }
     }
     if ghosts.acked_by_leader_alone {
-        // With `acks=1`, an acknowledged record may exist only on the leader (golden rows R1, R1b).
+        // With `acks=1`, an acknowledged record may exist only on the leader (`checker-golden.json` rows R1, R1b).
         must.remove(Property::CandidatesComplete);
         if faults.leader_moved || faults.stopped {
             must.remove(Property::AckedDurable);
@@ -271,7 +272,7 @@ pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> Prope
         must.remove(Property::CandidatesComplete);
     }
     if !appends_once(settings, faults) {
-        // A retry without idempotence is appended again (rules 4.2, golden row R22).
+        // A retry without idempotence is appended again (rules 4.2, `checker-golden.json` row R22).
         must.remove(Property::NoDupVisible);
     }
     must
@@ -292,9 +293,9 @@ fn durability_properties() -> PropertySet {
     .collect()
 }
 
-/// Whether all the rules that keep logs consistent are on, as they are since 3.5. The golden rows
-/// show a violation without each: KIP-279 (R15, R16), recording the epoch at election (R16c), epoch
-/// fencing (R17), the epoch start rule (R18), broker epochs (R19) and the maximal ISR (R20).
+/// Whether all the rules that keep logs consistent are on, as they are since 3.5. The `checker-golden.json` rows show a
+/// violation without each: KIP-279 (R15, R16), recording the epoch at election (R16c), epoch fencing (R17), the epoch
+/// start rule (R18), broker epochs (R19) and the maximal ISR (R20).
 fn keeps_logs_consistent(rules: &Rules) -> bool {
     let by_epoch = matches!(
         rules.truncation,
@@ -313,8 +314,7 @@ fn keeps_logs_consistent(rules: &Rules) -> bool {
 /// Whether every committed record is guaranteed to have survived the faults so far.
 fn nothing_lost(settings: &Settings, faults: &Faults) -> bool {
     if faults.unclean_election || faults.isr_forced {
-        // An unclean election can choose a replica that lacks committed records (golden rows R12,
-        // R14).
+        // An unclean election can choose a replica that lacks committed records (`checker-golden.json` rows R12, R14).
         return false;
     }
     if settings.elr_enabled() && (faults.min_isr_changed || !settings.rules.hw_gated_by_min_isr) {
@@ -324,14 +324,14 @@ fn nothing_lost(settings: &Settings, faults: &Faults) -> bool {
         return false;
     }
     if !faults.tail_lost && !faults.lost_unnoticed {
-        // Crashes lose nothing while the page cache survives (golden rows R2, R4, R7c). The last
-        // known leader then has every acknowledged record (R8).
+        // Crashes lose nothing while the page cache survives (`checker-golden.json` rows R2, R4, R7c). The last known
+        // leader then has every acknowledged record (R8).
         return true;
     }
-    // ELR tolerates min ISR - 1 unclean shutdowns (golden rows R7, R7b, R8), but no more (R9, R10).
-    // Without ELR, one is enough to lose records (R3, R5). The HW must stop below min ISR (R11),
-    // and the controller must notice each restart (R21). A false claim of a clean shutdown keeps a
-    // broker in the ELR although it lost records (KIP-966).
+    // ELR tolerates min ISR - 1 unclean shutdowns (`checker-golden.json` rows R7, R7b, R8), but no more (R9, R10).
+    // Without ELR, one is enough to lose records (R3, R5). The HW must stop below min ISR (R11), and the controller
+    // must notice each restart (R21). A false claim of a clean shutdown keeps a broker in the ELR although it lost
+    // records (KIP-966).
     let counts_shutdowns = settings.elr_enabled()
         && settings.rules.hw_gated_by_min_isr
         && settings.rules.unclean_registration_leaves_elr;
@@ -358,9 +358,9 @@ fn appends_once(settings: &Settings, faults: &Faults) -> bool {
 }
 
 impl Faults {
-    /// Whether the leader's maximal ISR must include every electable replica. That needs a constant
-    /// min ISR, pending additions that count (KIP-497, golden row R20), and no restart or late
-    /// metadata that drops a proposal.
+    /// Whether the leader's maximal ISR must include every electable replica. That needs a constant min ISR, pending
+    /// additions that count (KIP-497, `checker-golden.json` row R20), and no restart or late metadata that drops a
+    /// proposal.
     fn maximal_isr_covers_electable(&self, settings: &Settings) -> bool {
         let rules = &settings.rules;
         !self.min_isr_changed

@@ -7,8 +7,8 @@ use crate::kafka::leader::Leader;
 use crate::kafka::log::Log;
 use crate::kafka::rules::LastKnownLeader;
 
-/// Describes the first violated invariant, if any. `relaxed` skips the epoch cache and ELR checks,
-/// which a start section or an unnoticed loss of records can break.
+/// Describes the first violated invariant, if any. `relaxed` skips the epoch cache and ELR checks, which a script's
+/// initial state or a restart with lost records can break.
 pub fn broken_invariant(cluster: &Cluster, relaxed: bool) -> Option<String> {
     check_partition(cluster, relaxed).or_else(|| {
         cluster.brokers.iter().find_map(|broker| {

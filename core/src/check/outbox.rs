@@ -1,4 +1,5 @@
-//! The checker's sink. It queues messages, tracks acknowledgements and ignores events and timers.
+//! Collects the output of the model's transitions for the checker. It queues messages, tracks acknowledgements and
+//! ignores events and timers.
 
 use crate::kafka::cause::Cause;
 use crate::kafka::event::EventKind;

@@ -34,7 +34,8 @@ const PHASES: [Phase; 5] = [
     Phase::Failed,
 ];
 
-/// The bit in a follower's phase byte that is set when the next byte holds `passed_over_hw`.
+/// The position of a flag in the byte that packs a follower's phase. It is set if the next byte holds the follower's
+/// `passed_over_hw`.
 const PASSED_OVER: u8 = 3;
 
 /// Narrows an offset to a byte. The bounds on records and retries keep logs short enough.
@@ -278,7 +279,7 @@ pub(super) fn registration_ends(leader: &mut Broker, follower: BrokerId) {
     }
 }
 
-/// The producer stamp for record `number`, if the search's single producer is idempotent.
+/// The producer id, epoch and sequence number of record `number`, if the search's producer is idempotent.
 pub(super) fn stamp(settings: &Settings, number: u8) -> Option<ProducerStamp> {
     settings.idempotence.then(|| ProducerStamp {
         id: ProducerId(1),

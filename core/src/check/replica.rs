@@ -115,7 +115,8 @@ impl World {
                 }
                 copy.apply_metadata(&world.context(), &image, outbox);
             });
-            // The broker's position in the history advances even if its state is unchanged.
+            // Even if the broker's state is unchanged, the event counts: the broker has now applied this metadata
+            // change.
             effect.or(Some(Effect {
                 first: broker,
                 second: 0,

@@ -186,7 +186,7 @@ impl Checker {
         &self.found
     }
 
-    /// The result so far for `property`.
+    /// Returns whether `property` is violated, holds, or is still undecided.
     pub fn answer(&self, property: Property) -> Answer {
         if let Some(found) = self.found.iter().find(|f| f.property == property) {
             return Answer::Violated {
@@ -214,7 +214,7 @@ impl Checker {
         self.hit
     }
 
-    /// The choices that lead to a state, from the start.
+    /// Returns the events that lead from the initial state to `state`.
     pub(super) fn path(&self, state: u32) -> Vec<Choice> {
         let mut path = Vec::new();
         let mut at = state;
@@ -311,7 +311,7 @@ impl Checker {
         }
     }
 
-    /// Moves to the next level, or finishes the search if it is empty.
+    /// Moves on to the states that are one event deeper, or finishes the search if there are none.
     fn next(&mut self) {
         self.measure();
         if self.next_level.is_empty() {

@@ -9,12 +9,12 @@ use super::world::{MAX_REPLICAS, Record, World};
 /// search reports that it hit this bound.
 pub(super) const MAX_HISTORY: usize = 20;
 
-/// The history position of a stopped broker.
+/// Marks a stopped broker in `positions`, since it applies no metadata.
 pub(super) const NO_POSITION: u8 = u8::MAX;
 
 /// Two different records were visible at the same offset.
 pub(super) const CONFLICT: u8 = 1;
-/// A record was exposed at two offsets.
+/// A record was visible to consumers at two offsets.
 pub(super) const DUPLICATE: u8 = 2;
 /// Two brokers led in the same leader epoch.
 pub(super) const TWO_LEADERS: u8 = 4;
@@ -96,7 +96,8 @@ impl State {
     pub fn normalise(&mut self, world: &World) {
         let newest = self.newest();
         let (last, led) = self.targets();
-        // A mask of the records that each replica has yet to apply, indexed by replica index + 1.
+        // For each replica, a bit mask of the partition changes that it has yet to apply. The index is the replica's
+        // index + 1.
         let mut learnable = [0_u32; 8];
         let mut wanted = 1 << newest;
         for index in 0..world.ids.len() {
@@ -106,7 +107,7 @@ impl State {
             }
             let targets = last | led[index + 1];
             let from = self.positions[index].min(newest);
-            // There is always a next target, because the newest record is one for every broker.
+            // The mask is never empty, because every broker has to apply the newest partition change.
             let at = u32::from(from) + (targets >> from).trailing_zeros();
             self.positions[index] = at as u8;
             learnable[index + 1] = targets & !((2 << at) - 1);
@@ -138,8 +139,8 @@ impl State {
         self.length = length as u8;
     }
 
-    /// Computes [`State::is_target`] as masks of history positions: the last record of each epoch,
-    /// and the records that each replica leads, indexed by replica index + 1.
+    /// Returns bit masks over `history`: the last change of each leader epoch, and for each replica (at its index + 1)
+    /// the changes that name it as leader.
     fn targets(&self) -> (u32, [u32; 8]) {
         let mut last = 1 << self.newest();
         let mut led = [0_u32; 8];
@@ -179,8 +180,8 @@ impl State {
             | u32::from(self.faults_left) << 24
     }
 
-    /// Packs the history positions in 5 bits each. A stopped broker's becomes 31, which no history
-    /// reaches.
+    /// Packs each broker's index into `history` in 5 bits. A stopped broker gets 31, which is beyond the longest
+    /// history.
     fn packed_positions(&self, replicas: usize) -> u32 {
         self.positions[..replicas]
             .iter()

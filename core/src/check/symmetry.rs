@@ -50,7 +50,8 @@ impl Symmetry {
         }
         order.sort_unstable();
         let mut best = self.renamed(world, state, &renaming(order));
-        // Most states have no ties, so serialize only when there is a second order to compare.
+        // Usually only one order of the brokers is possible, so serialize the state only when there is a second to
+        // compare.
         self.best.clear();
         while next_order(order) {
             if self.best.is_empty() {
@@ -139,7 +140,7 @@ impl Symmetry {
     }
 }
 
-/// The renaming that puts the brokers into that order.
+/// Returns the permutation that puts the brokers into `order`.
 fn renaming(order: &[(u64, u8)]) -> Renaming {
     let mut renaming: Renaming = [0; MAX_REPLICAS];
     for (to, (_, from)) in order.iter().enumerate() {
@@ -148,8 +149,7 @@ fn renaming(order: &[(u64, u8)]) -> Renaming {
     renaming
 }
 
-/// Advances to the next order that permutes only brokers of equal colour. Returns false after the
-/// last.
+/// Advances to the next order that swaps only brokers with the same attribute hash. Returns false after the last.
 fn next_order(order: &mut [(u64, u8)]) -> bool {
     let mut start = 0;
     while start < order.len() {
@@ -161,7 +161,7 @@ fn next_order(order: &mut [(u64, u8)]) -> bool {
         if next_permutation(&mut order[start..end]) {
             return true;
         }
-        // This group wrapped around, so advance the next one.
+        // Every order of this group of tied brokers has been tried, so advance the next group.
         start = end;
     }
     false

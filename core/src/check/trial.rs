@@ -73,8 +73,8 @@ struct Sample {
     cluster: Cluster,
 }
 
-/// A pending sample. Which of its two states applies depends on whether the next event is in the
-/// same millisecond.
+/// A cluster state to compare with `Run::at`, held until the next event. If that event is in the same millisecond,
+/// `just_after` applies, and otherwise `end_of_millisecond`.
 struct Candidate {
     events: usize,
     at: Millis,

@@ -1,5 +1,5 @@
-//! The interned broker and controller states of a search, each with a view of the fields that guards and properties
-//! read.
+//! Stores each distinct broker and controller state of a search once, with a summary of the fields that the search
+//! reads often.
 
 use super::baseline::{self, BASE_METADATA_OFFSET, NOW};
 use super::intern::{Interner, Table};
@@ -258,8 +258,8 @@ impl World {
         )
     }
 
-    /// A metadata image that delivers `record`. Its partition epoch and offset are one above the
-    /// normalised values, so brokers accept it as new.
+    /// Builds the metadata image for a partition change. Its partition epoch and offset are one above those that
+    /// brokers hold between events, so they accept it as new.
     pub fn image(&self, record: Record) -> crate::kafka::message::MetadataImage {
         let mut image = baseline::image(&self.settings, baseline::blank_partition(&self.settings));
         image.offset.0 = BASE_METADATA_OFFSET.0 + 1;

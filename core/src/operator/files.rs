@@ -67,7 +67,8 @@ fn of_broker(
     files.push(one("recovery-point-offset-checkpoint", flushed));
     if version >= Version::V0_11 {
         files.push(match broker.log.log_start() {
-            // Only logs that begin after their first segment's base are listed.
+            // Kafka lists a partition in this file only once its log start offset has moved past the start of its first
+            // segment.
             Offset(0) => file("log-start-offset-checkpoint".to_owned(), empty_checkpoint()),
             start => one("log-start-offset-checkpoint", start),
         });

@@ -36,7 +36,7 @@ pub(super) struct BrokerState {
 #[derive(Clone, Copy, Debug)]
 struct Registration {
     epoch: BrokerEpoch,
-    /// The offset of its register record.
+    /// The offset of the broker's `RegisterBrokerRecord` in the metadata log.
     record: u64,
     /// Whether the broker has stayed fenced since it registered.
     fresh: bool,

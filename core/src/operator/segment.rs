@@ -39,7 +39,8 @@ fn size(batch: &Batch) -> Option<u64> {
             while from < end {
                 let digits = from.checked_ilog10().unwrap_or(0) + 1;
                 let until = 10u64.checked_pow(digits).unwrap_or(u64::MAX).min(end);
-                // Length, attributes, two deltas, an absent key, the value's length, `m` and its digits, no headers.
+                // A record takes one byte each for its length, attributes, two deltas, null key, value length, header
+                // count and the `m`, plus the digits.
                 let each = 8 + u64::from(digits);
                 bytes = bytes.saturating_add(each.saturating_mul(until - from));
                 if until == u64::MAX {

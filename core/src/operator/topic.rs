@@ -64,7 +64,7 @@ mod tests {
         assert_eq!(id.len(), 22);
         assert_eq!(id, Topic::named("orders").id);
         assert_ne!(id, Topic::named("payments").id);
-        // Two bits are left for the last letter: A, Q, g or w.
+        // The id's last base64 character encodes only two bits, so it is A, Q, g or w.
         assert!(id.ends_with(['A', 'Q', 'g', 'w']), "{id}");
     }
 }

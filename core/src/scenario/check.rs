@@ -305,7 +305,7 @@ impl Checker<'_> {
         {
             self.fault(Place::Step(index, "id"), id, Expected::UnusedName);
         }
-        // A retry's `Form` omits the record count, so check its range here.
+        // The general argument check does not see a retry's record count, so check its range here.
         if !(1..=MAX_RECORDS).contains(&call.records) {
             let expected = Expected::Number {
                 min: 1,
@@ -389,7 +389,7 @@ fn longest_log(start: &Start) -> u64 {
     start.replicas.iter().map(log_end).max().unwrap_or(0)
 }
 
-/// The words of all actions, in the order of the reference.
+/// Lists the verbs of all actions, in the order of `docs/scenario-language.md`.
 pub fn action_words() -> impl Iterator<Item = &'static str> {
     verbs::VERBS.iter().map(|verb| verb.word)
 }

@@ -221,7 +221,7 @@ pub(crate) fn as_text(value: &Json, mark: char) -> Option<String> {
             [a, b] => Some(format!("{}{mark}{}", scalar(a)?, scalar(b)?)),
             _ => None,
         },
-        // A string with commas would be taken for several members.
+        // Array elements are joined with commas, so a string that contains one would be read as several elements.
         Json::String(text) if !text.contains(',') => Some(text.clone()),
         Json::Number(number) => Some(number.to_string()),
         _ => None,

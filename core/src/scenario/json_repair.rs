@@ -4,7 +4,7 @@
 
 use super::normalize;
 
-/// Valid JSON passes through with its meaning unchanged.
+/// Rewrites hand-edited JSON as valid JSON. Valid input keeps its meaning.
 pub(super) fn repair(text: &str) -> String {
     if serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok() {
         return text.to_owned();

@@ -6,12 +6,13 @@ use super::value::Scenario;
 use super::{shorthand, verbs};
 use crate::sim::{self, Instant};
 
-/// Each use costs one run, so later ones are reported as invalid broker ids.
+/// The most uses of `leader` in a script. Resolving each takes a simulation; further ones are reported as invalid
+/// broker ids.
 pub(super) const MAX_USES: usize = 32;
 
 /// The position of `leader` where a step expects a broker.
 pub(super) fn position(words: &[Word]) -> Option<usize> {
-    // One id could not follow the leader from one repetition to the next.
+    // `leader` is not allowed in `repeat`: it becomes one fixed id, but the leader may change between repetitions.
     let index = informal::verb_index(words).filter(|_| words[0].text != "repeat")?;
     // After `kill leader`, `start leader` would mean the former leader.
     let verb =

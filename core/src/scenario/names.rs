@@ -332,7 +332,8 @@ fn suggest_brokers(expected: &Expected, value: &str) -> Option<String> {
 fn rank(name: &str) -> Option<usize> {
     let position = |name| ALL.iter().position(|setting| setting.name == name);
     if is_client(name) {
-        // This otherwise unused rank is after the release and its rules, and before the producer's settings.
+        // `client` must be applied after the release and before the producer's settings. The position of
+        // `replication.factor` fits, and is free because that setting ranks as `replicas`.
         return position("replication.factor");
     }
     match find(name)?.name {
@@ -412,7 +413,8 @@ pub fn entries(settings: &Settings) -> Vec<(&'static str, String)> {
         .collect()
 }
 
-/// The client to print when idempotence is on by a client's default, which no other setting can express.
+/// Returns the client that a printed script must name to keep idempotence on by default. Printing
+/// `enable.idempotence=true` would make it explicit, and so an error with `acks=1`.
 fn implicit_idempotence_client(settings: &Settings, baseline: &Settings) -> Option<Client> {
     if !settings.idempotence_by_default || baseline.idempotence_by_default {
         return None;

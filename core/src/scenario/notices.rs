@@ -60,13 +60,14 @@ pub fn invalid_configs(scenario: &Scenario) -> Vec<InvalidConfig> {
             &format!("{name} ≥ {wait}"),
         );
     }
-    // Raw requests bypass the Java producer and its checks.
+    // With `producer.metadata=fresh` the script sends protocol requests directly, so the Java producer's config checks
+    // do not apply.
     if settings.producer_metadata == ProducerMetadata::Fresh {
         return found;
     }
     let mut require =
         |holds, setting, requires: &str| require(holds, "ConfigException", setting, requires);
-    // Kafka raises an unset delivery timeout to fit.
+    // Only an explicit `delivery.timeout.ms` can be too short: Kafka raises the default to cover `request.timeout.ms`.
     if settings.rules.delivery_timeout
         && settings.delivery_timeout != settings.baseline().delivery_timeout
     {
@@ -227,7 +228,7 @@ pub(crate) fn missing_for(
     })
 }
 
-/// The release's own defaults, as name and value, where the lab runs with those of a later release.
+/// Lists the settings left at a lab default that differs from the chosen release's, each with the release's value.
 pub fn differing_defaults(settings: &Settings) -> Vec<(&'static str, String)> {
     if settings.defaults == Defaults::Kafka {
         return Vec::new();

@@ -325,7 +325,8 @@ impl Parser {
         Ok(())
     }
 
-    /// Adds the steps of a line. The first has the line's time, and each other follows the previous one at once.
+    /// Adds the steps that one line expands to. The first runs at the written time, and each later one right after the
+    /// previous.
     fn add_steps(&mut self, line: &StepLine, token: &Token<'_>) -> Line<()> {
         let mut when = line.when;
         for action in &line.actions {

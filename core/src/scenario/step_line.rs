@@ -18,9 +18,10 @@ pub(super) struct StepLine {
     pub when: When,
     /// One action, or one for each listed broker.
     pub actions: Vec<Action>,
-    /// Whether the verb is `restart`, whose actions are starts that may need a stop first.
+    /// Whether the verb is `restart`. Then `actions` holds the starts, and the parser adds a stop for each running
+    /// broker.
     pub restarts: bool,
-    /// The position of each part, by its name in [`super::check::Place::Step`].
+    /// The source position of the time (`when`), the verb (`do`) and each argument, for error messages.
     pub marks: Vec<(&'static str, Mark)>,
 }
 

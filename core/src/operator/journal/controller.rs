@@ -43,7 +43,8 @@ impl Journal {
                 self.registration_changed(id, change);
             }
         }
-        // The registrations predate the run, so keep their lines only for replay.
+        // The brokers registered before the run began, so these lines appear only when a restarted controller replays
+        // its log.
         self.lines.truncate(before);
         let message = self.created();
         self.log_replayed(REPLICATION, message);

@@ -8,7 +8,7 @@ use crate::kafka::message::{Body, Node};
 use crate::kafka::metrics::IsrMetrics;
 use crate::sim::MessageRecord;
 
-/// The counts of a run so far.
+/// The counters behind the JMX metrics, accumulated over a run.
 #[derive(Clone, Debug, Default)]
 pub struct Counts {
     /// Unclean elections, including those of the last known leader. As in `TopicDelta`, these are
@@ -21,10 +21,10 @@ pub struct Counts {
     brokers: Map<BrokerId, BrokerCounts>,
 }
 
-/// The counts of a broker's process.
+/// A broker's metric counters since its process started.
 #[derive(Clone, Debug, Default)]
 pub struct BrokerCounts {
-    /// The results of its ISR proposals.
+    /// The numbers of the broker's ISR shrinks, expansions and failed updates.
     pub isr: IsrMetrics,
     /// Produce requests that ran out of time.
     pub produce_expired: u64,
