@@ -75,15 +75,9 @@ fn add_disruptions(run: &Run, chain: &mut Set<EventId>) {
         .iter()
         .rposition(|event| restores_isr(&event.kind));
     let incident = &run.events[recovery.map_or(0, |index| index + 1)..last];
-    let mut last_cut = None;
     let disruptions = incident.iter().filter(|event| match &event.kind {
-        // Isolating a broker cuts several links at once.
         EventKind::LinkChanged {
-            state: LinkState::Cut,
-            ..
-        } => last_cut.replace(event.at) != Some(event.at),
-        EventKind::LinkChanged {
-            state: LinkState::FetchPaused,
+            state: LinkState::Cut | LinkState::FetchPaused,
             ..
         }
         | EventKind::Incident {

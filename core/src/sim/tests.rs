@@ -394,8 +394,14 @@ fn what_a_replaced_leader_promises_is_lost_with_the_promise_and_because_of_the_e
     assert_eq!(record.lost, record.acknowledged);
     assert_eq!(record.lost.map(|since| since.at.0), Some(12_002));
     assert_eq!(
-        chained(script)[..3],
-        ["LinkChanged", "BrokerFenced", "PartitionChanged"]
+        chained(script)[..5],
+        [
+            "LinkChanged",
+            "LinkChanged",
+            "LinkChanged",
+            "BrokerFenced",
+            "PartitionChanged"
+        ]
     );
 }
 
