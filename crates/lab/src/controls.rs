@@ -18,9 +18,9 @@ pub struct Controls {
 /// A button or menu item.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Control {
-    /// Its text.
+    /// The text on the control.
     pub label: String,
-    /// The step it adds.
+    /// The script step that the control adds.
     pub action: Action,
 }
 

@@ -15,11 +15,11 @@ use crate::session::comparison::{ComparedRun, reason};
 /// A comparison in words.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Summary {
-    /// When the runs first differ, or that they do not.
+    /// A heading with the time of the first difference, or saying that there is none.
     pub title: String,
     /// The first difference.
     pub sentence: String,
-    /// Its cause in each run, then the settings that differ.
+    /// The cause of that difference in each run, then the settings that differ.
     pub reasons: Vec<String>,
     /// The number of differences in outcome.
     pub count: usize,
@@ -32,7 +32,7 @@ pub fn trade_off(text: &Text, a: &RunResult, b: &RunResult) -> Option<String> {
     }
     let changes = changes((&a.verdict, &a.impact), (&b.verdict, &b.impact));
     let differences = highwater_i18n::trade_off::sentences(text, &changes)?;
-    // Only one of the two titles may mention an outage that both runs have, which would look like a cost.
+    // If both runs have an outage but only one headline mentions it, the outage would look like a cost of that run.
     let shared_outage = a
         .impact
         .downtime()
@@ -96,7 +96,7 @@ fn cause(
     }
     let event = reason(result, subject, moment)?;
     Some(match &event.kind {
-        // The event's own explanation would be about the ISR.
+        // The usual explanation of a partition change describes the ISR, so this case needs its own wording.
         EventKind::PartitionChanged { before, after, .. }
             if subject == Subject::Elr && after.elr.len() > before.elr.len() =>
         {

@@ -2,7 +2,7 @@
 
 use highwater_core::scenario::{ScriptError, normalize};
 
-/// The most characters of each part of an excerpt.
+/// The maximum length of `before`, `marked` and `after`, in characters.
 const EXCERPT: usize = 80;
 
 /// An excerpt of the line of an error, and its position for a text area.

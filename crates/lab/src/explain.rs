@@ -15,9 +15,9 @@ use crate::toggle::Toggle;
 /// A change of a toggle that left the outcome as it was.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NoEffect {
-    /// The toggle.
+    /// The toggle that was changed.
     pub toggle: Toggle,
-    /// The message that says why.
+    /// The message that explains why the change had no effect.
     pub reason: Key,
 }
 

@@ -54,11 +54,11 @@ pub fn tables(text: &Text, run: &Run, instant: Instant) -> Vec<Table> {
 /// A message and its delivery status at an instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecentMessage {
-    /// Its id in the run.
+    /// The message's id in the run.
     pub id: MessageId,
     /// Times, route and type. `×` marks a lost message and `…` one in flight.
     pub summary: String,
-    /// Its protocol fields.
+    /// The message's protocol fields.
     pub fields: Vec<Field>,
 }
 

@@ -83,9 +83,9 @@ pub enum Content {
 /// One setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setting {
-    /// Its name in scripts.
+    /// The setting's name in scripts.
     pub name: String,
-    /// Its value in script syntax.
+    /// The setting's value in script syntax.
     pub value: String,
 }
 
@@ -109,7 +109,7 @@ pub enum Playhead {
 pub struct View {
     /// The scenario to run.
     pub content: Content,
-    /// Settings of A that differ from those of the content.
+    /// Settings that override those in the scenario's script.
     pub settings: Vec<Setting>,
     /// In a comparison, the settings in which run B differs from run A.
     pub against: Option<Vec<Setting>>,
@@ -121,7 +121,7 @@ pub struct View {
     pub open: Vec<u64>,
     /// Whether the messages view replaces the timelines.
     pub messages: bool,
-    /// The view of the timelines, or `None` for the one that suits the run.
+    /// Steps or Charts, or `None` to choose by the number of sends.
     pub style: Option<Style>,
     /// A language tag, or `None` for the user's language.
     pub language: Option<String>,
@@ -139,7 +139,7 @@ pub struct Link {
 }
 
 impl Link {
-    /// Reports a well-formed value that is invalid in context.
+    /// Records an error for a parameter that parsed but cannot be applied, such as a time after the end of the run.
     pub fn refuse(&mut self, part: &str, found: &str, expected: Expected, instead: Option<String>) {
         let place = self
             .places

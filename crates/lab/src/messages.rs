@@ -117,7 +117,7 @@ pub enum Move {
 }
 
 impl Move {
-    /// The message that the move selects. Without a selection in the diagram, it starts at the playhead.
+    /// Returns the message to select after this key press. If none is selected yet, the search starts at the playhead.
     pub fn target(
         self,
         run: &Run,

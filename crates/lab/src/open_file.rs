@@ -17,19 +17,19 @@ const MAX_REPORTED_ERRORS: usize = 3;
 /// Why content cannot be opened.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum OpenError {
-    /// It is too large.
+    /// The file is too large.
     #[error("the file exceeds the {max}-byte limit")]
     TooLarge {
         /// The limit in bytes.
         max: usize,
     },
-    /// The browser could not read it.
+    /// The browser could not read the file.
     #[error("the file cannot be read")]
     Unreadable,
-    /// It is a picture with no link in its metadata.
+    /// The file is a picture with no link in its metadata.
     #[error("the picture contains no scenario")]
     PlainPicture,
-    /// It is not a valid scenario.
+    /// The file is not a valid scenario.
     #[error("the scenario is invalid")]
     Invalid(Vec<ScriptError>),
 }
@@ -104,7 +104,7 @@ pub fn warning(text: &Text, bytes: &[u8]) -> Option<String> {
         .then(|| say!(text, FileRepeatsSetting, reason = text.sentences(reasons)))
 }
 
-/// The command that opens content without errors.
+/// Returns the command that opens the content, or an error if any part of it is invalid.
 fn open_strictly(bytes: &[u8]) -> Result<Command, OpenError> {
     if metadata::kind(bytes).is_some() {
         return metadata::link(bytes)

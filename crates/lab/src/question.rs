@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::link::widget::Asks;
 use crate::session::run_result::RunResult;
 
-/// The most records that a question about a run offers.
+/// The maximum number of records listed as choices in a question.
 const MAX_RECORDS: usize = 12;
 
 /// How a question is answered.
@@ -37,7 +37,7 @@ pub struct Choice {
 /// A question in one language. Picks are indices into `choices`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Question {
-    /// How it is answered.
+    /// Whether the reader picks one choice, picks several or orders them.
     pub mode: Mode,
     /// The options, in the order offered.
     pub choices: Vec<Choice>,
@@ -48,9 +48,9 @@ pub struct Question {
 /// The reader's response to a question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Response {
-    /// Submitted these picks.
+    /// The reader submitted these choices, by index.
     Picked(Vec<usize>),
-    /// Asked for the solution.
+    /// The reader asked to see the solution.
     Revealed,
 }
 

@@ -106,7 +106,7 @@ impl Embed {
 
     /// The path and content of a file that the author adds to the site once.
     pub fn setup(&self) -> Option<(&'static str, String)> {
-        // `relURL` keeps pictures working on a site below a sub-path.
+        // Hugo's `relURL` function keeps picture URLs working on a site below a sub-path.
         const SHORTCODE: &str = r#"<highwater-lab {{ .Get 0 | safeHTMLAttr }}>
   {{ replace .Inner `src="/highwater/` (printf `src="%s` (relURL "highwater/")) | safeHTML }}
 </highwater-lab>"#;
@@ -146,7 +146,7 @@ impl Embed {
         }
     }
 
-    /// Where the code and the picture go.
+    /// Tells the author where to paste the code and where to upload the picture.
     pub fn instructions(&self, text: &Text) -> String {
         let platform = self.form.platform;
         let note = if self.is_netlify_embed() {
@@ -186,7 +186,7 @@ impl Embed {
     }
 
     fn widget_url(&self, attributes: Vec<(&str, String)>) -> String {
-        // The version stays last, where it shields the other values from punctuation after a pasted link.
+        // Keep `v=1` last, so that punctuation typed after a pasted link cannot corrupt another value.
         let (view, version) = self.query.rsplit_once('&').unwrap_or((&self.query, ""));
         let mut url = format!("{}embed.html{view}", self.site);
         for (name, value) in attributes {

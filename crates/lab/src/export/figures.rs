@@ -15,7 +15,7 @@ const GAP: u32 = 12;
 /// In a narrower picture, run B goes below run A.
 const SIDE_BY_SIDE_WIDTH: u32 = 900;
 
-/// Draws the body, and returns it with a description of run A's drawings.
+/// Draws the diagrams of a picture. Also returns a text description of run A's diagrams.
 pub fn draw(
     session: &Session,
     text: &Text,
@@ -89,7 +89,7 @@ pub fn draw(
 
 fn verdict(text: &Text, result: &RunResult, width: u32) -> Figure {
     let headline = result.headline(text);
-    // The cluster view may show an earlier instant.
+    // Label the verdict as the end result, because the cluster view may show an earlier instant.
     let title = format!("{} · {}", say!(text, EndResult), headline.title);
     let mut details = headline.details;
     for warning in warnings(text, &result.run) {

@@ -5,7 +5,7 @@ use highwater_i18n::Key;
 /// The state of one Kafka class, under Kafka's own field names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
-    /// The process and the class. Unique among the tables of a state.
+    /// The table's heading: the process and the Kafka class. Unique among the tables shown together.
     pub name: String,
     /// The description of the table.
     pub description: Key,

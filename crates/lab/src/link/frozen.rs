@@ -3,7 +3,7 @@
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names;
 
-/// The scenario of a link that names none.
+/// The scenario that opens when a link does not name one.
 pub const SCENARIO: &str = "acknowledged-by-one";
 
 /// Every setting that a link can leave out. `brokers` follows `replicas`.

@@ -5,11 +5,11 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode, utf8_percent_
 /// A `name=value` pair of a query.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Parameter {
-    /// Its name.
+    /// The parameter's name.
     pub name: String,
-    /// Its value, decoded.
+    /// The parameter's value, percent-decoded.
     pub value: String,
-    /// Its position in the address, in characters from 1.
+    /// The parameter's position in the address, in characters from 1.
     pub place: usize,
     /// Whether the name and the value decoded to valid UTF-8.
     pub utf8: bool,
@@ -19,7 +19,7 @@ pub struct Parameter {
 pub fn parameters(address: &str) -> Vec<Parameter> {
     let query = address.split_once('?').map_or(address, |(_, query)| query);
     if !query.contains('=') && !query.is_empty() {
-        // An address that was encoded as a whole.
+        // The whole address was percent-encoded, including its separators.
         let (decoded, _) = decode(address);
         return match decoded.contains('=') {
             true => split(&decoded),
@@ -72,7 +72,7 @@ fn is_trailing_punctuation(c: char) -> bool {
     c.is_whitespace() || ")]}>.,;:'\"!?*…。，、；：！？）」』】》”’".contains(c)
 }
 
-/// The value of a free-text parameter, decoded once and not repaired.
+/// Returns a free-text parameter, percent-decoded once and with its trailing punctuation intact.
 pub fn plain(address: &str, name: &str) -> String {
     let query = address.split_once('?').map_or(address, |(_, query)| query);
     let pairs = query.split('&').filter_map(|part| part.split_once('='));

@@ -140,7 +140,7 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), (Expected, Opti
         }
         "b" if value == "a" => drop(view.against.get_or_insert_default()),
         "b" => return wrong(Expected::OneOf(&["a"])),
-        // These are reserved. The lab turns the error into a link to the lesson.
+        // These names are reserved for lessons. The lab turns this error into a link to the lesson.
         "lesson" | "step" => return wrong(Expected::OneOf(NAMES)),
         _ => {
             let (settings, name) = match name.strip_prefix("b.") {

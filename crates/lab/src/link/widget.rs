@@ -53,7 +53,7 @@ impl Asks {
 /// The `height` attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Height {
-    /// It is absent, as in a plain iframe that the author sizes with CSS.
+    /// The attribute is absent, as in a plain iframe that the author sizes with CSS.
     Unspecified,
     /// The host page resizes the frame to the height that the widget reports.
     Auto,

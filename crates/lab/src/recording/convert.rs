@@ -54,7 +54,7 @@ pub fn index(traces: &[Trace]) -> String {
         .expect("strings always serialize")
 }
 
-/// Lists the initial values, then those that changed on either side or that differ.
+/// Lists the initial values, then each value that changed in the recording or the model, or on which they disagree.
 fn rows(report: &Report, last_steps: &[usize]) -> Vec<Row> {
     let steps = std::iter::once(None).chain(last_steps.iter().copied().map(Some));
     let mut latest = BTreeMap::new();

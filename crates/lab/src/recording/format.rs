@@ -66,7 +66,7 @@ pub struct Recording {
     pub id: String,
     /// The Kafka version of the cluster.
     pub kafka: String,
-    /// How many times it was recorded. All of them agree on every value here.
+    /// How many times the script was recorded. Only values that were equal in every recording are included.
     pub times: u64,
     /// The script.
     pub text: Arc<str>,

@@ -41,7 +41,7 @@ impl Playback {
         best
     }
 
-    /// Counts the recorded values that the run does not have just before the following step.
+    /// Counts the recorded values that differ from the run's state, sampled just before the next step begins.
     fn differences(&self, trace: &Trace) -> usize {
         let run = sim::run(&self.scenario);
         let mut known = Known::at_start(trace);

@@ -101,7 +101,7 @@ impl Session {
                     matrix.step();
                 }
             }
-            // The commands that edit are handled above.
+            // `Session::apply` handles the remaining commands, which change the script or the runs.
             _ => {}
         }
     }
@@ -123,14 +123,14 @@ impl Session {
         self.playhead = instant.min(self.last()).max(self.begin());
     }
 
-    /// Expands or folds the pause in a time range.
+    /// Expands or collapses the idle period that starts within `range`.
     pub fn expand_pause(&mut self, range: std::ops::Range<Millis>, expanded: bool) {
         let first = self
             .clock
             .folds()
             .map(|pause| pause.from)
             .find(|at| range.contains(at));
-        // Retries can fill a gap between two rows, and leave the clock no pause there.
+        // A gap between two timeline rows may be full of retries and so contain no idle period. Use the gap's start then.
         let start = first.unwrap_or(range.start);
         let others = self
             .unfolded

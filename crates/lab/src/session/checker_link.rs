@@ -3,7 +3,8 @@
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names;
 
-/// The settings that the checker uses besides the rules. It ignores timeouts, because it explores every timing.
+/// The settings passed to the checker, besides the `rule.*` overrides. Timeouts are omitted, because it explores every
+/// timing.
 const CHECKED: [&str; 6] = [
     "kafka.version",
     "acks",

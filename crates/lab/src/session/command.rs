@@ -104,9 +104,9 @@ pub enum Command {
     Tick(f64),
     /// Plays a part of the run.
     Play {
-        /// The start; by default the playhead.
+        /// The instant to start at; by default the playhead.
         from: Option<Instant>,
-        /// The stop; by default the end.
+        /// The instant to stop at; by default the end of the run.
         to: Option<Instant>,
     },
     /// Pauses playback.
@@ -121,6 +121,6 @@ pub enum Command {
     ShowMessages(bool),
     /// Selects a record, or none.
     Select(Option<u64>),
-    /// Expands or collapses the folded period that starts at this time.
+    /// Expands or collapses the idle period that starts at this time.
     ToggleFold(Millis),
 }

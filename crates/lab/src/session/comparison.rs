@@ -44,7 +44,7 @@ pub struct ComparedRun {
     pub overrides: Arc<Overrides>,
     /// The script under B's settings.
     pub scenario: Scenario,
-    /// Its run.
+    /// The result of running B's scenario.
     pub result: Arc<RunResult>,
     /// How the two runs differ.
     pub comparison: Comparison,
@@ -163,7 +163,7 @@ impl Session {
         Some(self.instant_of(self.compared()?.comparison.first()?))
     }
 
-    /// Explains why B ends like `before`, if they differ in exactly one toggle.
+    /// Explains why run B has the same outcome as the run `before`, if their settings differ in exactly one toggle.
     fn no_effect_on_b(&self, before: &RunResult) -> Option<NoEffect> {
         let b = self.compared()?;
         match b.changed(&before.run.scenario.settings).as_slice() {
@@ -178,14 +178,15 @@ impl Session {
         other.into_iter().fold(self.result.end(), Instant::max)
     }
 
-    /// The latest position of the playhead: the end of the longer run, of the crop, or of what a question reveals.
+    /// The latest allowed playhead position: the end of the longer run, limited by the visible time range and any unanswered
+    /// question.
     pub(super) fn last(&self) -> Instant {
         let to = self.window.to.map(end_of);
         let limits = [to, self.until()].into_iter().flatten();
         limits.fold(self.end(), Instant::min)
     }
 
-    /// Rebuilds the scrubber's time scale after the runs or their folds have changed.
+    /// Rebuilds the playback slider's time scale, after a run has changed or an idle period was expanded.
     pub(super) fn remake_clock(&mut self) {
         let other = self.compared.as_ref().map(|b| &*b.result);
         self.clock = clock_of(&self.result, other, &self.unfolded);

@@ -29,7 +29,7 @@ impl Session {
                 .filter(|entry| entry.script(&self.scenario.settings) == *self.text);
             let text = Arc::<str>::from(match unedited {
                 Some(entry) => entry.script(&scenario.settings),
-                // A client's defaults depend on the release, so they must not be written out.
+                // Change only the version line, so that `set client=…` picks up the new release's producer defaults.
                 None if name == "kafka.version" && lines::sets(&self.text, names::CLIENT) => {
                     lines::with_setting(&self.text, &name, &value)
                 }

@@ -54,7 +54,8 @@ impl Session {
         let story_is_over = self
             .runs()
             .all(|run| run.story.split(self.playhead).1.is_empty());
-        // A scenario can open in the middle of its recovery. A user who has not chosen that instant expects a normal write.
+        // A scenario can open while its cluster is still recovering. Unless the user moved the playhead there, delay the
+        // send until the recovery is over.
         let sends_after_script = is_send
             && !self.player.positioned
             && self
@@ -67,7 +68,8 @@ impl Session {
             let settled = self.end().at.plus(self.scenario.settings.settle);
             Millis((settled.0 / 100 + 1) * 100)
         } else {
-            // Steps run first in their millisecond. Using the next one keeps what the user has already seen.
+            // A step runs before the other events of its millisecond. Use the next millisecond, so that events already shown
+            // do not change.
             self.playhead.at.plus(Millis(1))
         }
     }

@@ -44,7 +44,7 @@ pub struct History {
 }
 
 impl History {
-    /// Records the state before an edit, unless the edit continues the open group.
+    /// Pushes the state before an edit onto the undo stack, unless the previous edit had the same `group`.
     pub fn record(&mut self, before: Snapshot, group: Option<Group>) {
         self.future.clear();
         if group.is_some() && group == self.open {

@@ -20,11 +20,11 @@ const FORMER_TITLES: [(&str, &str); 8] = [
 /// A scenario of the library.
 #[derive(Clone, Copy, Debug)]
 pub struct Entry {
-    /// Its name in addresses and tests; never changed once published.
+    /// The id used in links. It must not change once published.
     pub id: &'static str,
     /// The script.
     pub text: &'static str,
-    /// Its title.
+    /// The translated name shown in the picker.
     pub name: Key,
     /// A one-line description.
     pub about: Key,
@@ -44,7 +44,7 @@ impl Entry {
         )
     }
 
-    /// The title in its script.
+    /// Returns the text of the script's `title` line.
     pub fn title(&self) -> &'static str {
         let mut lines = self.text.lines();
         let title = lines.find_map(|line| line.strip_prefix("title "));
@@ -62,13 +62,13 @@ impl Entry {
         self.title() == title || self.former_title() == Some(title)
     }
 
-    /// Its script under other settings, without the lines about brokers that those settings lack.
+    /// Returns the script with other settings. Lines that mention a broker missing from those settings are removed.
     pub fn script(&self, settings: &Settings) -> String {
         lines::without_invalid(rewrite::with_settings(self.text, settings))
     }
 }
 
-/// The scenario of a link that names none.
+/// The scenario that opens when a link does not name one.
 pub const FIRST: &str = "acknowledged-by-one";
 
 /// The scenarios that the picker shows before any search.
@@ -161,7 +161,7 @@ pub fn entries() -> impl Iterator<Item = &'static Entry> {
     ENTRIES.iter()
 }
 
-/// The entry of that id.
+/// Finds an entry by its id.
 pub fn find(id: &str) -> Option<&'static Entry> {
     entries().find(|entry| entry.id == id)
 }

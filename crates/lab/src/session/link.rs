@@ -338,7 +338,7 @@ fn resolve(read: &mut Link) -> String {
     let mut scenario = parse(&text).unwrap_or_default();
     for (name, frozen_value, _) in frozen::changed_in(&Settings::default()) {
         if !lines::sets(&text, name) {
-            // A test checks that every frozen default can be set.
+            // Ignoring the error is safe: a test checks every value in `frozen::DEFAULTS`.
             let _ = names::set(&mut scenario.settings, name, frozen_value);
             text = lines::with_setting(&text, name, frozen_value);
         }
@@ -353,7 +353,7 @@ fn resolve(read: &mut Link) -> String {
     entry.script(&scenario.settings)
 }
 
-/// The current defaults that differ from the frozen ones and that `text` does not set.
+/// Returns the settings that `text` leaves unset and whose default has changed since link format 1. A link must state them.
 fn changed_defaults(text: &str) -> Vec<Setting> {
     frozen::changed_in(&Settings::default())
         .filter(|(name, ..)| !lines::sets(text, name))

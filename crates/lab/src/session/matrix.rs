@@ -64,14 +64,14 @@ fn without_toggles(scenario: &Scenario, all: &[Toggles]) -> Scenario {
     scenario
 }
 
-/// A cell in words.
+/// The text of a matrix cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CellLabel {
     /// The worst outcome.
     pub worst: String,
     /// The outage time and the other counts, or empty.
     pub rest: String,
-    /// The emphasis.
+    /// Selects the cell's colour.
     pub tone: Tone,
 }
 

@@ -56,30 +56,30 @@ impl Moments {
         Moments { list }
     }
 
-    /// The last moment at or before `instant`.
+    /// The last significant event at or before `instant`.
     pub fn at(&self, instant: Instant) -> Option<(Instant, EventId)> {
         let count = self.list.partition_point(|(moment, _)| *moment <= instant);
         self.list.get(count.checked_sub(1)?).copied()
     }
 
-    /// The first moment after `instant`.
+    /// The first significant event after `instant`.
     pub fn next(&self, instant: Instant) -> Option<(Instant, EventId)> {
         let count = self.list.partition_point(|(moment, _)| *moment <= instant);
         self.list.get(count).copied()
     }
 
-    /// The last moment strictly before `instant`.
+    /// The last significant event strictly before `instant`.
     pub fn previous(&self, instant: Instant) -> Option<(Instant, EventId)> {
         let count = self.list.partition_point(|(moment, _)| *moment < instant);
         self.list.get(count.checked_sub(1)?).copied()
     }
 
-    /// Iterates over the moments in order.
+    /// Iterates over the significant events in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (Instant, EventId)> + '_ {
         self.list.iter().copied()
     }
 
-    /// The number of moments.
+    /// The number of significant events.
     pub fn len(&self) -> usize {
         self.list.len()
     }

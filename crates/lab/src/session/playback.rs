@@ -10,9 +10,9 @@ use super::run_result::RunResult;
 use super::state::Session;
 use super::story::{Scene, Weight};
 
-/// The caption mentions gaps between scenes of at least this length.
+/// When playback skips at least this much idle time, the caption says so.
 const LONG_GAP: Millis = Millis(2_000);
-/// Extra real time before such a gap, in ms: the user's chance to act before a timeout fires.
+/// How much longer playback waits before skipping a long gap, in real ms. This lets the user act before a timeout fires.
 const HOLD_BEFORE_GAP: f64 = 1_000.0;
 
 /// The content of the caption.
@@ -20,7 +20,7 @@ const HOLD_BEFORE_GAP: f64 = 1_000.0;
 pub struct Caption {
     /// The event to describe in run A and in run B.
     pub events: [Option<EventId>; 2],
-    /// Whether to add the event's explanation. Short scenes leave no time to read it.
+    /// Whether to add the event's explanation. It is omitted when playback moves on too quickly to read it.
     pub explained: bool,
     /// The idle time that was skipped to get here, if it was long.
     pub skipped: Option<Millis>,
@@ -32,7 +32,7 @@ impl Session {
         self.player.speed
     }
 
-    /// The progress towards the next scene, while playing or paused within one.
+    /// How far playback has advanced towards its next stop. `None` after a seek.
     pub fn motion(&self) -> Option<Motion> {
         Some(Motion {
             fraction: self.player.progress?,
@@ -63,7 +63,8 @@ impl Session {
         previous.fold(self.begin(), Instant::max)
     }
 
-    /// Two runs order the events of a millisecond differently, so a comparison stops only at its end.
+    /// Returns where playback stops for `scene`. In a comparison that is the end of its millisecond, because the runs order
+    /// events differently.
     fn stop_for(&self, scene: &Scene) -> Instant {
         if self.compared.is_some() {
             self.settled(scene.instant.at)
@@ -105,7 +106,7 @@ impl Session {
     pub fn caption(&self) -> Caption {
         let latest = |run: &RunResult| {
             let scene = self.scene(run).map(|scene| (scene.instant, scene.event));
-            // The user can also put the playhead on an event that has no scene.
+            // The user can also put the playhead on an event at which playback does not stop.
             let exact = run
                 .moments
                 .at(self.playhead)

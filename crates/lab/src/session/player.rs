@@ -9,13 +9,13 @@ pub const SPEEDS: [f64; 5] = [0.5, 1.0, 2.0, 4.0, 8.0];
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Player {
     pub playing: bool,
-    /// A multiple of the normal pace.
+    /// The playback speed, where 1 is normal.
     pub speed: f64,
     /// Whether the user has moved the playhead. Until then, Play starts from the beginning.
     pub positioned: bool,
     /// Where the current playback stops, if before the end.
     pub stop_at: Option<Instant>,
-    /// The elapsed share of the current scene. It survives a pause, but not a seek.
+    /// The progress from the current playback stop to the next, from 0 to 1. Pausing keeps it and seeking clears it.
     pub progress: Option<f64>,
     /// The current step of the walk-through.
     pub walk: Option<usize>,

@@ -15,14 +15,14 @@ use highwater_i18n::because::Narrator;
 use highwater_i18n::describe::record_line;
 use highwater_i18n::say;
 
-/// The view of the timelines: the reader's choice, or else the one that suits the run.
+/// Returns Steps or Charts: the user's choice, or else the default for the run's number of sends.
 pub fn style(session: &Session) -> Style {
     session
         .style
         .unwrap_or_else(|| Style::for_run(&session.result().run))
 }
 
-/// The timeline of run A, and of run B during a comparison. They end at an open question.
+/// Builds the timeline of run A, and of run B during a comparison. Events hidden by an unanswered question are left out.
 pub fn timelines(session: &Session) -> Vec<Timeline> {
     let runs = session.runs();
     runs.map(|result| {
@@ -62,7 +62,7 @@ pub fn run_name(session: &Session, side: usize) -> String {
     format!("{}{separator}{}", ["A", "B"][side], settings.join(", "))
 }
 
-/// The session's time range and expanded pauses, for these panels.
+/// Returns the drawing options for the chosen timelines, with the session's time range and expanded idle periods.
 pub fn options(session: &Session, panels: [bool; 3]) -> Options {
     Options {
         panels,
@@ -100,10 +100,10 @@ pub fn message_layout(session: &Session, width: u32) -> Layout {
     }
 }
 
-/// The most events of one run that the explanation of a row covers.
+/// The maximum number of events per run that [`explain_row`] describes.
 const MAX_EXPLAINED: usize = 6;
 
-/// Explains the changes of one millisecond, in each run that has a timeline here.
+/// Returns sentences that explain the events of the millisecond `at`, for each of `timelines`.
 pub fn explain_row(
     text: &Text,
     session: &Session,
@@ -119,7 +119,7 @@ pub fn explain_row(
                 .event(*id)
                 .is_some_and(|event| matches!(event.kind, EventKind::Step { .. }))
         };
-        // A step's effects, and the start or end of a span, have no mark of their own.
+        // If the timeline marks only script steps here, explain the other significant events of this millisecond too.
         if ids.iter().all(is_step) {
             let moments = result.moments.iter().filter(|(instant, _)| {
                 instant.at == at && session.until().is_none_or(|until| *instant <= until)

@@ -13,7 +13,7 @@ use super::lines;
 /// The fewest equal steps that are written as a `repeat` line.
 const MIN_REPEAT: usize = 3;
 
-/// Returns a valid script with its settings replaced. The result is invalid if it mentions a broker that `settings` lack.
+/// Replaces the settings of `text`, which must be valid. The result is invalid if it mentions a broker that `settings` lack.
 pub fn with_settings(text: &str, settings: &Settings) -> String {
     let parsed = parse_with_lines(text).unwrap_or_default();
     let (header, body) = split(text, &parsed);
@@ -59,7 +59,7 @@ fn edit_header(header: &str, wanted: &Settings) -> Option<String> {
     (current == *wanted).then_some(header)
 }
 
-/// Returns a valid script with its steps replaced. It keeps every comment, and every line whose steps are unchanged.
+/// Replaces the steps of `text`, which must be valid. Keeps every comment, and every line whose steps are unchanged.
 pub fn with_steps(text: &str, steps: &[Step]) -> String {
     let Parsed {
         scenario,
@@ -70,7 +70,7 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
     let growth = steps.len().cast_signed() - old.len().cast_signed();
 
     let mut out = String::with_capacity(text.len());
-    // Lines without steps wait here, so that a comment stays directly above its step.
+    // Buffers comments and blank lines, so that inserted steps do not separate a comment from the step below it.
     let mut pending = String::new();
     let (mut read, mut written) = (0, 0);
     for (line, number) in text.lines().zip(1..) {
@@ -109,7 +109,7 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
     out + &pending
 }
 
-/// Returns a valid script in which the step at `index` has a line of its own, and that line's number.
+/// Gives the step at `index` its own line, splitting a `repeat` if necessary. Returns the new script and that line's number.
 pub fn isolate_step(text: &str, index: usize) -> Option<(String, u32)> {
     let Parsed {
         scenario: Scenario { steps, .. },

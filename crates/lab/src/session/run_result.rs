@@ -26,9 +26,9 @@ pub struct RunResult {
     pub impact: Impact,
     /// The findings that the headline reports.
     pub summary: Summary,
-    /// The events that the playhead stops at.
+    /// The significant events, which the arrow keys on the slider step through.
     pub moments: Moments,
-    /// The scenes of playback.
+    /// The instants at which playback stops to show a caption.
     pub story: Story,
     /// The start time of each step.
     pub times: Vec<Millis>,

@@ -41,7 +41,7 @@ pub fn times(scenario: &Scenario, records: &[StepRecord]) -> Vec<Millis> {
 pub fn add(scenario: &mut Scenario, times: &[Millis], mut action: Action, at: Millis) -> usize {
     let place = times.iter().take_while(|time| **time <= at).count();
     pin(scenario, times, place);
-    // Traffic continues during a restart, so waiting for the restart would be reported as a timeout.
+    // The next send would interrupt a `start` step that is still waiting, and the step would be reported as timed out.
     if let Action::Start { wait, .. } = &mut action
         && let Some(Step {
             action: Action::Produce(_),

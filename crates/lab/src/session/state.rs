@@ -114,11 +114,11 @@ pub struct Session {
     pub(super) until: Option<Instant>,
     /// Whether the messages view replaces the timelines.
     pub messages: bool,
-    /// The chosen view of the timelines, or `None` for the one that suits the run.
+    /// The user's choice of Steps or Charts, or `None` to choose by the number of sends.
     pub style: Option<Style>,
 }
 
-/// The time scale of the scrubber, which folds idle time as the diagram does.
+/// Builds the playback slider's time scale, in which idle periods are compressed.
 pub(super) fn clock_of(
     result: &RunResult,
     other: Option<&RunResult>,
@@ -260,7 +260,7 @@ impl Session {
         &self.unfolded
     }
 
-    /// The clock of the player and the scrubber.
+    /// The playback slider's time scale.
     pub fn clock(&self) -> &Arc<Clock> {
         &self.clock
     }
@@ -301,7 +301,7 @@ impl Session {
     }
 
     /// The initial selection and playhead. The first lost record is selected. The playhead goes to the first of these that
-    /// exists: an A/B difference, a cause of the verdict, the instant that the script marks, the last event.
+    /// exists: an A/B difference, a cause of the verdict, the script's only `check` step, the last event.
     pub(super) fn default_focus(&self) -> (Option<u64>, Instant) {
         let verdict = &self.result.verdict;
         let lost = verdict.acknowledged_lost().chain(verdict.lost()).next();

@@ -17,7 +17,7 @@ use super::moments::{after, matters};
 /// A run with more sends than this counts as steady traffic.
 const DETAILED_SENDS: usize = 20;
 
-/// How much attention an event deserves.
+/// The importance of an event, which decides how long playback stops at it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Weight {
     /// One of many sends under steady traffic.
@@ -37,7 +37,7 @@ pub struct Scene {
     pub instant: Instant,
     /// The event in the caption.
     pub event: EventId,
-    /// Its importance.
+    /// The importance of the event.
     pub weight: Weight,
 }
 
@@ -46,7 +46,7 @@ pub struct Scene {
 pub struct Story(Vec<Scene>);
 
 impl Story {
-    /// Finds the scenes of a run whose verdict rests on `chain`.
+    /// Chooses the playback stops of a run. Every event in `chain`, the causes of the verdict, gets one.
     pub fn new(run: &Run, chain: &[EventId]) -> Story {
         let mut scenes: Vec<Scene> = Vec::new();
         let mut previous = None;
@@ -124,7 +124,7 @@ fn end_of_millisecond(run: &Run, event: &Event) -> Instant {
     )
 }
 
-/// A scene for the message that caused `event`, so that no effect appears before its cause has travelled.
+/// Returns a playback stop for the sending of the message that caused `event`, so that the user sees it travel first.
 fn departure(run: &Run, event: &Event) -> Option<Scene> {
     let trigger = run.events.get(event.cause.trigger?.0 as usize)?;
     let EventKind::MessageArrived { message } = trigger.kind else {

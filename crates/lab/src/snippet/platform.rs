@@ -17,9 +17,9 @@ pub enum Platform {
     Mdx,
     /// Tistory's HTML mode.
     Tistory,
-    /// A Custom HTML block.
+    /// WordPress, through a Custom HTML block.
     WordPress,
-    /// An embed block.
+    /// Notion, through an embed block.
     Notion,
     /// Medium: a linked picture.
     Medium,
