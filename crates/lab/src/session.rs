@@ -5,6 +5,7 @@
 pub mod apply;
 pub mod checker_link;
 pub mod command;
+mod compared_run;
 pub mod comparison;
 mod edit;
 mod free_play;
@@ -15,8 +16,10 @@ pub mod link;
 pub mod matrix;
 pub mod moments;
 pub mod naming;
+mod origin;
 pub mod playback;
 pub mod player;
+mod prompt;
 pub mod query;
 pub mod rewrite;
 mod run_cache;

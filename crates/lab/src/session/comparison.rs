@@ -1,4 +1,4 @@
-//! Run B: the same script under other settings.
+//! The commands that compare run A with run B, the same script under other settings.
 
 use std::sync::Arc;
 
@@ -7,17 +7,18 @@ use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names;
 use highwater_core::scenario::value::Scenario;
 use highwater_core::sim::Instant;
-use highwater_core::sim::compare::{Comparison, Difference, Kind, Moment, Subject, compare};
+use highwater_core::sim::compare::{Difference, Kind, Moment, Subject, compare};
 use highwater_core::sim::matrix::Toggles;
 
 use super::command::Command;
 use super::moments::{after, end_of};
 use super::rewrite;
-use super::run_cache::RunCache;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session, clock_of};
 use crate::explain::{NoEffect, no_effect};
 use crate::toggle::Toggle;
+
+pub use super::compared_run::{ComparedRun, Overrides};
 
 /// The names of the four toggles, in display order. Run B always overrides all four.
 pub const TOGGLES: [&str; 4] = [
@@ -32,67 +33,6 @@ pub fn toggle_values(toggles: Toggles) -> [String; 4] {
     let mut settings = Settings::default();
     toggles.apply(&mut settings);
     TOGGLES.map(|name| names::get(&settings, name).unwrap_or_default())
-}
-
-/// Setting names and values, in script syntax.
-pub type Overrides = Vec<(String, String)>;
-
-/// Run B and its differences from run A.
-#[derive(Clone, Debug)]
-pub struct ComparedRun {
-    /// The settings that B overrides. It inherits the rest from A.
-    pub overrides: Arc<Overrides>,
-    /// The script under B's settings.
-    pub scenario: Scenario,
-    /// The result of running B's scenario.
-    pub result: Arc<RunResult>,
-    /// How the two runs differ.
-    pub comparison: Comparison,
-}
-
-impl ComparedRun {
-    /// Applies B's overrides to A's scenario.
-    pub(super) fn scenario(a: &Scenario, overrides: &Overrides) -> Scenario {
-        let mut scenario = a.clone();
-        for (name, value) in overrides {
-            // Overrides are validated when they are added.
-            let _ = names::set(&mut scenario.settings, name, value);
-        }
-        scenario
-    }
-
-    fn of(
-        a: &Scenario,
-        result: &RunResult,
-        overrides: Arc<Overrides>,
-        cache: &mut RunCache,
-    ) -> ComparedRun {
-        let scenario = ComparedRun::scenario(a, &overrides);
-        let other = cache.result(&scenario);
-        let comparison = compare((&result.run, &result.verdict), (&other.run, &other.verdict));
-        ComparedRun {
-            overrides,
-            scenario,
-            result: other,
-            comparison,
-        }
-    }
-
-    /// The overrides that differ from A's settings: name, A's value, B's value.
-    pub fn changed(&self, a: &Settings) -> Vec<(&str, String, String)> {
-        let get = |settings, name| names::get(settings, name).unwrap_or_default();
-        self.overrides
-            .iter()
-            .map(|(name, _)| {
-                (
-                    name.as_str(),
-                    get(a, name),
-                    get(&self.scenario.settings, name),
-                )
-            })
-            .filter(|(_, a, b)| a != b)
-            .collect()
-    }
 }
 
 /// The event that best explains a difference in one run.

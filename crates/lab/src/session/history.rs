@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use highwater_core::scenario::value::Scenario;
 
-use super::comparison::Overrides;
-use super::state::Origin;
+use super::compared_run::Overrides;
+use super::origin::Origin;
 
 /// The state that undo restores.
 #[derive(Clone, Debug, PartialEq)]

@@ -14,18 +14,8 @@ use super::{library, lines, rewrite};
 use crate::link::{self, Content, Link, Playhead, Setting, View, frozen};
 use highwater_diagram::clock::Segment;
 
+pub use super::origin::Opened;
 pub use crate::link::{LONGEST, LinkError};
-
-/// The result of opening a link.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Opened {
-    /// The link as it was given.
-    pub original: String,
-    /// The invalid parameters.
-    pub mistakes: Vec<LinkError>,
-    /// The recording that has to be fetched.
-    wanted: Option<String>,
-}
 
 impl Session {
     /// Opens a link with an empty undo history.

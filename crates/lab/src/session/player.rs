@@ -1,9 +1,19 @@
 //! The state of playback.
 
+use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Instant;
 
 /// The speeds on offer, slowest first.
 pub const SPEEDS: [f64; 5] = [0.5, 1.0, 2.0, 4.0, 8.0];
+
+/// The visible time range. The default is the whole run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Window {
+    /// The first millisecond.
+    pub from: Millis,
+    /// The last millisecond, inclusive.
+    pub to: Option<Millis>,
+}
 
 /// Whether and how a session is playing.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -9,16 +9,16 @@ use highwater_core::scenario::error::{ScriptError, SettingError};
 use highwater_core::scenario::value::Scenario;
 use highwater_core::sim::{Instant, Run};
 
-use super::comparison::ComparedRun;
+use super::compared_run::ComparedRun;
 use super::history::{History, Snapshot};
 use super::library;
-use super::link::Opened;
 use super::matrix::Matrix;
 use super::moments::after;
-use super::player::Player;
+use super::origin::Opened;
+use super::player::{Player, Window};
+use super::prompt::Prompt;
 use super::run_cache::RunCache;
 use super::run_result::RunResult;
-use super::widget::{Prompt, Window};
 use crate::explain::NoEffect;
 use crate::recording::Recording;
 use highwater_diagram::clock::Clock;
@@ -26,14 +26,7 @@ use highwater_diagram::view::Style;
 use highwater_i18n::mistake::{expected, mistake, with_instead};
 use highwater_i18n::{Text, say};
 
-/// Where the open scenario came from.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Origin {
-    /// A library scenario, by its id.
-    Library(&'static str),
-    /// A recording of a real cluster.
-    Recording(Arc<Recording>),
-}
+pub use super::origin::Origin;
 
 /// Why the last command was rejected. The next edit clears it.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]

@@ -10,36 +10,10 @@ use crate::link::message::Request;
 use crate::link::{self, LinkError, Playhead, widget};
 use crate::question;
 use highwater_diagram::svg::Tenths;
-use highwater_i18n::Text;
 
+pub use super::player::Window;
+pub use super::prompt::Prompt;
 pub use crate::link::widget::Options;
-
-/// A question that the reader answers before seeing the outcome.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Prompt {
-    /// The kind of question.
-    pub asks: widget::Asks,
-    custom: String,
-}
-
-impl Prompt {
-    /// The author's wording, or else the default.
-    pub fn wording(&self, text: &Text) -> String {
-        match self.custom.as_str() {
-            "" => question::default_prompt(self.asks, text),
-            custom => custom.to_owned(),
-        }
-    }
-}
-
-/// The visible time range. The default is the whole run.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Window {
-    /// The first millisecond.
-    pub from: Millis,
-    /// The last millisecond, inclusive.
-    pub to: Option<Millis>,
-}
 
 impl Session {
     /// Opens the query of `embed.html`.

@@ -1,5 +1,7 @@
 //! A widget's session: its time range, its question and host messages.
 
+use highwater_i18n::Text;
+
 use super::*;
 use crate::link::fuzz::Mutator;
 use crate::link::message::{MAX_LENGTH, read as message};

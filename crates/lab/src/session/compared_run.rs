@@ -1,0 +1,71 @@
+//! Run B of a comparison: its settings, its result and its differences from run A.
+
+use std::sync::Arc;
+
+use highwater_core::kafka::settings::Settings;
+use highwater_core::scenario::{Scenario, names};
+use highwater_core::sim::compare::{Comparison, compare};
+
+use super::run_cache::RunCache;
+use super::run_result::RunResult;
+
+/// Setting names and values, in script syntax.
+pub type Overrides = Vec<(String, String)>;
+
+/// Run B and its differences from run A.
+#[derive(Clone, Debug)]
+pub struct ComparedRun {
+    /// The settings that B overrides. It inherits the rest from A.
+    pub overrides: Arc<Overrides>,
+    /// The script under B's settings.
+    pub scenario: Scenario,
+    /// The result of running B's scenario.
+    pub result: Arc<RunResult>,
+    /// How the two runs differ.
+    pub comparison: Comparison,
+}
+
+impl ComparedRun {
+    /// Applies B's overrides to A's scenario.
+    pub(super) fn scenario(a: &Scenario, overrides: &Overrides) -> Scenario {
+        let mut scenario = a.clone();
+        for (name, value) in overrides {
+            // Overrides are validated when they are added.
+            let _ = names::set(&mut scenario.settings, name, value);
+        }
+        scenario
+    }
+
+    pub(super) fn of(
+        a: &Scenario,
+        result: &RunResult,
+        overrides: Arc<Overrides>,
+        cache: &mut RunCache,
+    ) -> ComparedRun {
+        let scenario = ComparedRun::scenario(a, &overrides);
+        let other = cache.result(&scenario);
+        let comparison = compare((&result.run, &result.verdict), (&other.run, &other.verdict));
+        ComparedRun {
+            overrides,
+            scenario,
+            result: other,
+            comparison,
+        }
+    }
+
+    /// The overrides that differ from A's settings: name, A's value, B's value.
+    pub fn changed(&self, a: &Settings) -> Vec<(&str, String, String)> {
+        let get = |settings, name| names::get(settings, name).unwrap_or_default();
+        self.overrides
+            .iter()
+            .map(|(name, _)| {
+                (
+                    name.as_str(),
+                    get(a, name),
+                    get(&self.scenario.settings, name),
+                )
+            })
+            .filter(|(_, a, b)| a != b)
+            .collect()
+    }
+}

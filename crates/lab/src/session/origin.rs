@@ -1,0 +1,26 @@
+//! The library entry, recording or link that the open scenario came from.
+
+use std::sync::Arc;
+
+use crate::link::LinkError;
+use crate::recording::Recording;
+
+/// Where the open scenario came from.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Origin {
+    /// A library scenario, by its id.
+    Library(&'static str),
+    /// A recording of a real cluster.
+    Recording(Arc<Recording>),
+}
+
+/// The result of opening a link.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Opened {
+    /// The link as it was given.
+    pub original: String,
+    /// The invalid parameters.
+    pub mistakes: Vec<LinkError>,
+    /// The recording that has to be fetched.
+    pub(super) wanted: Option<String>,
+}

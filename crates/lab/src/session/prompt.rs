@@ -1,0 +1,24 @@
+//! A widget's question.
+
+use highwater_i18n::Text;
+
+use crate::link::widget;
+use crate::question;
+
+/// A question that the reader answers before seeing the outcome.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Prompt {
+    /// The kind of question.
+    pub asks: widget::Asks,
+    pub(super) custom: String,
+}
+
+impl Prompt {
+    /// The author's wording, or else the default.
+    pub fn wording(&self, text: &Text) -> String {
+        match self.custom.as_str() {
+            "" => question::default_prompt(self.asks, text),
+            custom => custom.to_owned(),
+        }
+    }
+}
