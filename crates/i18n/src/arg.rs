@@ -42,7 +42,7 @@ pub enum Arg<'a> {
     Node(Node),
     /// Text that is inserted unchanged: a Kafka identifier, or text that is already translated.
     Text(&'a str),
-    /// A message without slots.
+    /// The translation of another message, which must have no slots.
     Said(Key),
     /// A record count with its noun: `1 record`, `5 records`.
     SomeRecords(u64),

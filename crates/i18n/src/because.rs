@@ -35,7 +35,7 @@ use crate::say;
 /// The explanation of an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sentence {
-    /// One sentence, at most two.
+    /// What happened and, if that does not already say so, a second sentence on why.
     pub text: String,
     /// Links to the Kafka method and the KIP behind the event.
     pub links: Vec<Link>,
@@ -46,14 +46,14 @@ pub fn because(text: &Text, run: &Run, event: &Event) -> Sentence {
     Narrator::new(text, run).because(event)
 }
 
-/// The records of a produce call.
+/// The record numbers that one produce call sends.
 #[derive(Clone, Copy, Debug)]
 struct Call {
     first: u64,
     count: u64,
 }
 
-/// The produce calls of a run.
+/// Collects the records of each produce call in a run, indexed by [`SendId`].
 fn calls(run: &Run) -> Vec<Option<Call>> {
     let mut calls: Vec<Option<Call>> = Vec::new();
     for event in &run.events {

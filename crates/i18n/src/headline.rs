@@ -11,7 +11,7 @@ pub use highwater_summary::Severity;
 
 use crate::Text;
 
-/// The verdict in words.
+/// The translated verdict of a run: a title and its details.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Headline {
     /// How to colour the title.
@@ -22,7 +22,7 @@ pub struct Headline {
     pub details: Vec<String>,
 }
 
-/// Words a summary.
+/// Translates a run's summary into the title and details of its verdict.
 pub fn headline(text: &Text, summary: &Summary) -> Headline {
     let sentence = |finding| finding::sentence(text, finding);
     Headline {

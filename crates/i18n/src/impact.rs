@@ -15,7 +15,7 @@ pub fn duration(time: Millis) -> String {
     }
 }
 
-/// A label such as "waiting for broker 3".
+/// A short label for the reason that a record waits, such as "waiting for broker 3".
 pub fn blocker(text: &Text, blocker: &Blocker) -> String {
     let brokers: Vec<BrokerId> = blocker.brokers().iter().collect();
     match blocker {

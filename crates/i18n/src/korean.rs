@@ -4,11 +4,11 @@
 /// How a word ends when it is read aloud.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sound {
-    /// In a vowel.
+    /// The word ends in a vowel.
     Vowel,
-    /// In ㄹ, which 으로/로 treats as a vowel.
+    /// The word ends in ㄹ, which 으로/로 treats as a vowel.
     Rieul,
-    /// In another consonant.
+    /// The word ends in a consonant other than ㄹ.
     Consonant,
 }
 

@@ -50,7 +50,7 @@ impl Text {
         }
     }
 
-    /// A language from the text of its file ([`bundle`]).
+    /// Loads a language from the contents of its catalogue file (see [`bundle`]).
     ///
     /// # Errors
     /// [`CatalogueError`] when the file is incomplete.
@@ -61,7 +61,7 @@ impl Text {
         })
     }
 
-    /// A language from the catalogues in the binary. The browser app avoids this: it would embed all three.
+    /// Loads a language that is compiled into the binary. Calling this in the browser app would embed all three.
     pub fn bundled(locale: Locale) -> Text {
         Text::read(locale, bundle(locale).to_owned())
             .expect("the build script checked the catalogue")

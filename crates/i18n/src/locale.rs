@@ -13,7 +13,7 @@ pub enum Locale {
 }
 
 impl Locale {
-    /// Every language, in the order of the switcher.
+    /// Every language, in the order of the site's language menu.
     pub const ALL: [Locale; 3] = [Locale::En, Locale::Ko, Locale::Zh];
 
     /// The value for `lang` attributes and links.
@@ -39,8 +39,8 @@ impl Locale {
         self.tag().get(..2).unwrap_or("en")
     }
 
-    /// The language for a tag such as `ko-KR`, `zh` or `zh-Hans-CN`; none for a language the page does not have
-    /// (Chinese in traditional characters is one).
+    /// The language for a tag such as `ko-KR`, `zh` or `zh-Hans-CN`. Returns `None` for an unsupported language,
+    /// including Traditional Chinese.
     pub fn of_tag(tag: &str) -> Option<Locale> {
         let mut parts = tag.split(['-', '_']);
         let language = parts.next()?;

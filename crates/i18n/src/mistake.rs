@@ -114,7 +114,7 @@ fn expected_broker(text: &Text, expected: &Expected) -> Option<String> {
     })
 }
 
-/// The phrases for expectations that depend on earlier lines of the script.
+/// Completes "expected …" for errors that depend on earlier lines of the script.
 fn expected_in_context(text: &Text, expected: &Expected) -> String {
     match expected {
         Expected::LogRanges => say!(text, ExpectLogRanges),
@@ -144,7 +144,7 @@ mod tests {
     use super::*;
     use highwater_core::kafka::ids::BrokerId;
 
-    /// One expectation for each message variant.
+    /// One sample of [`Expected`] for each wording of an error.
     fn all() -> Vec<Expected> {
         let brokers = || vec![BrokerId(1), BrokerId(2)];
         let at_most = |what| Expected::AtMost { what, max: 12_000 };

@@ -51,7 +51,7 @@ fn new_records(step: &Step) -> u64 {
     }
 }
 
-/// A step in words; `records` are the numbers of the first and the last record that it produces.
+/// Describes a script action. For a send, `records` holds the numbers of its first and last record.
 pub fn step_words(text: &Text, action: &Action, records: Option<(u64, u64)>) -> String {
     match action {
         Action::Produce(call) => produce(text, call, records),

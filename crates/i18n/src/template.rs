@@ -12,7 +12,7 @@ pub enum Piece<'a> {
     Literal(&'a str),
     /// A named placeholder.
     Slot {
-        /// The name.
+        /// The placeholder's name, such as `hw` in `{hw}`.
         name: &'a str,
         /// How the value is rendered.
         form: Form<'a>,
@@ -22,7 +22,7 @@ pub enum Piece<'a> {
 /// How a slot renders its value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form<'a> {
-    /// The value.
+    /// The value, unchanged.
     Plain,
     /// The value with its first letter capitalized.
     Capital,

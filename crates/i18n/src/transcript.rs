@@ -16,7 +16,7 @@ use crate::say;
 /// Which events a transcript includes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Detail {
-    /// Only those that [`matters`] selects, with repeated retries folded.
+    /// Only the significant events (see [`matters`]), with repeated retries collapsed into one line.
     #[default]
     Plain,
     /// Every event, including idle polling, heartbeats and messages.
@@ -50,7 +50,7 @@ fn follows_the_hw(event: &Event) -> bool {
         && event.cause.value(Quantity::FirstUnstable) == Some(&Value::Offset(None))
 }
 
-/// Fewer repeats than this are printed in full.
+/// A transcript collapses a retry only if it repeats at least this many times.
 const MIN_FOLDED_REPEATS: usize = 3;
 
 /// Formats a run with one line per event. [`Detail::Plain`] folds the repeats of a retry into its first line.

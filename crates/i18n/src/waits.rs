@@ -28,7 +28,7 @@ pub fn why_not(text: &Text, run: &Run, record: &RecordVerdict, instant: Instant)
     sentences
 }
 
-/// Explains why one fact does not hold yet.
+/// Explains why a record is not yet acknowledged, committed or visible, as selected by `fact`.
 pub fn sentence(text: &Text, record: u64, fact: Fact, wait: &Wait) -> String {
     let record = record_range(record, 1);
     if let Wait::NotProduced(at) = wait {

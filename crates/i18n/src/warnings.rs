@@ -1,4 +1,4 @@
-//! Everything a reader should know before trusting a run.
+//! Warnings and notes about a run, such as skipped steps or settings that Kafka would reject.
 
 use highwater_core::kafka::release::{Feature, Version};
 use highwater_core::kafka::rules::ControllerKind;
@@ -17,7 +17,7 @@ use crate::{Text, say};
 pub enum Severity {
     /// The run is not what the script asks for, or Kafka would not start with it.
     Warning,
-    /// Background on the settings or the release.
+    /// The run is valid, and the message explains a setting or the Kafka release.
     Note,
 }
 
@@ -88,7 +88,7 @@ fn release_notes(text: &Text, settings: &Settings) -> Vec<String> {
         .iter()
         .map(|(name, value)| format!("{name}={value}"))
         .collect();
-    // A recording's settings are those of its cluster.
+    // Recordings of real clusters use `fresh` metadata and their cluster's settings, so they need no note on defaults.
     if !defaults.is_empty() && settings.producer_metadata == ProducerMetadata::Cached {
         notes.push(say!(
             text,

@@ -207,7 +207,7 @@ impl Narrator<'_> {
         match reason {
             ChangeReason::Created => say!(text, ReasonCreated),
             ChangeReason::SessionExpired(broker) => {
-                // The length of the broker's silence may be recorded on the fencing event that triggered this change.
+                // The time since the broker's last heartbeat may be on the fencing event that triggered this change.
                 let fenced = event
                     .cause
                     .trigger

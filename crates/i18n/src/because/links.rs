@@ -8,7 +8,7 @@ use highwater_core::kafka::event::{Event, EventKind, Stop};
 pub struct Link {
     /// `Class.method`, a config, or `KIP-n`.
     pub label: String,
-    /// The target.
+    /// The URL that the link opens.
     pub url: String,
 }
 
@@ -135,7 +135,7 @@ fn of_source(source: &str, kip: Option<u32>) -> Vec<Link> {
 }
 
 fn path(class: &str) -> Option<String> {
-    // The only class here that has no file of its own.
+    // Kafka's `Processor` class is defined inside another class's source file.
     if class == "Processor" {
         return Some("core/src/main/scala/kafka/network/SocketServer.scala".to_owned());
     }

@@ -1,4 +1,4 @@
-//! Looks up and lists the values in a cause.
+//! Looks up and formats the values, such as the HW or the ISR, that a rule read when it caused an event.
 
 use highwater_core::kafka::cause::{Cause, Quantity, Value};
 use highwater_core::kafka::ids::EventId;
@@ -8,7 +8,7 @@ use crate::Text;
 use crate::arg::{acks_word, millis, set};
 use crate::say;
 
-/// Finds the first value in a cause whose quantity matches.
+/// Finds the first of a rule's input values whose kind (HW, ISR and so on) satisfies `matches`.
 pub(super) fn find(cause: &Cause, matches: impl Fn(&Quantity) -> bool) -> Option<&Value> {
     cause
         .numbers
@@ -20,9 +20,9 @@ pub(super) fn find(cause: &Cause, matches: impl Fn(&Quantity) -> bool) -> Option
 /// One input of a rule, formatted for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NumberLine {
-    /// The name of the quantity.
+    /// The translated name of the input, such as the leader's HW.
     pub label: String,
-    /// Its value.
+    /// The formatted value of the input.
     pub value: String,
     /// The event that set the value. `None` for an initial value or a setting.
     pub set_by: Option<EventId>,
@@ -52,7 +52,7 @@ impl Narrator<'_> {
     }
 }
 
-/// Formats a value.
+/// Formats the value of a rule's input in a language.
 pub fn value(text: &Text, value: &Value) -> String {
     match value {
         Value::Offset(Some(offset)) => offset.to_string(),
@@ -74,7 +74,7 @@ pub fn value(text: &Text, value: &Value) -> String {
     }
 }
 
-/// The display name of a quantity.
+/// The translated name of a rule's input.
 pub fn label(text: &Text, quantity: Quantity) -> String {
     match quantity {
         Quantity::Leo(broker) => say!(text, NumberLeo, broker = broker),

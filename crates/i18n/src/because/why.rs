@@ -90,7 +90,7 @@ impl Narrator<'_> {
         (!why.is_empty()).then_some(why)
     }
 
-    /// Explains a response by the broker's decision that produced it.
+    /// Explains a produce response with the reason that the broker had for sending it.
     fn broker_decided(&self, event: &Event, of: SendId) -> Option<String> {
         let before = self.run.events.get(..event.id.0 as usize)?;
         let decided = before.iter().rev().find(|event| {
@@ -452,7 +452,7 @@ fn asked_by_a_broker(kind: &EventKind) -> bool {
     }
 }
 
-/// The followers whose LEO the leader looked at.
+/// The followers whose LEOs are among the inputs of an event's rule.
 fn followers(cause: &Cause) -> impl Iterator<Item = BrokerId> + '_ {
     cause.numbers.iter().filter_map(|n| match n.quantity {
         Quantity::FollowerLeo { follower, .. } => Some(follower),
@@ -509,7 +509,7 @@ fn epoch_of(value: &Value) -> Option<LeaderEpoch> {
     }
 }
 
-/// A broker that registers after a crash leaves the ELR: nothing proves that its log still has what it confirmed.
+/// Whether a broker leaves the ELR because it registered after a crash, which may have shortened its log.
 fn registered_without_proof(kind: &EventKind) -> bool {
     matches!(
         kind,

@@ -12,7 +12,7 @@ impl Narrator<'_> {
         self.run.scenario.settings.rules.controller == ControllerKind::ZooKeeper
     }
 
-    /// The caption, if it differs from KRaft's.
+    /// An event's caption on a ZooKeeper cluster, or `None` if the KRaft caption applies.
     pub(super) fn zookeeper_caption(&self, event: &Event) -> Option<String> {
         let text = self.text;
         let direct = self.run.scenario.settings.rules.leader_writes_isr();

@@ -1,11 +1,11 @@
-//! Words the cause of an outage or a stall.
+//! Describes the cause of an outage or a stall.
 
 use highwater_summary::Cause;
 
 use crate::arg::broker_list;
 use crate::{Text, say};
 
-/// A clause without a capital or a full stop, so that it can follow "For 10 s of that,".
+/// Describes a cause without a capital or a full stop, so that the text can be part of a longer sentence.
 pub fn clause(text: &Text, cause: &Cause) -> String {
     match cause {
         &Cause::LeaderSession {

@@ -1,4 +1,4 @@
-//! One sentence for each kind of finding.
+//! Describes each item of a run's summary, such as a loss or an outage, in one sentence.
 
 use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::verdict::CutOff;
@@ -216,7 +216,7 @@ fn failure(text: &Text, records: Arg<'_>, outcome: Outcome) -> String {
     }
 }
 
-/// Says where a run was cut off.
+/// Says when the simulator stopped an unfinished run at one of its limits.
 pub fn cut_off(text: &Text, end: CutOff) -> String {
     match end.steps_left {
         0 => say!(text, CutOffUnsettled, at = end.at),
