@@ -4,16 +4,20 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use wildmatch::WildMatch;
 
-use crate::assessment::{self, Assessment};
+use crate::answer::Assessment;
+use crate::assessment;
 use crate::cluster::Cluster;
 use crate::config::{Config, TYPICAL_REPLICAS};
-use crate::keys::INTERNAL_TOPICS;
+use crate::finding::{Effect, Finding, Status};
+use crate::impacts::impacts;
+use crate::keys::{INTERNAL_TOPICS, MIN_ISR};
 use crate::limit::Limit;
-use crate::partition::{Partition, Role};
+use crate::location::Location;
+use crate::partition::Partition;
 use crate::problem::Problem;
 use crate::profile::Profile;
-use crate::reading::{Location, Reading};
-use crate::report::{BrokerReport, Effect, Finding, Impact, Report, Status};
+use crate::reading::Reading;
+use crate::report::{BrokerReport, Report};
 use crate::scenario::Outage;
 use crate::setting::Edit;
 use crate::simulator::Simulator;
@@ -48,7 +52,9 @@ pub fn analyze(
         .chain(examples)
         .filter(|(_, partition)| keep(&partition.topic));
     let (mut findings, profiles) = group(partitions, &config, &reading)?;
-    config.mark_unknown(&profiles);
+    if profiles.iter().any(|profile| profile.is_unknown(MIN_ISR)) {
+        config.mark_min_isr_unknown();
+    }
     let cluster = Cluster::inspect(&mut reading, &config, &findings);
     check_findings(&findings, &mut reading);
 
@@ -223,36 +229,4 @@ fn brokers(
             .map(|impact| impact.effect.min(Effect::LeaderMoves))
     });
     brokers
-}
-
-pub fn impacts<'a>(
-    findings: impl Iterator<Item = (usize, &'a Finding)>,
-    simulator: &mut Simulator,
-    outage: Outage,
-    brokers: &[u32],
-) -> Vec<Impact> {
-    let mut groups: BTreeMap<Effect, Vec<usize>> = BTreeMap::new();
-    for (index, finding) in findings {
-        let shrinks_isr = brokers
-            .iter()
-            .any(|broker| finding.partition.role(*broker) <= Role::InSync);
-        // Trouble that the partition already has is not the outage's doing.
-        let effect = match finding.status {
-            Status::Offline => Effect::Unchanged,
-            Status::NotSimulated => Effect::NotSimulated,
-            _ if !shrinks_isr => Effect::Unchanged,
-            _ => {
-                let effects = simulator.run(finding.profile, &finding.partition, outage, brokers);
-                let risks = effects.iter().map(|effect| effect.is_risk());
-                simulator
-                    .agree(finding.profile, risks)
-                    .map_or(Effect::Unknown, |_| effects[0])
-            }
-        };
-        groups.entry(effect).or_default().push(index);
-    }
-    groups
-        .into_iter()
-        .map(|(effect, partitions)| Impact { effect, partitions })
-        .collect()
 }

@@ -3,10 +3,11 @@
 use serde::{Deserialize, Serialize};
 
 use crate::config::Config;
+use crate::finding::Finding;
 use crate::keys::{CONTROLLED_SHUTDOWN, VOTERS};
+use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Location, Reading};
-use crate::report::Finding;
+use crate::reading::Reading;
 use crate::scenario::Outage;
 
 /// The nodes of the cluster, and how they stop.

@@ -7,15 +7,15 @@ use highwater_core::clients::Client;
 use highwater_core::kafka::release::Version;
 
 use crate::entry::Scope;
+use crate::finding::Finding;
 use crate::keys::{
     self, ACKS, CLIENT, CONTROLLER, DEFAULT_REPLICATION_FACTOR, ELR, IDEMPOTENCE, INTERNAL_TOPICS,
     MIN_ISR, REPLICATION_FACTOR, TRANSACTIONS_MIN_ISR, TRANSACTIONS_TOPIC, UNCLEAN, VERSION,
 };
+use crate::location::Location;
 use crate::precedence::{self, Range};
 use crate::problem::Problem;
-use crate::profile::Profile;
-use crate::reading::{Location, Reading, TopicConfigs};
-use crate::report::Finding;
+use crate::reading::{Reading, TopicConfigs};
 use crate::setting::{Edit, Origin, SettingRow, Target};
 
 /// The settings that decide whether a record can be lost. They are listed even if the input lacks them.
@@ -304,11 +304,9 @@ impl Config {
             .is_some_and(|factor| factor <= min_isr)
     }
 
-    /// Labels the default min ISR as unknown if it is so for any topic.
-    pub fn mark_unknown(&mut self, profiles: &[Profile]) {
-        if profiles.iter().any(|profile| profile.is_unknown(MIN_ISR)) {
-            self.rows[self.shared[MIN_ISR]].origin = Origin::Unknown;
-        }
+    /// Labels the default min ISR as unknown.
+    pub fn mark_min_isr_unknown(&mut self) {
+        self.rows[self.shared[MIN_ISR]].origin = Origin::Unknown;
     }
 
     /// The rows in display order, which does not depend on edits. Defaults that no topic uses are left out.

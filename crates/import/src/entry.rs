@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::reading::Location;
+use crate::location::Location;
 
 /// Identifies a part of the input that configures one thing: a file, a YAML document or a container.
 pub type Section = usize;

@@ -6,9 +6,11 @@ use highwater_i18n::Text;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
+use crate::finding::{Effect, Impact, Status};
 use crate::keys::{self, VERSION};
-use crate::reading::{Format, Location};
-use crate::report::{Effect, Impact, Report, Status};
+use crate::location::Location;
+use crate::reading::Format;
+use crate::report::Report;
 use crate::setting::{Origin, SettingRow};
 use crate::text;
 

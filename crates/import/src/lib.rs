@@ -5,14 +5,18 @@
 //! names, numbers and the settings listed in `keys` survive the first stage, so hosts and passwords cannot reach a report.
 
 mod analysis;
+mod answer;
 mod assessment;
 mod cluster;
 mod config;
 mod detect;
 mod entry;
+mod finding;
+mod impacts;
 pub mod json;
 mod keys;
 mod limit;
+mod location;
 mod partition;
 mod precedence;
 mod problem;
@@ -27,15 +31,18 @@ mod simulator;
 mod source;
 pub mod text;
 
-pub use assessment::{Answer, Assessment, Reason, Stop, stop_together};
+pub use answer::{Answer, Assessment, Reason};
+pub use assessment::{Stop, stop_together};
 pub use cluster::Cluster;
 pub use detect::looks_like_kafka_text;
+pub use finding::{Effect, Finding, Impact, Status};
 pub use limit::Limit;
+pub use location::Location;
 pub use partition::Partition;
 pub use problem::Problem;
 pub use profile::Profile;
-pub use reading::{Format, Location};
-pub use report::{BrokerReport, Effect, Finding, Impact, Report, Status};
+pub use reading::Format;
+pub use report::{BrokerReport, Report};
 pub use scenario::Outage;
 pub use setting::{Edit, Origin, SettingRow, Target};
 pub use source::{ImportError, MAX_BYTES, Source};

@@ -89,3 +89,8 @@ impl Partition {
             && self.leader.is_none_or(|leader| self.isr.contains(&leader))
     }
 }
+
+/// Broker ids as Kafka's tools list them.
+pub fn ids(ids: &[u32]) -> String {
+    Vec::from_iter(ids.iter().map(u32::to_string)).join(",")
+}

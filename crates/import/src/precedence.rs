@@ -6,8 +6,9 @@ use highwater_core::kafka::release::Version;
 
 use crate::entry::{Entry, Scope};
 use crate::keys::{self, ACKS, IDEMPOTENCE, MIN_ISR};
+use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Location, Reading};
+use crate::reading::Reading;
 
 /// The two extremes among the values in force. They are the same entry if nothing disagrees.
 pub struct Range<'a> {

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::config::{Config, TopicConfig};
 use crate::keys::{ACKS, ELR, MIN_ISR, REPLICATION_FACTOR, VERSION};
-use crate::partition::Partition;
+use crate::partition::{Partition, ids};
 
 /// The settings that a group of partitions share.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,7 +32,7 @@ impl Profile {
         let replicas = partition.replicas.len();
         let mut query = config.query(topic);
         if partition.is_consistent() {
-            query.set("replicas", &crate::text::ids(&partition.replicas));
+            query.set("replicas", &ids(&partition.replicas));
         } else {
             query.set(REPLICATION_FACTOR, &replicas.to_string());
         }

@@ -8,6 +8,7 @@ mod checkpoint;
 mod client;
 mod command;
 mod completeness;
+mod context;
 mod deployment;
 mod describe;
 mod document;
@@ -29,10 +30,11 @@ mod yaml;
 use std::mem::take;
 
 use crate::limit::Limit;
+use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Location, Reading};
+use crate::reading::Reading;
 use crate::source::Source;
-use pair::Context;
+use context::Context;
 
 pub fn read(sources: &[Source]) -> Result<Reading, Limit> {
     let mut reading = Reading::default();

@@ -9,20 +9,12 @@ use serde::{Deserialize, Serialize};
 use crate::entry::{Entry, Layer, Scope, Section};
 use crate::keys;
 use crate::limit::Limit;
+use crate::location::Location;
 use crate::partition::Partition;
 use crate::problem::Problem;
 
 /// More warnings of one kind would tell the user nothing new.
 const MAX_WARNINGS: usize = 1_000;
-
-/// A line of the input.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Location {
-    /// The index of the source.
-    pub source: usize,
-    /// The line, from 1.
-    pub line: usize,
-}
 
 /// A supported format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -3,99 +3,15 @@
 use highwater_core::scenario::print;
 use serde::{Deserialize, Serialize};
 
-use crate::assessment::Assessment;
+use crate::answer::Assessment;
 use crate::cluster::Cluster;
-use crate::partition::Partition;
+use crate::finding::{Finding, Impact, Status};
+use crate::location::Location;
 use crate::problem::Problem;
 use crate::profile::Profile;
-use crate::reading::{Format, Location};
+use crate::reading::Format;
 use crate::scenario::{self, Outage};
 use crate::setting::SettingRow;
-
-/// A partition's health now, worst first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Status {
-    /// It has no working leader.
-    Offline,
-    /// It rejects acks=all writes.
-    BelowMinIsr,
-    /// One crash would take it offline or below min ISR, or lose committed records.
-    OneFailureAway,
-    /// Whether it is at risk depends on a setting that the input does not show.
-    Unknown,
-    /// It is outside the model's limits, or its state is inconsistent.
-    NotSimulated,
-    /// A replica is out of sync, but it would survive a crash.
-    UnderReplicated,
-    /// None of the above.
-    Healthy,
-}
-
-impl Status {
-    /// Whether the partition is, or may be, in danger.
-    pub fn is_risk(self) -> bool {
-        self <= Status::NotSimulated
-    }
-}
-
-/// The effect of an outage on a partition, worst first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Effect {
-    /// An out-of-sync replica is elected.
-    LosesCommitted,
-    /// No replica can lead.
-    Offline,
-    /// The ISR ends up below `min.insync.replicas`.
-    BelowMinIsr,
-    /// A record that only the leader had is gone, and the producer does not know.
-    LosesLatest,
-    /// See [`Status::Unknown`].
-    Unknown,
-    /// See [`Status::NotSimulated`].
-    NotSimulated,
-    /// Another replica takes over.
-    LeaderMoves,
-    /// Clients notice no lasting change.
-    Unchanged,
-}
-
-impl Effect {
-    /// Whether the outage is known to do harm.
-    pub fn is_harm(self) -> bool {
-        self <= Effect::LosesLatest
-    }
-
-    /// Whether the outage does, or may do, harm.
-    pub fn is_risk(self) -> bool {
-        self <= Effect::NotSimulated
-    }
-}
-
-/// A partition and its health.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Finding {
-    /// The state that was read.
-    pub partition: Partition,
-    /// Its line. `None` for a healthy example that stands in for a topic of which only settings were given.
-    pub at: Option<Location>,
-    /// Its index in [`Report::profiles`].
-    pub profile: usize,
-    /// Its health.
-    pub status: Status,
-    /// For [`Status::OneFailureAway`], the broker whose crash does the most harm.
-    pub weakest: Option<(u32, Effect)>,
-}
-
-/// The partitions on which an outage has one effect.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Impact {
-    /// The effect.
-    pub effect: Effect,
-    /// Indexes in [`Report::findings`]; never empty.
-    pub partitions: Vec<usize>,
-}
 
 /// What happens if one broker goes down now. Impacts are sorted worst first.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,7 +4,7 @@ use highwater_core::scenario::{Expected, SettingError, names};
 use serde::{Deserialize, Serialize};
 
 use crate::keys::{self, REPLICATION_FACTOR};
-use crate::reading::Location;
+use crate::location::Location;
 
 /// The values that an [`Edit`] replaces.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]

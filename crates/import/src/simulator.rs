@@ -8,10 +8,10 @@ use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::scenario::Scenario;
 use highwater_core::sim::{self, verdict::Unavailable};
 
+use crate::finding::Effect;
 use crate::keys::ACKS;
 use crate::partition::{Partition, Role};
 use crate::profile::Profile;
-use crate::report::Effect;
 use crate::scenario::{self, Outage};
 
 /// The producer's timeouts. They only decide how long a run waits for a write that cannot succeed.

@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use crate::limit::Limit;
+use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::Location;
 
 /// The size limit of all sources together: about 300,000 partitions.
 pub const MAX_BYTES: usize = 32_000_000;

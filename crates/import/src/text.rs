@@ -1,17 +1,21 @@
 //! A report in words, for the page and the command line.
 
 mod answer;
+mod location;
 mod problem;
 
 use highwater_core::scenario::names::MAX_REPLICAS;
 use highwater_i18n::{Text, say};
 
+use crate::finding::{Effect, Finding, Status};
 use crate::keys;
+pub use crate::partition::ids;
 use crate::profile::Profile;
-use crate::reading::{Format, Location};
-use crate::report::{Effect, Finding, Report, Status};
+use crate::reading::Format;
+use crate::report::Report;
 use crate::setting::Origin;
 pub use answer::{answer, choices, headline, how_to_find, premises, reason};
+pub use location::location;
 pub use problem::{error, problem};
 
 /// The name of a status, and what it means.
@@ -173,29 +177,6 @@ pub fn origin(text: &Text, report: &Report, name: &str, origin: Origin) -> Strin
         Origin::Unknown => say!(text, ImportNotShown),
         Origin::Edited => say!(text, ImportEdited),
     }
-}
-
-/// A line number, with the name of its source if there are several.
-pub fn location(text: &Text, report: &Report, at: Location) -> String {
-    let source = report
-        .sources
-        .get(at.source)
-        .filter(|_| report.sources.len() > 1);
-    line(text, source.map_or("", String::as_str), at.line)
-}
-
-fn line(text: &Text, source: &str, number: usize) -> String {
-    let line = say!(text, ImportLine, n = number);
-    if source.is_empty() {
-        line
-    } else {
-        format!("{source}, {line}")
-    }
-}
-
-/// Broker ids as Kafka's tools list them.
-pub fn ids(ids: &[u32]) -> String {
-    Vec::from_iter(ids.iter().map(u32::to_string)).join(",")
 }
 
 /// Why a profile has no failure ladder.

@@ -4,11 +4,12 @@ use std::rc::Rc;
 
 use highwater_core::clients::Client;
 
+use super::context::Context;
 use super::line::Line;
-use super::pair::Context;
 use crate::entry::{Layer, Scope};
 use crate::keys::{self, ACKS};
-use crate::reading::{Format, Location, Reading};
+use crate::location::Location;
+use crate::reading::{Format, Reading};
 
 /// Text that shows which library a program produces with.
 const LIBRARIES: [(&str, Client); 12] = [

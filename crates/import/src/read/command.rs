@@ -2,12 +2,13 @@
 //!
 //! Commands are often quoted inside `sh -c`, so quotes are dropped rather than parsed.
 
+use super::context::Context;
 use super::fields::{id, topic_name};
 use super::image::Image;
-use super::pair::Context;
 use crate::entry::Scope;
 use crate::keys::REPLICATION_FACTOR;
-use crate::reading::{Location, Reading, TopicConfigs};
+use crate::location::Location;
+use crate::reading::{Reading, TopicConfigs};
 
 /// Splits a line that holds several commands.
 pub fn split(line: &str) -> impl Iterator<Item = &str> {

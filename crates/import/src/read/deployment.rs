@@ -1,13 +1,14 @@
 //! Parts of a document that deploy brokers: containers, operators' resources, Helm values and managed clusters.
 
+use super::context::Context;
 use super::image::Image;
-use super::pair::Context;
 use super::release::{self, leading_version};
 use super::tree::Node;
 use crate::entry::Scope;
 use crate::keys::{MIN_ISR, VERSION};
+use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Location, Reading};
+use crate::reading::Reading;
 
 /// Keys that only the values of a Kafka chart have.
 const CHART_KEYS: [&str; 5] = [

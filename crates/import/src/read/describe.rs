@@ -10,8 +10,9 @@ use super::line::{Line, mark_used};
 use super::properties;
 use crate::entry::Scope;
 use crate::keys;
+use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Format, Location, Reading, TopicConfigs};
+use crate::reading::{Format, Reading, TopicConfigs};
 
 /// The most lines that one wrapped line may span.
 const MAX_WRAPPED: usize = 60;

@@ -1,14 +1,16 @@
 //! Walks a YAML, JSON or HCL document, and gives each setting the topic, container or profile that encloses it.
 
+use super::context::Context;
 use super::deployment::Deployment;
 use super::fields::topic_name;
 use super::line::{self, Line};
-use super::pair::{self, Context};
+use super::pair;
 use super::tree::{EXPRESSION, Node, Value};
 use super::{client, kcat, mention, properties, yaml};
 use crate::keys::{self, MIN_ISR, REPLICATION_FACTOR};
+use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Format, Location, Reading, TopicConfigs};
+use crate::reading::{Format, Reading, TopicConfigs};
 
 /// Aliases can nest deeper than the syntax does.
 const MAX_DEPTH: usize = 60;

@@ -1,9 +1,10 @@
 //! Builds a partition from labelled values, whichever tool printed them.
 
 use crate::keys::MAX_LISTED_REPLICAS;
+use crate::location::Location;
 use crate::partition::Partition;
 use crate::problem::Problem;
-use crate::reading::{Format, Location, Reading};
+use crate::reading::{Format, Reading};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {

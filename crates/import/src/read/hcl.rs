@@ -7,9 +7,9 @@ use hcl_edit::Span;
 use hcl_edit::expr::{Expression, ObjectKey};
 use hcl_edit::structure::{Body, Structure};
 
+use super::context::Context;
 use super::document;
 use super::line::{Line, mark_used};
-use super::pair::Context;
 use super::tree::{EXPRESSION, Node, Value};
 use crate::limit::Limit;
 use crate::problem::Problem;

@@ -3,7 +3,8 @@
 use super::release::{after_scala, leading_version};
 use crate::entry::Scope;
 use crate::keys::{self, VERSION};
-use crate::reading::{Location, Reading};
+use crate::location::Location;
+use crate::reading::Reading;
 
 /// The imported settings that Bitnami's image also accepts without `CFG_` (`libkafka.sh`).
 const BITNAMI_ALIASES: [&str; 5] = [

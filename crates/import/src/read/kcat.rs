@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use super::fields::{Field, Fields, id, topic_name};
 use super::line::Line;
 use super::tree::Node;
+use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Format, Location, Reading};
+use crate::reading::{Format, Reading};
 
 /// The output of one run of kcat.
 #[derive(Default)]

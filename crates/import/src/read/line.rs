@@ -4,7 +4,8 @@ use highwater_core::scenario::normalize;
 
 use crate::entry::Section;
 use crate::limit::Limit;
-use crate::reading::{Location, Reading};
+use crate::location::Location;
+use crate::reading::Reading;
 
 #[derive(Clone, Copy)]
 pub struct Line<'a> {

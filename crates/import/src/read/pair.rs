@@ -1,12 +1,14 @@
 //! Interprets one key and its value, whichever syntax they came from.
 
+use super::context::Context;
 use super::fields::{id, topic_name};
 use super::image::Image;
 use super::{client, mention, release};
 use crate::entry::{Layer, Scope};
 use crate::keys::{self, DEFAULT_REPLICATION_FACTOR, MIN_ISR, Owner, REPLICATION_FACTOR, UNCLEAN};
+use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Format, Location, Reading, TopicConfigs};
+use crate::reading::{Format, Reading, TopicConfigs};
 
 /// Keys that identify a broker's config even if it leaves every imported setting at its default.
 const BROKER_SIGNATURES: [&str; 5] = [
@@ -17,28 +19,6 @@ const BROKER_SIGNATURES: [&str; 5] = [
     "log.dirs",
 ];
 const CLIENT_SIGNATURES: [&str; 2] = ["bootstrap.servers", "metadata.broker.list"];
-
-/// What the surrounding text says about a key.
-#[derive(Clone)]
-pub struct Context {
-    pub format: Format,
-    pub layer: Layer,
-    /// The image of the broker that this text configures.
-    pub image: Option<Image>,
-    /// Whether this text is a string inside a document.
-    pub embedded: bool,
-}
-
-impl Default for Context {
-    fn default() -> Context {
-        Context {
-            format: Format::Properties,
-            layer: Layer::default(),
-            image: None,
-            embedded: false,
-        }
-    }
-}
 
 /// Reads a pair, and returns the setting that it sets. `path` is the dotted key with its parents; `key` is as written.
 pub fn read(

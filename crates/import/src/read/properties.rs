@@ -1,11 +1,13 @@
 //! The lines that no other reader has used: `.properties`, environment variables, shell commands and code.
 
+use super::context::Context;
 use super::line::Line;
-use super::pair::{self, Context};
+use super::pair;
 use super::{client, command, mention};
 use crate::keys::{self, ACKS};
+use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Format, Location, Reading};
+use crate::reading::{Format, Reading};
 
 pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
     let mut lines = lines

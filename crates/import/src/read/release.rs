@@ -7,7 +7,8 @@ use highwater_core::kafka::settings::Acks;
 use super::line::Line;
 use crate::entry::Scope;
 use crate::keys::{ACKS, CONTROLLER, ELR, VERSION};
-use crate::reading::{Location, Reading};
+use crate::location::Location;
+use crate::reading::Reading;
 
 /// Text that only a broker logs.
 const BROKER_LOG: [&str; 4] = [

@@ -4,9 +4,9 @@ mod parser;
 
 use std::iter;
 
+use super::context::Context;
 use super::document;
 use super::line::{Line, mark_used};
-use super::pair::Context;
 use crate::problem::Problem;
 use crate::reading::{Format, Reading};
 

@@ -2,12 +2,15 @@
 
 use highwater_i18n::{Text, say};
 
-use super::{ids, location, problem};
-use crate::assessment::{Answer, Reason};
+use super::location::location;
+use super::problem::problem;
+use crate::answer::{Answer, Reason};
+use crate::finding::Status;
 use crate::keys::{
     ACKS, CONTROLLED_SHUTDOWN, ELR, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, VERSION, VOTERS,
 };
-use crate::report::{Report, Status};
+use crate::partition::ids;
+use crate::report::Report;
 use crate::setting::Origin;
 
 /// The answer in a word or two.

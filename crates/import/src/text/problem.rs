@@ -3,7 +3,7 @@
 use highwater_i18n::mistake::expected;
 use highwater_i18n::{Text, say};
 
-use super::line;
+use super::location::line;
 use crate::keys;
 use crate::limit::Limit;
 use crate::problem::Problem;

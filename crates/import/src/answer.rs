@@ -1,0 +1,89 @@
+//! The three answers, and the reasons for them.
+
+use serde::{Deserialize, Serialize};
+
+use crate::finding::Status;
+use crate::location::Location;
+use crate::problem::Problem;
+
+/// The answer to a question, worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Answer {
+    /// There is a risk under every plausible value of the unknown settings.
+    Risk,
+    /// The input does not decide.
+    Unknown,
+    /// The input is complete, and no plausible value gives a risk.
+    Safe,
+}
+
+/// Why the answer is not "safe".
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Reason {
+    /// The stop harms this many partitions.
+    StopHarms(usize),
+    /// The stop leaves no majority of the controller quorum.
+    QuorumLost,
+    /// This many of the partitions that were read have this status.
+    Partitions(Status, usize),
+    /// This many topics, known only by their settings, cannot spare a broker.
+    WeakTopics(usize),
+    /// One crash or network partition can lose a record.
+    LosesRecord,
+    /// The deployment itself is at risk.
+    Hazard(Problem),
+    /// Part of the input is missing or unreadable.
+    Damaged,
+    /// The command on this line lists only some topics or partitions.
+    Filtered(Location),
+    /// Some partitions are known only from log lines.
+    OnlyLogs,
+    /// Every topic is ignored.
+    AllIgnored,
+    /// The answer depends on this setting.
+    UnknownSetting(String),
+    /// The quorum needs this voter, which is in no ISR and may be down.
+    VoterInDoubt(u32),
+    /// A partition that could not be simulated, and how many of its replicas stay in sync.
+    NotSimulated(String, usize),
+}
+
+impl Reason {
+    /// The answer that this reason alone leads to.
+    pub fn answer(&self) -> Answer {
+        match self {
+            Reason::StopHarms(_)
+            | Reason::QuorumLost
+            | Reason::Partitions(..)
+            | Reason::WeakTopics(_)
+            | Reason::LosesRecord
+            | Reason::Hazard(_) => Answer::Risk,
+            _ => Answer::Unknown,
+        }
+    }
+}
+
+/// An answer and its reasons.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Assessment {
+    /// Risks first. Empty if the answer is "safe".
+    pub reasons: Vec<Reason>,
+}
+
+impl Assessment {
+    /// The answer. A known risk outweighs anything unknown.
+    pub fn answer(&self) -> Answer {
+        self.reasons.first().map_or(Answer::Safe, Reason::answer)
+    }
+
+    /// Adds a reason after the others of its kind, unless it is already there.
+    pub fn add(&mut self, reason: Reason) {
+        if !self.reasons.contains(&reason) {
+            let index = self
+                .reasons
+                .partition_point(|other| other.answer() <= reason.answer());
+            self.reasons.insert(index, reason);
+        }
+    }
+}

@@ -1,0 +1,24 @@
+//! Positions in the input, in words.
+
+use highwater_i18n::{Text, say};
+
+use crate::location::Location;
+use crate::report::Report;
+
+/// A line number, with the name of its source if there are several.
+pub fn location(text: &Text, report: &Report, at: Location) -> String {
+    let source = report
+        .sources
+        .get(at.source)
+        .filter(|_| report.sources.len() > 1);
+    line(text, source.map_or("", String::as_str), at.line)
+}
+
+pub(super) fn line(text: &Text, source: &str, number: usize) -> String {
+    let line = say!(text, ImportLine, n = number);
+    if source.is_empty() {
+        line
+    } else {
+        format!("{source}, {line}")
+    }
+}
