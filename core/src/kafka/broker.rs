@@ -104,7 +104,7 @@ pub struct Broker {
 }
 
 impl HwCheckpoint {
-    /// A file that holds `hw`.
+    /// Creates a checkpoint file that contains `hw`.
     pub fn of(hw: Offset) -> HwCheckpoint {
         HwCheckpoint {
             written: hw,
@@ -165,7 +165,7 @@ impl Broker {
         }
     }
 
-    /// Whether its process runs (also while it registers or shuts down).
+    /// Whether the broker's process is running, which includes registering and shutting down.
     pub fn is_up(&self) -> bool {
         self.process != Process::Down
     }

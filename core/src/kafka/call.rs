@@ -45,9 +45,9 @@ pub struct Call {
     pub(crate) identity: Option<usize>,
     /// Whether this is a raw request that bypasses the client's queue and has its own connection.
     pub(crate) standalone: bool,
-    /// Whether its sequence number has been assigned.
+    /// Whether the batch's sequence number has been assigned.
     pub(crate) sequenced: bool,
-    /// Whether its sequence number changed after the last attempt was sent.
+    /// Whether the batch's sequence number changed after the last attempt was sent.
     pub(crate) renumbered: bool,
     pub(crate) expires_at: Millis,
     /// The leader epoch in the client's metadata at the last attempt.
@@ -82,7 +82,7 @@ pub struct CallSpec {
     pub to: Option<BrokerId>,
     /// The producer id, epoch and sequence number of an idempotent batch.
     pub stamp: Option<ProducerStamp>,
-    /// Whether the script chose its sequence number.
+    /// Whether the script chose the batch's sequence number.
     pub own_sequence: bool,
 }
 

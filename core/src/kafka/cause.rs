@@ -302,12 +302,12 @@ macro_rules! rules {
             /// Every rule.
             pub const ALL: &'static [Rule] = &[$(Rule::$variant,)*];
 
-            /// Kafka's class and method, or the tool or config that acts.
+            /// The rule's source: a Kafka class and method, a tool or a config.
             pub fn source(self) -> &'static str {
                 match self { $(Rule::$variant => $source,)* }
             }
 
-            /// The KIP that introduced it, when there is one.
+            /// The KIP that introduced the rule, if any.
             pub fn kip(self) -> Option<u32> {
                 match self { $(Rule::$variant => $kip,)* }
             }

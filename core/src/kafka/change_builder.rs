@@ -67,7 +67,7 @@ pub struct PartitionChangeBuilder<'a, F> {
 }
 
 impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
-    /// Creates a builder whose targets equal the partition's current state. `min_isr` is the
+    /// Creates a builder that changes nothing until a `target_*` method sets a new value. `min_isr` is the
     /// effective min ISR.
     pub fn new(
         partition: &'a PartitionState,
@@ -201,14 +201,16 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         (!change.is_no_op()).then_some(BuiltChange { change, election })
     }
 
-    /// `isValidNewLeader`: acceptable, and in the ISR, or in the ELR when the ISR is empty.
+    /// Whether a broker can be elected cleanly: it must be active, and in the ISR or, if that is empty, in the ELR
+    /// (`isValidNewLeader`).
     fn is_valid(&self, broker: BrokerId) -> bool {
         let member = self.target_isr.contains(broker)
             || (self.target_isr.is_empty() && self.target_elr.contains(broker));
         member && (self.acceptable)(broker)
     }
 
-    /// `canElectLastKnownLeader`. Happens even with unclean election off, once ISR and ELR are empty.
+    /// Returns the last known leader if it can be elected (`canElectLastKnownLeader`). Once the ISR and ELR are
+    /// empty, this applies even with unclean election off.
     fn last_known_leader(&self) -> Option<BrokerId> {
         let remembered = self.elr_enabled && self.rules.last_known_leader != LastKnownLeader::Off;
         if !remembered || !self.target_isr.is_empty() || !self.target_elr.is_empty() {
@@ -297,7 +299,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
     }
 
     fn record_elr(&mut self, change: &mut PartitionChange) {
-        // Up to here only an unclean election has set the ISR.
+        // If the change already has an ISR at this point, an unclean election set it.
         let unclean = change.isr.is_some();
         if unclean || !self.elr_enabled {
             self.target_elr = BrokerSet::new();

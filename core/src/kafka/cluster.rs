@@ -298,7 +298,7 @@ impl Cluster {
         });
     }
 
-    /// LEO of the acting leader, if there is one.
+    /// The LEO of [`Cluster::acting_leader`], if there is one.
     pub fn leader_leo(&self) -> Option<Offset> {
         self.acting_leader().map(Broker::leo)
     }

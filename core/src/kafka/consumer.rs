@@ -30,7 +30,7 @@ pub(crate) enum PositionState {
     Failed,
 }
 
-/// Whether the client implements KIP-320.
+/// Whether the consumer checks its position for truncation after a leader change (KIP-320).
 fn validates(context: &Context<'_>) -> bool {
     context.rules().consumer_validates_position && context.settings.consumer_validates_position
 }
@@ -87,7 +87,8 @@ impl Consumer {
         }
         let settings = context.settings;
         if std::mem::take(&mut self.metadata_expired) || !lookup.cached_up {
-            // A committed epoch counts as seen too (`Metadata.updateLastSeenEpochIfNewer`).
+            // Ignore metadata older than any leader epoch that the consumer has seen, including that of its
+            // committed offset (`Metadata.updateLastSeenEpochIfNewer`).
             let stale = validates(context)
                 && Some(lookup.epoch) < self.leader_epoch.max(self.position_epoch);
             self.asks = lookup.leader.filter(|_| lookup.leader_up && !stale);
@@ -193,7 +194,7 @@ impl Consumer {
             .is_some()
     }
 
-    /// Refreshes the metadata after a back-off. Returns false, as there is nothing to poll for before that.
+    /// Schedules a metadata refresh after a back-off. Always returns false, meaning "do not poll now".
     fn find_leader<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) -> bool {
         self.asks = None;
         self.preferred = None;

@@ -93,7 +93,7 @@ pub struct Controller {
     pub partition: PartitionState,
     /// The registered brokers.
     pub brokers: Map<BrokerId, Registration>,
-    /// The offset of the last record of its metadata log.
+    /// The offset of the last record in the metadata log.
     pub offset: MetadataOffset,
     /// The topic's configs.
     pub config: TopicConfig,
@@ -137,7 +137,7 @@ struct Exclusions {
     remove: Option<BrokerId>,
     /// A broker that leaves both the ISR and the ELR, and cannot be elected.
     unclean: Option<BrokerId>,
-    /// It stays in the ISR but may not lead.
+    /// A broker with a replaced disk, which stays in the ISR but cannot be elected.
     new_disk: Option<BrokerId>,
 }
 
@@ -302,7 +302,7 @@ impl Controller {
         }
     }
 
-    /// Sends the image to every registered broker.
+    /// Sends the current metadata to every registered broker.
     pub fn publish<S: Sink>(&self, sink: &mut S) {
         for broker in self.brokers.keys() {
             sink.metadata(*broker, || self.image());
@@ -353,7 +353,7 @@ impl Controller {
         Some(result)
     }
 
-    /// A builder for the partition; `excluded` may not lead in this action.
+    /// Creates a builder for a partition change in which `excluded` cannot be elected.
     fn builder<'a>(
         &'a self,
         rules: &'a Rules,

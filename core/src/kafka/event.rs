@@ -145,13 +145,13 @@ pub enum ChangeReason {
 pub enum Election {
     /// The leader did not change.
     None,
-    /// A member of the target ISR.
+    /// The new leader was a member of the ISR.
     FromIsr,
-    /// A member of the target ELR.
+    /// The new leader was a member of the ELR.
     FromElr,
     /// The last known leader (counts as unclean).
     LastKnownLeader,
-    /// Any acceptable replica (unclean).
+    /// The new leader was an active replica outside the ISR and ELR, so it may lack records.
     Unclean,
     /// No replica is eligible to lead.
     NoLeader,
@@ -208,7 +208,7 @@ pub enum EventKind {
         how: Stop,
         /// The LEO of the log that remains on disk.
         leo: Offset,
-        /// HW of its checkpoint file.
+        /// The HW in the broker's checkpoint file.
         checkpointed_hw: Offset,
     },
     /// The process restarted and loaded its log.
@@ -219,7 +219,7 @@ pub enum EventKind {
         leo: Offset,
         /// HW after loading.
         hw: Offset,
-        /// Epoch entries that loading dropped (start at or past LEO).
+        /// The number of leader epoch entries dropped because they start at or after the LEO.
         forgotten_epochs: u32,
         /// Whether a clean-shutdown file was found.
         clean: bool,
@@ -659,7 +659,7 @@ pub enum EventKind {
         from: Offset,
         /// The exclusive end of the offsets read.
         to: Offset,
-        /// The broker that served them.
+        /// The broker that served the records.
         broker: BrokerId,
         /// Records that were skipped as aborted or as markers.
         skipped: u64,

@@ -73,8 +73,8 @@ impl Broker {
         same_epoch && response.fetch_offset == self.log.leo()
     }
 
-    /// Whether Kafka's incremental fetch response would omit the partition because nothing changed
-    /// since a diverging response. The follower then keeps its old HW. Observed on 4.4.0.
+    /// Whether Kafka would leave this partition out of an incremental fetch response, because nothing changed since
+    /// a response that reported log divergence. The follower then keeps its old HW. Observed on 4.4.0.
     fn omits_partition(&self, response: &FetchResponse) -> bool {
         let passed_over = self.follower().and_then(|f| f.passed_over_hw);
         response.batches.is_empty() && passed_over == Some(response.high_watermark)

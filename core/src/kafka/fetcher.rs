@@ -39,7 +39,7 @@ impl Broker {
         true
     }
 
-    /// Remembers the ignored HW of a diverging response, or clears it.
+    /// Stores or clears the HW of a response that reported log divergence. A follower does not adopt that HW.
     pub(super) fn set_ignored_hw(&mut self, hw: Option<Offset>) {
         if let Role::Follower(follower) = &mut self.role {
             follower.passed_over_hw = hw;
@@ -52,7 +52,7 @@ impl Broker {
         }
     }
 
-    /// Sends the next request, at once or after the script's delay.
+    /// Sends the follower's next request, after a delay if the script has slowed the follower.
     pub(super) fn schedule_next_request<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         if self.fetch_delay == Millis(0) {
             return self.ask_leader(context, sink);
@@ -173,8 +173,8 @@ impl Broker {
         self.wait_before_fetch(Rule::FetchBackoff, error, context, sink);
     }
 
-    /// Records a successful response. The first one, or one with records, clears the stored
-    /// back-off.
+    /// Records a successful fetch. The first one in an epoch, or one with records, makes the follower forget the
+    /// back-off of an earlier failure.
     pub(super) fn record_successful_fetch(&mut self, with_records: bool) {
         if let Role::Follower(follower) = &mut self.role {
             follower.keeps_delay &= follower.answered && !with_records;
@@ -182,7 +182,8 @@ impl Broker {
         }
     }
 
-    /// Resumes fetching after a truncation. Since 4.0, a stored back-off is applied again first.
+    /// Resumes fetching after a truncation. Since 4.0, the follower first repeats the back-off of an earlier failed
+    /// fetch, if it still remembers one.
     pub(super) fn resume_after_truncation<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         let delayed = self.follower().is_some_and(|follower| follower.keeps_delay);
         if context.rules().truncation_delays_again && delayed {

@@ -159,7 +159,7 @@ impl Broker {
         });
         let zookeeper = context.rules().controller == ControllerKind::ZooKeeper;
         if self.alter_partition_in_flight.is_some() && !zookeeper {
-            // An earlier request is still in flight, although metadata has replaced its proposal
+            // Only one AlterPartition request can be in flight, even if newer metadata has made it obsolete
             // (`DefaultAlterPartitionManager.submit`).
             return self.alter_partition_failed(KafkaError::OperationNotAttempted, context, sink);
         }
@@ -218,7 +218,8 @@ impl Broker {
         if waits {
             self.send_alter_partition(sink);
         } else {
-            // The proposal was replaced. Kafka would resend it and get a partition epoch error.
+            // Newer metadata has made the ISR proposal obsolete. Kafka would resend it and get a partition epoch
+            // error.
             self.alter_partition_in_flight = None;
         }
     }

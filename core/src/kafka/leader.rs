@@ -183,7 +183,7 @@ impl FollowerState {
 /// The position that a follower reports in a fetch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FetchPosition {
-    /// `fetchOffset`: its LEO.
+    /// The request's `fetchOffset`, which is the follower's LEO.
     pub offset: Offset,
     /// The follower's log start offset.
     pub log_start: Offset,

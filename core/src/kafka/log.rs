@@ -27,7 +27,7 @@ pub struct Log {
 pub enum Appended {
     /// The batch is in the log.
     Batch(Batch),
-    /// Nothing was appended: it is a retry of a batch that the log has.
+    /// Nothing was appended, because the log already has this batch.
     Duplicate {
         /// The base offset of the first append.
         base: Offset,

@@ -306,7 +306,7 @@ pub struct HeartbeatRequest {
     pub broker: BrokerId,
     /// The broker epoch.
     pub broker_epoch: BrokerEpoch,
-    /// The metadata offset that it has applied.
+    /// The metadata offset that the broker has applied.
     pub metadata_offset: MetadataOffset,
     /// `wantFence`.
     pub want_fence: bool,

@@ -27,13 +27,14 @@ const AWAITED_ATTEMPTS: u32 = 10;
 /// The result of a client's metadata request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LeaderLookup {
-    /// The leader in the newest metadata of a reachable broker (the controller's, for raw clients).
+    /// The leader in the newest metadata of any reachable broker. With [`ProducerMetadata::Fresh`] it comes from
+    /// the controller instead.
     pub leader: Option<BrokerId>,
     /// Whether `leader` accepts connections.
     pub leader_up: bool,
     /// Whether the client's cached leader accepts connections.
     pub cached_up: bool,
-    /// The leader epoch of that metadata.
+    /// The leader epoch in the metadata that named `leader`.
     pub epoch: LeaderEpoch,
 }
 
@@ -47,14 +48,14 @@ pub struct Producer {
     /// The cached leader.
     pub known_leader: Option<BrokerId>,
     pub(crate) reachability: Reachability,
-    /// When the last open call expires.
+    /// When the last incomplete produce call expires.
     pub(crate) deadline: Millis,
     /// When a call last completed.
     pub(crate) completed_at: Millis,
     /// The log start offset reported with the response being handled.
     pub(crate) log_start: Offset,
     known_epoch: LeaderEpoch,
-    /// One entry per identity.
+    /// The sequence numbers of each idempotent producer, indexed like `identities`.
     sequences: Vec<SequenceState>,
     clients: Vec<Client>,
     connections_opened: u32,
@@ -182,7 +183,7 @@ impl Producer {
         self.clients.retain(Client::is_needed);
     }
 
-    /// Returns false if the batch has to stay in its queue.
+    /// Sends a queued batch if possible. Returns false if it has to stay in the queue.
     fn try_send<S: Sink>(
         &mut self,
         index: usize,

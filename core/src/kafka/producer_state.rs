@@ -10,12 +10,12 @@ use super::record::{Batch, Payload, ProducerStamp};
 /// How many batches of a producer are remembered (`ProducerStateEntry.NUM_BATCHES_TO_RETAIN`).
 const BATCHES_TO_RETAIN: usize = 5;
 
-/// One remembered batch of a producer.
+/// A recent batch of a producer, kept to detect duplicates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SequencedBatch {
-    /// The sequence number of its first record.
+    /// The sequence number of the batch's first record.
     pub first_sequence: u32,
-    /// The sequence number of its last record.
+    /// The sequence number of the batch's last record.
     pub last_sequence: u32,
     /// The batch's base offset.
     pub base: Offset,
@@ -28,11 +28,11 @@ pub struct SequencedBatch {
 pub struct ProducerEntry {
     /// The producer.
     pub id: ProducerId,
-    /// The epoch, as of its last batch or marker.
+    /// The producer epoch of the last batch or transaction marker.
     pub epoch: u32,
     /// The producer's last five batches in its current epoch, oldest first.
     pub batches: Vec<SequencedBatch>,
-    /// The first offset of its open transaction.
+    /// The first offset of the producer's open transaction.
     pub open: Option<Offset>,
 }
 
@@ -41,7 +41,7 @@ pub struct ProducerEntry {
 pub struct EndedTransaction {
     /// The producer.
     pub producer: ProducerId,
-    /// The offset of its first record.
+    /// The offset of the transaction's first record.
     pub first: Offset,
     /// The offset of its marker.
     pub marker: Offset,
@@ -50,7 +50,7 @@ pub struct EndedTransaction {
 /// The producers of a log (`ProducerStateManager`).
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ProducerStates {
-    /// Ascending by producer id.
+    /// The state of each producer, sorted by producer id.
     entries: Vec<ProducerEntry>,
     /// Ended transactions whose marker the HW has not passed.
     unreplicated: Vec<EndedTransaction>,
@@ -59,7 +59,7 @@ pub struct ProducerStates {
 }
 
 impl ProducerStates {
-    /// The state after these batches, in a log whose HW is `hw`.
+    /// Rebuilds the producers' state from a log's batches and its HW.
     pub fn of_batches(batches: &[Batch], hw: Offset) -> ProducerStates {
         let mut states = ProducerStates::default();
         for batch in batches {
@@ -103,7 +103,8 @@ impl ProducerStates {
         entry.batches.iter().find(same).copied()
     }
 
-    /// Whether a batch that is no duplicate follows what is known (`ProducerAppendInfo.maybeValidateDataBatch`).
+    /// Checks a new batch against the producer's last epoch and sequence number
+    /// (`ProducerAppendInfo.maybeValidateDataBatch`).
     ///
     /// # Errors
     /// - INVALID_PRODUCER_EPOCH: the epoch is older than the known one.

@@ -5,9 +5,9 @@ use super::ids::{BrokerId, BrokerSet};
 /// The brokers that a client cannot talk to although they may be running.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct Reachability {
-    /// Connections fail at once.
+    /// The brokers to which connections fail immediately.
     pub cut: BrokerSet,
-    /// Connections stay open, but no response arrives.
+    /// The brokers whose connections stay open but deliver no response.
     pub silent: BrokerSet,
 }
 

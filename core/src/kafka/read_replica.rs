@@ -16,7 +16,7 @@ pub struct ReplicaView {
     pub rack: Option<String>,
     /// The replica's LEO, as the leader knows it.
     pub leo: Offset,
-    /// How long ago it was caught up; 0 for the leader.
+    /// How long ago the replica was last caught up; 0 for the leader.
     pub since_caught_up: Millis,
 }
 

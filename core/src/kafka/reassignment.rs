@@ -42,7 +42,7 @@ pub fn maybe_complete_reassignment(
     )
 }
 
-/// [`maybe_complete_reassignment`] under the rule of any release.
+/// Like [`maybe_complete_reassignment`], but the caller chooses which replicas must be in the ISR.
 pub(super) fn complete(
     rule: Completion,
     replicas: &[BrokerId],

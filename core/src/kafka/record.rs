@@ -53,11 +53,11 @@ pub enum Payload {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Batch {
-    /// The offset of its first record.
+    /// The offset of the batch's first record.
     pub base: Offset,
     /// The number of offsets in the batch, at least 1.
     pub count: u64,
-    /// The leader epoch it was appended in.
+    /// The leader epoch in which the batch was appended.
     pub epoch: LeaderEpoch,
     /// The producer id, epoch and sequence number, if the batch is idempotent or transactional.
     pub producer: Option<ProducerStamp>,
@@ -66,7 +66,7 @@ pub struct Batch {
 }
 
 impl Batch {
-    /// The offset after its last record (exclusive).
+    /// The offset after the batch's last record.
     pub fn end(&self) -> Offset {
         self.base.plus(self.count)
     }
@@ -86,8 +86,8 @@ impl Batch {
         (count > 0).then_some(Batch { count, ..*self })
     }
 
-    /// The part from `start` on, with its own record numbers and sequence numbers, or `None` when
-    /// nothing is left.
+    /// Returns the part of the batch from `start` on, with adjusted record and sequence numbers, or `None` if it is
+    /// empty.
     pub fn starting_at(&self, start: Offset) -> Option<Batch> {
         let dropped = start.since(self.base);
         if dropped == 0 {
@@ -109,7 +109,7 @@ impl Batch {
         })
     }
 
-    /// Whether both hold the same record at `offset`: same epoch, same stamp, same record number.
+    /// Whether two batches hold the same record at `offset`, with the same leader epoch and producer fields.
     pub fn agrees_at(&self, other: &Batch, offset: Offset) -> bool {
         let record = |batch: &Batch| batch.starting_at(offset)?.up_to(offset.plus(1));
         record(self) == record(other)

@@ -6,7 +6,7 @@ use super::error::KafkaError;
 
 macro_rules! versions {
     ($($variant:ident $name:literal)*) => {
-        /// A Kafka release line.
+        /// A Kafka release line: a major and minor version such as 3.9, with all its patch releases.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Version { $(#[doc = concat!("Kafka ", $name, ".")] $variant,)* }
 
@@ -59,7 +59,7 @@ impl fmt::Display for Version {
 pub struct Release {
     /// The release line.
     pub version: Version,
-    /// The patch number, if its features differ from those of the line's default patch.
+    /// The patch number, if that patch behaves differently from the one assumed by default.
     pub patch: Option<u32>,
     /// The requested major and minor number, if the model does not know that line. It runs as `version`, with a warning.
     pub unknown_line: Option<(u32, u32)>,

@@ -258,7 +258,7 @@ impl Rules {
         }
     }
 
-    /// The error under the name it has in this release.
+    /// Converts an error to the name that it has in this release.
     pub fn rename(&self, error: KafkaError) -> KafkaError {
         if error.is_not_leader() {
             self.not_leader_error

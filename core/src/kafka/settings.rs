@@ -44,9 +44,9 @@ impl Acks {
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 #[cfg_attr(feature = "json", serde(rename_all = "snake_case"))]
 pub enum Isolation {
-    /// Bounded by the HW.
+    /// The consumer reads up to the HW.
     ReadUncommitted,
-    /// Bounded by the LSO; aborted records are skipped.
+    /// The consumer reads up to the LSO and skips aborted records.
     ReadCommitted,
 }
 
@@ -145,7 +145,7 @@ pub struct Settings {
     pub producer_metadata: ProducerMetadata,
     /// `replica.lag.time.max.ms`.
     pub replica_lag_time_max: Millis,
-    /// How much earlier each broker's `isr-expiration` task runs. Its period is half of
+    /// Shifts each broker's periodic check for lagging followers earlier by this much. The check runs every half
     /// `replica.lag.time.max.ms`.
     pub isr_tick_phase: Millis,
     /// `replica.fetch.wait.max.ms`.
@@ -368,7 +368,7 @@ impl Settings {
         }
     }
 
-    /// Whether `enable.idempotence` has the same value, and is explicit in both or neither.
+    /// Whether two settings agree on `enable.idempotence`, and on whether it was set explicitly.
     pub(crate) fn same_idempotence(&self, other: &Settings) -> bool {
         self.idempotence == other.idempotence
             && self.idempotence_by_default == other.idempotence_by_default

@@ -23,7 +23,7 @@ pub enum Timer {
         /// The id of the waiting request.
         request: MessageId,
     },
-    /// `isr-expiration` runs on a broker.
+    /// A broker runs its periodic check for lagging followers (`isr-expiration`).
     IsrTick {
         /// The broker.
         broker: BrokerId,
@@ -34,7 +34,7 @@ pub enum Timer {
     FollowerFetch {
         /// The follower.
         broker: BrokerId,
-        /// The fetcher's generation: a timer of an older one is ignored.
+        /// The fetcher's restart count when the timer was set. A later restart invalidates the timer.
         generation: u32,
     },
     /// A broker sends a heartbeat.
@@ -96,7 +96,7 @@ pub enum Timer {
     ConsumerRequestTimeout,
     /// The consumer sends its next request.
     ConsumerFetch {
-        /// A timer of an older generation is ignored.
+        /// The value of `Consumer::generation` when the timer was set. The timer is ignored if that has changed.
         generation: u32,
     },
 }

@@ -145,7 +145,7 @@ pub(super) struct Stalls {
 }
 
 impl Stalls {
-    /// Whether an agenda entry has to wait.
+    /// Whether a scheduled input must be postponed because its broker is frozen or blackholed.
     pub fn blocks(&self, due: &Due) -> bool {
         if self.frozen.is_empty() && self.blackholed.is_empty() {
             return false;

@@ -8,7 +8,7 @@ use crate::kafka::ids::{BrokerId, EventId};
 use crate::kafka::map::Set;
 use crate::kafka::message::Node;
 
-/// The maximum length of a chain.
+/// The maximum number of events listed as causes of a verdict.
 const MAX_CAUSES: usize = 20;
 
 /// Returns the causes of the worst outcome. From worst to least bad, the outcomes are: a lost record, reordering, a skipped
@@ -57,7 +57,7 @@ pub fn chain(run: &Run, verdict: &Verdict) -> Vec<EventId> {
     }
     add_disruptions(run, &mut chain);
     let mut chain: Vec<_> = chain.into_iter().collect();
-    // The start and the outcome of a long incident say more than its middle.
+    // If there are too many causes, keep the first and last ones and drop the middle.
     if chain.len() > MAX_CAUSES {
         chain.drain(MAX_CAUSES / 2..chain.len() - MAX_CAUSES / 2);
     }
@@ -69,7 +69,7 @@ fn add_disruptions(run: &Run, chain: &mut Set<EventId>) {
     let (Some(&first), Some(&last)) = (chain.first(), chain.iter().next_back()) else {
         return;
     };
-    // A run made for the matrix keeps only some events, so an id is not an index.
+    // The settings matrix records runs without idle events, so an event's id is not always its index.
     let [first, last] = [first, last].map(|id| run.events.partition_point(|event| event.id < id));
     let recovery = run.events[..first]
         .iter()
@@ -171,7 +171,7 @@ fn in_doubt(record: &RecordVerdict) -> Option<(&RecordVerdict, EventId)> {
 fn doubt(run: &Run, record: &RecordVerdict, response: EventId, chain: &mut Set<EventId>) {
     let sent = record.sent.event;
     let (held, faults) = holds_and_faults(run, |event| event.id > sent && event.id < response);
-    // Every follower lacks the record at first, so only the last hold names the slow ones.
+    // Every follower lacks the record at first, so only the last `HwHeld` event names the slow ones.
     chain.extend(held.last().into_iter().chain(&faults).copied());
     chain.insert(response);
     if let Some(append) = record.appended.first().filter(|_| !record.in_final_log) {
@@ -216,7 +216,7 @@ fn left_isr(run: &Run, lost: EventId) -> Option<EventId> {
         return None;
     };
     let mut before = run.events.get(..lost.0 as usize)?.iter();
-    // Skip its own election, which puts it back in the ISR.
+    // Skip the new leader's own election, which puts it back in the ISR.
     let last = before.rfind(|event| match &event.kind {
         EventKind::PartitionChanged { before, after, .. } => {
             before.isr.contains(broker) != after.isr.contains(broker) && !moves_leader(&event.kind)

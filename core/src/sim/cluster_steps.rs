@@ -13,11 +13,11 @@ use crate::kafka::settings::{Isolation, IsrMode};
 use crate::kafka::sink::Sink;
 use crate::scenario::value::{Action, StepOutcome};
 
-/// The reason why a raw client cannot send an admin request.
+/// The failure reason of an admin step when no broker is running to receive its request.
 pub(super) const NO_BROKER_RUNNING: &str = "no broker is running";
 
 impl Simulation {
-    /// Steps that act on links.
+    /// Performs a script step that changes a network link.
     pub(super) fn perform_link(
         &mut self,
         action: &Action,
@@ -143,7 +143,7 @@ impl Simulation {
         });
     }
 
-    /// Steps that act on the controller.
+    /// Performs a script step that acts on the controller.
     pub(super) fn perform_admin(
         &mut self,
         action: &Action,

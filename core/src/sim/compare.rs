@@ -39,7 +39,7 @@ pub enum Subject {
     Reordered(u64),
     /// The consumer skipped a record.
     Skipped(u64),
-    /// Committed records of the start section were lost.
+    /// Committed records that existed before the first step were lost.
     LostInitial,
     /// The run was cut off.
     CutOff,
@@ -52,7 +52,7 @@ pub enum Subject {
 pub struct Moment {
     /// The time.
     pub at: Millis,
-    /// The event, where there is one.
+    /// The event that produced the value, if any.
     pub event: Option<EventId>,
     /// The subject's value at that time.
     pub value: Told,
@@ -78,7 +78,7 @@ pub enum Told {
 pub enum Answer {
     /// Success.
     Ok,
-    /// Anything else, as the producer saw it.
+    /// Any result other than success.
     Other(Outcome),
 }
 

@@ -13,9 +13,9 @@ struct Socket {
     /// The request being handled.
     serving: Option<MessageId>,
     unread: VecDeque<Waiting>,
-    /// Requests from this one on are never read.
+    /// The request at which the connection broke. The broker never reads it or any later one.
     lost_from: Option<MessageId>,
-    /// A response was lost, so no later one arrives.
+    /// Whether a response was lost, after which the connection delivers no more responses.
     reset: bool,
 }
 
@@ -40,7 +40,7 @@ impl Connections {
             .map(|(connection, _)| *connection)
     }
 
-    /// Whether the connection broke ahead of this request.
+    /// Whether this request's connection broke before the broker could read it.
     pub fn is_severed(&self, request: MessageId) -> bool {
         let Some(connection) = self.connection_of(request) else {
             return true;
@@ -51,7 +51,7 @@ impl Connections {
             .is_some_and(|first| request >= first)
     }
 
-    /// Breaks the connection at this request; those ahead of it still arrive.
+    /// Breaks a connection so that this request and later ones are lost. Earlier requests still arrive.
     pub fn sever(&mut self, request: MessageId) {
         if let Some((connection, _)) = self.requests.remove(&request) {
             let first = self
@@ -78,7 +78,7 @@ impl Connections {
         true
     }
 
-    /// Whether the response to this request follows a lost one.
+    /// Whether this request's response is undeliverable because an earlier response on its connection was lost.
     pub fn is_reset(&self, request: MessageId) -> bool {
         self.connection_of(request)
             .and_then(|id| self.sockets.get(&id))

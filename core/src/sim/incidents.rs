@@ -152,7 +152,8 @@ impl Simulation {
         }
     }
 
-    /// Puts the deferred entries ahead of those due now, so that each link keeps its order.
+    /// Reschedules the inputs that were postponed for a frozen or blackholed broker. They go before the inputs due
+    /// now, so that each link still delivers in order.
     fn requeue_deferred(&mut self) {
         let mut entries = std::mem::take(&mut self.stalls.deferred);
         while self.agenda.next_at().is_some_and(|at| at <= self.now) {

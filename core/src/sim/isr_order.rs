@@ -3,7 +3,7 @@
 use crate::kafka::ids::{BrokerId, BrokerSet, PartitionEpoch};
 use crate::kafka::partition::PartitionState;
 
-/// Every past or present ISR member, in listing order.
+/// Every past or present ISR member, in the order in which Kafka's tools print them.
 #[derive(Clone, Debug)]
 pub(crate) struct IsrOrder {
     order: Vec<BrokerId>,
@@ -38,7 +38,7 @@ impl IsrOrder {
         self.epoch = partition.partition_epoch;
     }
 
-    /// The members of `isr` in listing order.
+    /// The members of `isr`, in the order in which Kafka's tools print them.
     pub fn list(&self, isr: &BrokerSet) -> Vec<BrokerId> {
         self.order
             .iter()

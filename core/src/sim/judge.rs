@@ -25,7 +25,7 @@ pub fn verdict(run: &Run) -> Verdict {
     judge.finish(run)
 }
 
-/// The state of the pass over the events.
+/// Accumulates each record's outcome while reading a run's events in order.
 struct Judge<'a> {
     run: &'a Run,
     records: Vec<RecordVerdict>,
@@ -160,7 +160,7 @@ impl<'a> Judge<'a> {
         self.acks.insert(send, (first, count, acks));
         for number in first..first.saturating_add(count) {
             if self.record(number).is_some() {
-                // The same batch sent again by the script.
+                // The script is resending a record that is already listed.
                 continue;
             }
             self.records.push(RecordVerdict {
@@ -244,7 +244,7 @@ impl<'a> Judge<'a> {
             if self.leader == Some(broker) {
                 self.missing_since.remove(&number);
             } else if send.is_some() && self.leader.is_some() {
-                // A deposed leader appended it, so the current leader never had it.
+                // A deposed leader appended the record, so the current leader never had it.
                 self.missing_since.entry(number).or_insert(since);
             }
         }

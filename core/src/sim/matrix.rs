@@ -19,7 +19,7 @@ pub struct Toggles {
     pub min_insync_replicas: u32,
     /// `unclean.leader.election.enable`.
     pub unclean_leader_election: bool,
-    /// ELR; always false where the version has none.
+    /// Whether ELR is on. Always false for a release without ELR.
     pub elr: bool,
 }
 
@@ -40,7 +40,7 @@ pub enum Worst {
     Unavailable,
     /// A record was refused.
     Refused,
-    /// None of these.
+    /// None of the other outcomes occurred.
     Safe,
 }
 
@@ -55,7 +55,7 @@ pub struct Cell {
     pub lost: u32,
     /// Records that are in the log more than once.
     pub duplicated: u32,
-    /// Records that were refused and never acknowledged, by an error that excludes an append.
+    /// The number of records that brokers rejected without appending them.
     pub refused: u32,
     /// Records of unknown outcome.
     pub unknown: u32,
@@ -98,8 +98,8 @@ impl Toggles {
     }
 }
 
-/// Every combination: acks 0, 1, all × min ISR 1 to RF × unclean off, on × ELR off, on. Where the version has no ELR that
-/// half is absent.
+/// Lists every combination of acks, min ISR (1 to the replication factor), unclean election and, if the release has
+/// it, ELR.
 pub fn combinations(settings: &Settings) -> Vec<Toggles> {
     let most = u32::try_from(settings.replicas.len()).unwrap_or(1).max(1);
     let elr_values: &[bool] = if settings.rules.elr_available {

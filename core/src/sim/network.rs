@@ -47,7 +47,7 @@ pub struct Network {
     held: Map<(Node, Node), VecDeque<Waiting>>,
     lose_next: Map<(Node, Node), u32>,
     last_arrival: Map<(Node, Node), Millis>,
-    /// Each follower's fetch gate.
+    /// For each follower, whether its fetch requests are paused or being stepped through.
     pub gates: Map<BrokerId, Gate>,
     alter_partition_held: Map<BrokerId, VecDeque<Waiting>>,
     alter_partition_response_lost: Set<BrokerId>,

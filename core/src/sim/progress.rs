@@ -26,7 +26,7 @@ pub struct Progress {
     pub done_at: Millis,
     /// The next record's number.
     pub next_record: u64,
-    /// Named produce calls.
+    /// The produce calls that the script named with `id=`.
     pub named: Map<String, SendId>,
     /// The index in `Producer::identities` of each named producer.
     pub producers: Map<String, usize>,
@@ -37,8 +37,8 @@ pub struct Progress {
 }
 
 impl Progress {
-    /// Opens the start section's transaction and returns the stamp of its first record. The
-    /// script's next commit or abort ends it.
+    /// Opens the transaction that the script's `start` section declares, and returns the producer fields of its
+    /// first record. The script's next commit or abort ends it.
     pub(super) fn open_transaction(&mut self, producer: &mut Producer) -> ProducerStamp {
         let place = self.begin_transaction();
         let identity = producer.identity(place);

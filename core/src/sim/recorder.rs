@@ -70,7 +70,7 @@ pub struct Recorder {
     message_count: u32,
     now: Millis,
     sequence: u32,
-    /// The default trigger of the next event.
+    /// The event that is recorded as the cause of the next one, unless that names its own.
     trigger: Option<EventId>,
     /// The time of the last event that was not idle.
     pub last_significant: Millis,
@@ -321,7 +321,7 @@ pub fn message_is_idle(body: &Body) -> bool {
         Body::ListOffsetsResponse(response) => {
             response.error == Some(KafkaError::OffsetNotAvailable)
         }
-        // These repeat while the peer is unreachable, and their effects have events of their own.
+        // These requests repeat while the peer is unreachable, and their effects are recorded as separate events.
         Body::AlterPartitionRequest(_)
         | Body::RegistrationRequest(_)
         | Body::OffsetsForLeaderEpochRequest(_)

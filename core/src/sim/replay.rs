@@ -22,10 +22,10 @@ use crate::kafka::ids::Millis;
 use crate::scenario::trace::Trace;
 use driver::{Observe, Watch};
 
-/// The number of phases of the ISR timer that are tried.
+/// How many start times to try for the brokers' periodic check for lagging followers.
 pub const TICK_PHASES: u64 = 8;
 
-/// Replays a trace with the phase of the ISR timer that fits best.
+/// Replays a recording of a real cluster, timing the periodic ISR check so that the model fits it best.
 ///
 /// A recording does not show when a broker's `isr-expiration` task ran, yet that decides whether followers leave the
 /// ISR together or one by one. The first phase with the fewest differences is used.
@@ -52,7 +52,7 @@ pub fn report(trace: &Trace) -> Report {
     best
 }
 
-/// Replays a trace with one phase of the ISR timer.
+/// Replays a recording with a given time shift (phase) of the periodic ISR check.
 ///
 /// `observe` is called with the initial state and after every input. `watch` is called with each state that is compared
 /// and its step's index, which is `None` for the initial state.
@@ -81,13 +81,13 @@ pub fn replay(trace: &Trace) -> Vec<StepComparison> {
     report(trace).comparisons()
 }
 
-/// Like [`replay`], and also returns the phase of the ISR timer that fitted best.
+/// Like [`replay`], and also returns the time shift of the periodic ISR check that fitted best.
 pub fn replay_best(trace: &Trace) -> (Millis, Vec<StepComparison>) {
     let report = report(trace);
     (report.isr_tick_phase, report.comparisons())
 }
 
-/// Like [`replay`], with one phase of the ISR timer.
+/// Like [`replay`], with a given time shift of the periodic ISR check.
 pub fn replay_with(trace: &Trace, isr_tick_phase: Millis) -> Vec<StepComparison> {
     replay_watched(trace, isr_tick_phase, |_, _, _| ())
 }

@@ -9,7 +9,7 @@ use crate::kafka::log::Log;
 use crate::kafka::record::{Batch, ProducerStamp};
 use crate::scenario::value::{Scenario, Start, StartReplica};
 
-/// The controller's part of a start section; brokers that are down are fenced.
+/// Builds the controller's initial state from the script's `start` section. Brokers that are down are fenced.
 pub(super) fn controller_start(scenario: &Scenario, start: &Start) -> ControllerStart {
     let fenced: BrokerSet = start
         .replicas
@@ -23,7 +23,7 @@ pub(super) fn controller_start(scenario: &Scenario, start: &Start) -> Controller
     }
 }
 
-/// A transaction that is open at the start: its first offset, and the stamp of its first record.
+/// A transaction that is open before the first step: its first offset, and the producer fields of its first record.
 pub(super) type OpenTransaction = (Offset, ProducerStamp);
 
 /// Puts a replica's start state on a broker's disk.

@@ -71,7 +71,7 @@ impl Simulation {
         recorder.step_done(active.step, at, outcome);
     }
 
-    /// Restores the fetch gate after a `fetch` or `catch-up` step.
+    /// Ends the counting of a follower's round trips after a `fetch` or `catch-up` step.
     fn restore_fetch_gate(&mut self, action: &Action) {
         match action {
             Action::Fetch { broker, .. } => {
@@ -355,8 +355,7 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Whether an admin call fails immediately, as it does with raw clients when no broker is
-    /// running.
+    /// Whether an admin call fails immediately: no broker is running, and the client is set not to wait for one.
     pub(super) fn admin_call_fails(&self) -> bool {
         self.cluster.settings.producer_metadata == ProducerMetadata::Fresh
             && !self.cluster.brokers.iter().any(Broker::is_up)

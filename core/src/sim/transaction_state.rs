@@ -8,7 +8,7 @@ use crate::kafka::ids::{BrokerId, EventId, Millis, Offset};
 pub(super) enum Phase {
     /// The coordinator does not know the transaction yet.
     Empty,
-    /// The partition was added; the coordinator aborts it at `expires`.
+    /// The partition has joined the transaction. The coordinator aborts the transaction at `expires`.
     Ongoing {
         expires: Millis,
     },
@@ -36,7 +36,7 @@ pub(super) struct EndCall {
 #[derive(Clone, Debug)]
 pub(super) struct Transaction {
     pub number: u32,
-    /// Each transaction has a producer identity of its own.
+    /// The index of the transaction's producer in `Producer::identities`. Each transaction gets a new one.
     pub identity: usize,
     pub phase: Phase,
     pub ending: Option<EndCall>,

@@ -86,7 +86,8 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Starts the timeout clock. The coordinator looks for expired transactions only periodically.
+    /// Adds the partition to a transaction, which starts its timeout. The deadline is rounded up to the
+    /// coordinator's next periodic check.
     pub(super) fn add_partition(&mut self, index: usize) {
         if self.transactions.all[index].phase == Phase::Empty {
             let settings = &self.cluster.settings;
@@ -156,7 +157,7 @@ impl Simulation {
         false
     }
 
-    /// Takes every transaction as far as it can go now.
+    /// Performs every producer and coordinator action that is now possible for the unfinished transactions.
     pub(super) fn advance_transactions(&mut self, recorder: &mut Recorder) {
         for index in self.transactions.active_from..self.transactions.all.len() {
             self.advance_producer(index, recorder);
@@ -256,7 +257,8 @@ impl Simulation {
                 }
                 (error, Rule::TransactionSendFailed)
             }
-            // V2 treats this abort as a retry of the coordinator's own and returns the new epoch.
+            // With transactions V2, aborting a timed-out transaction succeeds: the coordinator treats it as a retry
+            // of its own abort.
             _ if timed_out && v2 && !call.commit => return,
             _ if timed_out => {
                 let error = if v2 {

@@ -5,7 +5,7 @@ use crate::kafka::event::Outcome;
 use crate::kafka::ids::{BrokerId, BrokerSet, EventId, LeaderEpoch, Millis, Offset, SendId};
 use core::ops::Range;
 
-/// A fact with its instant and the event that made it true.
+/// When something happened to a record, and the event in which it happened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Since {
@@ -19,7 +19,7 @@ pub struct Since {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct AppendFact {
-    /// The leader that appended it.
+    /// The leader that appended the record.
     pub broker: BrokerId,
     /// The record's offset.
     pub offset: Offset,
@@ -29,15 +29,15 @@ pub struct AppendFact {
     pub since: Since,
 }
 
-/// One record's facts.
+/// The history and outcome of one record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct RecordVerdict {
     /// The record's number: m1 is 1.
     pub record: u64,
-    /// The produce call it belongs to.
+    /// The produce call that sent the record.
     pub send: SendId,
-    /// When the application passed it to the producer.
+    /// When the application passed the record to the producer.
     pub sent: Since,
     /// Each append at a leader (a retry without idempotence makes a second).
     pub appended: Vec<AppendFact>,
@@ -50,29 +50,29 @@ pub struct RecordVerdict {
     /// The last outcome of an attempt, as the producer saw it.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::outcome"))]
     pub last_outcome: Option<(Outcome, Since)>,
-    /// When the leader's HW passed it.
+    /// When the leader's HW passed the record.
     pub committed: Option<Since>,
-    /// When a consumer with the run's isolation level could first read it from the leader.
+    /// When a consumer with the run's isolation level could first read the record from the leader.
     pub visible: Option<Since>,
-    /// Set if it was acknowledged or visible but is not in the final log. The event is the election or truncation that
-    /// removed it.
+    /// Set if the record was acknowledged or visible but is not in the final log. The event is the election or
+    /// truncation that removed it.
     pub lost: Option<Since>,
-    /// Whether the final log has it more than once.
+    /// Whether the final log has the record more than once.
     pub duplicated: bool,
     /// Whether a request may have reached a broker, with no response that proves or rules out an append.
     pub unknown: bool,
-    /// Whether it is in the final log: the leader's, or without a leader, that of any electable replica.
+    /// Whether the record is in the final log: the leader's, or without a leader, that of any electable replica.
     pub in_final_log: bool,
-    /// Whether the final log has it after a record that the same producer sent later.
+    /// Whether the final log has this record after one that the same producer sent later.
     pub reordered: bool,
-    /// It was readable, but the consumer moved past it without reading it.
+    /// Whether the record was readable, but the consumer moved past it without reading it.
     pub skipped: bool,
-    /// Retention deleted it after it was committed. That does not count as lost.
+    /// When retention deleted the committed record. That does not count as a loss.
     pub deleted: Option<Since>,
 }
 
 impl RecordVerdict {
-    /// Whether brokers definitely rejected it. After an error that allows for an append, the outcome is unknown
+    /// Whether brokers definitely rejected the record. After an error such as a timeout, the outcome is unknown
     /// instead.
     pub fn is_refused(&self) -> bool {
         self.refused.is_some() && self.acknowledged.is_none() && !self.unknown
@@ -83,7 +83,7 @@ impl RecordVerdict {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Unavailable {
-    /// No leader: nobody in ISR, ELR or last known leader may lead.
+    /// The partition has no leader, because no eligible replica is available.
     NoLeader {
         /// ISR at the end.
         isr: BrokerSet,
@@ -109,7 +109,7 @@ pub enum Unavailable {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct CutOff {
-    /// When it stopped.
+    /// When the run stopped.
     pub at: Millis,
     /// How many steps never began.
     pub steps_left: u64,
@@ -119,7 +119,7 @@ pub struct CutOff {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Verdict {
-    /// One for each record that the script sent.
+    /// The outcome of each record that the script sent.
     pub records: Vec<RecordVerdict>,
     /// Why the partition is unavailable at the end, if it is.
     pub unavailable: Option<Unavailable>,
@@ -132,7 +132,7 @@ pub struct Verdict {
 }
 
 impl Verdict {
-    /// How many committed records of the start section are lost.
+    /// How many committed records that existed before the first step were lost.
     pub fn lost_initial_count(&self) -> u64 {
         self.lost_initial
             .iter()

@@ -20,7 +20,7 @@ pub enum Fact {
     Acknowledged,
     /// The leader's HW passed it.
     Committed,
-    /// A consumer could read it.
+    /// A consumer could read the record.
     Visible,
 }
 
@@ -58,7 +58,7 @@ pub enum Wait {
     LeaderDown(BrokerId),
     /// This broker was elected but has not learned of it yet.
     LeaderNotReady(BrokerId),
-    /// The leader's log does not have it; these replicas' logs do.
+    /// The leader's log does not have the record.
     NotInLeadersLog {
         /// The leader.
         leader: BrokerId,
@@ -91,16 +91,16 @@ pub enum Wait {
     PositionsUnknown {
         /// The leader.
         leader: BrokerId,
-        /// Its epoch.
+        /// The leader epoch.
         epoch: LeaderEpoch,
-        /// Where its epoch starts.
+        /// The offset at which the leader epoch starts.
         start: Offset,
         /// The followers that have not fetched.
         brokers: BrokerSet,
     },
     /// The HW waits for followers that do not have the record.
     Lacking {
-        /// Those followers.
+        /// The followers that lack the record.
         brokers: BrokerSet,
         /// The maximal ISR, which includes a pending addition.
         isr: BrokerSet,
@@ -113,7 +113,7 @@ pub enum Wait {
     NotTold(BrokerSet),
     /// Nothing blocks the record; the leader's next HW check will pass it.
     NextLook,
-    /// Consumers read below the HW only, and it is not committed.
+    /// The record is not committed, and consumers read only below the HW.
     NotCommitted,
     /// A read_committed consumer reads below the LSO only: a transaction is open since `first`.
     OpenTransaction {
@@ -122,13 +122,13 @@ pub enum Wait {
         /// The LSO.
         lso: Offset,
     },
-    /// Its transaction was aborted: a read_committed consumer skips it.
+    /// The record's transaction was aborted, so a read_committed consumer skips it.
     Aborted,
     /// The consumer reads from this follower, whose HW is behind (KIP-392).
     FollowersHw {
         /// The follower.
         broker: BrokerId,
-        /// Its HW.
+        /// The follower's HW.
         hw: Offset,
     },
 }

@@ -141,7 +141,7 @@ impl Consumer {
             return false;
         }
         let to = match (context.settings.auto_offset_reset, response.error) {
-            // KIP-207 withholds only the latest offset.
+            // A new leader may refuse to report the latest offset (KIP-207), but always reports the earliest.
             (OffsetReset::Earliest, None | Some(KafkaError::OffsetNotAvailable)) => {
                 response.earliest
             }

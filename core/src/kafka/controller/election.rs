@@ -59,7 +59,7 @@ impl Controller {
         };
         let release = step.settings.release();
         if !needed {
-            // Before KIP-460 this was a success.
+            // Before KIP-460, Kafka reported an unnecessary election as a success.
             let error = KafkaError::ElectionNotNeeded;
             return if release.has_error(error) {
                 Err(error)

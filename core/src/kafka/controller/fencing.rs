@@ -127,7 +127,7 @@ impl Controller {
             new_disk: step.new_disk,
             ..Exclusions::default()
         };
-        // `Event::skips_new_disk` reads this.
+        // Recording the broker's LEO marks the event for `Event::skips_new_disk`.
         let cause = if self.stays_leaderless_for_new_disk(step, exclusions) {
             cause.number(Quantity::Leo(broker), Offset(0))
         } else {
@@ -142,7 +142,7 @@ impl Controller {
         }
     }
 
-    /// Whether only the log directory check keeps an election from finding a leader.
+    /// Whether the partition would get a leader if the candidate's disk had not been replaced.
     fn stays_leaderless_for_new_disk<S>(&self, step: &Step<'_, S>, exclusions: Exclusions) -> bool {
         let elects = |exclusions| {
             self.leader_and_isr_update(step, exclusions)

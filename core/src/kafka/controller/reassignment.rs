@@ -62,7 +62,8 @@ impl Controller {
         let mut builder = self
             .builder(step.rules, Exclusions::default())
             .target_replicas(replicas);
-        // As in Kafka, an empty list does not overwrite the list from an earlier reassignment.
+        // As in Kafka, an empty list of replicas to add or remove does not overwrite that of an earlier
+        // reassignment.
         if !adding.is_empty() {
             builder = builder.target_adding(adding.iter().collect());
         }

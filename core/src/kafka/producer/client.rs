@@ -34,7 +34,7 @@ impl Client {
         }
     }
 
-    /// False once the client of a standalone call has nothing left to do.
+    /// Whether to keep this client. One that was created for a single request is dropped when that request is done.
     pub fn is_needed(&self) -> bool {
         self.key.standalone.is_none() || !self.waiting.is_empty() || !self.is_idle()
     }
@@ -62,7 +62,7 @@ impl Client {
             .is_none_or(|at| !silent && now >= at.plus(RECONNECT_BACKOFF))
     }
 
-    /// The connection to a broker; a new one gets `id`.
+    /// Returns the connection to a broker, opening one with `id` if there is none.
     pub fn connect(&mut self, broker: BrokerId, id: ConnectionId) -> &mut Connection {
         self.disconnected_at.remove(&broker);
         self.connections.get_or(broker, || Connection {

@@ -41,7 +41,8 @@ impl Producer {
         &mut self.identities[index]
     }
 
-    /// A call's identity and stamp, if the client manages its sequence numbers.
+    /// Returns a call's index in `identities` and its producer id, epoch and sequence number, unless the call is
+    /// not idempotent or the script chose the sequence number.
     fn managed(&self, index: usize) -> Option<(usize, ProducerStamp)> {
         let call = &self.calls[index];
         call.identity
@@ -64,7 +65,7 @@ impl Producer {
         }
     }
 
-    /// Assigns sequence numbers to a batch and the open ones before it, so that the script can send
+    /// Assigns sequence numbers to a batch and to all incomplete batches before it, so that the script can resend
     /// an exact copy.
     pub(crate) fn assign_sequences_through(&mut self, index: usize) {
         for earlier in self.open_from..index {
@@ -77,8 +78,8 @@ impl Producer {
         self.assign_sequence(index);
     }
 
-    /// Retries go one at a time, and new batches wait for unresolved ones
-    /// (`RecordAccumulator.shouldStopDrainBatchesForPartition`).
+    /// Whether a batch must wait for an earlier one. Retries are sent one at a time, and new batches wait while an
+    /// expired batch's outcome is unknown (`RecordAccumulator.shouldStopDrainBatchesForPartition`).
     pub(super) fn awaits_earlier_batch(&self, index: usize) -> bool {
         let Some((identity, _)) = self.managed(index) else {
             return false;
@@ -245,7 +246,7 @@ impl Producer {
         }
     }
 
-    /// The error that prevents this identity's transaction from committing.
+    /// The error that prevents this producer's transaction from committing.
     pub(crate) fn transaction_failure(&self, identity: usize) -> Option<KafkaError> {
         self.sequences.get(identity)?.failure
     }

@@ -26,7 +26,8 @@ pub fn compare_state(
     }
     let mut model_values = BTreeMap::new();
     model_values.extend(named_values(&comparable));
-    // A recorded script has whole states. In other recordings an empty observation means that nothing changed.
+    // Recordings of scripts store the full state at each observed step. Other recordings store only changes, so
+    // there an empty observation means that nothing changed.
     let observed = trace.schedule.is_empty()
         || step.is_none_or(|step| step.observed != Observation::default());
     let why_unknown = |name: &String| {

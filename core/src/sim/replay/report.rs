@@ -6,7 +6,7 @@ use crate::scenario::trace::Observation;
 /// A whole recording, compared with the model.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
-    /// The phase of the ISR timer that the replay used.
+    /// The time shift of the periodic ISR check that the replay used.
     pub isr_tick_phase: Millis,
     /// The initial state, then one entry for each step.
     pub steps: Vec<StepReport>,
@@ -49,7 +49,7 @@ pub struct ComparedValue {
 pub enum Omission {
     /// The next step followed too soon for the recorder to read the state.
     StepNotObserved,
-    /// The value differed between takes, never settled, or could not be read.
+    /// The value differed between repeated recordings, never settled, or could not be read.
     Unknown,
     /// The broker's checkpoint file was not being updated.
     HwNotRecorded,
@@ -156,7 +156,7 @@ impl StepReport {
 }
 
 impl Omission {
-    /// Every reason.
+    /// Every reason for omitting a value.
     pub const ALL: &[Omission] = &[
         Omission::StepNotObserved,
         Omission::Unknown,
