@@ -185,7 +185,7 @@ fn built_in_scenarios_answer_their_titles() {
         (
             "acknowledged-by-one",
             Loss,
-            "acknowledged m3 without waiting",
+            "acknowledged m3 without waiting … crashed",
         ),
         (
             "crash-or-shutdown",
@@ -232,7 +232,11 @@ fn built_in_scenarios_answer_their_titles() {
         ("reassignment-cancelled", Good, "cancelled … 1,2,3"),
         ("retention", Warning, "skipped … Retention deleted"),
         ("rolling-restart", Warning, "m3 was rejected"),
-        ("rolling-restart-traffic", Good, "clean handover"),
+        (
+            "rolling-restart-traffic",
+            Good,
+            "no outage … clean handover … at most 6 ms",
+        ),
         ("silent-outage", Warning, "was silent … request.timeout.ms"),
         (
             "stalled-follower",

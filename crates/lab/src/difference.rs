@@ -1,6 +1,7 @@
 //! Describes how run B differs from run A: its gains and costs, and the first difference.
 
 use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::compare::{Kind, Moment, Subject};
 use highwater_i18n::because::because;
 use highwater_i18n::difference::sentence;
@@ -32,18 +33,23 @@ pub fn trade_off(text: &Text, a: &RunResult, b: &RunResult) -> Option<String> {
     }
     let changes = changes((&a.verdict, &a.impact), (&b.verdict, &b.impact));
     let differences = highwater_i18n::trade_off::sentences(text, &changes)?;
-    // If both runs have an outage but only one headline mentions it, the outage would look like a cost of that run.
-    let shared_outage = a
+    // If both runs have a delay but only one headline mentions it, the delay would look like a cost of that run.
+    let shared = |metric: Metric, time: Option<Millis>| {
+        let unchanged = changes.iter().all(|change| change.metric != metric);
+        time.filter(|time| unchanged && *time >= NOTICEABLE)
+            .map(duration)
+    };
+    let hidden = a
         .impact
-        .downtime()
-        .filter(|time| {
-            *time >= NOTICEABLE
-                && changes
-                    .iter()
-                    .all(|change| change.metric != Metric::Downtime)
-        })
-        .map(|time| say!(text, TradeSameOutage, time = duration(time)));
-    Some(text.sentences([differences].into_iter().chain(shared_outage)))
+        .longest_hidden()
+        .filter(|_| b.impact.longest_hidden().is_some())
+        .and_then(|(_, wait)| wait.duration());
+    let in_both = shared(Metric::Downtime, a.impact.downtime())
+        .map(|time| say!(text, TradeSameOutage, time = time))
+        .or_else(|| {
+            shared(Metric::HiddenTime, hidden).map(|time| say!(text, TradeSameHidden, time = time))
+        });
+    Some(text.sentences([differences].into_iter().chain(in_both)))
 }
 
 /// Summarizes how `b` differs from `a`.

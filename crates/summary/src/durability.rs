@@ -94,7 +94,27 @@ fn premature_acks(facts: Facts<'_>) -> impl Iterator<Item = Finding> {
             Some(Finding::DeposedLeaderAck { broker, records })
         });
     let early = facts.records(&|r| premature(r) && deposed_leader(r).is_none());
-    early.map(Finding::EarlyAck).into_iter().chain(deposed)
+    let first = facts
+        .verdict
+        .records
+        .iter()
+        .find(|r| premature(r) && deposed_leader(r).is_none());
+    let crashed = first.is_some_and(|record| leader_crashed(facts, record));
+    early
+        .map(move |records| Finding::EarlyAck { records, crashed })
+        .into_iter()
+        .chain(deposed)
+}
+
+/// Whether the broker that appended a record crashed between the append and the loss.
+fn leader_crashed(facts: Facts<'_>, record: &RecordVerdict) -> bool {
+    let (Some(append), Some(lost)) = (record.appended.last(), record.lost) else {
+        return false;
+    };
+    facts.run.events.iter().any(|event| {
+        matches!(event.kind, EventKind::BrokerStopped { broker, how, .. } if broker == append.broker && how != Stop::Clean)
+            && (append.since.event..=lost.event).contains(&event.id)
+    })
 }
 
 /// Explains the first loss of a committed record.

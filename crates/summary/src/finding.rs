@@ -73,8 +73,8 @@ pub enum Finding {
     /// Where the run stopped.
     CutOff(CutOff),
 
-    /// With `acks=1`, the leader acknowledged these before they were replicated.
-    EarlyAck(Records),
+    /// With `acks=1`, the leader acknowledged these before they were replicated, and possibly `crashed` next.
+    EarlyAck { records: Records, crashed: bool },
     /// A leader that had already been replaced acknowledged these.
     DeposedLeaderAck { broker: BrokerId, records: Records },
     /// An unclean election chose a broker without the lost records. The list is empty for initial records.
@@ -173,6 +173,8 @@ pub enum Finding {
     Reassigned(Vec<BrokerId>),
     /// A reassignment was cancelled, which left these replicas.
     ReassignmentCancelled(Vec<BrokerId>),
+    /// Leadership moved, but only by clean handovers.
+    NoOutage,
     /// The longest planned leader change.
     Handover { broker: BrokerId, time: Millis },
     /// An `acks=all` write was acknowledged with `copies` copies, without waiting for these replicas.

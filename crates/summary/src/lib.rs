@@ -62,6 +62,12 @@ impl Summary {
         if !states_durability {
             title.push(durability::no_loss(facts, uneventful));
         }
+        if uneventful
+            && !impact.outages.is_empty()
+            && impact.outages.iter().all(availability::is_handover)
+        {
+            title.push(Finding::NoOutage);
+        }
         let mut problems = problems.into_iter();
         let mut worst = problems.next().unwrap_or_default().into_iter();
         title.extend(worst.next());

@@ -25,8 +25,8 @@ pub fn notes(facts: Facts<'_>, uneventful: bool) -> impl Iterator<Item = Finding
     ];
     if uneventful {
         notes.extend([
-            acked_without(facts),
             latency(facts),
+            acked_without(facts),
             facts
                 .verdict
                 .records

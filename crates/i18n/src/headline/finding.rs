@@ -46,7 +46,11 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::Incomplete => say!(text, VerdictIncomplete),
         Finding::CutOff(end) => cut_off(text, *end),
 
-        Finding::EarlyAck(records) => say!(text, EffectEarlyAck, records = names(records)),
+        Finding::EarlyAck {
+            records,
+            crashed: true,
+        } => say!(text, LossEarlyAckCrash, records = names(records)),
+        Finding::EarlyAck { records, .. } => say!(text, EffectEarlyAck, records = names(records)),
         Finding::DeposedLeaderAck { broker, records } => say!(
             text,
             LossDeposed,
@@ -183,6 +187,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::ReassignmentCancelled(replicas) => {
             say!(text, MoveCancelled, replicas = assignment(replicas))
         }
+        Finding::NoOutage => say!(text, VerdictNoOutage),
         Finding::Handover { broker, time } => say!(
             text,
             CleanHandover,

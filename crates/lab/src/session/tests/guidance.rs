@@ -130,7 +130,7 @@ fn a_comparison_states_gains_and_costs() {
     };
     assert_eq!(
         compared("?scenario=state-a&b.acks=1").unwrap(),
-        "Better in B: longest ack wait 302 ms → 2 ms."
+        "Better in B: longest ack wait 302 ms → 2 ms. In both, consumers wait up to about 300 ms."
     );
     assert_eq!(
         compared("?scenario=four-toggles&b.elr=on").unwrap(),
