@@ -54,6 +54,8 @@ pub fn EmbedPage(
 fn Content(widget: Widget) -> impl IntoView {
     let (lab, text, options) = (widget.lab, use_text(), widget.options.get_value());
     let compact = Signal::derive(move || !widget.expanded.get());
+    let at_question = lab.select(|session| session.until() == Some(session.playhead()));
+    let note = Signal::derive(move || at_question.get().then(|| say!(text, LessonWaiting)));
     let asking = lab.select(|session| session.question().is_some());
     view! {
         {move || asking.get().then(Settings)}
@@ -65,7 +67,7 @@ fn Content(widget: Widget) -> impl IntoView {
             {options.cluster.then(|| view! { <ClusterView /> })}
             {options.show.contains(&true).then(|| view! { <Timelines panels=options.show compact /> })}
         </div>
-        <Playback />
+        <Playback note />
         <Show when=move || widget.expanded.get() && !asking.get()>
             <details class="widget-details" open>
                 <summary>{say!(text, WidgetDetails)}</summary>
