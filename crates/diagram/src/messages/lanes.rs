@@ -4,13 +4,14 @@ use highwater_core::kafka::map::Set;
 use highwater_core::kafka::message::Node;
 use highwater_i18n::{Text, say};
 
-use super::HEADING_HEIGHT;
 use super::labels::{LINE, Label};
 use crate::clock::Clock;
 use crate::svg::{Tenths, at, px};
 use crate::timeline::{self, Fault, SpanKind};
 use crate::view::Source;
 
+/// The height of the lane names above a diagram.
+pub const HEADING_HEIGHT: Tenths = px(32);
 const REPLICA_COLOURS: [&str; 5] = ["r1", "r2", "r3", "r4", "r5"];
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,15 +4,43 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::arg::millis;
 use highwater_i18n::{Text, say};
 
-use super::Pause;
 use super::labels::{FONT, LINE, Label};
 use super::lanes::Lanes;
-use crate::clock::Clock;
+use crate::clock::{Clock, Segment};
 use crate::figure::wrap;
 use crate::steps::labels::{Labeller, duration};
 use crate::svg::{Tenths, at, px};
 use crate::timeline::Lane;
 use crate::view::Source;
+
+/// A pause on the time axis.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Pause {
+    /// Its time and position.
+    pub segment: Segment,
+    /// Its length and reason.
+    pub label: String,
+    /// How many messages are counted here instead of drawn.
+    pub(super) messages: usize,
+}
+
+impl Pause {
+    pub(super) fn new(text: &Text, source: &Source<'_>, segment: Segment) -> Pause {
+        let marks = source.timeline.marks_at(segment.next_event()).iter();
+        let reason = marks
+            .filter_map(|mark| mark.event)
+            .find_map(|event| crate::pause::reason(text, source.run, event));
+        let later = say!(text, TimelineLater, wait = duration(segment.pause));
+        let label = reason.map_or(later.clone(), |reason| {
+            say!(text, TimelineDetail, a = later, b = reason)
+        });
+        Pause {
+            segment,
+            label,
+            messages: 0,
+        }
+    }
+}
 
 /// The left margin. A label that lacks room moves down, so each one begins with its time.
 pub fn story(

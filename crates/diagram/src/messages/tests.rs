@@ -5,11 +5,15 @@ use highwater_core::kafka::map::Set;
 use highwater_core::kafka::message::{Body, Message, Node};
 use highwater_core::scenario::parse;
 use highwater_core::sim::{Run, impact, run, verdict};
+use highwater_i18n::Text;
 
 use super::arrow::End;
-use super::idle::loss;
+use super::idle::{MessageIndex, loss};
 use super::*;
+use crate::clock::Clock;
+use crate::svg::px;
 use crate::timeline::Timeline;
+use crate::view::Source;
 
 const ONE: &str = "at 0ms produce";
 const TWICE: &str = "set retries=3\nat 0ms produce\nat 20ms produce lose=response\nthen produce 3";

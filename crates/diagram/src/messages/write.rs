@@ -4,9 +4,9 @@ use core::fmt::Write;
 
 use highwater_core::kafka::map::Set;
 
-use super::Diagram;
 use super::arrow::{Arrow, End};
 use super::labels::Label;
+use super::layout::Diagram;
 use crate::svg::{Px, Tenths, at, escape, px};
 
 /// The most arrows drawn at once. Beyond this they overlap, so only every nth one is drawn.
