@@ -3,16 +3,18 @@
 //! The page and export both show [`Charts::svg`], which `style/charts.css` styles.
 
 mod draw;
+mod incidents;
 mod series;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::arg::record_range;
 use highwater_i18n::{Text, say};
 
-use crate::steps::labels::{duration, incident, of_broker};
-use crate::timeline::{Fault, Lane, SendLatency, SpanKind, Timeline};
+use crate::steps::labels::{duration, of_broker};
+use crate::timeline::{Lane, SendLatency, SpanKind, Timeline};
 use crate::view::{Options, Panel, Source};
 pub use draw::{LEFT, RIGHT};
+use incidents::{Incident, incidents};
 use series::Chart;
 
 /// The charts of one run, or of A and B on the same scales.
@@ -32,14 +34,6 @@ struct RunCharts {
     charts: Vec<Chart>,
 }
 
-/// The intervals of one kind of fault or outage.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Incident {
-    label: String,
-    class: &'static str,
-    intervals: Vec<(Millis, Millis)>,
-}
-
 impl Charts {
     /// The charts of one run, or of A and B.
     pub fn new(sources: &[Source<'_>], options: &Options, text: &Text) -> Charts {
@@ -56,7 +50,7 @@ impl Charts {
                 .filter(|panel| options.panels[panel.place()]);
             RunCharts {
                 name: source.name.clone(),
-                incidents: incidents(source.timeline, range, text),
+                incidents: incidents(source, range, text),
                 charts: panels
                     .map(|panel| Chart::new(panel, source.timeline, range, text))
                     .collect(),
@@ -99,61 +93,6 @@ impl Charts {
             (fraction.clamp(0.0, 1.0) * to.since(from).0 as f64).round() as u64,
         ))
     }
-}
-
-fn incidents(timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) -> Vec<Incident> {
-    // Each with its total length, unless it outlasts the timeline.
-    let mut found: Vec<(Incident, Option<Millis>)> = Vec::new();
-    for span in timeline
-        .spans
-        .iter()
-        .filter(|span| span.start <= to && span.end.is_none_or(|end| end > from))
-    {
-        let Some(name) = incident(text, span.kind) else {
-            continue;
-        };
-        let (label, class) = match (span.lane, span.kind) {
-            (Lane::Broker(broker), SpanKind::Fault(Fault::Down)) => {
-                (of_broker(text, broker, &name), "chart-down")
-            }
-            (Lane::Broker(broker), _) => (of_broker(text, broker, &name), "chart-stall"),
-            _ => (name, "chart-outage"),
-        };
-        let interval = (span.start, span.end.unwrap_or(to));
-        let length = span.end.map(|end| end.since(span.start));
-        match found
-            .iter_mut()
-            .find(|(incident, _)| incident.label == label)
-        {
-            Some((incident, total)) => {
-                incident.intervals.push(interval);
-                *total = total.zip(length).map(|(a, b)| a.plus(b));
-            }
-            None => found.push((
-                Incident {
-                    label,
-                    class,
-                    intervals: vec![interval],
-                },
-                length,
-            )),
-        }
-    }
-    let with_length = |(mut incident, total): (Incident, Option<Millis>)| {
-        incident.label = match (total.map(duration), incident.intervals.len()) {
-            (None, _) => incident.label,
-            (Some(wait), 1) => say!(text, TimelineFor, state = incident.label, wait = wait),
-            (Some(wait), n) => say!(
-                text,
-                ChartRepeated,
-                state = incident.label,
-                n = n,
-                wait = wait
-            ),
-        };
-        incident
-    };
-    found.into_iter().map(with_length).collect()
 }
 
 /// The last batch that was sent at or before a time.

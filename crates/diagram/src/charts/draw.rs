@@ -4,8 +4,9 @@ use std::fmt::Write;
 
 use highwater_core::kafka::ids::Millis;
 
+use super::Charts;
+use super::incidents::Incident;
 use super::series::{Chart, Form, Point, Series};
-use super::{Charts, Incident};
 use crate::figure::Font;
 use crate::svg::escape;
 use crate::view::Panel;
@@ -20,6 +21,7 @@ const PLOTS: [(i32, u64); 2] = [(88, 4), (54, 3)];
 /// The height that compact plots share.
 const COMPACT_PLOTS: i32 = 108;
 const SYMBOL_STRIP: i32 = 9;
+const INCIDENT_ROW: i32 = LINE + 5;
 const SWATCH: i32 = 20;
 const MAX_PEAK_LABELS: usize = 4;
 
@@ -40,19 +42,16 @@ impl Charts {
             width: width.clamp(200, 10_000) as i32,
             out: String::new(),
         };
-        let mut y = 2;
-        for row in 0..self
+        for (incident, (x, row)) in own.incidents.iter().zip(canvas.pack(&own.incidents)) {
+            let top = 2 + row * INCIDENT_ROW;
+            canvas.text("", x, top + 12, &incident.label);
+            canvas.bands("chart-bar", incident, top + LINE, 4);
+        }
+        let positions = self
             .sides
             .iter()
-            .map(|side| side.incidents.len())
-            .max()
-            .unwrap_or(0)
-        {
-            if let Some(incident) = own.incidents.get(row) {
-                canvas.incident(incident, y);
-            }
-            y += LINE + 5;
-        }
+            .flat_map(|side| canvas.pack(&side.incidents));
+        let mut y = 2 + positions.map(|(_, row)| row + 1).max().unwrap_or(0) * INCIDENT_ROW;
         for (index, chart) in own.charts.iter().enumerate() {
             let peers: Vec<&Chart> = self.sides.iter().map(|side| &side.charts[index]).collect();
             y = canvas.chart(chart, &peers, &own.incidents, y + 4);
@@ -128,14 +127,30 @@ impl Canvas<'_> {
         self.path(form, incident.class, &path);
     }
 
-    fn incident(&mut self, incident: &Incident, top: i32) {
-        let start = incident
-            .intervals
-            .first()
-            .map_or(LEFT, |(from, _)| self.x(*from));
-        let x = start.min(self.width - text_width(&incident.label)).max(0);
-        self.text("", x, top + 12, &incident.label);
-        self.bands("chart-bar", incident, top + LINE, 4);
+    /// The x of each incident's label, and the first row with room for the label and its bars.
+    fn pack(&self, incidents: &[Incident]) -> Vec<(i32, i32)> {
+        let mut placed: Vec<(i32, i32, i32)> = Vec::new();
+        for Incident {
+            label, intervals, ..
+        } in incidents
+        {
+            let start = intervals.first().map_or(LEFT, |(from, _)| self.x(*from));
+            let end = intervals.last().map_or(LEFT, |(_, to)| self.x(*to));
+            let left = start.min(self.width - text_width(label)).max(0);
+            let right = end.max(left + text_width(label)) + 8;
+            let mut row = 0;
+            while placed
+                .iter()
+                .any(|&(from, to, other)| other == row && from < right && left < to)
+            {
+                row += 1;
+            }
+            placed.push((left, right, row));
+        }
+        placed
+            .into_iter()
+            .map(|(left, _, row)| (left, row))
+            .collect()
     }
 
     /// Draws a chart and returns its bottom edge. `peers` holds the same chart of every run.

@@ -311,6 +311,7 @@ fn charts_show_that_acks_1_spares_only_the_producer() {
     )
     .1;
     let [all, one] = [0, 1].map(|side| charts.describe(side).replace('\u{a0}', " "));
+    assert!(all.contains("ISR shrinks to {1, 2}"), "{all}");
     assert!(all.contains("Producer acks: peak 10.7 s"), "{all}");
     assert!(one.contains("Producer acks: peak 2 ms"), "{one}");
     assert!(one.contains("Consumer visibility: peak 10.7 s"), "{one}");
@@ -318,9 +319,11 @@ fn charts_show_that_acks_1_spares_only_the_producer() {
 }
 
 #[test]
-fn charts_count_the_records_that_have_no_value() {
+fn charts_name_incidents_and_the_records_that_have_no_value() {
     let summary = views(&[&run(FOUR_TOGGLES)], None).1.describe(0);
     for fact in [
+        "Broker 2 shuts down",
+        "Broker 1: crashed",
         "lost: 1 record",
         "rejected: 1 record",
         "never readable: 1 record",
