@@ -14,14 +14,14 @@ use highwater_core::sim::{Instant, Run};
 
 use crate::svg::{Tenths, px};
 
-/// The heights of a millisecond. A clock uses the first that keeps it within [`MAX_HEIGHT`].
+/// The possible heights of one millisecond on the time axis. A clock uses the first that keeps it within [`MAX_HEIGHT`].
 const RATES: [Tenths; 8] = [74, 52, 37, 24, 15, 10, 6, 3];
 const MAX_HEIGHT: Tenths = px(12_000);
 /// A pause up to this many ms is never folded.
 const LONGEST_PAUSE: u64 = 20;
-/// A span begins this many ms before its first event.
+/// An unfolded segment begins this many ms before its first event.
 const LEAD: u64 = 2;
-/// A span ends this many ms after its last event.
+/// An unfolded segment ends this many ms after its last event.
 const REST: u64 = 3;
 /// The height of a folded pause.
 const FOLDED: Tenths = px(30);
@@ -44,15 +44,15 @@ pub enum SegmentKind {
 /// A time range that maps linearly to a vertical range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Segment {
-    /// Its start.
+    /// The segment's start.
     pub from: Millis,
-    /// Its end, which is the start of the next segment.
+    /// The segment's end, which is the start of the next segment.
     pub to: Millis,
-    /// The y of its start.
+    /// The y of the segment's start.
     pub top: Tenths,
-    /// The y of its end.
+    /// The y of the segment's end.
     pub bottom: Tenths,
-    /// Whether it is a pause.
+    /// Whether the segment is a pause.
     pub kind: SegmentKind,
     /// For a pause, the time between the two events around it.
     pub pause: Millis,
@@ -182,7 +182,7 @@ impl Segment {
         narrow(i64::from(self.top).saturating_add(down))
     }
 
-    /// The instant at y: rounded up where a tenth is more than a ms, so that `y(at(y)) == y`; else the nearest ms.
+    /// The instant at y: rounded up where a tenth of a px is more than a ms, so that `y(at(y)) == y`; else the nearest ms.
     fn at(&self, y: Tenths) -> Millis {
         let span = i128::from(wide(self.to.since(self.from)));
         let height = i128::from(self.bottom) - i128::from(self.top);

@@ -18,7 +18,7 @@ pub struct Figure {
     pub markup: String,
     /// The width of the rectangle.
     pub width: u32,
-    /// Its height.
+    /// The rectangle's height.
     pub height: u32,
 }
 

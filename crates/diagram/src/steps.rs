@@ -44,7 +44,7 @@ pub struct Heading {
 pub struct PanelHeading {
     /// The timeline.
     pub panel: Panel,
-    /// Its title.
+    /// The timeline's title.
     pub title: String,
     /// The subtitle of each lane, such as "Broker 2" or "acks=all, min ISR 2".
     pub lanes: Vec<String>,
@@ -68,7 +68,7 @@ pub struct Row {
 pub struct Gap {
     /// The time of the previous row.
     pub from: Millis,
-    /// Its length and reason, such as "10.1 s later: broker 1's session expires".
+    /// The pause's length and reason, such as "10.1 s later: broker 1's session expires".
     pub text: String,
     /// Whether the reader has expanded it. The text then also counts the requests sent meanwhile.
     pub open: bool,
@@ -101,7 +101,7 @@ pub struct Cell {
 /// A short phrase, such as "**✓ m1 acked** in 4 ms".
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Label {
-    /// Its number in the verdict's chain of causes, drawn as a badge before the text.
+    /// The label's number in the verdict's chain of causes, drawn as a badge before the text.
     pub cause: Option<usize>,
     /// The style of `strong`.
     pub tone: Tone,
@@ -109,7 +109,7 @@ pub struct Label {
     pub strong: String,
     /// The plain remainder. It may be empty.
     pub rest: String,
-    /// The records that it is about.
+    /// The records that the label is about.
     pub records: Option<Records>,
 }
 
@@ -195,7 +195,7 @@ impl Steps {
 }
 
 impl Row {
-    /// Its time. Seconds always have three decimals, so that a column of them lines up.
+    /// The row's time. Seconds always have three decimals, so that a column of them lines up.
     pub fn time(&self) -> String {
         match (self.at.0 / 1000, self.at.0 % 1000) {
             (0, ms) => format!("{ms} ms"),

@@ -29,7 +29,7 @@ impl Theme {
     /// Every theme.
     pub const ALL: [Theme; 3] = [Theme::Auto, Theme::Light, Theme::Dark];
 
-    /// Its name on the page and in links.
+    /// The theme's name on the page and in links.
     pub fn name(self) -> &'static str {
         match self {
             Theme::Auto => "auto",

@@ -23,9 +23,9 @@ impl fmt::Display for Px {
 /// A position. It displays as in a path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Point {
-    /// From the left.
+    /// The distance from the left edge.
     pub x: Tenths,
-    /// From the top.
+    /// The distance from the top edge.
     pub y: Tenths,
 }
 

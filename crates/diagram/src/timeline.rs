@@ -22,7 +22,7 @@ use crate::clock::significant;
 pub struct Timeline {
     /// The brokers that have a lane.
     pub brokers: Vec<BrokerId>,
-    /// In order of time.
+    /// The marks, in order of time.
     pub marks: Vec<Mark>,
     /// Spans of one lane and variant are in order of time. Only waits overlap.
     pub spans: Vec<Span>,
@@ -93,7 +93,7 @@ pub struct Mark {
     pub records: Option<Records>,
     /// The simulator event behind the mark.
     pub event: Option<EventId>,
-    /// Its number in the verdict's chain of causes, from 1.
+    /// The mark's number in the verdict's chain of causes, from 1.
     pub cause: Option<usize>,
     /// The number of occurrences. Repeated failures are merged into the first.
     pub times: u32,
@@ -156,9 +156,9 @@ pub enum MarkKind {
 pub struct Span {
     /// The lane that shows the span.
     pub lane: Lane,
-    /// Its first millisecond.
+    /// The span's first millisecond.
     pub start: Millis,
-    /// Its end (exclusive), or `None` if it outlasts the timeline.
+    /// The span's end (exclusive), or `None` if it outlasts the timeline.
     pub end: Option<Millis>,
     /// The kind of span, with its data.
     pub kind: SpanKind,
@@ -203,15 +203,15 @@ pub enum Fault {
 /// How long a batch took, from its send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SendLatency {
-    /// Its records.
+    /// The batch's records.
     pub records: Records,
-    /// When the application sent it.
+    /// When the application sent the batch.
     pub at: Millis,
     /// From send to ack.
     pub ack: Result<Millis, Missing>,
     /// From send to readable.
     pub readable: Result<Millis, Missing>,
-    /// Whether it was lost afterwards.
+    /// Whether the batch was lost afterwards.
     pub lost: bool,
 }
 
@@ -310,7 +310,7 @@ impl Timeline {
         &later[..later.partition_point(|mark| mark.at == at)]
     }
 
-    /// Whether a hold lasts only a few round trips, as far as the timeline goes.
+    /// Whether a reason for waiting lasts only a few round trips, as far as the timeline goes.
     fn is_brief(&self, hold: &Hold) -> bool {
         let end = hold.end.map_or(self.end, |end| end.min(self.end));
         end.since(hold.start) <= Millis(10)

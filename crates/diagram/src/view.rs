@@ -23,7 +23,7 @@ pub enum Panel {
 }
 
 impl Panel {
-    /// From left to right.
+    /// The timelines, from left to right.
     pub const ALL: [Panel; 3] = [Panel::Acks, Panel::Lag, Panel::Visibility];
 
     /// The timeline that a lane belongs to.
@@ -36,7 +36,7 @@ impl Panel {
         }
     }
 
-    /// Its title.
+    /// The timeline's title.
     pub fn title(self, text: &Text) -> String {
         match self {
             Panel::Acks => say!(text, PanelAcks),
@@ -45,7 +45,7 @@ impl Panel {
         }
     }
 
-    /// Its index in [`Panel::ALL`].
+    /// The timeline's index in [`Panel::ALL`].
     pub fn place(self) -> usize {
         match self {
             Panel::Acks => 0,
@@ -59,9 +59,9 @@ impl Panel {
 pub struct Source<'a> {
     /// The run.
     pub run: &'a Run,
-    /// Its marks and spans.
+    /// The run's marks and spans.
     pub timeline: &'a Timeline,
-    /// Its name in a comparison, such as "B: acks=1".
+    /// The run's name in a comparison, such as "B: acks=1".
     pub name: String,
 }
 
@@ -113,7 +113,7 @@ impl Style {
         }
     }
 
-    /// Its name in links.
+    /// The view's name in links.
     pub fn name(self) -> &'static str {
         match self {
             Style::Steps => "steps",

@@ -25,7 +25,7 @@ pub struct Chart {
 pub struct Series {
     pub form: Form,
     pub class: String,
-    /// Its entry in the key. It is empty if it has none.
+    /// The series' entry in the key. It is empty if it has none.
     pub name: String,
     pub points: Vec<Point>,
 }

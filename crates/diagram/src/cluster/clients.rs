@@ -16,9 +16,9 @@ const LATEST_SENDS: usize = 6;
 /// Consecutive records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Records {
-    /// The number of the first; records of the start section have none.
+    /// The number of the first record; records of the start section have none.
     pub first: Option<u64>,
-    /// How many there are.
+    /// The number of records.
     pub count: u64,
 }
 
@@ -56,18 +56,18 @@ pub enum SendState {
     Missing,
     /// Sent with acks=0.
     Unconfirmed,
-    /// It failed, and was certainly not appended.
+    /// The send failed, and was certainly not appended.
     Failed,
-    /// It failed, but may have been appended.
+    /// The send failed, but may have been appended.
     Unknown,
 }
 
 /// One produce call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sent {
-    /// Its records.
+    /// The send's records.
     pub records: Records,
-    /// Its state.
+    /// The send's state.
     pub state: SendState,
     may_be_appended: bool,
 }
@@ -161,11 +161,11 @@ pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, bool) {
 /// The consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Consumer {
-    /// The broker it fetches from.
+    /// The broker the consumer fetches from.
     pub source: Option<BrokerId>,
     /// The records delivered to the application, in order.
     pub read: Vec<Records>,
-    /// The records that its source holds but does not expose yet.
+    /// The records that the consumer's source holds but does not expose yet.
     pub hidden: Vec<Records>,
 }
 

@@ -34,7 +34,7 @@ pub enum Tone {
 }
 
 impl Tone {
-    /// Its CSS class.
+    /// The tone's CSS class.
     pub fn class(self) -> &'static str {
         match self {
             Tone::Quiet => "cl-quiet",
@@ -60,7 +60,7 @@ impl Tone {
 pub struct Label {
     /// The text.
     pub text: String,
-    /// Its colour.
+    /// The label's colour.
     pub tone: Tone,
     /// The glossary entry that explains it.
     pub term: Option<&'static str>,
@@ -426,11 +426,11 @@ pub fn link_class(state: LinkState) -> &'static str {
 pub struct CellLabel {
     /// The record, `C` or `A` for a transaction marker, or the number of folded offsets.
     pub name: String,
-    /// Its first offset, shortened to the last digits.
+    /// The cell's first offset, shortened to the last digits.
     pub offset: String,
-    /// Its leader epoch, where epochs differ.
+    /// The cell's leader epoch, where epochs differ.
     pub epoch: Option<String>,
-    /// Its CSS class.
+    /// The cell's CSS class.
     pub class: &'static str,
     /// The record's number.
     pub record: Option<u64>,

@@ -13,7 +13,7 @@ use highwater_core::kafka::record::{Batch, Payload};
 /// How a broker holds the offsets of a column.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum CellState {
-    /// The broker has never held them.
+    /// The broker has never held these offsets.
     #[default]
     Empty,
     /// Below the broker's own HW.
@@ -31,13 +31,13 @@ pub enum CellState {
 pub struct Cell {
     /// The column.
     pub offsets: Range<Offset>,
-    /// How the broker holds it.
+    /// How the broker holds the cell.
     pub state: CellState,
-    /// The content of its first offset.
+    /// The content of the cell's first offset.
     pub payload: Option<Payload>,
     /// The leader epoch, if all its offsets share one.
     pub epoch: Option<LeaderEpoch>,
-    /// Whether it is a single record of an aborted transaction.
+    /// Whether the cell is a single record of an aborted transaction.
     pub aborted: bool,
 }
 

@@ -29,7 +29,7 @@ pub struct Link {
     pub from: Node,
     /// The node that responds.
     pub to: Node,
-    /// Its condition.
+    /// The connection's condition.
     pub state: LinkState,
 }
 
@@ -68,14 +68,14 @@ pub(super) fn is_paused(simulation: &Simulation, node: Node) -> bool {
 pub struct Motion {
     /// The time of the next stop.
     pub until: Millis,
-    /// From 0 to 1.
+    /// The share of the way that playback has covered, from 0 to 1.
     pub fraction: f64,
 }
 
 /// Where a message is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FlightState {
-    /// On its way.
+    /// The message is in transit.
     Travelling {
         /// When it left, or was released.
         departure: Millis,
@@ -91,11 +91,11 @@ pub enum FlightState {
 /// The oldest undelivered message from one node to another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flight {
-    /// Its number in the run.
+    /// The message's number in the run.
     pub id: MessageId,
-    /// Its endpoints and body.
+    /// The message's endpoints and body.
     pub message: Arc<Message>,
-    /// Where it is.
+    /// Where the message is.
     pub state: FlightState,
     /// The number of messages behind it on the same route.
     pub queued: usize,
@@ -110,7 +110,7 @@ impl Flight {
         )
     }
 
-    /// Its position at `now`, from 0 at the sender to 1 at the receiver.
+    /// The message's position at `now`, from 0 at the sender to 1 at the receiver.
     pub fn progress(&self, now: Millis, motion: Option<Motion>) -> f64 {
         // Fetch requests rest near their senders. Near the leader they would cover each other.
         let resting = match self.message.body {

@@ -22,37 +22,37 @@ pub const COLUMNS: u64 = 7;
 pub struct Replica {
     /// The broker.
     pub id: BrokerId,
-    /// Its colour, from 1 to 5, as in the timelines.
+    /// The broker's colour, from 1 to 5, as in the timelines.
     pub hue: usize,
-    /// The state of its process.
+    /// The state of the broker's process.
     pub process: Process,
-    /// The epoch in which it believes that it leads. The controller may have moved on.
+    /// The epoch in which the broker believes that it leads. The controller may have moved on.
     pub leading: Option<LeaderEpoch>,
     /// Whether the controller has fenced it.
     pub fenced: bool,
-    /// Whether its process is paused.
+    /// Whether the broker's process is paused.
     pub frozen: bool,
-    /// Whether it is in a silent network outage.
+    /// Whether the broker is in a silent network outage.
     pub blackholed: bool,
-    /// Whether its fetches are held back.
+    /// Whether the broker's fetches are held back.
     pub paused: bool,
-    /// Whether it fetches with a delay.
+    /// Whether the broker fetches with a delay.
     pub slow: bool,
-    /// The nodes it cannot reach.
+    /// The nodes the broker cannot reach.
     pub cut_from: Vec<Node>,
     /// The nodes whose fetches are parked here.
     pub parked: Vec<Node>,
-    /// Its first offset.
+    /// The broker's first offset.
     pub log_start: Offset,
-    /// Its last stable offset.
+    /// The broker's last stable offset.
     pub lso: Offset,
-    /// Its own high watermark.
+    /// The broker's own high watermark.
     pub hw: Offset,
-    /// Its log end offset.
+    /// The broker's log end offset.
     pub leo: Offset,
-    /// Its LEO according to the leader: the offset of its last fetch.
+    /// The broker's LEO according to the leader: the offset of its last fetch.
     pub reported_leo: Option<Offset>,
-    /// Its log. All replicas have the same columns.
+    /// The broker's log. All replicas have the same columns.
     pub cells: Vec<Cell>,
 }
 
@@ -97,7 +97,7 @@ impl Replica {
         }
     }
 
-    /// Whether its process is running.
+    /// Whether the broker's process is running.
     pub fn is_up(&self) -> bool {
         self.process != Process::Down
     }
@@ -126,7 +126,7 @@ pub struct Snapshot {
     pub manual_fetch: bool,
     /// The latest produce calls.
     pub sends: Vec<Sent>,
-    /// Whether there were calls before those.
+    /// Whether there were calls before those in `sends`.
     pub earlier_sends: bool,
     /// Whether the producer has an open transaction.
     pub in_transaction: bool,

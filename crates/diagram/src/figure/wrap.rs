@@ -5,7 +5,7 @@
 pub struct Font {
     /// The size in pixels.
     pub size: u32,
-    /// Whether it is bold.
+    /// Whether the text is bold.
     pub bold: bool,
 }
 

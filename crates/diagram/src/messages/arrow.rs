@@ -14,11 +14,11 @@ use crate::svg::{Point, Tenths, at, px};
 /// How an arrow ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum End {
-    /// It arrived.
+    /// The message arrived.
     Arrived,
-    /// It was lost.
+    /// The message was lost.
     Lost,
-    /// It is in transit when the run ends.
+    /// The message is in transit when the run ends.
     Open,
 }
 
@@ -29,21 +29,21 @@ pub struct Arrow {
     pub message: MessageId,
     /// Other messages with the same path and timing.
     pub others: Vec<MessageId>,
-    /// The event of its arrival or loss, or else of its departure.
+    /// The event of the message's arrival or loss, or else of its departure.
     pub event: EventId,
-    /// Where it begins.
+    /// Where the arrow begins.
     pub from: Point,
-    /// Where it ends: at the receiver's lane, or where it was lost.
+    /// Where the arrow ends: at the receiver's lane, or where it was lost.
     pub to: Point,
-    /// How it ends.
+    /// How the arrow ends.
     pub end: End,
     /// The CSS class of the sender's colour.
     pub colour: &'static str,
-    /// Whether it answers a request.
+    /// Whether the message answers a request.
     pub is_response: bool,
-    /// Whether it is idle polling or a heartbeat.
+    /// Whether the message is idle polling or a heartbeat.
     pub idle: bool,
-    /// Whether it carries the selected record.
+    /// Whether the message carries the selected record.
     pub carries: bool,
 }
 

@@ -15,11 +15,11 @@ use crate::clock::significant;
 /// The significance, response and records of each message of a run.
 #[derive(Clone, Debug, Default)]
 pub struct MessageIndex {
-    /// By message: whether it matters.
+    /// Whether each message is more than idle polling, indexed by message id.
     matters: Vec<bool>,
-    /// By message: its response, if one was sent.
+    /// The response to each request, indexed by message id.
     answers: Vec<Option<MessageId>>,
-    /// By message: the first record that it carries, and how many.
+    /// The batches in each message as (first record, count), indexed by message id.
     carried: Vec<Vec<(u64, u64)>>,
 }
 

@@ -18,17 +18,17 @@ const REPLICA_COLOURS: [&str; 5] = ["r1", "r2", "r3", "r4", "r5"];
 pub struct Lane {
     pub node: Node,
     pub x: Tenths,
-    /// The CSS class of its colour.
+    /// The CSS class of the lane's colour.
     pub colour: &'static str,
     /// The vertical ranges in which the broker is down.
     pub down: Vec<(Tenths, Tenths)>,
-    /// Those in which it leads.
+    /// The vertical ranges in which the broker leads.
     pub leads: Vec<(Tenths, Tenths)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lanes {
-    /// From left to right.
+    /// The lanes, from left to right.
     pub list: Vec<Lane>,
     pub left: Tenths,
     pub right: Tenths,

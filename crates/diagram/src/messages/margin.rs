@@ -16,9 +16,9 @@ use crate::view::Source;
 /// A pause on the time axis.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pause {
-    /// Its time and position.
+    /// The pause's time and position.
     pub segment: Segment,
-    /// Its length and reason.
+    /// The pause's length and reason.
     pub label: String,
     /// How many messages are counted here instead of drawn.
     pub(super) messages: usize,

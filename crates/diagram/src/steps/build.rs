@@ -122,7 +122,7 @@ fn fill_of(span: &Span) -> Option<Fill> {
     }
 }
 
-/// One run's side of every row.
+/// One run's cells and story labels in every row.
 fn sides(
     source: &Source<'_>,
     labeller: &Labeller<'_>,

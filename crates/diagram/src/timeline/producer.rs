@@ -114,7 +114,7 @@ fn add_holds(timeline: &mut Timeline, known: &Known<'_>) {
             let matters = match hold.by {
                 Blocker::Network | Blocker::ProducerQueue => false,
                 Blocker::Followers(_) => true,
-                // A brief one is the round trip of a request that fails, and its error says the same.
+                // A brief wait is the round trip of a request that fails, and its error says the same.
                 _ => !timeline.is_brief(hold),
             };
             if !matters || !known.covers(hold.start) || previous.replace(&hold.by) == Some(&hold.by)
