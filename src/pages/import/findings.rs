@@ -16,12 +16,20 @@ use crate::i18n::use_text;
 #[component]
 pub fn Findings(report: Arc<Report>, on_answer: Callback<Edit>) -> impl IntoView {
     let (has_problems, has_partitions) = (!report.problems.is_empty(), report.has_partitions());
+    // A healthy example partition is worth showing only for the log that a checkpoint file gives it.
+    let shows_examples = report.epochs.is_some()
+        || report
+            .findings
+            .iter()
+            .any(|finding| finding.status.is_risk());
     let report = StoredValue::new(report);
     let sections = if has_partitions {
         view! { <Partitions report /> <Brokers report /> <Durability report on_answer /> }
             .into_any()
-    } else {
+    } else if shows_examples {
         view! { <Durability report on_answer /> <Partitions report /> }.into_any()
+    } else {
+        view! { <Durability report on_answer /> }.into_any()
     };
     view! {
         <Reasons report=report.get_value() on_answer />

@@ -49,7 +49,14 @@ pub fn reason(text: &Text, report: &Report, reason: &Reason) -> String {
         }
         Reason::Partitions(_, n) => say!(text, ImportHeadAway, n = *n, total = total),
         Reason::WeakTopics(n) => say!(text, ImportWeakTopics, n = *n),
-        Reason::LosesRecord => say!(text, ImportLosesRecord),
+        Reason::LosesRecord => {
+            let mut rows = report.settings.iter();
+            match rows.find(|row| row.name == ACKS && matches!(row.known_value(), Some("0" | "1")))
+            {
+                Some(row) => say!(text, ImportLosesRecordByAcks, value = row.value),
+                None => say!(text, ImportLosesRecord),
+            }
+        }
         Reason::Hazard(hazard) => problem(text, hazard),
         Reason::Damaged => say!(text, ImportDamaged),
         Reason::Filtered(at) => say!(text, ImportFiltered, place = location(text, report, *at)),
