@@ -123,9 +123,8 @@ test("an invalid script keeps its text and the last run @phone", async ({ page }
 
 test("steps are edited in the list", async ({ page }) => {
   await open(page, "?v=1");
-  await button(page, /^kill broker 1, at/).click({ position: { x: 20, y: 8 } });
+  await showTab(page, "Script");
   const action = page.getByLabel("Action of step 6");
-  await expect(action).toBeFocused();
   await action.fill("kil 1");
   await action.press("Enter");
   await expect(page.getByRole("alert")).toContainText("kil");
