@@ -66,7 +66,7 @@ for (const file of [/worker_loader/, /worker-.*js/, /worker-.*wasm/]) {
     await expect(button(page, "Try again")).toBeInViewport(PROMPTLY);
     site.missing = /^$/;
     await button(page, "Try again").click();
-    await expect(page.getByRole("list", { name: "Failures" }).first()).toBeVisible();
+    await expect(page.getByRole("region", { name: "Findings" })).toContainText(/At risk|Unknown/);
     await expect(page.getByRole("textbox").first()).toHaveValue("min.insync.replicas=1");
   });
 }
