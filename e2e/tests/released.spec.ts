@@ -8,8 +8,9 @@ for (const name of ["challenge", "checker", "embed-question"]) {
   test(`the released ${name} link shows the same headline`, async ({ page }) => {
     const lines = fixture("lab/tests/released/c0ceb99/links.txt").split("\n");
     const [link, headline] = lines.slice(lines.indexOf(name) + 1);
-    await open(page, link!.replace("https://example.org/", ""));
-    await expect(page.getByRole("main")).toContainText(headline!.replace("= ", ""));
+    if (!link || !headline) throw new Error(`links.txt has no entry ${name}`);
+    await open(page, link.replace("https://example.org/", ""));
+    await expect(page.getByRole("main")).toContainText(headline.replace("= ", ""));
   });
 }
 
