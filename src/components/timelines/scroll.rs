@@ -18,10 +18,19 @@ pub fn reveal(scroller: NodeRef<Div>, selector: &'static str) {
         if target.top() >= view.top() + HEADINGS && target.bottom() <= view.bottom() {
             return 0.0;
         }
-        // Most of the room goes to the earlier rows, which explain this one.
-        let above = (view.height() - HEADINGS - target.height()).max(0.0) * 0.7;
-        target.top() - view.top() - HEADINGS - above
+        distance_to_align(view, target)
     });
+}
+
+/// Like [`reveal`], but also scrolls if the match is already in view.
+pub fn align(scroller: NodeRef<Div>, selector: &'static str) {
+    scroll_by(scroller, selector, distance_to_align);
+}
+
+fn distance_to_align(view: DomRect, target: DomRect) -> f64 {
+    // Most of the room goes to the earlier rows, which explain this one.
+    let above = (view.height() - HEADINGS - target.height()).max(0.0) * 0.7;
+    target.top() - view.top() - HEADINGS - above
 }
 
 fn scroll_by(

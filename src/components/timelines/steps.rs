@@ -174,6 +174,10 @@ impl Table {
                 // The row was clicked, and stays under the pointer.
             } else if fork.is_some() && fork == self.current.get() {
                 scroll::to_top(self.scroller, ".tl-pair");
+            } else if self.is_long() && previous.is_some() && !self.lab.playing.get_untracked() {
+                // Scrubbing slides the rows a few at a time. Paging would render half a screen in one frame.
+                self.render_from(index.saturating_sub(self.capacity() * 2 / 3));
+                scroll::align(self.scroller, ".tl-current");
             } else if previous.is_some() || !self.lab.peek(Session::is_landing) {
                 scroll::reveal(self.scroller, ".tl-current");
             }
