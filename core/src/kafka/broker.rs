@@ -23,7 +23,7 @@ pub enum Process {
 /// A broker's role for the partition.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Role {
-    /// No metadata yet, not a replica, or down.
+    /// The broker is neither leader nor follower: it is down, has no metadata yet, or hosts no replica.
     None,
     /// The partition's leader.
     Leader(Box<Leader>),
@@ -68,10 +68,10 @@ pub struct Broker {
     pub incarnation: u32,
     /// The broker epoch, once registered.
     pub epoch: Option<BrokerEpoch>,
-    /// The epoch in `.kafka_cleanshutdown`, if the file is there.
+    /// The broker epoch stored in the `.kafka_cleanshutdown` file, if the file exists.
     pub clean_shutdown: Option<BrokerEpoch>,
-    /// A script's `clean=` option: forces the next registration to report a clean or unclean
-    /// shutdown, whatever the file says.
+    /// A script's `clean=` option: forces the next registration to report a clean (`true`) or unclean (`false`)
+    /// shutdown, regardless of the `.kafka_cleanshutdown` file.
     pub registration_override: Option<bool>,
     /// The latest metadata that the broker has applied.
     pub metadata: MetadataImage,
@@ -92,8 +92,8 @@ pub struct Broker {
     pub registration_attempts: u32,
     /// The registration request in flight.
     pub registration_in_flight: Option<MessageId>,
-    /// The AlterPartition request in flight (`DefaultAlterPartitionManager.inflightRequest`). It
-    /// blocks new proposals until it completes, even if metadata has replaced its own proposal.
+    /// The AlterPartition request in flight (`DefaultAlterPartitionManager.inflightRequest`). No new ISR proposal is
+    /// sent until this request completes, even if newer metadata has made the request obsolete.
     pub alter_partition_in_flight: Option<MessageId>,
     /// The heartbeat request in flight.
     pub heartbeat_in_flight: Option<MessageId>,
@@ -129,7 +129,8 @@ impl HwCheckpoint {
         }
     }
 
-    /// Returns the stored HW without accounting for later writes. Use it for a stopped broker.
+    /// Returns the checkpointed HW as of the last HW change, ignoring any periodic write due since then. Use it for a
+    /// stopped broker, which writes no checkpoints.
     pub fn written(&self) -> Offset {
         self.written
     }
@@ -194,7 +195,8 @@ impl Broker {
         }
     }
 
-    /// The effective min ISR as this broker resolves it (`Partition.effectiveMinIsr`, rules 1.3).
+    /// Returns `min.insync.replicas` from this broker's metadata, capped at the number of replicas in the Kafka
+    /// versions that cap it (`Partition.effectiveMinIsr`, rules 1.3).
     pub fn effective_min_isr(&self, context: &Context<'_>) -> u32 {
         let configured = self.metadata.min_insync_replicas;
         if context.rules().min_isr_capped_at_rf {
@@ -207,12 +209,12 @@ impl Broker {
         }
     }
 
-    /// The LEO of its log.
+    /// The log end offset (LEO) of this broker's replica.
     pub fn leo(&self) -> Offset {
         self.log.leo()
     }
 
-    /// The HW of its replica.
+    /// The high watermark (HW) of this broker's replica.
     pub fn hw(&self) -> Offset {
         self.log.hw()
     }

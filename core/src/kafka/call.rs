@@ -43,7 +43,7 @@ pub struct Call {
     pub state: CallState,
     /// The index into `Producer::identities`, for an idempotent call.
     pub(crate) identity: Option<usize>,
-    /// Whether this is a raw request that bypasses the client's queue and has its own connection.
+    /// Whether the call has its own queue and connection, instead of sharing them with the producer's other calls.
     pub(crate) standalone: bool,
     /// Whether the batch's sequence number has been assigned.
     pub(crate) sequenced: bool,
@@ -52,11 +52,11 @@ pub struct Call {
     pub(crate) expires_at: Millis,
     /// The leader epoch in the client's metadata at the last attempt.
     pub(crate) leader_epoch: LeaderEpoch,
-    /// The last request and its connection.
+    /// The id of the last request sent for this call, and the connection that carried it.
     pub(crate) request: Option<(MessageId, ConnectionId)>,
 }
 
-/// An idempotent producer.
+/// The id, epoch and next sequence number of an idempotent producer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Identity {
     /// The producer id.
@@ -70,7 +70,7 @@ pub struct Identity {
 /// The parameters of a produce call.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CallSpec {
-    /// The number of the first record.
+    /// The number that identifies the first record in the script. This is not a log offset.
     pub first_record: u64,
     /// The number of records.
     pub count: u64,

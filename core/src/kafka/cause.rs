@@ -14,7 +14,7 @@ pub struct Cause {
     pub rule: Rule,
     /// The triggering event, if there is one.
     pub trigger: Option<EventId>,
-    /// The values that the rule read, in the order in which it lists them.
+    /// The values that the rule read, in the order in which they were added to this cause.
     pub numbers: Vec<Number>,
 }
 
@@ -41,7 +41,8 @@ impl Cause {
         }
     }
 
-    /// Adds an input of the rule. The recorder fills in the event that set it.
+    /// Adds a value that the rule read. The simulator's `Recorder` later fills in `set_by`, the event that set the
+    /// value.
     pub fn number(mut self, quantity: Quantity, value: impl Into<Value>) -> Cause {
         self.numbers.push(Number {
             quantity,
@@ -125,8 +126,8 @@ value_from! {
     Acks => |x| Value::Acks(x);
 }
 
-/// A quantity that a rule can read. For those with a [`key`](Quantity::key), the recorder tracks
-/// the event that last set them.
+/// A quantity that a rule can read, such as a replica's LEO. If a quantity has a [`key`](Quantity::key), the simulator
+/// tracks which event last set it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 #[cfg_attr(feature = "json", serde(tag = "quantity"))]
@@ -159,13 +160,14 @@ pub enum Quantity {
     /// The committed ISR as a leader knows it.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     CommittedIsr(BrokerId),
-    /// The maximal ISR at a leader (committed plus a pending addition; a pending removal still counts).
+    /// A leader's maximal ISR: the committed ISR plus any replica that the leader has proposed to add. A replica
+    /// proposed for removal remains a member until the removal is committed.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     MaximalIsr(BrokerId),
-    /// `leaderEpochStartOffset` of a leader.
+    /// The offset at which a leader's current epoch starts (`leaderEpochStartOffset`).
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     EpochStart(BrokerId),
-    /// The leader epoch that a broker is in.
+    /// The partition's leader epoch as a broker knows it.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     BrokerLeaderEpoch(BrokerId),
     /// Whether a broker's process runs.
@@ -177,11 +179,11 @@ pub enum Quantity {
     Elr,
     /// The controller's last known ELR.
     LastKnownElr,
-    /// The controller's leader.
+    /// The partition's leader according to the controller.
     Leader,
-    /// The controller's leader epoch.
+    /// The leader epoch according to the controller.
     LeaderEpoch,
-    /// The controller's partition epoch.
+    /// The partition epoch according to the controller.
     PartitionEpoch,
     /// A broker's registered epoch.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
@@ -217,7 +219,7 @@ pub enum Quantity {
     DeliveryTimeout,
     /// How long a fetch may wait.
     FetchMaxWait,
-    /// How long a request waited, or a broker was silent.
+    /// How long a request waited, or how long the controller had no contact with a broker.
     Waited,
     /// The wait before the next attempt.
     Backoff,
@@ -229,7 +231,7 @@ pub enum Quantity {
     ResponseHw,
     /// An epoch that a request carried.
     RequestEpoch,
-    /// The last fetched epoch of a request.
+    /// The leader epoch of the last record that a follower or consumer fetched, as stated in its request.
     LastFetchedEpoch,
     /// The epoch in a `divergingEpoch` response.
     DivergingEpoch,
@@ -249,7 +251,7 @@ pub enum Quantity {
     Retries,
     /// The LEO that remains after a power loss.
     KeepLeo,
-    /// The first unstable offset.
+    /// The first offset of the earliest transaction that is still open, or whose marker the HW has not passed.
     FirstUnstable,
     /// The preferred leader.
     Preferred,
@@ -312,7 +314,7 @@ macro_rules! rules {
                 match self { $(Rule::$variant => $kip,)* }
             }
 
-            /// The name in JSON and in scripts' expectations.
+            /// The rule's name, as written in JSON output and in a script's expectations.
             pub fn name(self) -> &'static str {
                 match self { $(Rule::$variant => stringify!($variant),)* }
             }
@@ -391,7 +393,7 @@ rules! {
     SequenceCheck: "ProducerAppendInfo.checkSequence", Some(98);
     /// The producer epoch must not decrease.
     ProducerEpochCheck: "ProducerAppendInfo.checkProducerEpoch", Some(98);
-    /// The leader's HW: minimum over the maximal ISR and the caught-up eligible replicas.
+    /// The leader's HW advances to the lowest LEO among the maximal ISR and caught-up replicas eligible to join it.
     LeaderHw: "Partition.maybeIncrementLeaderHW", None;
     /// The HW does not advance while the ISR is below min ISR.
     HwFreeze: "Partition.maybeIncrementLeaderHW", Some(966);
@@ -419,8 +421,8 @@ rules! {
     DelayedFetchExpired: "DelayedFetch.onExpiration", None;
     /// The leader records a follower's position.
     FollowerState: "Replica.updateFetchStateOrThrow", None;
-    /// A follower counts as caught up at its previous fetch, having reached the leader's LEO of
-    /// that time.
+    /// A follower has reached the LEO that the leader had at the follower's previous fetch, so it counts as caught up
+    /// as of that fetch.
     PreviousFetch: "Replica.updateFetchStateOrThrow", None;
     /// A fetch with a stale broker epoch is rejected.
     FetchBrokerEpoch: "Replica.updateFetchStateOrThrow", Some(903);
@@ -436,9 +438,9 @@ rules! {
     AlterPartitionError: "Partition.handleAlterPartitionError", Some(497);
     /// The leader writes the ISR itself (ZooKeeper).
     ZooKeeperIsr: "Partition.maybeShrinkIsr", None;
-    /// Metadata makes a broker leader.
+    /// A metadata update makes a broker the leader.
     MakeLeader: "Partition.makeLeader", None;
-    /// Metadata makes a broker follower.
+    /// A metadata update makes a broker a follower.
     MakeFollower: "Partition.makeFollower", None;
     /// Metadata is applied.
     ApplyMetadata: "ReplicaManager.applyDelta", None;
@@ -456,7 +458,7 @@ rules! {
     FollowerOutOfRange: "AbstractFetcherThread.fetchOffsetAndTruncate", None;
     /// A follower backs off.
     FetchBackoff: "AbstractFetcherThread.processFetchRequest", None;
-    /// A truncation restarts the back-off of an earlier failed fetch.
+    /// After truncating its log, a follower backs off again because an earlier fetch failed.
     TruncationDelay: "AbstractFetcherThread.updateFetchOffsetAndMaybeMarkTruncationComplete", None;
     /// A follower stops fetching until the leader epoch changes.
     PartitionFenced: "AbstractFetcherThread.onPartitionFenced", None;
@@ -476,11 +478,11 @@ rules! {
     FollowerLogStart: "ReplicaFetcherThread.processPartitionData", None;
     /// A broker deletes a replica that is no longer assigned to it.
     StopReplica: "ReplicaManager.stopPartitions", None;
-    /// A whole log is gone, with its checkpoints.
+    /// A replica's whole log is deleted, along with its checkpoints.
     LogDeleted: "UnifiedLog.delete", None;
     /// A reassignment starts or is cancelled.
     Reassignment: "ReplicationControlManager.alterPartitionReassignments", Some(455);
-    /// The log has no state for a producer that does not start at sequence 0.
+    /// A batch is rejected because the leader has no state for its producer and its sequence number is not 0.
     UnknownProducer: "ProducerAppendInfo.checkSequence", Some(360);
     /// A starting broker could not register in time.
     RegistrationTimeout: "initial.broker.registration.timeout.ms", Some(631);
@@ -488,9 +490,9 @@ rules! {
     Registration: "ClusterControlManager.registerBroker", Some(631);
     /// A registration is rejected because the broker's previous session is still valid.
     DuplicateRegistration: "ClusterControlManager.registerBroker", Some(631);
-    /// A registration that proves, or fails to prove, a clean shutdown.
+    /// When a broker registers again, the controller checks whether its previous shutdown was clean.
     ShutdownDetection: "ReplicationControlManager.handleBrokerShutdown", Some(966);
-    /// A session expires.
+    /// A broker's session expires because its heartbeats have stopped reaching the controller.
     SessionExpired: "ReplicationControlManager.maybeFenceOneStaleBroker", Some(631);
     /// A broker is fenced.
     Fence: "ReplicationControlManager.handleBrokerFenced", Some(631);
@@ -510,13 +512,13 @@ rules! {
     ElectFromElr: "PartitionChangeBuilder.electAnyLeader", Some(966);
     /// The last known leader is chosen.
     ElectLastKnownLeader: "PartitionChangeBuilder.canElectLastKnownLeader", Some(966);
-    /// The first live replica is chosen.
+    /// An unclean election chooses the first live replica, even though it is outside the ISR.
     ElectUnclean: "PartitionChangeBuilder.electAnyLeader", None;
     /// The preferred leader is chosen.
     ElectPreferred: "PartitionChangeBuilder.electPreferredLeader", None;
     /// No replica is eligible to lead.
     ElectNobody: "PartitionChangeBuilder.electLeader", None;
-    /// The ELR is filled or emptied.
+    /// The controller updates the eligible leader replicas (ELR) as part of a partition change.
     TargetElr: "PartitionChangeBuilder.maybePopulateTargetElr", Some(966);
     /// A change of min.insync.replicas clears the ELR.
     ClearElr: "ConfigurationControlManager.createClearElrRecordsAsNeeded", Some(966);
@@ -549,6 +551,6 @@ rules! {
     EpochEntry: "LeaderEpochFileCache.assign", Some(101);
     /// A transaction begins or ends.
     Transaction: "TransactionCoordinator.endTransaction", Some(98);
-    /// A transaction stays unstable until the HW passes its marker.
+    /// A transaction holds back the last stable offset (LSO) until the HW passes its commit or abort marker.
     UnstableOffset: "ProducerStateManager.firstUnstableOffset", Some(98);
 }

@@ -1,5 +1,5 @@
-//! Builds the controller's change record from the partition state and a target ISR: ELR, election and last known leader
-//! (`PartitionChangeBuilder`; rules 5.1, 5.2, 5.4).
+//! Builds the controller's change record from the partition state and a target ISR. The builder updates the ELR, elects
+//! a leader and tracks the last known leader (`PartitionChangeBuilder`; rules 5.1, 5.2, 5.4).
 
 use super::event::Election;
 use super::ids::{BrokerId, BrokerSet};
@@ -11,7 +11,8 @@ use super::rules::{ControllerKind, LastKnownLeader, Rules};
 /// The kind of election to hold (`PartitionChangeBuilder.Election`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ElectionType {
-    /// Keep the partition online from the ISR, or from the ELR when the ISR is empty.
+    /// Keeps the current leader if it is still eligible. Otherwise elects one from the ISR, or from the ELR when the
+    /// ISR is empty.
     #[default]
     Online,
     /// Like `Online`, but tries the preferred leader first.
@@ -42,7 +43,7 @@ impl ElectionResult {
 pub struct BuiltChange {
     /// The change record.
     pub change: PartitionChange,
-    /// `Election::None` when no election changed the leader.
+    /// How the new leader was chosen, or `Election::None` if the leader did not change.
     pub election: Election,
 }
 
@@ -136,7 +137,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         self
     }
 
-    /// Returns the winner for the current targets without changing any state (`electLeader`).
+    /// Returns the result of an election with the target replicas, ISR and ELR, without changing any state
+    /// (`electLeader`).
     pub fn elect(&self) -> ElectionResult {
         let current = self.partition.leader.filter(|b| self.is_valid(*b));
         let in_order = || {
@@ -209,8 +211,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         member && (self.acceptable)(broker)
     }
 
-    /// Returns the last known leader if it can be elected (`canElectLastKnownLeader`). Once the ISR and ELR are
-    /// empty, this applies even with unclean election off.
+    /// Returns the last known leader if it can be elected (`canElectLastKnownLeader`). The ISR and ELR must both be
+    /// empty, but unclean election does not have to be enabled.
     fn last_known_leader(&self) -> Option<BrokerId> {
         let remembered = self.elr_enabled && self.rules.last_known_leader != LastKnownLeader::Off;
         if !remembered || !self.target_isr.is_empty() || !self.target_elr.is_empty() {
@@ -289,7 +291,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         result.how
     }
 
-    /// Brokers must notice that a replica is gone, so the leader epoch moves even if the leader stays.
+    /// Bumps the leader epoch when a replica is removed, so that brokers notice the removal. Setting `change.leader`
+    /// causes the bump, even if the leader is the same.
     fn bump_epoch_for_removed_replica(&self, change: &mut PartitionChange) {
         let old = &self.partition.replicas;
         let removed = old.iter().any(|b| !self.target_replicas.contains(b));
@@ -314,7 +317,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         }
     }
 
-    /// With ELR off an ISR is never emptied: the last member stays listed while nobody leads.
+    /// Adds the target ISR to `change` if it differs from the current ISR. With ELR off, an empty ISR is never written:
+    /// the last member stays listed while the partition has no leader.
     fn record_isr(&self, change: &mut PartitionChange) {
         let may_be_empty = self.elr_enabled || !self.target_isr.is_empty();
         if change.isr.is_none() && may_be_empty && self.target_isr != self.partition.isr {
@@ -353,7 +357,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         };
         let has_leader = match change.leader {
             Some(leader) => leader.is_some(),
-            // Up to 4.1, an unchanged leader also clears the last known leader.
+            // Up to Kafka 4.1, a change that keeps the current leader also clears the last known leader.
             None => {
                 self.rules.last_known_leader == LastKnownLeader::ByEmptyIsr && previous.is_some()
             }

@@ -64,8 +64,8 @@ impl Cluster {
         }
     }
 
-    /// Returns the controller's chosen leader, if that broker is running and leads in the current
-    /// epoch.
+    /// Returns the broker that the controller lists as leader, if that broker is running and has become leader in the
+    /// controller's current leader epoch.
     pub fn acting_leader(&self) -> Option<&Broker> {
         let broker = self.broker(self.controller.partition.leader?)?;
         let epoch = self.controller.partition.leader_epoch;
@@ -116,7 +116,7 @@ impl Cluster {
         }
     }
 
-    /// Runs `act` on the controller with the context.
+    /// Calls `act` with the controller and a `Context` for time `now`.
     pub fn with_controller<R>(
         &mut self,
         now: Millis,

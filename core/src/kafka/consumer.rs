@@ -26,7 +26,7 @@ pub(crate) enum PositionState {
     Resetting {
         truncated: bool,
     },
-    /// `poll` threw because `auto.offset.reset` is `none`.
+    /// The position is invalid and `auto.offset.reset` is `none`, so the consumer has stopped with an exception.
     Failed,
 }
 
@@ -40,7 +40,7 @@ fn validates(context: &Context<'_>) -> bool {
 pub struct Consumer {
     /// The next offset to fetch.
     pub position: Offset,
-    /// The cached leader, if one is reachable.
+    /// The broker that the consumer believes to be the leader. `None` if it knows of no reachable leader.
     pub asks: Option<BrokerId>,
     /// The preferred read replica, and when that preference expires.
     pub preferred: Option<(BrokerId, Millis)>,
@@ -60,9 +60,10 @@ pub struct Consumer {
     /// The receiver of the last request.
     connected_to: Option<BrokerId>,
     request_expires: Millis,
-    /// One timer serves all requests, which keeps idle polling cheap.
+    /// Whether a request timeout timer is pending. All requests share one timer, which keeps idle polling cheap.
     timeout_scheduled: bool,
-    /// Whether a follower has rejected a fetch, in a release without follower reads.
+    /// Whether the consumer ignores the `consumer_reads_from` setting. Set when a follower rejects a fetch because the
+    /// Kafka release does not support reading from followers.
     leader_only: bool,
     /// The numbers of the records given to the application, as half-open ranges.
     received: Vec<(u64, u64)>,
@@ -87,8 +88,8 @@ impl Consumer {
         }
         let settings = context.settings;
         if std::mem::take(&mut self.metadata_expired) || !lookup.cached_up {
-            // Ignore metadata older than any leader epoch that the consumer has seen, including that of its
-            // committed offset (`Metadata.updateLastSeenEpochIfNewer`).
+            // Ignore metadata whose leader epoch is older than the newest one that the consumer has seen, including the
+            // epoch of its committed offset (`Metadata.updateLastSeenEpochIfNewer`).
             let stale = validates(context)
                 && Some(lookup.epoch) < self.leader_epoch.max(self.position_epoch);
             self.asks = lookup.leader.filter(|_| lookup.leader_up && !stale);
@@ -187,7 +188,7 @@ impl Consumer {
         }
     }
 
-    /// Ends the wait for `request`; returns false if the consumer has already given up on it.
+    /// Clears the request in flight if it is `request`. Returns false if the consumer no longer awaits `request`.
     fn complete(&mut self, request: MessageId) -> bool {
         self.in_flight
             .take_if(|awaited| *awaited == request)
@@ -364,11 +365,12 @@ impl Consumer {
     }
 }
 
-/// Drops markers and aborted transactions, each of which runs from its first offset to its producer's next marker
-/// (`CompletedFetch.nextFetchedRecord`).
+/// Returns the batches to give to the application, omitting transaction markers and aborted transactions. An aborted
+/// transaction extends from its first offset to its producer's next marker (`CompletedFetch.nextFetchedRecord`).
 fn deliverable(response: &FetchResponse) -> impl Iterator<Item = &Batch> {
     let mut aborted = Vec::new();
-    // The response does not name the producer of a transaction that began before the fetch offset.
+    // If an aborted transaction began before the fetch offset, the response does not identify its producer. In that
+    // case, skip every transactional batch up to the next abort marker.
     let mut continued = response
         .aborted
         .iter()

@@ -14,7 +14,7 @@ pub struct Context<'a> {
 }
 
 impl Context<'_> {
-    /// The rules in force.
+    /// The version-dependent Kafka behaviour that this run uses.
     pub fn rules(&self) -> &Rules {
         &self.settings.rules
     }

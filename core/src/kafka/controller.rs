@@ -1,9 +1,10 @@
 //! The active controller as a pure state machine: registrations, partition state and elections (rules 3.4, 3.5, 5).
 //!
-//! Each record advances `offset` by one. The records of one action are published immediately as **one** image of the
-//! final state to every registered broker, running or not; the links decide what arrives. This matches Kafka's batches:
-//! the partition and registration changes of a fence, unfence, controlled shutdown or registration, or a config and its
-//! ClearElr record. Two sessions that expire in the same check are two actions and two images, as in Kafka.
+//! Each metadata record advances `offset` by one. An action, such as fencing a broker, may write several records. The
+//! controller then immediately sends **one** metadata image of the final state to every registered broker, running or
+//! not; the simulated network decides whether it arrives. This matches Kafka, which writes a change to a broker's
+//! registration in one batch with the resulting partition changes, and a config change in one batch with its ClearElr
+//! record. Two sessions that expire in the same check are two actions and two images, as in Kafka.
 //!
 //! An action emits the broker's event first (registered, fenced, unfenced, shutting down). That event is the trigger of
 //! the resulting partition change.
@@ -45,9 +46,9 @@ use explain::{ChangeCause, ElectionInputs};
 /// gone.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Registration {
-    /// The broker epoch: the first metadata offset of the registration batch.
+    /// The broker epoch: the offset of the first metadata record written for this registration.
     pub epoch: BrokerEpoch,
-    /// The incarnation of the process that registered.
+    /// Identifies the broker process that registered. The number increases with each restart.
     pub incarnation: u32,
     /// Whether the broker is fenced, and so cannot lead or join the ISR.
     pub fenced: bool,
@@ -78,7 +79,7 @@ impl Registration {
 /// The controller's initial state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ControllerStart {
-    /// The partition state. If `replicas` is empty, the settings provide it.
+    /// The partition state. If its `replicas` list is empty, `Settings::replicas` is used instead.
     pub partition: PartitionState,
     /// The brokers that are fenced.
     pub fenced: BrokerSet,
@@ -109,7 +110,8 @@ struct Step<'a, S> {
     settings: &'a Settings,
     now: Millis,
     sink: &'a mut S,
-    /// A broker that may not lead, because the partition still names the log directory of its previous disk.
+    /// A broker whose disk was replaced. It cannot be elected, because the partition's metadata still refers to the log
+    /// directory on the old disk.
     new_disk: Option<BrokerId>,
 }
 
@@ -206,8 +208,8 @@ impl Controller {
         };
     }
 
-    /// Handles a registration, heartbeat or AlterPartition request and sends the response. Ignores
-    /// other messages. While the controller is down, see [`is_kept_without_controller`].
+    /// Handles a registration, heartbeat or AlterPartition request and sends the response. Ignores other messages.
+    /// While the controller is down, handles only requests for which [`is_kept_without_controller`] is true.
     #[expect(
         clippy::too_many_arguments,
         reason = "a request and its surroundings, flat"
@@ -417,7 +419,7 @@ impl Controller {
             .build()
     }
 
-    /// Writes a partition record.
+    /// Applies a partition change, advances the metadata offset and emits a `PartitionChanged` event.
     fn commit<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,

@@ -9,11 +9,11 @@ use super::map::Map;
 pub struct EnoughReplicas {
     /// The HW has passed the batch.
     pub enough: bool,
-    /// An error, which also ends the wait.
+    /// The error that the check found, if any. An error ends the wait for replication even if `enough` is false.
     pub error: Option<KafkaError>,
 }
 
-/// One partition of a parked produce request (`ProducePartitionStatus`).
+/// The status of one partition in a produce request that is waiting for replication (`ProducePartitionStatus`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PartitionStatus {
     /// Whether the partition is still waiting for replication.
@@ -59,7 +59,8 @@ impl PartitionStatus {
 
 #[allow(deprecated)]
 impl<P: Ord> DelayedProduce<P> {
-    /// Creates a request from each partition's local append error, if any.
+    /// Creates a waiting request. `appended` lists each partition with the error from appending to the leader's log, or
+    /// `None` if the append succeeded.
     pub fn new(appended: impl IntoIterator<Item = (P, Option<KafkaError>)>) -> DelayedProduce<P> {
         let status = |(partition, error)| (partition, PartitionStatus::after_append(error));
         DelayedProduce {

@@ -42,8 +42,8 @@ impl EpochCache {
     /// Returns the largest epoch not above `epoch` and its exclusive end offset, in a log that ends
     /// at `leo` (`LeaderEpochFileCache.endOffsetFor`).
     ///
-    /// Both are `None` if `epoch` is `None` or newer than every entry. An epoch older than every
-    /// entry is returned with the first entry's start offset.
+    /// Both fields of the result are `None` if `epoch` is `None` or newer than every entry. If `epoch` is older than
+    /// every entry, the result is `epoch` itself, ending at the first entry's start offset.
     pub fn end_offset_for(
         &self,
         epoch: impl Into<Option<LeaderEpoch>>,
@@ -113,7 +113,8 @@ impl EpochCache {
         &self.0
     }
 
-    /// The largest epoch below `epoch`, or below the latest one when none is given (`LeaderEpochFileCache.previousEpoch`).
+    /// The largest epoch below `epoch`, or the second-latest epoch if `epoch` is `None`
+    /// (`LeaderEpochFileCache.previousEpoch`).
     pub fn previous_epoch(&self, epoch: impl Into<Option<LeaderEpoch>>) -> Option<LeaderEpoch> {
         let below = epoch.into().or(self.latest())?;
         self.0

@@ -73,7 +73,7 @@ errors! {
     UnknownLeaderEpoch = 75 "UNKNOWN_LEADER_EPOCH";
     /// The broker epoch is not the registered one.
     StaleBrokerEpoch = 77 "STALE_BROKER_EPOCH";
-    /// The leader's HW has not reached its epoch's start yet.
+    /// A new leader's HW has not yet reached the start offset of its leader epoch.
     OffsetNotAvailable = 78 "OFFSET_NOT_AVAILABLE";
     /// The preferred leader may not lead now.
     PreferredLeaderNotAvailable = 80 "PREFERRED_LEADER_NOT_AVAILABLE";
@@ -99,7 +99,7 @@ errors! {
     InvalidReplicaAssignment = 39 "INVALID_REPLICA_ASSIGNMENT";
     /// There is no reassignment to cancel.
     NoReassignmentInProgress = 85 "NO_REASSIGNMENT_IN_PROGRESS";
-    /// ZooKeeper still holds the node of the broker's previous session. The code is ZooKeeper's.
+    /// The znode of the broker's previous session still exists. This is a ZooKeeper error code, not a Kafka one.
     NodeExists = -110 "NodeExistsException";
     /// The transaction can only be aborted.
     TransactionAbortable = 120 "TRANSACTION_ABORTABLE";

@@ -29,7 +29,8 @@ pub struct Event {
 }
 
 impl Event {
-    /// Returns the broker if this event unfences one that would now lead, had its disk not been replaced (KIP-858).
+    /// If this event unfences a broker that is not elected leader only because its disk was replaced, returns that
+    /// broker (KIP-858).
     ///
     /// The partition then has no leader until something else triggers an election.
     pub fn skips_new_disk(&self) -> Option<BrokerId> {
@@ -39,7 +40,8 @@ impl Event {
         self.cause.value(Quantity::Leo(broker)).map(|_| broker)
     }
 
-    /// Whether this is a follower's truncation check that keeps its whole log.
+    /// Whether this is a `Diverged` event that removes no records, because the truncation point is at or beyond the
+    /// follower's LEO.
     pub fn removes_nothing(&self) -> bool {
         let EventKind::Diverged { broker, cut, .. } = self.kind else {
             return false;
@@ -56,7 +58,7 @@ pub enum Stop {
     Clean,
     /// SIGKILL. The whole log survives in the page cache.
     Kill,
-    /// The unflushed tail is gone: the log ends at this offset.
+    /// A power loss discarded the unflushed records. The log now ends at this offset.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::keep"))]
     PowerLoss(Offset),
 }
@@ -139,7 +141,7 @@ pub enum ChangeReason {
     ReassignmentCancelled,
 }
 
-/// How the leader of a change was chosen.
+/// How the leader was chosen in a partition change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Election {
@@ -149,7 +151,7 @@ pub enum Election {
     FromIsr,
     /// The new leader was a member of the ELR.
     FromElr,
-    /// The last known leader (counts as unclean).
+    /// The ISR and ELR were empty, so the last known leader was elected. This counts as an unclean election.
     LastKnownLeader,
     /// The new leader was an active replica outside the ISR and ELR, so it may lack records.
     Unclean,
@@ -312,7 +314,7 @@ pub enum EventKind {
     ProduceCalled {
         /// The id of the produce call.
         send: SendId,
-        /// The number of the first record.
+        /// The number that identifies the first record in the script. This is not a log offset.
         first_record: u64,
         /// The number of records.
         count: u64,
@@ -345,14 +347,16 @@ pub enum EventKind {
         send: SendId,
     },
 
-    /// A request waits, unread, behind an earlier one on its connection.
+    /// A produce request is queued: the broker will not read it until an earlier request on the same connection
+    /// completes.
     ProduceQueued {
         /// The receiver.
         broker: BrokerId,
         /// The id of the produce call.
         send: SendId,
     },
-    /// A client's connection closed without failing a send.
+    /// A client's connection closed, and no failed produce call reports it: the producer uses `acks=0`, or the
+    /// consumer's request timed out.
     ClientDisconnected {
         /// The producer or the consumer.
         client: Node,
@@ -505,7 +509,7 @@ pub enum EventKind {
         /// When the follower was last caught up, if ever.
         last_caught_up: Option<Millis>,
     },
-    /// The leader proposes another ISR (with ZooKeeper: writes it).
+    /// The leader proposed a new ISR to the controller, or wrote it directly to ZooKeeper.
     IsrProposed {
         /// The leader.
         leader: BrokerId,
@@ -591,11 +595,11 @@ pub enum EventKind {
         /// When the back-off ends.
         until: Millis,
     },
-    /// The follower stops fetching until the leader epoch moves (`onPartitionFenced`).
+    /// The follower stopped fetching until the leader epoch changes (`onPartitionFenced`).
     FetchFailed {
         /// The follower.
         broker: BrokerId,
-        /// The error.
+        /// The error in the leader's response.
         error: KafkaError,
     },
 
@@ -624,7 +628,7 @@ pub enum EventKind {
         broker: BrokerId,
         /// The new broker epoch.
         epoch: BrokerEpoch,
-        /// Whether the broker proved a clean shutdown.
+        /// Whether the broker's last shutdown counts as clean, because it reported its previous broker epoch.
         clean: bool,
     },
     /// A registration was refused: the old session is still valid.
@@ -661,7 +665,7 @@ pub enum EventKind {
         to: Offset,
         /// The broker that served the records.
         broker: BrokerId,
-        /// Records that were skipped as aborted or as markers.
+        /// The number of records skipped because they were transaction markers or belonged to aborted transactions.
         skipped: u64,
     },
     /// The consumer received an error or reset its position.
@@ -671,14 +675,14 @@ pub enum EventKind {
         /// The offset from which the consumer continues.
         position: Offset,
     },
-    /// The consumer's position jumped after a validation or a restart.
+    /// The consumer's position changed because it detected log truncation or restarted from a committed offset.
     ConsumerMoved {
         /// The old position.
         from: Offset,
         /// The new position.
         to: Offset,
     },
-    /// The consumer threw an exception because it has no reset policy.
+    /// The consumer threw an exception because its position is invalid and `auto.offset.reset` is `none`.
     ConsumerStopped {
         /// The consumer's position.
         position: Offset,
@@ -709,7 +713,7 @@ pub enum EventKind {
         transaction: u32,
         /// Whether the call was a commit.
         commit: bool,
-        /// The cause.
+        /// The error that the call failed with.
         error: KafkaError,
     },
     /// A transaction began, or ended with a marker being written.
@@ -786,7 +790,7 @@ pub enum Outcome {
 pub enum QueryAnswer {
     /// The response to a single fetch with no wait time.
     Fetch {
-        /// The error.
+        /// The error in the response, if any.
         error: Option<KafkaError>,
         /// The HW in the response.
         hw: Offset,
@@ -802,9 +806,9 @@ pub enum QueryAnswer {
     Latest(Result<Offset, KafkaError>),
     /// The response to OffsetsForLeaderEpoch.
     EpochEnd {
-        /// The error.
+        /// The error in the response, if any.
         error: Option<KafkaError>,
-        /// The epoch.
+        /// The leader epoch in the response, if the leader found one.
         epoch: Option<LeaderEpoch>,
         /// The epoch's exclusive end offset.
         end: Option<Offset>,
@@ -890,7 +894,8 @@ impl EventKind {
         }
     }
 
-    /// The first record number and the record count, if the event concerns the script's records.
+    /// Returns the first record's number in the script and the record count, if this event is a produce call or an
+    /// append of the script's records.
     pub fn records(&self) -> Option<(u64, u64)> {
         match self {
             EventKind::Appended { batch, .. } => match batch.payload {

@@ -10,19 +10,21 @@ use crate::kafka::reachability::Reachability;
 use crate::kafka::settings::ProducerMetadata;
 use crate::kafka::sink::{Sink, Timer};
 
-/// A broker opens its listeners only after it has registered.
+/// Whether a client can connect to `broker`. The link must not be cut, and the broker must have registered, because
+/// only then does it open its listeners.
 fn accepts(broker: &Broker, reachability: &Reachability) -> bool {
     matches!(broker.process, Process::Running | Process::ShuttingDown)
         && !reachability.cut.contains(broker.id)
 }
 
 impl Cluster {
-    /// The metadata that a client with working links and a `cached` leader would get.
+    /// Looks up the partition's leader for a client with no network faults. `cached` is the leader that the client
+    /// currently knows.
     pub fn lookup(&self, cached: Option<BrokerId>) -> LeaderLookup {
         self.lookup_through(&Reachability::default(), cached)
     }
 
-    /// The metadata that the producer would get.
+    /// Looks up the partition's leader as the producer would now, taking the producer's network faults into account.
     pub fn producer_lookup(&self) -> LeaderLookup {
         self.lookup_through(&self.producer.reachability, self.producer.known_leader)
     }

@@ -37,7 +37,8 @@ impl Consumer {
         sink.event(|| (kind, Cause::of(Rule::ConsumerCommittedOffset)));
     }
 
-    /// The request that the leader must answer before the consumer may fetch.
+    /// Returns the request that resets the position (ListOffsets) or validates it (OffsetsForLeaderEpoch) before the
+    /// next fetch. Returns `None` if neither is needed.
     pub(super) fn position_request(&self, context: &Context<'_>) -> Option<Body> {
         let current_leader_epoch = self.request_epoch(context);
         if let PositionState::Resetting { .. } = self.state {
@@ -74,7 +75,8 @@ impl Consumer {
         }
     }
 
-    /// Compares the position with the end of its epoch (`maybeCompleteValidation`). Returns whether to poll at once.
+    /// Handles an OffsetsForLeaderEpoch response (`maybeCompleteValidation`). If the last consumed record's epoch ends
+    /// before the consumer's position, the log was truncated. Returns whether to poll again immediately.
     pub(crate) fn validated<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -129,7 +131,8 @@ impl Consumer {
         }
     }
 
-    /// Completes a reset. Returns whether to poll at once.
+    /// Handles a ListOffsets response by moving the position to the offset that `auto.offset.reset` selects. Returns
+    /// whether to poll again immediately.
     pub(crate) fn offsets_listed<S: Sink>(
         &mut self,
         context: &Context<'_>,

@@ -12,9 +12,9 @@ use crate::kafka::settings::Settings;
 use crate::kafka::sink::Sink;
 
 impl Controller {
-    /// Validates and commits a proposed ISR (`ReplicationControlManager.alterPartition`).
-    /// NEW_LEADER_ELECTED is the only error returned after a commit: the new ISR completed a
-    /// reassignment that changed the leader.
+    /// Validates and commits a proposed ISR (`ReplicationControlManager.alterPartition`). An error means that nothing
+    /// was committed, except for NEW_LEADER_ELECTED: the new ISR was committed and completed a reassignment, which
+    /// changed the leader.
     pub(super) fn alter_partition<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
@@ -43,7 +43,8 @@ impl Controller {
         let why = because(reason, Rule::AlterPartitionValidation, None);
         self.commit(step, built, why);
         if moved && step.zookeeper() {
-            // The write succeeds. The controller moves the leader afterwards, which the leader learns from metadata.
+            // With ZooKeeper, the leader's ISR write succeeds. The controller elects the new leader afterwards, and the
+            // old leader learns of that from metadata.
             return AlterPartitionResponse {
                 error: None,
                 leader: Some(request.broker),

@@ -15,8 +15,8 @@ use crate::kafka::topic::ConfigChange;
 impl Controller {
     /// Changes a topic config (`ConfigurationControlManager.incrementalAlterConfigs`).
     ///
-    /// An unchanged value writes no record. Changing `min.insync.replicas` clears the ELR. With
-    /// KRaft, enabling unclean election does not trigger one.
+    /// An unchanged value writes no record. Changing `min.insync.replicas` clears the ELR. With KRaft, enabling
+    /// `unclean.leader.election.enable` does not itself start an election.
     ///
     /// # Errors
     ///

@@ -1,4 +1,4 @@
-//! The controller's index of ELR members, and the records it writes for each entry.
+//! The controller's index of ELR members, whose stale entries cause duplicate partition change records.
 
 use super::{ChangeCause, Controller, Exclusions, Step};
 use crate::kafka::ids::{BrokerId, BrokerSet};
@@ -7,9 +7,9 @@ use crate::kafka::sink::Sink;
 
 /// Stale entries in Kafka's `BrokersToElrs` index.
 ///
-/// Up to 4.4, a ClearElr record empties the ELR without updating the index
-/// (`ReplicationControlManager.removeTopicElrs`), so a broker that re-enters the ELR gets a second
-/// entry. Its next unclean registration then writes the same change twice. Observed on 4.4.0.
+/// Up to Kafka 4.4, a ClearElr record empties the ELR without updating the index
+/// (`ReplicationControlManager.removeTopicElrs`), so a broker that re-enters the ELR gets a second entry. If that
+/// broker then registers after an unclean shutdown, the controller writes the same change twice. Observed on 4.4.0.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ElrIndex {
     /// The number of stale entries for each broker.
@@ -27,9 +27,10 @@ impl ElrIndex {
 }
 
 impl Controller {
-    /// Removes a broker from the ISR and ELR after an unclean registration or an unregistration.
-    /// Kafka writes one identical record per index entry, because it builds them all before
-    /// applying any (`ReplicationControlManager.handleBrokerShutdown`, `handleBrokerUnregistered`).
+    /// Removes a broker from the ISR and ELR when it registers after an unclean shutdown, or is unregistered. Kafka
+    /// writes the same change record once for each of the broker's entries in its ISR and ELR indexes, because it
+    /// builds all records before applying any (`ReplicationControlManager.handleBrokerShutdown`,
+    /// `handleBrokerUnregistered`).
     pub(super) fn leave_isr_and_elr<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,

@@ -1,4 +1,4 @@
-//! Builds the causes of partition records: the rule and its inputs.
+//! Builds the `Cause` of a partition change: the rule that the controller applied and the values that it read.
 
 use super::Controller;
 use crate::kafka::cause::{Cause, Quantity, Rule};
@@ -28,7 +28,7 @@ pub(super) struct ElectionInputs {
 }
 
 impl ElectionInputs {
-    /// Captures the current inputs.
+    /// Copies the election inputs from the controller's current state.
     pub fn at(controller: &Controller, rules: &Rules) -> ElectionInputs {
         let replicas = controller.partition.replicas.iter().map(|id| {
             let registration = controller.brokers.get(id);

@@ -127,7 +127,8 @@ impl Controller {
             new_disk: step.new_disk,
             ..Exclusions::default()
         };
-        // Recording the broker's LEO marks the event for `Event::skips_new_disk`.
+        // `Event::skips_new_disk` looks for an LEO in the cause, so add one only if the broker's replaced disk prevents
+        // its election.
         let cause = if self.stays_leaderless_for_new_disk(step, exclusions) {
             cause.number(Quantity::Leo(broker), Offset(0))
         } else {
@@ -142,7 +143,7 @@ impl Controller {
         }
     }
 
-    /// Whether the partition would get a leader if the candidate's disk had not been replaced.
+    /// Whether the partition stays leaderless only because the broker in `exclusions.new_disk` had its disk replaced.
     fn stays_leaderless_for_new_disk<S>(&self, step: &Step<'_, S>, exclusions: Exclusions) -> bool {
         let elects = |exclusions| {
             self.leader_and_isr_update(step, exclusions)

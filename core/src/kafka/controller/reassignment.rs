@@ -1,4 +1,4 @@
-//! Starting and cancelling a reassignment (KIP-455). The change builder completes it.
+//! Starting and cancelling a reassignment (KIP-455). `PartitionChangeBuilder` handles its completion.
 
 use super::{Controller, Exclusions, Step, because};
 use crate::kafka::cause::Rule;
@@ -62,8 +62,8 @@ impl Controller {
         let mut builder = self
             .builder(step.rules, Exclusions::default())
             .target_replicas(replicas);
-        // As in Kafka, an empty list of replicas to add or remove does not overwrite that of an earlier
-        // reassignment.
+        // As in Kafka, if there are no replicas to add, the `adding` list of a reassignment in progress is kept. The
+        // same applies to `removing`.
         if !adding.is_empty() {
             builder = builder.target_adding(adding.iter().collect());
         }

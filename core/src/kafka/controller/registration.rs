@@ -12,8 +12,8 @@ use crate::kafka::sink::Sink;
 
 impl Controller {
     /// Whether the broker is unfenced and has made contact within `broker.session.timeout.ms`
-    /// (`BrokerHeartbeatManager.hasValidSession`). Kafka 4.x also counts a fenced broker's
-    /// heartbeats, which only delays a restart.
+    /// (`BrokerHeartbeatManager.hasValidSession`). Unlike this model, Kafka 4.x also lets heartbeats keep a fenced
+    /// broker's session valid. The only effect is that the broker's restart takes longer.
     pub fn has_valid_session(&self, settings: &Settings, now: Millis, broker: BrokerId) -> bool {
         self.brokers.get(&broker).is_some_and(|registration| {
             let silent = now.since(registration.last_contact);
@@ -21,9 +21,9 @@ impl Controller {
         })
     }
 
-    /// Registers a broker (`ClusterControlManager.registerBroker`). A new incarnation is rejected
-    /// while the previous session is valid, unless that process was shutting down. It starts
-    /// fenced, until a heartbeat shows that its metadata has caught up.
+    /// Registers a broker (`ClusterControlManager.registerBroker`). A restarted broker is rejected while its previous
+    /// session is valid, unless it was in controlled shutdown. With KRaft, a newly registered broker stays fenced until
+    /// a heartbeat shows that its metadata has caught up.
     pub(super) fn register<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,

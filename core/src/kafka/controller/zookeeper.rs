@@ -1,6 +1,7 @@
-//! The ZooKeeper controller of versions before 3.0, as far as recordings need it (rules 5.8). It has no ELR or recovery
-//! state, and a broker is either registered (not "fenced") or absent. Every ISR or leader change by the controller
-//! bumps the leader epoch. An ISR change by the leader bumps only the partition epoch (znode version).
+//! The ZooKeeper controller of versions before 3.0, modelled only as far as needed to match recordings of real clusters
+//! (rules 5.8). It has no ELR or recovery state. Here `fenced` means that a broker is not registered in ZooKeeper.
+//! Every ISR or leader change by the controller bumps the leader epoch. An ISR change by the leader bumps only the
+//! partition epoch (znode version).
 
 use super::{BrokerState, Controller, Step, because};
 use crate::kafka::cause::{Cause, Rule};
@@ -67,8 +68,8 @@ impl Controller {
         reason: ChangeReason,
         trigger: Option<EventId>,
     ) {
-        // The controller runs on a broker, so nothing changes when the last broker stops: it stays
-        // listed as leader. Observed on 0.10.2.2 to 2.0.1.
+        // The controller runs on a broker, so when the last broker stops, no controller is left to update the
+        // partition. That broker stays listed as leader. Observed on 0.10.2.2 to 2.0.1.
         if !self
             .brokers
             .iter()
@@ -156,8 +157,8 @@ impl Controller {
         }
     }
 
-    /// Builds the change for a requested election. A preferred or named leader must be live and in
-    /// the ISR.
+    /// Builds the change for a requested election. The preferred leader, or a leader chosen by the script, must be live
+    /// and in the ISR.
     pub(super) fn zookeeper_election(&self, kind: ElectionKind) -> Option<BuiltChange> {
         let isr = self.partition.isr.clone();
         let wanted = match kind {
