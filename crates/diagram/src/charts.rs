@@ -22,7 +22,7 @@ use series::Chart;
 pub struct Charts {
     /// The first and the last millisecond of the time axis.
     pub range: (Millis, Millis),
-    /// Whether the plots are flattened to fit in a widget.
+    /// Whether the plots are drawn at a reduced height, to fit in a widget.
     pub compact: bool,
     sides: Vec<RunCharts>,
 }

@@ -1,6 +1,8 @@
-//! The time axis of the Messages view and the scrubber: linear around events, with the pauses between them folded.
+//! The time axis of the Messages view and the playback scrubber. It is linear around events, and long pauses between
+//! events are folded: collapsed to a fixed height.
 //!
-//! All spans share one scale. A pause is folded if it is longer than 20 ms and would be twice as tall as a fold.
+//! All linear parts share one scale. A pause is folded if it lasts more than 20 ms and, at that scale, would be more
+//! than twice its folded height.
 
 #[cfg(test)]
 mod tests;
@@ -14,7 +16,7 @@ use highwater_core::sim::{Instant, Run};
 
 use crate::svg::{Tenths, px};
 
-/// The possible heights of one millisecond on the time axis. A clock uses the first that keeps it within [`MAX_HEIGHT`].
+/// The possible heights of one millisecond. A clock uses the largest that keeps its axis within [`MAX_HEIGHT`].
 const RATES: [Tenths; 8] = [74, 52, 37, 24, 15, 10, 6, 3];
 const MAX_HEIGHT: Tenths = px(12_000);
 /// A pause up to this many ms is never folded.
@@ -62,7 +64,7 @@ pub struct Segment {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Clock {
     segments: Vec<Segment>,
-    /// Every millisecond with events, and their number.
+    /// Each millisecond that has events, with the number of events in it.
     counts: Vec<(Millis, u32)>,
 }
 
@@ -85,7 +87,8 @@ pub fn significant(event: &Event) -> bool {
 }
 
 impl Clock {
-    /// The clock of one run, or of two that are compared: time folds only where all of them are idle.
+    /// Builds the time axis of one run, or of two compared runs. A pause is folded only if every run is idle during it.
+    /// `unfolded` holds the start times of the pause segments that the user has expanded.
     pub fn new(runs: &[&Run], unfolded: &Set<Millis>) -> Clock {
         let mut times = BTreeSet::new();
         for run in runs {
@@ -132,7 +135,8 @@ impl Clock {
         self.segments.get(index).map_or(self.bottom(), |s| s.y(t))
     }
 
-    /// The instant at y: the nearest ms, after all of its events. Outside of the clock it is the first or the last.
+    /// The instant at `y`, rounded to a whole millisecond and placed after all events of that millisecond. A `y`
+    /// outside the axis is clamped to the nearer end.
     pub fn instant(&self, y: Tenths) -> Instant {
         let index = self.segments.partition_point(|s| s.bottom < y);
         let at = self.segments.get(index).map_or(self.end(), |s| s.at(y));
@@ -173,7 +177,7 @@ impl Segment {
         let span = wide(self.to.since(self.from));
         let past = wide(t.since(self.from)).min(span);
         let height = i64::from(self.bottom) - i64::from(self.top);
-        // Only a pause of years needs 128 bits, which are slow.
+        // 128-bit arithmetic is slow, so use it only if 64 bits overflow, which takes a pause of years.
         let down = past
             .checked_mul(height)
             .map(|product| product / span.max(1));
@@ -182,7 +186,8 @@ impl Segment {
         narrow(i64::from(self.top).saturating_add(down))
     }
 
-    /// The instant at y: rounded up where a tenth of a px is more than a ms, so that `y(at(y)) == y`; else the nearest ms.
+    /// The time at `y`, rounded to the nearest ms. If one unit of `y` covers a ms or more, rounds up instead, so that
+    /// `y(at(y)) == y`.
     fn at(&self, y: Tenths) -> Millis {
         let span = i128::from(wide(self.to.since(self.from)));
         let height = i128::from(self.bottom) - i128::from(self.top);
@@ -200,7 +205,7 @@ impl Segment {
     }
 }
 
-/// The number of events in each millisecond, in the run that has more of them there.
+/// The number of events in each millisecond that has any. With two runs, takes the larger of their counts.
 fn counts(runs: &[&Run]) -> Vec<(Millis, u32)> {
     let mut counts: Vec<(Millis, u32)> = Vec::new();
     let mut rest: Vec<&[Event]> = runs.iter().map(|run| run.events.as_slice()).collect();

@@ -1,6 +1,7 @@
 //! The cluster view: the producer, the replicas' logs, the consumer and the controller at one instant of a run.
 //!
-//! [`Snapshot`] holds the values and [`labels`] words them. The page's components and [`figure`] both render from these two.
+//! [`Snapshot`] holds the values and [`labels`] turns them into text. The page's components and [`figure`] both render
+//! from these two.
 
 mod clients;
 mod drawing;

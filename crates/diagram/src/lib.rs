@@ -1,8 +1,8 @@
 //! The views of a run, without a browser.
 //!
-//! [`timeline`] is the model behind the three timelines, which [`steps`] shows as rows and [`charts`] to scale.
-//! [`messages`] is a sequence diagram and [`cluster`] shows one instant. [`figure`], [`file`](mod@file) and [`style`]
-//! write exported pictures.
+//! [`timeline`] models a run's producer acks, follower HW lag and consumer visibility. [`steps`] shows these three
+//! timelines as rows, and [`charts`] plots them on a linear time axis. [`messages`] is a sequence diagram and
+//! [`cluster`] shows one instant. [`figure`], [`file`](mod@file) and [`style`] write exported pictures.
 
 pub mod charts;
 pub mod clock;

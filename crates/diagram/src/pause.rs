@@ -1,4 +1,4 @@
-//! Explains a pause by the timer that ends it.
+//! Explains a pause between events by naming the timer whose expiry ended the pause.
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
@@ -6,7 +6,7 @@ use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::Run;
 use highwater_i18n::{Text, say};
 
-/// A timer that fired longer before an event than this did not end the pause before it.
+/// How far back from an event to search for the timer that caused it. An older timer did not end the pause.
 const RECENT: Millis = Millis(100);
 
 /// Names the timer that led to an event, by following its triggers back.
@@ -16,7 +16,8 @@ pub fn reason(text: &Text, run: &Run, event: EventId) -> Option<String> {
     std::iter::successors(Some(last), |event| find(event.cause.trigger?))
         .take_while(|event| last.at.since(event.at) < RECENT)
         .find_map(|event| match event.kind {
-            // A message directly follows the decision to send it, which is not its trigger.
+            // The decision to send a message is not recorded as the trigger of `MessageSent`. It is the event just
+            // before, so look there.
             EventKind::MessageSent { .. } => find(EventId(event.id.0.checked_sub(1)?))
                 .filter(|decision| {
                     decision.at == event.at

@@ -1,6 +1,6 @@
 //! The Steps view as a table of text: a row for each millisecond in which something changes, and a cell for each lane.
 //!
-//! It holds no pixels. The page lays it out with CSS, and export writes it as SVG.
+//! The table has no positions or sizes. The page lays it out with CSS, and export writes it as SVG.
 
 mod build;
 mod gaps;
@@ -17,20 +17,21 @@ use crate::view::Panel;
 /// The rows of one run, or of A and B.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Steps {
-    /// One section for a single run. A comparison has the common start, then both runs; either may be absent.
+    /// A single run has one section. A comparison has up to two: the initial rows that A and B have in common, then the
+    /// remaining rows of both runs side by side.
     pub sections: Vec<Section>,
 }
 
 /// Rows under one heading.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Section {
-    /// The heading of each side: one, or two where A and B differ.
+    /// One heading, or one for each run if the section shows A and B side by side.
     pub headings: Vec<Heading>,
     /// The rows, in order of time.
     pub rows: Vec<Arc<Row>>,
 }
 
-/// The column headings of one side.
+/// The column headings of one run, or of the rows that A and B have in common.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Heading {
     /// The name of the run, such as "B: acks=1". It is empty outside a comparison.
@@ -57,7 +58,7 @@ pub struct Row {
     pub at: Millis,
     /// A long pause before this row.
     pub gap: Option<Gap>,
-    /// One side for each heading of the section.
+    /// The row's content for each run, in the order of the section's headings.
     pub sides: Vec<Side>,
     /// The indexes of the script steps that begin here in run A.
     pub steps: Vec<usize>,
@@ -70,7 +71,7 @@ pub struct Gap {
     pub from: Millis,
     /// The pause's length and reason, such as "10.1 s later: broker 1's session expires".
     pub text: String,
-    /// Whether the reader has expanded it. The text then also counts the requests sent meanwhile.
+    /// Whether the user has expanded the pause. If so, `text` also counts the requests sent during the pause.
     pub open: bool,
 }
 
@@ -94,7 +95,7 @@ pub struct Cell {
     pub fill: Option<Fill>,
     /// The text, which flows and wraps.
     pub labels: Vec<Label>,
-    /// Whether the last line of text may extend into the next row, which is empty there.
+    /// Whether the last line of text may overflow into the cell below, which has no text.
     pub spills: bool,
 }
 
@@ -113,7 +114,7 @@ pub struct Label {
     pub records: Option<Records>,
 }
 
-/// The style of a label's emphasized part.
+/// The style of a label's emphasized part. A chip is text in a rounded box.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Tone {
     /// Bold text.
@@ -150,11 +151,11 @@ pub enum Line {
     InSync,
     /// Dotted: a follower outside the ISR.
     OutOfSync,
-    /// A grey bar that begins in this row: a write waits, or a record is hidden.
+    /// A grey bar begins in this row. It lasts while a write awaits its result or a record is not yet readable.
     WaitStart,
-    /// The bar passes through this row.
+    /// The grey bar that shows a wait continues through this row.
     Wait,
-    /// The bar ends at the first line of this row.
+    /// The grey bar that shows a wait ends at this row's first line of text.
     WaitEnd,
 }
 
@@ -167,11 +168,11 @@ pub enum Fill {
     Down,
     /// Hatched: the broker is paused, frozen or cut off.
     Stalled,
-    /// Amber and hatched.
+    /// Amber and hatched: both `Lag` and `Stalled` apply.
     StalledLag,
 }
 
-/// The key to the lines and backgrounds.
+/// The legend for the cells' vertical lines and backgrounds.
 pub const KEY: [(Option<Line>, Option<Fill>, Key); 5] = [
     (Some(Line::Leader), None, Key::TimelineLeader),
     (Some(Line::InSync), None, Key::TimelineKeyInSync),
@@ -225,7 +226,7 @@ impl Side {
 }
 
 impl Label {
-    /// Both parts as plain text.
+    /// The whole label as plain text: `strong`, then `rest`.
     pub fn text(&self) -> String {
         format!("{} {}", self.strong, self.rest).trim().to_owned()
     }

@@ -134,7 +134,7 @@ impl Tokens {
     }
 }
 
-/// Ends the substitution in a rule even if variables refer to each other in a cycle.
+/// The maximum number of variable substitutions in one CSS rule. It prevents an endless loop if variables form a cycle.
 const MAX_SUBSTITUTIONS: usize = 16;
 
 /// Reorders a font list so that Chinese fonts precede Korean ones.

@@ -5,7 +5,7 @@ use std::fmt;
 /// A length in tenths of a px. Whole numbers keep the markup the same on every platform.
 pub type Tenths = i32;
 
-/// Converts whole px.
+/// Converts whole pixels to tenths of a pixel.
 pub const fn px(px: i32) -> Tenths {
     px * 10
 }
@@ -20,7 +20,7 @@ impl fmt::Display for Px {
     }
 }
 
-/// A position. It displays as in a path.
+/// A position. `Display` formats it as a coordinate pair for SVG path data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Point {
     /// The distance from the left edge.

@@ -24,11 +24,12 @@ pub struct Timeline {
     pub brokers: Vec<BrokerId>,
     /// The marks, in order of time.
     pub marks: Vec<Mark>,
-    /// Spans of one lane and variant are in order of time. Only waits overlap.
+    /// The spans. Those with the same lane and `SpanKind` variant are in order of time and, except for `Wait` spans, do
+    /// not overlap.
     pub spans: Vec<Span>,
     /// The latencies of each batch, in order of sending.
     pub sends: Vec<SendLatency>,
-    /// The end of the run, or the time at which the timeline was cut.
+    /// The end of the run, or the `until` time if the timeline was built to stop earlier.
     pub end: Millis,
 }
 
@@ -55,7 +56,7 @@ pub struct Records {
 }
 
 impl Records {
-    /// Whether a record is among them.
+    /// Whether the range includes this record number.
     pub fn contains(self, record: u64) -> bool {
         (self.first..self.end()).contains(&record)
     }
@@ -101,7 +102,7 @@ pub struct Mark {
     pub last: Millis,
 }
 
-/// The shortest and the longest wait among the records of a mark.
+/// The shortest and the longest latency among the records that one mark covers.
 pub type Waits = (Millis, Millis);
 
 /// The kinds of [`Mark`].
@@ -137,9 +138,9 @@ pub enum MarkKind {
     Dropped(Offset),
     /// The broker started with this LEO.
     Loaded(Offset),
-    /// The leader's HW moved here.
+    /// The leader's HW moved to this offset.
     LeaderHw(Offset),
-    /// A follower's HW moved here.
+    /// A follower's HW moved to this offset.
     FollowerHw(Offset),
     /// Appended records cannot be read, with the reason if it is known yet.
     Hidden(Option<Blocker>),
@@ -167,7 +168,7 @@ pub struct Span {
 /// The kinds of [`Span`]. A follower has lag spans only while it runs and there is a leader to compare it with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SpanKind {
-    /// A write waits for its result, or a record is hidden.
+    /// A write is waiting for its result, or an appended record is not yet readable.
     Wait,
     /// No leader serves clients.
     NoLeader,
@@ -200,7 +201,7 @@ pub enum Fault {
     Paused,
 }
 
-/// How long a batch took, from its send.
+/// The time from sending a batch until it was acknowledged, and until it became readable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SendLatency {
     /// The batch's records.
@@ -218,7 +219,7 @@ pub struct SendLatency {
 /// Why a latency has no value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Missing {
-    /// The timeline ends first.
+    /// The timeline ends before the result is known.
     Pending,
     /// The write was sent with `acks=0`.
     NotRequested,
@@ -242,7 +243,8 @@ impl Missing {
     }
 }
 
-/// A run, cut off at an unanswered question so that the answer stays hidden.
+/// The part of a run that the timeline may show. While the user has a question to answer, later events are left out so
+/// that they do not reveal the answer.
 struct Known<'a> {
     run: &'a Run,
     verdict: &'a Verdict,
@@ -263,8 +265,8 @@ impl Known<'_> {
 }
 
 impl Timeline {
-    /// Builds the timeline of a run. With `until` it stops there, leaves later spans open and numbers no causes, so
-    /// that it cannot give away the answer to a question.
+    /// Builds the timeline of a run. If `until` is set, the timeline stops at that instant, unfinished spans have no
+    /// end, and the verdict's causes are not numbered. This hides the answer to a question about what happens next.
     pub fn new(run: &Run, verdict: &Verdict, impact: &Impact, until: Option<Instant>) -> Timeline {
         let count = until.map_or(run.events.len(), |until| run.events_before(until));
         let (events, later) = run.events.split_at(count);
@@ -293,7 +295,7 @@ impl Timeline {
             story::number_causes(&mut timeline, &known);
         }
         timeline.marks.sort_by_key(|mark| {
-            // The other lanes keep the order in which they were built.
+            // Within a millisecond, only `Story` marks are sorted by event. Other marks keep their insertion order.
             (
                 mark.at,
                 mark.lane,
@@ -310,7 +312,7 @@ impl Timeline {
         &later[..later.partition_point(|mark| mark.at == at)]
     }
 
-    /// Whether a reason for waiting lasts only a few round trips, as far as the timeline goes.
+    /// Whether `hold` delays a write for only a few round trips. Time after the end of the timeline does not count.
     fn is_brief(&self, hold: &Hold) -> bool {
         let end = hold.end.map_or(self.end, |end| end.min(self.end));
         end.since(hold.start) <= Millis(10)
@@ -370,7 +372,7 @@ impl Mark {
         self.last = at;
     }
 
-    /// Extends this mark by a later one, if one label can describe both.
+    /// Merges `next` into this mark if one label can describe both. Returns whether they were merged.
     fn absorb(&mut self, next: &Mark) -> bool {
         use MarkKind::*;
         let records = match (self.records, next.records) {

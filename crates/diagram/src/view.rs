@@ -10,7 +10,7 @@ use highwater_i18n::{Text, say};
 
 use crate::timeline::{Lane, Timeline};
 
-/// A timeline.
+/// One of the three timelines that a view can show.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Panel {
     /// Producer acks.
@@ -68,11 +68,11 @@ pub struct Source<'a> {
 /// The part of the timelines to show.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Options {
-    /// Which timelines, in the order of [`Panel::ALL`].
+    /// Whether each timeline is shown, in the order of [`Panel::ALL`].
     pub panels: [bool; 3],
     /// The first and the last millisecond, or `None` for the whole run.
     pub range: Option<(Millis, Millis)>,
-    /// The expanded pauses, each by a time inside it.
+    /// The pauses that the user has expanded. Each is identified by a time within the pause.
     pub unfolded: Set<Millis>,
 }
 
@@ -94,7 +94,7 @@ const MAX_SENDS_IN_STEPS: usize = 20;
 pub enum Style {
     /// A row for each change.
     Steps,
-    /// Three charts to scale.
+    /// Three charts on a linear time axis.
     Charts,
 }
 

@@ -11,14 +11,15 @@ use crate::figure::Font;
 use crate::svg::escape;
 use crate::view::Panel;
 
-/// The margin left of the plots, which holds the values.
+/// The margin left of the plots, which holds the labels of the y axis.
 pub const LEFT: i32 = 50;
 /// The margin right of the plots.
 pub const RIGHT: i32 = 10;
 const LINE: i32 = 16;
-/// The height of a plot and the most intervals on its axis: for one run, and under the two verdicts of a comparison.
+/// A plot's height and the maximum number of intervals on its y axis. The first pair is for a single run. The second is
+/// for a comparison, whose two verdicts leave less room.
 const PLOTS: [(i32, u64); 2] = [(88, 4), (54, 3)];
-/// The height that compact plots share.
+/// The total height of a run's plots in compact mode. It is divided equally among them.
 const COMPACT_PLOTS: i32 = 108;
 const SYMBOL_STRIP: i32 = 9;
 const INCIDENT_ROW: i32 = LINE + 5;
@@ -127,7 +128,7 @@ impl Canvas<'_> {
         self.path(form, incident.class, &path);
     }
 
-    /// The x of each incident's label, and the first row with room for the label and its bars.
+    /// Places the incidents in rows so that their labels and bars do not overlap. Returns each label's x and row.
     fn pack(&self, incidents: &[Incident]) -> Vec<(i32, i32)> {
         let mut placed: Vec<(i32, i32, i32)> = Vec::new();
         for Incident {
@@ -229,7 +230,8 @@ impl Canvas<'_> {
         bottom + LINE + 6
     }
 
-    /// Flows the unit and the names of the series after the title. Each has its x and its line.
+    /// Lays out the chart's legend after its title: the unit, then the name of each series. Returns each entry's x,
+    /// line number, text and series.
     fn key<'c>(&self, chart: &'c Chart) -> Vec<(i32, i32, &'c str, Option<&'c Series>)> {
         let named = chart.series.iter().filter(|series| !series.name.is_empty());
         let entries = std::iter::once((&chart.unit, None))
@@ -289,7 +291,8 @@ impl Canvas<'_> {
         }
     }
 
-    /// Labels the highest peaks. It skips those that are small, repeat a label or would touch one.
+    /// Labels the highest peaks, highest first. Skips a peak that is at most a tenth of the highest, or whose label
+    /// would repeat or touch an earlier label.
     fn peaks(&mut self, chart: &Chart, y: &dyn Fn(u64) -> i32) {
         let extent = |point: &Point, label: &str| {
             let half = bold_width(label) / 2;

@@ -1,4 +1,4 @@
-//! The faults, outages and turning points that are labelled above the charts.
+//! The faults, outages, shutdowns and ISR shrinks that are labelled above the charts.
 
 use highwater_core::kafka::event::{ChangeReason, EventKind, Stop};
 use highwater_core::kafka::ids::{BrokerId, Millis};
@@ -23,7 +23,7 @@ pub struct Incident {
 
 /// The incidents of a run within a time range.
 pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text) -> Vec<Incident> {
-    // Each incident comes with the length of each interval. Instants and unfinished intervals have none.
+    // Each incident with the durations of its intervals: `None` for a point in time or an unfinished interval.
     let mut found: Vec<(Incident, Vec<Option<Millis>>)> = Vec::new();
     let mut add =
         |label: String, class: &'static str, interval: (Millis, Millis), length: Option<Millis>| {
@@ -102,7 +102,8 @@ pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text)
     labelled
 }
 
-/// Labels the start of a shutdown and the removal of a slow follower. Both bend the charts, and neither begins a fault.
+/// The label for a mark that starts a shutdown or removes a slow follower from the ISR. Both affect the plotted values,
+/// but neither starts a fault span, so they would otherwise have no label.
 fn turning_point(text: &Text, run: &Run, mark: &Mark) -> Option<String> {
     match &run.events.get(mark.event?.0 as usize)?.kind {
         EventKind::Step { step } => match run.scenario.steps.get(*step as usize)?.action {

@@ -1,4 +1,4 @@
-//! The data of one chart: its series, the records that have no value, and its peaks.
+//! The data of one chart: its series, its peaks, and symbols for records that were lost or have no latency to plot.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Arg, Text, say};
@@ -16,7 +16,7 @@ pub struct Chart {
     pub title: String,
     pub unit: String,
     pub series: Vec<Series>,
-    /// The highest point of each excursion, with its label.
+    /// The highest point of each spike in the plotted values, with its label.
     pub peaks: Vec<(Point, String)>,
     pub summary: String,
 }
@@ -25,18 +25,19 @@ pub struct Chart {
 pub struct Series {
     pub form: Form,
     pub class: String,
-    /// The series' entry in the key. It is empty if it has none.
+    /// The series' name in the legend, or empty if the legend omits the series.
     pub name: String,
     pub points: Vec<Point>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// A stem with a dot for each send.
+    /// A vertical line topped by a dot, for each send.
     Stems,
     /// A step line, interrupted where there is no value.
     Line,
-    /// This path at each point, in a strip above the plot, because the points have no value.
+    /// A symbol, given as SVG path data, at the time of each point. The points have no value to plot, so the symbols go
+    /// in a strip above the plot.
     Symbol(&'static str),
 }
 
@@ -101,7 +102,7 @@ impl Chart {
         chart
     }
 
-    /// The series of records without a value.
+    /// The series drawn as symbols: records that were lost or have no latency to plot.
     pub fn symbols(&self) -> impl Iterator<Item = &Series> {
         self.series
             .iter()
@@ -217,7 +218,8 @@ impl Chart {
     }
 }
 
-/// The first highest point of each stretch above a tenth of the maximum.
+/// Returns the highest point of each spike, or the earliest on a tie. A spike is a sequence of consecutive points above
+/// a tenth of the overall maximum.
 fn peaks(points: &[Point]) -> impl Iterator<Item = Point> {
     let floor = points.iter().map(|point| point.value).max().unwrap_or(0) / 10;
     let stretches = points.split(move |point| point.value <= floor);

@@ -16,7 +16,7 @@ const LATEST_SENDS: usize = 6;
 /// Consecutive records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Records {
-    /// The number of the first record; records of the start section have none.
+    /// The number of the first record, or `None` for records that were in the log before the run began.
     pub first: Option<u64>,
     /// The number of records.
     pub count: u64,
@@ -165,7 +165,7 @@ pub struct Consumer {
     pub source: Option<BrokerId>,
     /// The records delivered to the application, in order.
     pub read: Vec<Records>,
-    /// The records that the consumer's source holds but does not expose yet.
+    /// The records that the `source` broker holds but does not yet let the consumer read.
     pub hidden: Vec<Records>,
 }
 

@@ -5,7 +5,8 @@ use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::record::Batch;
 use highwater_core::sim::{Instant, Run};
 
-/// The events reflected in `run.at(instant)`, which always completes the transition that the instant falls into.
+/// The events reflected in the state `run.at(instant)`. One state transition can emit several events. If `instant`
+/// falls among them, the rest are included too, because `run.at` never stops partway through a transition.
 pub fn events(run: &Run, instant: Instant) -> &[Event] {
     let continues = |event: &&Event| {
         let trigger = event
@@ -36,7 +37,7 @@ pub fn batches(run: &Run, events: &[Event], brokers: &[BrokerId]) -> Vec<Vec<Bat
     logs
 }
 
-/// The batches that the start section gives a broker.
+/// The batches in a broker's log before the run begins, from the scenario's `start` section.
 fn initial_batches(run: &Run, id: BrokerId) -> Vec<Batch> {
     let mut batches = Vec::new();
     let mut initial = run.scenario.start.iter().flat_map(|start| &start.replicas);

@@ -62,7 +62,7 @@ pub struct Label {
     pub text: String,
     /// The label's colour.
     pub tone: Tone,
-    /// The glossary entry that explains it.
+    /// The glossary entry that explains the label.
     pub term: Option<&'static str>,
 }
 
@@ -277,7 +277,8 @@ fn broker_status(text: &Text, snapshot: &Snapshot, replica: &Replica, parts: Par
             labels.push(Tone::Warning.label(say!(text, ClusterSlow)).term("fetch"));
         }
     }
-    // The HW follows the LEO that the leader knows, which a paused follower cannot update.
+    // The leader computes the HW from the LEO that each follower last reported. A paused follower cannot report its
+    // newer LEO, so show the reported one.
     if let Some(leo) = replica.reported_leo.filter(|leo| *leo < replica.leo)
         && parts.hw
         && parts.leo
@@ -421,14 +422,14 @@ pub fn link_class(state: LinkState) -> &'static str {
     }
 }
 
-/// A cell, ready to draw.
+/// The text and style of one cell: a box that represents one or more offsets of a replica's log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CellLabel {
-    /// The record, `C` or `A` for a transaction marker, or the number of folded offsets.
+    /// The record's name, `C` or `A` for a commit or abort marker, or the number of offsets if there are several.
     pub name: String,
     /// The cell's first offset, shortened to the last digits.
     pub offset: String,
-    /// The cell's leader epoch, where epochs differ.
+    /// The cell's leader epoch. It is set only if epochs are shown and the cells span more than one epoch.
     pub epoch: Option<String>,
     /// The cell's CSS class.
     pub class: &'static str,
@@ -436,7 +437,7 @@ pub struct CellLabel {
     pub record: Option<u64>,
 }
 
-/// The cells of a replica.
+/// The text and style of each cell in a replica's log.
 pub fn cells(snapshot: &Snapshot, replica: &Replica, parts: Parts) -> Vec<CellLabel> {
     let epochs = parts.epochs && snapshot.epochs_differ();
     let label = |cell: &Cell| CellLabel {
@@ -476,7 +477,7 @@ fn cell_name(cell: &Cell) -> String {
     }
 }
 
-/// The key to the cells in view: the CSS class of a sample cell, if any, and its meaning.
+/// The legend for the visible log cells. Each entry has the CSS class of a sample cell, if any, and its meaning.
 pub fn legend(
     text: &Text,
     snapshot: &Snapshot,

@@ -1,7 +1,7 @@
-//! Logs as rows of cells under shared columns.
+//! Lays out the replicas' logs as a table, with one row of cells for each log and the same columns for all.
 //!
-//! A column is one offset, or a folded range of them when the logs are long. Every HW, LEO, LSO and log start falls on a
-//! column boundary, so the markers are exact however far apart the replicas are.
+//! A column covers one offset, or a range of offsets when the logs are long. Every HW, LEO, LSO and log start falls on
+//! a column boundary, so each is drawn at its exact position however far apart the replicas are.
 
 use std::ops::Range;
 
@@ -10,7 +10,7 @@ use highwater_core::kafka::log::Log;
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::record::{Batch, Payload};
 
-/// How a broker holds the offsets of a column.
+/// The state of a cell's offsets in one broker's log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum CellState {
     /// The broker has never held these offsets.
@@ -26,16 +26,16 @@ pub enum CellState {
     Expired,
 }
 
-/// One column of one log.
+/// One box in the drawing of a log. It represents one offset or a range of offsets.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cell {
-    /// The column.
+    /// The offsets that the cell covers.
     pub offsets: Range<Offset>,
-    /// How the broker holds the cell.
+    /// The state of these offsets in the broker's log.
     pub state: CellState,
     /// The content of the cell's first offset.
     pub payload: Option<Payload>,
-    /// The leader epoch, if all its offsets share one.
+    /// The leader epoch, if all of the cell's offsets share one.
     pub epoch: Option<LeaderEpoch>,
     /// Whether the cell is a single record of an aborted transaction.
     pub aborted: bool,
@@ -81,7 +81,7 @@ impl Cell {
         self.offsets.end.since(self.offsets.start)
     }
 
-    /// The record's number, if the cell is a single record of the script.
+    /// The record's number, if the cell holds exactly one record and the script produced that record.
     pub fn record(&self) -> Option<u64> {
         match self.payload {
             Some(Payload::Records { first }) if self.count() == 1 => Some(first),
@@ -90,8 +90,8 @@ impl Cell {
     }
 }
 
-/// Splits the offsets of logs and their histories into `wanted` columns, or more if the markers need them. The last
-/// column is always empty.
+/// Splits the offsets that the logs hold, or once held, into `wanted` columns. Uses more if needed to put every HW,
+/// LEO, LSO and log start on a column boundary. The last column is always empty.
 pub(super) fn columns(logs: &[(&Log, &[Batch])], wanted: u64) -> Vec<Range<Offset>> {
     let mut bounds = Set::new();
     for (log, history) in logs {
@@ -103,7 +103,8 @@ pub(super) fn columns(logs: &[(&Log, &[Batch])], wanted: u64) -> Vec<Range<Offse
     let end = bounds.iter().next_back().copied().unwrap_or_default();
     bounds.insert(end.plus(1));
 
-    // Spare columns go to the points where logs diverge, then to the newest offsets, then to empty space.
+    // While there are too few columns, add boundaries: first where logs diverge, then at the newest offsets, then past
+    // the end of the logs.
     let divergences = logs
         .windows(2)
         .filter_map(|pair| pair[0].0.first_difference(pair[1].0));

@@ -7,8 +7,8 @@ use highwater_core::kafka::ids::{MessageId, Millis};
 use highwater_core::kafka::message::{Body, Message, Node};
 use highwater_core::sim::{MessageRecord, Run, Simulation};
 
-/// How far a message has travelled within its millisecond in a still picture. Off centre, so that a request and a response
-/// on one connection do not cover each other.
+/// The fraction of the current millisecond that counts as elapsed when a message is drawn without animation. It is not
+/// 0.5, so that a request and a response on one connection do not cover each other.
 const RESTING: f64 = 0.7;
 
 /// The condition of a connection.
@@ -63,10 +63,10 @@ pub(super) fn is_paused(simulation: &Simulation, node: Node) -> bool {
         .is_some_and(|gate| gate.held)
 }
 
-/// The progress of playback from the playhead to its next stop.
+/// The progress of the playback animation from the current instant to the next instant that it will show.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Motion {
-    /// The time of the next stop.
+    /// The time that playback is moving to.
     pub until: Millis,
     /// The share of the way that playback has covered, from 0 to 1.
     pub fraction: f64,
@@ -77,7 +77,7 @@ pub struct Motion {
 pub enum FlightState {
     /// The message is in transit.
     Travelling {
-        /// When it left, or was released.
+        /// When the message was sent or, if a fault held it back, released.
         departure: Millis,
         /// When it reaches the other end.
         arrival: Millis,
@@ -97,7 +97,7 @@ pub struct Flight {
     pub message: Arc<Message>,
     /// Where the message is.
     pub state: FlightState,
-    /// The number of messages behind it on the same route.
+    /// The number of later undelivered messages with the same sender and receiver.
     pub queued: usize,
 }
 
@@ -112,7 +112,7 @@ impl Flight {
 
     /// The message's position at `now`, from 0 at the sender to 1 at the receiver.
     pub fn progress(&self, now: Millis, motion: Option<Motion>) -> f64 {
-        // Fetch requests rest near their senders. Near the leader they would cover each other.
+        // Draw stationary fetch requests near their senders. Near the leader they would cover each other.
         let resting = match self.message.body {
             Body::FetchRequest(_) => 1.0 - RESTING,
             _ => RESTING,
@@ -128,7 +128,7 @@ impl Flight {
     }
 }
 
-/// The messages under way after `events`, one per route.
+/// The messages in flight after `events`: the oldest one for each pair of sender and receiver.
 pub(super) fn flights(
     run: &Run,
     simulation: &Simulation,
@@ -158,7 +158,8 @@ pub(super) fn flights(
         if at_gate(record.id) {
             None
         } else if is_stalled(simulation, record.message.from, record.message.to) {
-            // Stalled polls would only pile up in front of the messages that matter.
+            // Hide idle polling on a stalled connection. Only the oldest message is drawn, so a poll would hide the
+            // significant messages behind it.
             (!run.events[record.sent_event.0 as usize].idle).then_some(FlightState::Held)
         } else if was_held(record) {
             match arrival.filter(|arrival| arrival.since(latency) <= now) {
@@ -209,7 +210,8 @@ pub(super) fn flights(
     flights
 }
 
-/// Whether a held message still counts. A follower abandons its request when the leader changes.
+/// Whether a held-back message should still be drawn. A follower's request is drawn until the follower abandons it, as
+/// on a leader change. Any other message is drawn while its sender is up.
 fn is_current(simulation: &Simulation, record: &MessageRecord) -> bool {
     let message = &record.message;
     match (message.from, message.to, message.reply_to) {
@@ -224,7 +226,8 @@ fn is_current(simulation: &Simulation, record: &MessageRecord) -> bool {
     }
 }
 
-/// Metadata goes to every broker after every change. It is drawn only when it tells a running broker of a new leader.
+/// Whether the message is a metadata update that the view omits. Every broker gets an update after every change, so
+/// only those that tell a running broker of a new leader are drawn.
 fn is_routine_metadata(simulation: &Simulation, message: &Message) -> bool {
     let (Body::Metadata(image), Node::Broker(id)) = (&message.body, message.to) else {
         return false;

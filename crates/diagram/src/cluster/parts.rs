@@ -7,7 +7,7 @@ pub struct Parts {
     pub producer: bool,
     /// The replicas other than the leader.
     pub followers: bool,
-    /// Connections, messages in flight and parked fetches.
+    /// Connections, messages in flight, and fetch requests that wait at a broker for new data.
     pub messages: bool,
     /// Each log's end offset.
     pub leo: bool,
@@ -21,7 +21,7 @@ pub struct Parts {
     pub controller: bool,
     /// The consumer and the records it has read.
     pub consumer: bool,
-    /// The key to the cells.
+    /// The legend that explains how log entries are drawn.
     pub legend: bool,
 }
 

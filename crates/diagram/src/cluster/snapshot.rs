@@ -14,7 +14,7 @@ use super::log::{self, Cell};
 use super::network::{self, Flight, Link};
 use super::parts::Parts;
 
-/// The usual number of cells in a row.
+/// The usual number of cells drawn for each log. A cell covers one or more offsets.
 pub const COLUMNS: u64 = 7;
 
 /// A broker and its replica of the partition.
@@ -26,9 +26,9 @@ pub struct Replica {
     pub hue: usize,
     /// The state of the broker's process.
     pub process: Process,
-    /// The epoch in which the broker believes that it leads. The controller may have moved on.
+    /// The leader epoch, if the broker believes that it is the leader. The controller may since have elected another.
     pub leading: Option<LeaderEpoch>,
-    /// Whether the controller has fenced it.
+    /// Whether the controller has fenced the broker.
     pub fenced: bool,
     /// Whether the broker's process is paused.
     pub frozen: bool,
@@ -40,7 +40,7 @@ pub struct Replica {
     pub slow: bool,
     /// The nodes the broker cannot reach.
     pub cut_from: Vec<Node>,
-    /// The nodes whose fetches are parked here.
+    /// The nodes whose fetch requests are waiting at this broker for new data.
     pub parked: Vec<Node>,
     /// The broker's first offset.
     pub log_start: Offset,
@@ -52,7 +52,7 @@ pub struct Replica {
     pub leo: Offset,
     /// The broker's LEO according to the leader: the offset of its last fetch.
     pub reported_leo: Option<Offset>,
-    /// The broker's log. All replicas have the same columns.
+    /// The broker's log, split into cells. The cells cover the same offset ranges in every replica.
     pub cells: Vec<Cell>,
 }
 

@@ -9,7 +9,7 @@ use crate::svg::escape;
 pub(super) const LINE_HEIGHT: u32 = 18;
 const BASELINE: u32 = 13;
 const SPACE: u32 = 4;
-/// The padding on both sides of a chip together.
+/// The left plus right padding of a chip, which is text in a rounded box.
 const CHIP_PADDING: u32 = 6;
 
 /// The appearance of a piece of text.
@@ -46,7 +46,7 @@ impl TextStyle {
 /// A block of text under construction.
 pub(super) struct Flow {
     figure: Figure,
-    /// Where the next piece starts in the last line. Zero starts a new line.
+    /// The x at which the next text starts on the last line. Zero starts a new line.
     x: u32,
 }
 
@@ -61,7 +61,7 @@ impl Flow {
         }
     }
 
-    /// Appends text after a space. A chip is split only if it is wider than a whole line.
+    /// Appends text after a space. Text in a rounded box (a chip) wraps only if it is wider than a whole line.
     pub fn push(&mut self, style: TextStyle, text: &str) {
         let padding = if style.chip { CHIP_PADDING } else { 0 };
         let width = self.figure.width.saturating_sub(padding);
@@ -103,7 +103,8 @@ impl Flow {
     fn write_text(&mut self, style: TextStyle, text: &str) {
         let (x, y) = (self.x, self.figure.height - LINE_HEIGHT + BASELINE);
         let out = &mut self.figure.markup;
-        // Continuing the previous element leaves no gap when the font is narrower than estimated.
+        // Extend the previous `<text>` element if possible. A separate element would leave a gap when the font is
+        // narrower than estimated.
         if x > 0 && out.ends_with("</text>") {
             out.truncate(out.len() - "</text>".len());
             out.push(' ');

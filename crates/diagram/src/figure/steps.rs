@@ -13,7 +13,8 @@ use crate::view::Panel;
 const TIME_WIDTH: u32 = 68;
 /// A broker's lane is never narrower than this; the picture grows instead.
 const MIN_LANE: u32 = 64;
-/// "What happens" gets its own column, and B goes beside A, only if a broker's lane keeps this width.
+/// The width that a broker's lane must keep for either of two wider layouts to be used: a separate "What happens"
+/// column, and runs A and B side by side.
 const COMFORTABLE_LANE: u32 = 96;
 /// The relative widths of the columns.
 const BROKER_SHARE: u32 = 4;
@@ -36,7 +37,7 @@ pub struct Highlight {
     pub record: Option<u64>,
 }
 
-/// Draws `steps` with its key. The figure is wider than `width` only if the lanes cannot fit.
+/// Draws `steps` with its legend. The figure is wider than `width` only if the lanes cannot fit.
 pub fn steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) -> Figure {
     let current = highlight.playhead.and_then(|at| steps.row_at(at));
     let highlight = Highlight {
@@ -199,7 +200,7 @@ impl<'a> Table<'a> {
         Figure::column(GAP, [names, table])
     }
 
-    /// The band that names a long pause before `row`. It is empty if there is none.
+    /// Draws the label of the long pause before `row`. Returns an empty figure if there is no such pause.
     fn gap(&self, row: &Row) -> Figure {
         let mut figure = Figure::default();
         if let Some(gap) = &row.gap {

@@ -113,7 +113,7 @@ pub fn bundle(arrows: &mut Vec<Arrow>) {
     for arrow in arrows.drain(..) {
         let way = (arrow.from, arrow.to, arrow.end);
         match places.get(&way).and_then(|place| list.get_mut(*place)) {
-            // A significant message represents the bundle.
+            // Prefer a significant message to an idle one as the merged arrow's main message.
             Some(first) if first.idle && !arrow.idle => {
                 let mut others = std::mem::take(&mut first.others);
                 others.insert(0, first.message);

@@ -1,7 +1,7 @@
 //! Separates significant messages from idle polling and heartbeats.
 //!
-//! A message is significant if its arrival had an effect, if it is the other half of a significant exchange, or if its
-//! kind is never sent routinely. Of a request that is lost repeatedly, only the first attempt counts.
+//! A message is significant if its arrival had an effect, or if its kind is never sent routinely. A request and its
+//! delivered response are both significant if either is. If a request is lost repeatedly, only the first loss counts.
 
 use highwater_core::kafka::event::{Event, EventKind, Loss};
 use highwater_core::kafka::ids::MessageId;
@@ -79,8 +79,8 @@ impl MessageIndex {
         }
     }
 
-    /// Marks the arrivals that lead to a significant event. A trigger precedes its event, so one pass
-    /// finds for each event the arrival at the root of its chain.
+    /// Marks a message as significant if its arrival led to a significant event. An event's trigger always precedes the
+    /// event, so one forward pass can trace every event back to the arrival that caused it.
     fn find_effects(&mut self, run: &Run) {
         let mut roots: Vec<Option<MessageId>> = Vec::with_capacity(run.events.len());
         let mut followers: Map<_, _> = Map::default();
@@ -93,7 +93,7 @@ impl MessageIndex {
             };
             roots.push(root);
             let counts = match &event.kind {
-                // A fetch matters only if it reports a new position.
+                // This update is significant only if the follower's fetch reported a different LEO than before.
                 EventKind::FollowerStateUpdated {
                     leader,
                     follower,
@@ -111,7 +111,8 @@ impl MessageIndex {
         }
     }
 
-    /// Marks scripted losses, and the first of consecutive losses on a link.
+    /// Decides which lost messages are significant: those that the script drops, and the first in a series of similar
+    /// losses on a link, except for heartbeats.
     fn find_losses(&mut self, run: &Run) {
         let mut last: Map<(Node, Node, &'static str), Option<Loss>> = Map::default();
         for message in &run.messages {
@@ -152,7 +153,8 @@ impl MessageIndex {
     }
 }
 
-/// Whether an event that the timelines omit still shows an effect of a message.
+/// Whether the event answers a fetch with an error or a diverging epoch. The timelines omit such an event, but it makes
+/// the message that caused it significant.
 fn opens(event: &Event) -> bool {
     matches!(event.kind, EventKind::FetchServed { error: Some(_), .. })
         || matches!(
@@ -177,7 +179,7 @@ fn has_a_reason(body: &Body) -> bool {
     )
 }
 
-/// Classifies the messages that are retried indefinitely.
+/// The category used to detect repeated losses. Each kind of message that is retried indefinitely has its own.
 fn kind(body: &Body) -> &'static str {
     match body {
         Body::FetchRequest(_) | Body::FetchResponse(_) => "fetch",

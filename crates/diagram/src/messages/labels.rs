@@ -26,7 +26,7 @@ pub struct Label {
     /// The left end of the baseline.
     pub start: Point,
     pub width: Tenths,
-    /// The message whose arrow it labels.
+    /// The message whose arrow has this label, if any.
     pub message: Option<MessageId>,
 }
 
@@ -41,7 +41,7 @@ impl Label {
         }
     }
 
-    /// Centres the label on a point, as far as it stays within the lanes.
+    /// Centres the label on a point, then shifts it sideways if needed to keep it within the lanes.
     pub fn centred(self, middle: Point, lanes: &Lanes) -> Label {
         let x = (middle.x - self.width / 2)
             .max(lanes.left)
@@ -123,7 +123,8 @@ pub fn add_for_arrows(labels: &mut Vec<Label>, run: &Run, arrows: &[Arrow], lane
     }
 }
 
-/// The positions above and then below an arrow: between the lanes that it passes, or else at its middle.
+/// The candidate positions for an arrow's label, best first. Tries the gaps between the lanes that the arrow crosses,
+/// then the arrow's midpoint. All positions above the arrow come before those below it.
 fn positions(arrow: &Arrow, lanes: &Lanes, width: Tenths) -> impl Iterator<Item = Point> {
     let (from, to) = (arrow.from, arrow.to);
     let wide_enough = lanes

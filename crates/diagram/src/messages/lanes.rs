@@ -92,7 +92,8 @@ impl Lanes {
         self.list.iter().find(|lane| lane.node == node)
     }
 
-    /// The names above the lanes. Narrow lanes shorten a broker to its number and raise the clients by a line.
+    /// The node names above the lanes. If the lanes are narrow, brokers show only their ids, and the names of the
+    /// producer and consumer move up one line.
     pub fn names(&self, text: &Text) -> Vec<Label> {
         let narrow = self.right - self.left < px(70) * self.list.len() as i32;
         let name = |lane: &Lane| {

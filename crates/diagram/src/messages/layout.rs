@@ -46,7 +46,7 @@ pub struct Diagram {
 }
 
 impl Diagram {
-    /// Lays out a run on a clock, which two compared runs share.
+    /// Lays out a run along the time axis `clock`. Two compared runs use the same clock.
     pub fn new(
         text: &Text,
         source: &Source<'_>,
@@ -117,7 +117,7 @@ impl Diagram {
         }
     }
 
-    /// The arrow that draws a message, alone or in a bundle.
+    /// The arrow that represents a message. Messages with the same path and timing share one arrow.
     pub fn arrow(&self, id: MessageId) -> Option<&Arrow> {
         self.arrows
             .iter()

@@ -20,7 +20,7 @@ pub struct Pause {
     pub segment: Segment,
     /// The pause's length and reason.
     pub label: String,
-    /// How many messages are counted here instead of drawn.
+    /// The number of messages that are not drawn because they fall entirely within this pause while it is collapsed.
     pub(super) messages: usize,
 }
 
@@ -42,7 +42,8 @@ impl Pause {
     }
 }
 
-/// The left margin. A label that lacks room moves down, so each one begins with its time.
+/// Lays out the left margin: times, script steps and controller decisions. Each label begins with its time, because it
+/// may be moved down to avoid the previous label.
 pub fn story(
     text: &Text,
     source: &Source<'_>,
@@ -80,7 +81,8 @@ pub fn story(
     labels
 }
 
-/// The label of a pause, without its reason if that does not fit, and the number of messages in it.
+/// The lines that label a pause. The first gives its duration and, if there is room, its reason. A second line counts
+/// the messages that the pause hides, if any.
 pub fn pause(text: &Text, pause: &Pause, lanes: &Lanes) -> Vec<Label> {
     let mut lines = vec![Label::new("msg-note", pause.label.clone())];
     if lines[0].width > lanes.right - lanes.left {

@@ -103,7 +103,7 @@ fn or_none<T: ToString>(value: Option<T>) -> String {
     value.map_or_else(|| "-1".to_owned(), |value| value.to_string())
 }
 
-/// The records of a batch by name.
+/// Names the records of a batch, for an arrow's label.
 pub fn records(batch: &Batch) -> String {
     let last = batch.count.saturating_sub(1);
     match batch.payload {

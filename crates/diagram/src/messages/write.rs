@@ -31,7 +31,8 @@ impl Diagram {
             .enumerate()
             .take_while(|(_, arrow)| arrow.from.y <= bottom);
         let inside: Vec<_> = begun.filter(|(_, arrow)| arrow.to.y >= top).collect();
-        // Use a power-of-two stride over the global index, so that scrolling omits the same arrows.
+        // Keep every nth arrow, counted from the start of the diagram. With n a power of two, the same arrows tend to
+        // stay visible during scrolling.
         let every = inside.len().div_ceil(MAX_ARROWS).next_power_of_two();
         let drawn = inside.iter().filter(|(index, arrow)| {
             index % every == 0 || arrow.carries || arrow.end != End::Arrived

@@ -27,7 +27,7 @@ impl Steps {
             })
             .collect();
         for source in sources {
-            // Two chains of causes would share their numbers.
+            // Number the verdict's causes only for a single run. In a comparison, A and B would use the same numbers.
             let labeller = Labeller::new(text, source.run, sources.len() == 1);
             for (row, side) in rows
                 .iter_mut()
@@ -122,7 +122,7 @@ fn fill_of(span: &Span) -> Option<Fill> {
     }
 }
 
-/// One run's cells and story labels in every row.
+/// Builds one run's part of each row: its "What happens" labels and a cell for each lane.
 fn sides(
     source: &Source<'_>,
     labeller: &Labeller<'_>,
@@ -146,7 +146,7 @@ fn sides(
                 side.story.extend(labeller.mark(mark));
             } else if let Some(cell) = side.cells.iter_mut().find(|cell| cell.lane == mark.lane) {
                 cell.labels.extend(labeller.mark(mark));
-                // Error names are too long for a lane.
+                // Error names are too long for a lane, so they go in the "What happens" column.
                 let error = labeller
                     .error(mark)
                     .filter(|error| !side.story.contains(error));
@@ -170,14 +170,14 @@ fn sides(
     sides
 }
 
-/// Draws a lane's spans into its cells.
+/// Sets the lines, backgrounds and labels of a lane's cells from the spans that cover them.
 fn paint<'a>(
     cells: &mut [&mut Cell],
     times: &[Millis],
     spans: impl Iterator<Item = &'a Span>,
     labeller: &Labeller<'_>,
 ) {
-    // Thousands of waits can overlap, so they are counted rather than drawn one by one.
+    // Thousands of `Wait` spans can overlap. Instead of drawing each, record how their number changes at each row.
     let mut wait_changes = vec![0_i64; times.len() + 1];
     for span in spans {
         let row_of = |at| times.partition_point(|time| *time < at);
@@ -221,7 +221,8 @@ fn section(headings: Vec<Heading>, mut rows: Vec<Row>) -> Section {
         let [row, next] = &mut rows[index - 1..=index] else {
             continue;
         };
-        // On narrow screens the story is a line of its own between the two rows.
+        // Text cannot overflow into the next row if a pause label or "What happens" text may be in the way. On narrow
+        // screens, "What happens" takes its own line between the two rows.
         if next.gap.is_some() || next.sides.iter().any(|side| !side.story.is_empty()) {
             continue;
         }

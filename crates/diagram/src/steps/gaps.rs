@@ -9,9 +9,9 @@ use super::labels::duration;
 use crate::pause;
 use crate::view::{Options, Source};
 
-/// A shorter pause gets no label, unless the reader has expanded it.
+/// A pause shorter than this gets no label, unless the user has expanded it.
 const LONG: Millis = Millis(300);
-/// A shorter pause gets a label only if a timer ended it, rather than the next step of the script.
+/// A pause shorter than this gets a label only if a timer ended it (not a script step) or the user has expanded it.
 const VERY_LONG: Millis = Millis(2_000);
 
 pub(super) fn between(

@@ -1,4 +1,4 @@
-//! Words the marks and spans of a timeline.
+//! The label text for the marks and spans of a timeline.
 
 mod events;
 
@@ -24,7 +24,7 @@ pub struct Labeller<'a> {
     numbers_causes: bool,
 }
 
-/// A rounded duration whose unit stays on the line of its number.
+/// Formats a rounded duration, with a non-breaking space between the number and the unit.
 pub fn duration(time: Millis) -> String {
     highwater_i18n::impact::duration(time).replace(' ', "\u{a0}")
 }
@@ -225,7 +225,7 @@ impl<'a> Labeller<'a> {
         })
     }
 
-    /// The name of the transaction marker that a mark appends, if it does.
+    /// The name of the transaction marker that the mark's event appended, or `None` if it appended no marker.
     fn marker(&self, mark: &Mark) -> Option<String> {
         let EventKind::Appended { batch, .. } = self.event_of(mark)?.kind else {
             return None;

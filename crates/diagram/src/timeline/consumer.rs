@@ -9,7 +9,7 @@ use super::producer::Call;
 use super::{Known, Lane, Mark, MarkKind, Missing, Records, SendLatency, Span, SpanKind, Timeline};
 
 pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>, calls: &[Call]) {
-    // A loss can take only a part of a batch.
+    // Group the records by batch and also by loss, because only part of a batch may be lost.
     let write_of = |record: &RecordVerdict| known.impact.record(record.record);
     let key = |record: &RecordVerdict| {
         (
@@ -76,7 +76,8 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>, calls: &[Call]) {
     }
 }
 
-/// Adds the time in which records are hidden. Returns when they become readable, or `None` if they are not appended.
+/// Adds the span and marks for the period in which `records` are appended but not yet readable. Returns the time at
+/// which they become readable or the reason why there is none. Returns `None` if they have not been appended.
 fn add_visibility(
     timeline: &mut Timeline,
     known: &Known<'_>,
@@ -93,7 +94,8 @@ fn add_visibility(
     let readable = hidden
         .end
         .filter(|end| exposure.is_some() || known.covers(*end));
-    // Short of an abort, only the end of the run shows that a record never comes back.
+    // A dropped record may reappear, so it counts as discarded only if the whole run is known or its transaction was
+    // aborted.
     let is_final = known.horizon.is_none() || hidden.held_by() == Some(&Blocker::Aborted);
     let discarded = write
         .discarded_at()
@@ -108,7 +110,8 @@ fn add_visibility(
     for hold in hidden.holds.iter().filter(|hold| known.covers(hold.start)) {
         let kind = match &hold.by {
             by if Some(hold.start) == discarded => MarkKind::Discarded(by.clone()),
-            // Followers that fetch one after the other would each add a label.
+            // Skip brief changes in the reason for the wait. Otherwise, followers that fetch one after the other would
+            // each add a label.
             Blocker::Followers(_) | Blocker::LeaderChange(_) | Blocker::NotInLog
                 if hold.start > hidden.start && timeline.is_brief(hold) =>
             {

@@ -6,7 +6,7 @@ use highwater_core::sim::impact::{Blocker, Hold};
 
 use super::{Known, Lane, Mark, MarkKind, Missing, Records, Span, SpanKind, Timeline};
 
-/// A produce call, as far as it is known.
+/// A produce call and its result so far.
 pub(super) struct Call {
     pub at: Millis,
     pub ack: Result<Millis, Missing>,
@@ -16,7 +16,7 @@ pub(super) struct Call {
     retried: Vec<(Outcome, usize)>,
 }
 
-/// Adds the lane and returns the calls, indexed by `SendId`.
+/// Adds the producer's marks and spans to the timeline. Returns the produce calls, indexed by `SendId`.
 pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) -> Vec<Call> {
     let mut calls = Vec::new();
     for event in known.events {
@@ -106,7 +106,7 @@ impl Call {
 
 /// Marks each change in the reason why writes wait.
 fn add_holds(timeline: &mut Timeline, known: &Known<'_>) {
-    // Writes that queue up behind one cause name it once.
+    // The last wait that got a mark. Writes that start waiting during it for the same reason get no mark of their own.
     let mut named: Option<&Hold> = None;
     for write in &known.impact.writes {
         let mut previous = None;
@@ -114,7 +114,8 @@ fn add_holds(timeline: &mut Timeline, known: &Known<'_>) {
             let matters = match hold.by {
                 Blocker::Network | Blocker::ProducerQueue => false,
                 Blocker::Followers(_) => true,
-                // A brief wait is the round trip of a request that fails, and its error says the same.
+                // Skip other brief waits. Each is just the round trip of a failing request, whose error label already
+                // gives the reason.
                 _ => !timeline.is_brief(hold),
             };
             if !matters || !known.covers(hold.start) || previous.replace(&hold.by) == Some(&hold.by)

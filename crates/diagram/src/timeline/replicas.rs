@@ -11,12 +11,13 @@ use highwater_core::sim::Instant;
 
 use super::{Fault, Known, Lane, Mark, MarkKind, Records, Span, SpanKind, Timeline};
 
-/// The state that the lanes show, followed event by event.
+/// The cluster state that the brokers' lanes show. It is updated as each event is replayed.
 struct Cluster {
     replicas: Vec<Replica>,
     partition: PartitionState,
     cuts: Set<(Node, Node)>,
-    /// Whether the last step heals links. Releasing held messages also reports an open link, but heals nothing.
+    /// Whether a `LinkState::Open` event means that a cut link was restored. It is false after a script step that
+    /// releases held messages, which emits the same event but restores no link.
     healing: bool,
 }
 
@@ -32,7 +33,7 @@ struct Replica {
     hw: Offset,
     /// The batches that were appended during the run and are still in the log.
     log: Vec<Batch>,
-    /// The batches in the last response to the consumer. The log may be truncated before it arrives.
+    /// The batches in the last response to the consumer, saved because the log may be truncated before it is delivered.
     served: Vec<Records>,
 }
 
@@ -329,7 +330,7 @@ impl Replica {
 
     fn truncate(&mut self, to: Offset, mark: &mut impl FnMut(MarkKind, Option<Records>)) {
         if to > self.leo {
-            // A follower that fell behind the leader's log start begins again there.
+            // A follower that fell behind the leader's log start offset discards its log and resumes at that offset.
             self.log.clear();
             mark(MarkKind::Loaded(to), None);
         } else if to < self.leo {

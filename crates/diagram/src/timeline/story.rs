@@ -8,7 +8,8 @@ use highwater_core::scenario::value::StepOutcome;
 use super::{Known, Lane, Mark, MarkKind, Records, Timeline};
 
 pub(super) fn add_events(timeline: &mut Timeline, known: &Known<'_>) {
-    // The errors since the last other mark, each with the index of its mark.
+    // Recent errors and the indexes of their marks, so that a repeated error reuses its mark. Any other kind of mark
+    // clears the list.
     let mut errors: Vec<(&EventKind, usize)> = Vec::new();
     for event in known.events.iter().filter(|event| !event.idle) {
         let Some(lane) = lane_of(event, known) else {
@@ -37,7 +38,7 @@ fn lane_of(event: &Event, known: &Known<'_>) -> Option<Lane> {
     match &event.kind {
         EventKind::Step { step } => {
             let shown = match &scenario.steps.get(*step as usize)?.action {
-                // An ordinary send is a mark in the producer's lane.
+                // An ordinary send already has a mark in the producer's lane, so show only unusual or failed ones here.
                 Action::Produce(produce) => {
                     produce.acks.is_some()
                         || produce.to.is_some()
@@ -92,7 +93,8 @@ fn lane_of(event: &Event, known: &Known<'_>) -> Option<Lane> {
     }
 }
 
-/// Numbers the story mark of each cause, and adds one where there is none.
+/// Numbers the events in the verdict's chain of causes. Each number goes on the event's mark in the `Story` lane, which
+/// is added if it is missing.
 pub(super) fn number_causes(timeline: &mut Timeline, known: &Known<'_>) {
     let causes = known.verdict.chain.iter().filter_map(|id| known.event(*id));
     for (event, number) in causes.zip(1..) {
@@ -130,7 +132,8 @@ pub(super) fn number_causes(timeline: &mut Timeline, known: &Known<'_>) {
     }
 }
 
-/// The step whose label already describes a fault, such as `kill 1` for the end of broker 1's process.
+/// The script step that caused a fault event, such as `kill 1` for broker 1 stopping. The step's label already
+/// describes the fault.
 fn step_behind<'a>(event: &Event, known: &'a Known<'_>) -> Option<&'a Event> {
     let is_fault = matches!(
         event.kind,

@@ -96,7 +96,7 @@ impl Labeller<'_> {
             )
         };
         let outcome = &run.steps[index as usize].outcome;
-        // Only a step that fails at once: a later failure is not known yet in this row.
+        // Show a failure only if the step failed immediately. A later failure has not happened yet at this row's time.
         let immediate = run.steps[index as usize].began == run.steps[index as usize].done;
         if immediate && matches!(outcome, StepOutcome::Impossible(_) | StepOutcome::Error(_)) {
             return label(
