@@ -1,4 +1,4 @@
-//! The actions that free play offers on each node of the cluster view.
+//! The actions that the user can apply to each node of the cluster view, such as crashing a broker.
 
 use highwater_core::kafka::ids::{Millis, Offset};
 use highwater_core::kafka::message::Node;

@@ -26,14 +26,16 @@ pub struct Summary {
     pub count: usize,
 }
 
-/// Says what B gains and costs, or `None` if clients fare the same in both runs or one was cut off.
+/// Describes what clients gain and lose in run B compared with run A. Returns `None` if there is no difference, or if
+/// either run was cut off before it finished.
 pub fn trade_off(text: &Text, a: &RunResult, b: &RunResult) -> Option<String> {
     if a.run.cut_off || b.run.cut_off {
         return None;
     }
     let changes = changes((&a.verdict, &a.impact), (&b.verdict, &b.impact));
     let differences = highwater_i18n::trade_off::sentences(text, &changes)?;
-    // If both runs have a delay but only one headline mentions it, the delay would look like a cost of that run.
+    // Also mention a delay that both runs have. If only one run's headline reports it, the reader would otherwise take
+    // it for a cost of that run.
     let shared = |metric: Metric, time: Option<Millis>| {
         let unchanged = changes.iter().all(|change| change.metric != metric);
         time.filter(|time| unchanged && *time >= NOTICEABLE)
@@ -102,7 +104,7 @@ fn cause(
     }
     let event = reason(result, subject, moment)?;
     Some(match &event.kind {
-        // The usual explanation of a partition change describes the ISR, so this case needs its own wording.
+        // The usual explanation of a partition change describes the ISR, so a growing ELR needs its own wording.
         EventKind::PartitionChanged { before, after, .. }
             if subject == Subject::Elr && after.elr.len() > before.elr.len() =>
         {

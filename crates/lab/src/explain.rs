@@ -1,4 +1,4 @@
-//! Explains why changing a toggle made no difference.
+//! Explains why changing a toggle (one of the four main settings) did not change the outcome.
 
 use std::mem::discriminant;
 
@@ -92,7 +92,7 @@ fn same_outcome(a: &Verdict, b: &Verdict) -> bool {
             .eq(b.records.iter().map(summary))
 }
 
-/// Whether the titles of two verdicts make the same kinds of statements, and writes stop for about as long.
+/// Whether both runs' headlines report the same kinds of findings, and both runs have about the same write downtime.
 fn same_impact(a: &RunResult, b: &RunResult) -> bool {
     let changes = changes((&a.verdict, &a.impact), (&b.verdict, &b.impact));
     a.summary
@@ -116,7 +116,7 @@ fn smallest_isr(run: &Run) -> usize {
     )
 }
 
-/// A produce step may override the `acks` setting, so the value comes from the event.
+/// Returns the `acks` of a `ProduceCalled` event. It can differ from the setting, because a step may override it.
 fn acks_of_call(event: &Event) -> Option<Acks> {
     match event.kind {
         EventKind::ProduceCalled { acks, .. } => Some(acks),

@@ -1,4 +1,4 @@
-//! Exports a session as a standalone picture. The picture contains its link, so it can be opened again ([`metadata`]).
+//! Exports a session as a standalone picture. The file embeds a link that reopens the session ([`metadata`]).
 
 pub mod alt;
 mod figures;
@@ -39,7 +39,8 @@ impl Export {
     /// Draws the session's current view.
     pub fn of(session: &Session, text: &Text, options: &ExportOptions<'_>) -> Export {
         let mut session = session.clone();
-        // As in a widget, choosing panels or asking a question implies the timelines.
+        // If a timeline is hidden or a question is unanswered, draw timelines instead of the Messages view, as a widget
+        // does.
         session.messages &= !options.hidden.contains(&true) && session.question().is_none();
         let width = options.width_for(session.compared().is_some());
         let name = naming::name(text, &session);
@@ -94,7 +95,7 @@ impl Export {
     }
 }
 
-/// The title and the text alternative. Neither gives away the answer to an open question.
+/// Returns the picture's title and text alternative. While a question is unanswered, both omit the outcome.
 fn describe(session: &Session, text: &Text, name: &str, legend: String) -> (String, String) {
     let colon = if name.ends_with(['?', '？']) {
         ""
@@ -120,7 +121,8 @@ fn describe(session: &Session, text: &Text, name: &str, legend: String) -> (Stri
     )
 }
 
-/// The numbered causes of the verdict. Comparisons and open questions have none.
+/// Draws a numbered list of the events that caused the outcome. The figure is empty during a comparison and while a
+/// question hides the outcome.
 fn causes(session: &Session, text: &Text, width: u32) -> Figure {
     let result = session.result();
     let chain = &result.verdict.chain;
@@ -144,7 +146,7 @@ fn causes(session: &Session, text: &Text, width: u32) -> Figure {
     Figure::column(0, lines)
 }
 
-/// The four toggles and every other non-default setting, each as `name=value`.
+/// Lists the four main settings and every other non-default setting, each as `name=value`.
 pub fn main_settings(scenario: &Scenario) -> Vec<String> {
     let mut pairs: Vec<String> = Toggle::ALL
         .map(|toggle| format!("{}={}", toggle.name(), toggle.value(&scenario.settings)))
@@ -159,7 +161,7 @@ pub fn main_settings(scenario: &Scenario) -> Vec<String> {
     pairs
 }
 
-/// The main settings, except those in which A and B differ.
+/// The result of `main_settings`, without the settings in which runs A and B differ.
 fn shared_settings(session: &Session) -> Vec<String> {
     let scenario = session.scenario();
     let mut pairs = main_settings(scenario);

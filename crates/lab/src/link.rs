@@ -1,6 +1,6 @@
-//! The link format: a whole view in the query of a URL. See `docs/links.md`.
+//! The link format, which encodes a scenario and the state of its view in a URL query. See `docs/links.md`.
 //!
-//! Its types and defaults are separate from the model's, so that published links keep their meaning.
+//! The format has its own types and defaults, so that published links keep their meaning when the model changes.
 
 pub mod frozen;
 #[cfg(test)]
@@ -22,10 +22,11 @@ use highwater_i18n::{Text, say};
 /// The length limit of a link.
 pub const LONGEST: usize = 8_000;
 
-/// The corrections of the model that changed the result of published links.
+/// A changelog of the model fixes after which a published link can give a different result.
 pub const CORRECTIONS: &str = include_str!("link/changes.txt");
 
-/// Returns `query`, or the landing scenario's link if `query` sets nothing but the language.
+/// Returns `query` unchanged, unless it is empty or sets only the language. Then returns the query of the scenario
+/// shown on a first visit.
 pub fn or_landing(query: &str) -> String {
     let link = read(query);
     let bare = link.mistakes.is_empty() && link.places.iter().all(|(name, _)| name == "lang");
@@ -45,7 +46,8 @@ pub fn to_recording(id: &str) -> String {
     })
 }
 
-/// Where a link with the reserved `lesson` or `step` parameter should have pointed, relative to the course index.
+/// Returns the path of the lesson that a lab link names with `lesson` or `step`, relative to the course index. The
+/// parser reports both parameters as errors. Returns `None` if `errors` contains neither.
 pub fn lesson_path(errors: &[LinkError]) -> Option<String> {
     errors.iter().find(|error| error.names_a_lesson())?;
     let value = |name| {
@@ -115,13 +117,13 @@ pub struct View {
     pub against: Option<Vec<Setting>>,
     /// The playhead, or `None` for the default.
     pub playhead: Option<Playhead>,
-    /// The selection, or `None` for the default.
+    /// The selected record. `Some(None)` selects no record, and `None` uses the default selection.
     pub record: Option<Option<u64>>,
     /// The expanded idle periods, each identified by a time within it, in ms.
     pub open: Vec<u64>,
     /// Whether the messages view replaces the timelines.
     pub messages: bool,
-    /// Steps or Charts, or `None` to choose by the number of sends.
+    /// Whether the timelines use the Steps or the Charts view. With `None`, the run's number of sends decides.
     pub style: Option<Style>,
     /// A language tag, or `None` for the user's language.
     pub language: Option<String>,
@@ -134,7 +136,7 @@ pub struct Link {
     pub view: View,
     /// The invalid parameters.
     pub mistakes: Vec<LinkError>,
-    /// The position of each parameter, in characters from 1, by canonical name.
+    /// Each parameter's canonical name and its 1-based character position in the link.
     pub places: Vec<(String, usize)>,
 }
 
@@ -157,7 +159,7 @@ impl Link {
 pub struct LinkError {
     /// The name of the parameter.
     pub part: String,
-    /// The position in the link, in characters from 1.
+    /// The parameter's 1-based character position in the link.
     pub place: usize,
     /// The invalid text, truncated to 40 characters.
     pub found: String,

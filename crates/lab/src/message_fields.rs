@@ -62,7 +62,7 @@ pub fn node(node: Node) -> String {
     }
 }
 
-/// Formats a value, or -1, which Kafka sends for none.
+/// Formats an optional value. `None` becomes -1, as in Kafka's protocol.
 pub fn or_minus_one<T: Display>(value: Option<T>) -> String {
     value.map_or_else(|| "-1".to_owned(), |value| value.to_string())
 }

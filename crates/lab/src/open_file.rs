@@ -10,7 +10,7 @@ use crate::recording;
 use crate::session::Command;
 use crate::session::script::exceeds_step_limit;
 
-/// The largest file worth reading. A picture may be larger than any script.
+/// The file size limit. It allows for exported pictures, which can be larger than the largest script.
 pub const MAX_FILE_BYTES: usize = 8_000_000;
 const MAX_REPORTED_ERRORS: usize = 3;
 
@@ -123,7 +123,7 @@ fn open_strictly(bytes: &[u8]) -> Result<Command, OpenError> {
                 file: recording::file(&trace),
             },
             File::Scenario(scenario) => {
-                // A script keeps its comments and spacing.
+                // If the file is a script, open its original text to keep the comments and spacing.
                 let script = parser::decode(bytes)
                     .ok()
                     .filter(|script| parse(script).is_ok());

@@ -34,7 +34,7 @@ pub struct Choice {
     pub reason: String,
 }
 
-/// A question in one language. Picks are indices into `choices`.
+/// A multiple-choice or ordering question in one language. An answer is a list of picks: indices into `choices`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Question {
     /// Whether the reader picks one choice, picks several or orders them.
@@ -111,7 +111,7 @@ impl Question {
         }
     }
 
-    /// The default picks: none, or the offered order.
+    /// The picks before the reader changes anything: all choices as listed for an ordering question, otherwise none.
     pub fn initial_picks(&self) -> Vec<usize> {
         match self.mode {
             Mode::Order => (0..self.choices.len()).collect(),
@@ -132,7 +132,8 @@ impl Question {
             }
     }
 
-    /// The choices that `picks` gets wrong. For an order, only the first misplaced one.
+    /// Returns the choices that were wrongly picked or, in `Mode::Many`, wrongly omitted. For an ordering question,
+    /// returns only the first misplaced choice.
     pub fn mistakes(&self, picks: &[usize]) -> Vec<usize> {
         match self.mode {
             Mode::Many => (0..self.choices.len())
@@ -173,7 +174,8 @@ pub fn default_prompt(asks: Asks, text: &Text) -> String {
     }
 }
 
-/// The instant at which playback waits for the answer: after the last fault before the first loss, or else after the last step.
+/// Returns where playback pauses for the reader's answer: after the last step that is not a send and precedes any
+/// record loss. If there is no such step, playback pauses after the script's last step.
 pub fn default_pause(result: &RunResult) -> Instant {
     let losses = result.verdict.lost().filter_map(|record| record.lost);
     let first_loss = losses.map(|since| since.at).min();

@@ -1,4 +1,4 @@
-//! The cells of the records table: separate facts about each record.
+//! Builds the record table, which has a row for each record and a column for each fact, such as committed or lost.
 
 use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::impact::{Delivery, Impact};
@@ -81,7 +81,8 @@ pub fn remarks(text: &Text, record: &RecordVerdict) -> String {
         .join("\n")
 }
 
-/// The cells of a record. With the same record of a `baseline` run, the acknowledgement also shows its delay.
+/// Builds a record's table row. `baseline` is the same record in the other run of a comparison. If it is given, the
+/// acknowledgement cell also shows the time difference between the runs.
 pub fn cells(
     text: &Text,
     record: &RecordVerdict,
@@ -125,7 +126,8 @@ pub fn cells(
     ]
 }
 
-/// An expired send shows the exception that the application receives, not the last error that was retried.
+/// Returns the acknowledgement cell of a send that timed out, or `None` for any other send. The cell shows the
+/// exception that the application receives, not the last error that the producer retried.
 fn timeout(text: &Text, record: &RecordVerdict, impact: &Impact) -> Option<Cell> {
     let write = impact.record(record.record)?;
     let wait = write.ack.as_ref()?.duration()?;

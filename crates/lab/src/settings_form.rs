@@ -7,7 +7,8 @@ use highwater_i18n::Key;
 
 use crate::toggle::Toggle;
 
-/// Each heading with the prefixes of its settings. The first match wins, and the last group takes the rest.
+/// The form's headings, each with the name prefixes of its settings. A setting goes under the first heading that
+/// matches, and the last heading matches every name.
 const GROUPS: [(Key, &[&str]); 7] = [
     (
         Key::GroupTopic,
@@ -52,7 +53,7 @@ const GROUPS: [(Key, &[&str]); 7] = [
     (Key::GroupSimulation, &[""]),
 ];
 
-/// Every setting except the four toggles, by heading.
+/// Groups the settings by heading, leaving out the four main settings that are always on screen.
 pub fn groups() -> Vec<(Key, Vec<&'static str>)> {
     let all = names::ALL.iter().map(|setting| setting.name);
     let mut rest: Vec<_> = all
@@ -69,7 +70,7 @@ pub fn groups() -> Vec<(Key, Vec<&'static str>)> {
         .collect()
 }
 
-/// The values of a setting, including its current one. Empty if it takes free text.
+/// The values to offer for a setting, including its current value. Empty if the setting takes free text.
 pub fn choices(name: &str, settings: &Settings) -> Vec<String> {
     let mut choices: Vec<String> = match names::find(name).map(|setting| setting.expected()) {
         Some(Expected::OneOf(words)) => words.iter().map(ToString::to_string).collect(),

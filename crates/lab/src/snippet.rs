@@ -38,7 +38,8 @@ pub struct Embed {
 }
 
 impl Embed {
-    /// `site` is the URL of this copy of Highwater, with a trailing slash. `text` is the widget's language.
+    /// Prepares the session's view for embedding. `site` is the URL of this copy of Highwater, with a trailing slash.
+    /// `text` holds the translations for the widget's language.
     pub fn new(
         session: &Session,
         text: &Text,
@@ -91,7 +92,8 @@ impl Embed {
     pub fn picture(&self, session: &Session, text: &Text) -> Export {
         let (mut session, mut options) = (session.clone(), widget::read(&self.frame_url()));
         session.finish_widget(&mut options);
-        // A fallback picture must match its widget, which has no message diagram.
+        // Widgets have no Messages view, so a widget's fallback picture must not show it either. Keep that view only on
+        // platforms where the picture is published instead of a widget.
         session.messages &= self.form.platform.needs_picture();
         let export = ExportOptions {
             theme: Theme::of(options.theme).unwrap_or_default(),
@@ -212,7 +214,8 @@ impl Embed {
         if self.form.load_on_touch {
             attributes.push(("load", "touch".to_owned()));
         }
-        // Without link text, the frame would have no accessible name.
+        // The frame normally takes its accessible name from the fallback link's text. A link that holds a picture has
+        // no text, so set a title.
         if self.picture_file().is_some() {
             attributes.push(("title", self.title.clone()));
         }
@@ -238,7 +241,7 @@ impl Embed {
         widget::read(&self.frame_url()).collapsed_height()
     }
 
-    /// The link inside the element, for readers who get no widget.
+    /// The HTML of the link inside `<highwater-lab>`, which readers see if the widget does not load.
     fn fallback(&self, alt: &str) -> String {
         let platform = self.form.platform;
         let content = match self.picture_file() {

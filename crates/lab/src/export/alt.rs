@@ -9,10 +9,10 @@ use highwater_i18n::because::Narrator;
 use highwater_i18n::describe::record_line;
 use highwater_i18n::say;
 
-/// The limit in characters. Screen readers read an `alt` without a break.
+/// The maximum length of the alt text, in characters. It is short because screen readers read it without a break.
 pub const LONGEST: usize = 500;
 
-/// The title, then the run's turning points and its records, as far as they fit.
+/// Builds the alt text: `title`, then the run's main events and each record's outcome, up to the length limit.
 pub fn alt(text: &Text, session: &Session, title: &str) -> String {
     let mut alt = title.to_owned();
     // The title of a comparison already has both verdicts.
@@ -22,7 +22,7 @@ pub fn alt(text: &Text, session: &Session, title: &str) -> String {
     let result = session.result();
     let run = &result.run;
     let narrator = Narrator::new(text, run);
-    // Later events would give away the answer to an open question.
+    // While a question is unanswered, omit later events and the records' outcomes, which would reveal the answer.
     let (seen, known) = match session.until() {
         Some(until) => (run.events_before(until), 0),
         None => (run.events.len(), result.verdict.records.len()),

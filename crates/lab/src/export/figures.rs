@@ -12,7 +12,7 @@ use crate::session::{RunResult, Session, query};
 
 /// The space between blocks, in pixels.
 const GAP: u32 = 12;
-/// In a narrower picture, run B goes below run A.
+/// The minimum picture width, in pixels, for drawing runs A and B side by side. Otherwise B goes below A.
 const SIDE_BY_SIDE_WIDTH: u32 = 900;
 
 /// Draws the diagrams of a picture. Also returns a text description of run A's diagrams.

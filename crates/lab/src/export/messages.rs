@@ -8,7 +8,7 @@ use highwater_i18n::{Text, say};
 
 use crate::session::{Session, query};
 
-/// Draws the messages of run A (0) or B (1), and describes them.
+/// Draws the messages of run A (`side` 0) or run B (`side` 1). Also returns a text description of the drawing.
 pub fn figure(text: &Text, session: &Session, side: usize, width: u32) -> (Figure, String) {
     let timelines = query::timelines(session);
     let source = &query::sources(session, &timelines)[side];

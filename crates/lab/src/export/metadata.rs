@@ -44,7 +44,7 @@ pub fn link(bytes: &[u8]) -> Option<String> {
         Kind::Svg => in_svg(&String::from_utf8_lossy(bytes))?,
         Kind::Other => return None,
     };
-    // Other programs write `<metadata>` too.
+    // Other programs write `<metadata>` too, so check that the text looks like a lab link.
     let link = link.trim();
     let is_link = link.contains('?') && link.contains("v=") && !link.contains(['<', '\n']);
     is_link.then(|| link.to_owned())

@@ -86,7 +86,7 @@ fn chunks(image: &[u8]) -> impl Iterator<Item = Chunk<'_>> {
     })
 }
 
-/// The CRC-32 of a chunk. Texts are short, so a library's lookup tables are not worth downloading.
+/// Computes the CRC-32 of a chunk. The texts are short, so a faster, table-based library is not worth the larger wasm.
 fn checksum(kind: &[u8], data: &[u8]) -> u32 {
     let shift = |crc: u32, _| (crc >> 1) ^ ((crc & 1) * 0xedb8_8320);
     let add = |crc: u32, byte: &u8| (0..8).fold(crc ^ u32::from(*byte), shift);

@@ -6,7 +6,7 @@ use highwater_core::scenario::names;
 /// The scenario that opens when a link does not name one.
 pub const SCENARIO: &str = "acknowledged-by-one";
 
-/// Every setting that a link can leave out. `brokers` follows `replicas`.
+/// The default of each setting that a link can omit. `brokers` is not listed, because it is derived from `replicas`.
 pub const DEFAULTS: &[(&str, &str)] = &[
     ("kafka.version", "4.4"),
     ("defaults", "lab"),
@@ -57,7 +57,7 @@ pub const DEFAULTS: &[(&str, &str)] = &[
     ("consumer.request.timeout.ms", "30000"),
 ];
 
-/// The frozen defaults that differ from `model`: name, frozen value, the model's value.
+/// Returns `(name, version 1 default, value in model)` for each setting in which those two values differ.
 pub fn changed_in(model: &Settings) -> impl Iterator<Item = (&'static str, &'static str, String)> {
     let model = model.clone();
     DEFAULTS.iter().filter_map(move |(name, frozen)| {

@@ -17,12 +17,12 @@ fn seed() -> u64 {
         .and_then(|seed| seed.parse().ok());
     let seed: u64 = given.unwrap_or_else(|| RandomState::new().hash_one(()));
     println!("PROPTEST_RNG_SEED={seed}");
-    // Xorshift never leaves zero.
+    // Avoid a seed of zero, from which xorshift would generate only zeros.
     seed.wrapping_mul(0x9e37_79b9_7f4a_7c15).max(1)
 }
 
 impl Mutator {
-    /// Insertions use the bytes of `alphabet`.
+    /// Creates a generator that mutates the texts in `seeds`, taking any inserted bytes from `alphabet`.
     pub fn new(seeds: &'static [&'static str], alphabet: &'static [u8]) -> Mutator {
         Mutator {
             seeds,
@@ -45,7 +45,7 @@ impl Mutator {
         self.state
     }
 
-    /// The next text.
+    /// Generates the next mutated input.
     pub fn text(&mut self) -> String {
         let mut bytes = self.seeds[self.round % self.seeds.len()]
             .as_bytes()

@@ -1,4 +1,5 @@
-//! Splits a query into parameters, repairing extra encoding, `&amp;` and trailing punctuation.
+//! Splits a query into parameters. Repairs the damage that sharing does to a link: repeated percent-encoding, `&amp;`
+//! in place of `&`, and trailing punctuation.
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode, utf8_percent_encode};
 
@@ -9,7 +10,7 @@ pub struct Parameter {
     pub name: String,
     /// The parameter's value, percent-decoded.
     pub value: String,
-    /// The parameter's position in the address, in characters from 1.
+    /// The parameter's 1-based character position in the URL.
     pub place: usize,
     /// Whether the name and the value decoded to valid UTF-8.
     pub utf8: bool,
@@ -19,11 +20,11 @@ pub struct Parameter {
 pub fn parameters(address: &str) -> Vec<Parameter> {
     let query = address.split_once('?').map_or(address, |(_, query)| query);
     if !query.contains('=') && !query.is_empty() {
-        // The whole address was percent-encoded, including its separators.
+        // The query has no `=`, so the whole URL may have been percent-encoded, including its separators.
         let (decoded, _) = decode(address);
         return match decoded.contains('=') {
             true => split(&decoded),
-            // Keep names without values, so that they are reported.
+            // Keep parameters that have no value, so that the caller can report them as errors.
             false if address.contains('?') => split(address),
             false => Vec::new(),
         };
@@ -117,7 +118,7 @@ fn decode_once(bytes: &[u8]) -> Vec<u8> {
     percent_decode(bytes).collect()
 }
 
-/// Everything except letters, digits and the punctuation that chats and browsers leave alone.
+/// The characters to percent-encode: all but letters, digits and the punctuation that chat apps and browsers preserve.
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'.')

@@ -17,7 +17,8 @@ const ESCAPES: &[(char, char)] = &[
 const VERBATIM: &str = "!v";
 /// The escape code for a script without a final line break.
 const NO_FINAL_NEWLINE: char = 'n';
-/// An escape code that expands to nothing. It protects final punctuation, which the query parser would trim.
+/// An escape code that expands to nothing. It is appended after final punctuation, so that the query parser does not
+/// trim that punctuation.
 const TERMINATOR: char = 'e';
 
 /// Converts a script to its short form.

@@ -68,7 +68,8 @@ pub fn read(link: &str) -> Link {
     }
     let is_versioned = read.places.iter().any(|(name, _)| name == "v");
     if matches!(read.view.content, Content::Script(_)) && !is_versioned {
-        // Only links with a script are long enough to get truncated, which removes the final `v`.
+        // `v` is written last, so a link without it may have been truncated. Only links with a script are long enough
+        // for that, so other links may omit `v`.
         let place = link.chars().count() + 1;
         let expected = Expected::Number { min: 1, max: 1 };
         read.mistakes.push(LinkError::new("v", place, "", expected));
@@ -76,7 +77,8 @@ pub fn read(link: &str) -> Link {
     read
 }
 
-/// The key of a parameter in [`Link::places`]. `scenario`, `recording` and `script` exclude each other, so they share one.
+/// Returns a parameter's key in [`Link::places`]. `scenario`, `recording` and `script` share one key, because a link
+/// may have only one of them.
 pub fn place_name(name: &str) -> &str {
     match CONTENT.contains(&name) {
         true => "scenario",
@@ -84,7 +86,7 @@ pub fn place_name(name: &str) -> &str {
     }
 }
 
-/// Applies one parameter. An error has the expected values and a suggestion.
+/// Applies one parameter to `view`. On failure, returns the valid values and an optional suggested correction.
 fn apply(view: &mut View, name: &str, given: &str) -> Result<(), (Expected, Option<String>)> {
     let value = given.trim();
     let wrong = |expected| Err((expected, None));
@@ -183,7 +185,8 @@ pub fn language(tag: &str) -> Option<&str> {
     known.then_some(tag)
 }
 
-/// `530` and `530ms` are before the first event of that millisecond, `530.2` is after its second.
+/// Parses a playhead position. `530` and `530ms` mean before the first event at 530 ms, `530.2` means after the second
+/// event at 530 ms, and `end` means the end of the run.
 pub fn playhead(value: &str) -> Option<Playhead> {
     if value == "end" {
         return Some(Playhead::End);

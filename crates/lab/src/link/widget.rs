@@ -1,4 +1,5 @@
-//! Parses the query of `embed.html`: a lab link plus the attributes of `<highwater-lab>`, which are a public interface.
+//! Parses the query of `embed.html`, which holds a lab link's parameters and the attributes of `<highwater-lab>`. Those
+//! attributes are a public interface.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Counted, Expected, names, nearest, time};
@@ -25,7 +26,8 @@ pub const LONGEST: usize = 600;
 /// The range of a fixed `height`, in px.
 const HEIGHTS: (u64, u64) = (80, 4_000);
 
-/// The height of a widget with one diagram, in px. `embed.js` reserves these same three heights.
+/// The height of a widget with one diagram, in px. `embed.js` reserves space with copies of this value and the next
+/// two.
 const BASE_HEIGHT: u32 = 640;
 /// The height that a question adds.
 const QUESTION_HEIGHT: u32 = 160;
@@ -68,7 +70,7 @@ pub struct Options {
     pub show: [bool; 3],
     /// Whether the cluster view is shown.
     pub cluster: bool,
-    /// The toggles that the reader gets, by their full names.
+    /// The full names of the settings that the reader can change.
     pub controls: Vec<&'static str>,
     /// The start of the time range.
     pub start: Option<Millis>,
@@ -110,7 +112,8 @@ impl Default for Options {
 }
 
 impl Options {
-    /// The height in px before "Show all". It does not depend on the run, so a page can reserve it before loading.
+    /// The widget's height in px until the reader presses "Show all". It does not depend on the run, so the host page
+    /// can reserve the space before the widget loads.
     pub fn collapsed_height(&self) -> u32 {
         if let Height::Fixed(height) = self.height {
             return height;
@@ -135,7 +138,8 @@ pub fn read(address: &str) -> Options {
     for parameter in query::parameters(address) {
         let (given, value) = (&parameter.name, &parameter.value);
         let Some(name) = NAMES.iter().find(|name| given.eq_ignore_ascii_case(name)) else {
-            // Attributes come after the inner link's parameters, and override them even under another alias.
+            // A setting may appear in the lab link and again, under another name, as a widget attribute. The attribute
+            // comes later in the query and replaces the link's value.
             let setting = full_name(given);
             let is_alias =
                 |name: &str| full_name(name) == setting && !name.eq_ignore_ascii_case(given);
@@ -148,7 +152,8 @@ pub fn read(address: &str) -> Options {
             continue;
         }
         seen.push(name);
-        // Free text skips the repairs for mangled links, which would alter its punctuation.
+        // Read captions and questions with `query::plain`, because `query::parameters` alters punctuation when it
+        // repairs a damaged link.
         match *name {
             "caption" => {
                 options.caption = truncate(&mut options, name, &query::plain(address, name))
@@ -259,7 +264,7 @@ fn words(list: &str) -> impl Iterator<Item = &str> {
     list.split([',', ' ']).filter(|word| !word.is_empty())
 }
 
-/// Truncates text to [`LONGEST`] characters, reporting it if that removes any.
+/// Truncates `words` to [`LONGEST`] characters, and records an error in `options` if it was longer.
 fn truncate(options: &mut Options, name: &str, words: &str) -> String {
     let words = words.trim();
     if words.chars().nth(LONGEST).is_none() {

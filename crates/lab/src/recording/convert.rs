@@ -9,7 +9,8 @@ use highwater_core::sim::replay::{self, Report};
 use super::format::{IndexEntry, Recording, Row, Totals};
 use super::playback::Playback;
 
-/// Converts a trace, with the same comparison as the command line and the evidence page.
+/// Converts a trace to a recording. The trace is compared with the model by `replay::report`, so the result matches the
+/// command line and the evidence page.
 pub fn from_trace(trace: &Trace) -> Recording {
     let report = replay::report(trace);
     let playback = Playback::of(trace);
@@ -33,7 +34,7 @@ pub fn file(trace: &Trace) -> String {
     serde_json::to_string(&from_trace(trace)).expect("strings and numbers always serialize")
 }
 
-/// The file that lists the recordings. Those with the same title and version are told apart by their ELR setting.
+/// Builds the index file of the recordings. Entries with the same title and Kafka version also show their ELR setting.
 pub fn index(traces: &[Trace]) -> String {
     let entry = |trace: &Trace| {
         let namesakes = traces
@@ -54,7 +55,8 @@ pub fn index(traces: &[Trace]) -> String {
         .expect("strings always serialize")
 }
 
-/// Lists the initial values, then each value that changed in the recording or the model, or on which they disagree.
+/// Builds the rows that compare the recording with the model. A value gets a row when it first appears, when it changes
+/// in either, and whenever the two disagree. A step's `result` always gets a row.
 fn rows(report: &Report, last_steps: &[usize]) -> Vec<Row> {
     let steps = std::iter::once(None).chain(last_steps.iter().copied().map(Some));
     let mut latest = BTreeMap::new();

@@ -25,7 +25,7 @@ pub struct IndexEntry {
     pub title: String,
 }
 
-/// One line of the comparison with the model.
+/// A value recorded on a real cluster and the model's value for the same step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
     /// The index of the step in the script, or `None` for the initial state.

@@ -8,15 +8,16 @@ use highwater_core::sim::{self, Instant, replay};
 
 pub(super) struct Playback {
     pub scenario: Scenario,
-    /// For each step of the trace, the index of its last step in the script.
+    /// For each trace step, the index of the last script step generated from it.
     pub last_steps: Vec<usize>,
 }
 
 impl Playback {
-    /// Chooses the first timing whose run is closest to the recording.
+    /// Converts a trace to a script. Tries several timings and keeps the first with the fewest differences from the
+    /// trace.
     ///
-    /// A script cannot wait exactly as the replay does, so it may need another phase of the ISR timer. This affects
-    /// only the picture, not the reported comparison.
+    /// A script cannot reproduce the exact waits of `replay`, so it may need a different phase of the ISR timer. The
+    /// choice affects only the run that the lab shows, not the reported comparison with the model.
     pub fn of(trace: &Trace) -> Playback {
         let period = (trace.settings.replica_lag_time_max.0 / 2).max(1);
         let mut best = script(trace, Millis(0), false);
@@ -81,7 +82,7 @@ fn script(trace: &Trace, isr_tick_phase: Millis, short_pauses: bool) -> Playback
             .replace(step)
             .filter(|_| short_pauses)
             .and_then(|previous| replay::short_pause(trace, previous, step));
-        // The script waits for a timeout at the step after which it was first observed.
+        // If the trace first shows a send as timed out after this step, make the script wait here for that timeout.
         let timed_out = step
             .observed
             .acks
@@ -94,7 +95,7 @@ fn script(trace: &Trace, isr_tick_phase: Millis, short_pauses: bool) -> Playback
         }
         last_steps.push(scenario.steps.len().saturating_sub(1));
     }
-    // Lets the last step settle too.
+    // End with a `check` step, so that the cluster also settles after the trace's last step.
     scenario.steps.push(Step {
         when: When::Settled,
         action: Action::Check,

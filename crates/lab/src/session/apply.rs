@@ -130,7 +130,8 @@ impl Session {
             .folds()
             .map(|pause| pause.from)
             .find(|at| range.contains(at));
-        // A gap between two timeline rows may be full of retries and so contain no idle period. Use the gap's start then.
+        // `range` may be a gap between timeline rows that is full of retries and has no idle period. In that case,
+        // identify the gap by its start.
         let start = first.unwrap_or(range.start);
         let others = self
             .unfolded

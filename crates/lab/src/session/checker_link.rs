@@ -3,8 +3,8 @@
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names;
 
-/// The settings passed to the checker, besides the `rule.*` overrides. Timeouts are omitted, because it explores every
-/// timing.
+/// The settings passed to the model checker, besides the `rule.*` overrides. Timeouts are omitted, because the checker
+/// explores every timing.
 const CHECKED: [&str; 6] = [
     "kafka.version",
     "acks",

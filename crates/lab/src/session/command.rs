@@ -80,7 +80,7 @@ pub enum Command {
     /// Moves the playhead to the next difference, wrapping around.
     NextDifference,
 
-    /// Starts or discards the outcome matrix.
+    /// Starts computing the outcome matrix (the outcome of each combination of the main settings), or discards it.
     ShowMatrix(bool),
     /// Computes the next cell of the outcome matrix.
     MatrixStep,
@@ -113,7 +113,7 @@ pub enum Command {
     Pause,
     /// Sets the speed to one of [`SPEEDS`](super::player::SPEEDS).
     SetSpeed(f64),
-    /// Shows a step of the walk-through, or ends it.
+    /// Shows the step with this index in the walk-through of the run's main events. `None` ends the walk-through.
     Walk(Option<usize>),
 
     // View

@@ -20,7 +20,7 @@ use crate::toggle::Toggle;
 
 pub use super::compared_run::{ComparedRun, Overrides};
 
-/// The names of the four toggles, in display order. Run B always overrides all four.
+/// The names of the four main settings (the toggles), in display order. Run B always overrides all four.
 pub const TOGGLES: [&str; 4] = [
     Toggle::Acks.name(),
     Toggle::MinIsr.name(),
@@ -35,7 +35,7 @@ pub fn toggle_values(toggles: Toggles) -> [String; 4] {
     TOGGLES.map(|name| names::get(&settings, name).unwrap_or_default())
 }
 
-/// The event that best explains a difference in one run.
+/// Finds the event in `result` that best explains why this run differs from the other in the subject `of`.
 pub fn reason<'a>(
     result: &'a RunResult,
     of: Subject,
@@ -71,7 +71,7 @@ fn values(settings: &Settings, which: impl Iterator<Item = impl AsRef<str>>) -> 
 }
 
 impl Session {
-    /// Shows any scenario as B, even one with other steps. Editing A afterwards gives B the steps of A again.
+    /// Runs `scenario` as run B, even if its steps differ from run A's. The next edit of A replaces B's steps with A's.
     pub fn compare_scenario(&mut self, scenario: Scenario) {
         let (a, b) = (&self.result, self.cache.result(&scenario));
         let differs = |name: &&str| {
@@ -118,8 +118,8 @@ impl Session {
         other.into_iter().fold(self.result.end(), Instant::max)
     }
 
-    /// The latest allowed playhead position: the end of the longer run, limited by the visible time range and any unanswered
-    /// question.
+    /// The latest allowed playhead position: the end of the longer run, limited by the visible time range and any
+    /// unanswered question.
     pub(super) fn last(&self) -> Instant {
         let to = self.window.to.map(end_of);
         let limits = [to, self.until()].into_iter().flatten();
@@ -132,7 +132,7 @@ impl Session {
         self.clock = clock_of(&self.result, other, &self.unfolded);
     }
 
-    /// Reruns B with these overrides, or removes it.
+    /// Reruns B with these overriding settings. `None` ends the comparison.
     pub(super) fn set_compared(&mut self, overrides: Option<Arc<Overrides>>) {
         let compared =
             |overrides| ComparedRun::of(&self.scenario, &self.result, overrides, &mut self.cache);
@@ -167,7 +167,8 @@ impl Session {
         }
     }
 
-    /// Applies `changes` to B's overrides, which default to A's toggles.
+    /// Applies `changes` to `overrides`, the settings that run B overrides, and reruns B if they changed. If
+    /// `overrides` is `None`, starts from run A's values of the four main settings.
     pub(super) fn compare_with(&mut self, changes: Overrides, overrides: Option<Arc<Overrides>>) {
         let settings = &self.scenario.settings;
         let mut next = match overrides {

@@ -35,7 +35,7 @@ impl Session {
                 }
                 None => rewrite::with_settings(&self.text, &scenario.settings),
             });
-            // With fewer brokers, for example, some steps are no longer valid.
+            // The new setting can make steps invalid, for example by removing a broker that they mention.
             let Ok(scenario) = parse(&text) else {
                 self.take_text(text);
                 return self.run_valid_lines();

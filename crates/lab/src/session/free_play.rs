@@ -21,7 +21,8 @@ impl Session {
         let before = self.result.clone();
         self.edit_steps(None, |scenario, times| {
             let index = script::add(scenario, times, action, at);
-            // A restart that is still under way would otherwise be reported as having timed out.
+            // If the previous step is still waiting for a broker to start, turn its wait off. Otherwise the new step
+            // would interrupt the wait, which would be reported as a timeout.
             if let Some(previous) = index.checked_sub(1)
                 && before.run.steps[previous]
                     .done
@@ -47,15 +48,16 @@ impl Session {
 
     fn action_time(&self, action: &Action) -> Millis {
         let is_send = matches!(action, Action::Produce(_));
-        // A fault at 0 ms would precede the first fetches, before the leader knows that its followers are in sync.
+        // Only a send may be added at 0 ms. A fault at 0 ms would happen before the first fetches, which tell the
+        // leader that its followers are in sync.
         if is_send && self.scenario.steps.is_empty() && self.playhead.at == Millis(0) {
             return Millis(0);
         }
         let story_is_over = self
             .runs()
             .all(|run| run.story.split(self.playhead).1.is_empty());
-        // A scenario can open while its cluster is still recovering. Unless the user moved the playhead there, delay the
-        // send until the recovery is over.
+        // A scenario can open with the playhead after its last step, while the cluster is still recovering. Unless the
+        // user has moved the playhead, delay a new send until the recovery is over.
         let sends_after_script = is_send
             && !self.player.positioned
             && self
@@ -64,12 +66,13 @@ impl Session {
                 .last()
                 .is_none_or(|last| *last <= self.playhead.at);
         if (story_is_over || sends_after_script) && !self.result.run.cut_off {
-            // Let the idle cluster settle, or a fetch parked before a pause would still pick up the next record.
+            // Let the cluster settle first. Otherwise a paused follower could still receive the next record, through a
+            // fetch that was already waiting at the leader.
             let settled = self.end().at.plus(self.scenario.settings.settle);
             Millis((settled.0 / 100 + 1) * 100)
         } else {
-            // A step runs before the other events of its millisecond. Use the next millisecond, so that events already shown
-            // do not change.
+            // A step runs before the other events of its millisecond. Use the next millisecond, so that events already
+            // shown do not change.
             self.playhead.at.plus(Millis(1))
         }
     }

@@ -20,7 +20,7 @@ pub struct Snapshot {
     pub overrides: Option<Arc<Overrides>>,
 }
 
-/// Consecutive edits of one group are undone together.
+/// A kind of continuous edit. Consecutive edits of the same kind are undone together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
     /// Typing in the script editor.

@@ -5,7 +5,7 @@ use highwater_core::scenario::{names, parse, time};
 
 use super::script::exceeds_step_limit;
 
-/// The most rounds of removing invalid lines. Removing one line can invalidate a later one.
+/// The maximum number of passes that remove invalid lines. Removing a line can make a later line invalid.
 const MAX_ROUNDS: u32 = 8;
 
 /// The name that a setting shares with its aliases. A script may set each such name only once.
@@ -81,7 +81,7 @@ pub fn without_invalid(mut text: String) -> String {
     for _ in 0..MAX_ROUNDS {
         let errors = match parse(&text) {
             Ok(_) => return text,
-            // The verdict of a truncated script would be misleading.
+            // Give up on a script with too many steps: running only the first ones would give a misleading verdict.
             Err(errors) if exceeds_step_limit(&errors) => break,
             Err(errors) => errors,
         };
@@ -144,7 +144,8 @@ fn replace_word(line: &str, wanted: impl Fn(&str) -> bool, by: &str) -> String {
     out
 }
 
-/// Replaces the action on line `line` (counted from 1), keeping its time and comment. Returns `None` if there is no such line.
+/// Replaces the action on line `line` (counted from 1), keeping its time and comment. Returns `None` if there is no
+/// such line.
 pub fn with_action(text: &str, line: u32, when: When, action: &str) -> Option<String> {
     let place = usize::try_from(line.checked_sub(1)?).ok()?;
     let old = text.split_inclusive('\n').nth(place)?;

@@ -30,7 +30,8 @@ impl Session {
         session
     }
 
-    /// Opens the query of the lab's address. A first visit starts at the moment when a record is lost.
+    /// Opens the query of the lab's URL. If it is empty or sets only the language, opens the scenario for first visits
+    /// with the playhead just after a record is lost.
     pub fn from_address(query: &str) -> Session {
         let link = link::or_landing(query);
         let mut session = Session::from_link(&link);
@@ -59,7 +60,7 @@ impl Session {
         self.opened.as_deref()
     }
 
-    /// The recording that the link asks for: fetch it and send it with `LoadTrace`.
+    /// The id of the recording that the opened link needs. The caller fetches it and applies `Command::LoadTrace`.
     pub fn wanted_recording(&self) -> Option<&str> {
         self.opened()?.wanted.as_deref()
     }
@@ -267,7 +268,8 @@ impl Session {
         self.open_pauses(read);
     }
 
-    /// Unfolds the idle periods that contain the link's times, so a link survives small shifts in the model's timing.
+    /// Expands each idle period that contains one of the link's `open` times. Any time within the period matches, so
+    /// that a link survives small shifts in the model's timing.
     fn open_pauses(&mut self, read: &mut Link) {
         let mut open = Set::new();
         for at in core::mem::take(&mut read.view.open) {
@@ -343,7 +345,8 @@ fn resolve(read: &mut Link) -> String {
     entry.script(&scenario.settings)
 }
 
-/// Returns the settings that `text` leaves unset and whose default has changed since link format 1. A link must state them.
+/// Returns the settings that `text` leaves unset and whose default has changed since link format 1. A link must include
+/// them, or it would open with the old defaults.
 fn changed_defaults(text: &str) -> Vec<Setting> {
     frozen::changed_in(&Settings::default())
         .filter(|(name, ..)| !lines::sets(text, name))
@@ -381,7 +384,7 @@ fn overrides(text: &str, wanted: &Settings) -> Vec<Setting> {
     settings
 }
 
-/// Splits a script into its other lines and the settings of its `set` lines.
+/// Returns the script without its `set` lines, and the settings that those lines assigned.
 fn without_settings(text: &str) -> (Content, Vec<Setting>) {
     let mut rest = String::with_capacity(text.len());
     let mut settings = changed_defaults(text);

@@ -1,4 +1,5 @@
-//! The outcome matrix: the script under every combination of the four toggles, computed a cell at a time.
+//! The outcome matrix: a script's outcome under every combination of the four main settings (the toggles). Each
+//! combination is one cell, and cells are computed one at a time.
 
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::value::Scenario;
@@ -36,7 +37,8 @@ impl Matrix {
         self.done.len() >= self.all.len()
     }
 
-    /// Computes the next cell. If unclean election cannot matter, it reuses the earlier cell that has it off.
+    /// Computes the outcome of the next combination of settings. If enabling unclean election cannot change the
+    /// outcome, reuses the result of the same combination with unclean election disabled.
     pub fn step(&mut self) {
         let Some(toggles) = self.all.get(self.done.len()) else {
             return;
@@ -69,13 +71,14 @@ fn without_toggles(scenario: &Scenario, all: &[Toggles]) -> Scenario {
 pub struct CellLabel {
     /// The worst outcome.
     pub worst: String,
-    /// The outage time and the other counts, or empty.
+    /// The downtime and the numbers of duplicated, failed and unknown writes that `worst` does not report. May be
+    /// empty.
     pub rest: String,
     /// Selects the cell's colour.
     pub tone: Tone,
 }
 
-/// Labels a cell.
+/// Returns the text and colour that show one outcome in the matrix.
 pub fn describe(text: &Text, measured: &MeasuredCell) -> CellLabel {
     let MeasuredCell {
         cell,

@@ -6,7 +6,7 @@ use highwater_i18n::{Text, say};
 use super::library;
 use super::state::{Origin, Session};
 
-/// The library entry with the open scenario's title, start and steps. Its settings may differ.
+/// Finds the built-in scenario with the same title, initial state and steps as the open one. Its settings may differ.
 pub fn library_entry(session: &Session) -> Option<&'static library::Entry> {
     let scenario = session.scenario();
     library::entries()
@@ -41,7 +41,8 @@ pub(super) fn title_source(session: &Session) -> Option<&str> {
     }
 }
 
-/// The name of the open scenario. A built-in title no longer applies once the steps have been edited.
+/// The display name of the open scenario. A built-in scenario or recording counts as untitled once its steps are
+/// edited.
 pub fn name(text: &Text, session: &Session) -> String {
     let scenario = session.scenario();
     if let Some(entry) = library_entry(session) {

@@ -1,4 +1,5 @@
-//! Plays a session scene by scene, and steps through the causes of its verdict.
+//! Plays a run by moving between scenes, the instants at which playback stops to show a caption. Also steps through the
+//! events that caused the verdict.
 
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::Instant;
@@ -12,7 +13,8 @@ use super::story::{Scene, Weight};
 
 /// When playback skips at least this much idle time, the caption says so.
 const LONG_GAP: Millis = Millis(2_000);
-/// How much longer playback waits before skipping a long gap, in real ms. This lets the user act before a timeout fires.
+/// The extra time that playback waits before skipping a long idle period, in real ms. It lets the user act before a
+/// simulated timeout fires.
 const HOLD_BEFORE_GAP: f64 = 1_000.0;
 
 /// The content of the caption.
@@ -63,8 +65,8 @@ impl Session {
         previous.fold(self.begin(), Instant::max)
     }
 
-    /// Returns where playback stops for `scene`. In a comparison that is the end of its millisecond, because the runs order
-    /// events differently.
+    /// Returns where playback stops for `scene`. In a comparison it stops at the end of the scene's millisecond,
+    /// because the two runs may order the events within a millisecond differently.
     fn stop_for(&self, scene: &Scene) -> Instant {
         if self.compared.is_some() {
             self.settled(scene.instant.at)
@@ -85,7 +87,7 @@ impl Session {
         run.story.split(self.playhead).0.last().copied()
     }
 
-    /// The importance of the current scene, if the playhead is at one.
+    /// The importance of the playback stop in the playhead's millisecond, if there is one.
     fn weight(&self) -> Option<Weight> {
         let scenes = self.runs().filter_map(|run| self.scene(run));
         scenes
@@ -94,7 +96,7 @@ impl Session {
             .max()
     }
 
-    /// Whether no scene is left to play.
+    /// Whether playback has no stop left between the playhead and the end of the visible range.
     pub(super) fn is_finished(&self) -> bool {
         let mut next = self
             .runs()
@@ -160,7 +162,7 @@ impl Session {
         }
     }
 
-    /// Advances playback by `elapsed` ms of real time. A late frame never skips a scene.
+    /// Advances playback by `elapsed` ms of real time, but never past the next stop, however large `elapsed` is.
     pub(super) fn tick(&mut self, elapsed: f64) {
         if !self.player.playing || !elapsed.is_finite() || elapsed <= 0.0 {
             return;
@@ -182,7 +184,7 @@ impl Session {
         }
     }
 
-    /// How long the current scene lasts at normal speed, in ms.
+    /// How long playback takes from the playhead to `next` at normal speed, in real ms.
     fn duration(&self, next: Instant) -> f64 {
         let reading = match self.weight() {
             None => return 300.0,
@@ -198,7 +200,8 @@ impl Session {
         }
     }
 
-    /// The events of the walk-through: the verdict's chain of causes or, if nothing went wrong, the main scenes.
+    /// The events that the guided walk-through visits: the causes of the verdict or, if nothing went wrong, the run's
+    /// main events.
     pub fn walk_steps(&self) -> Vec<EventId> {
         let result = &self.result;
         let mut steps = result.verdict.chain.clone();

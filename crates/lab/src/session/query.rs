@@ -15,14 +15,14 @@ use highwater_i18n::because::Narrator;
 use highwater_i18n::describe::record_line;
 use highwater_i18n::say;
 
-/// Returns Steps or Charts: the user's choice, or else the default for the run's number of sends.
+/// Whether to draw the Steps or the Charts view. Unless the user has chosen, the run's number of sends decides.
 pub fn style(session: &Session) -> Style {
     session
         .style
         .unwrap_or_else(|| Style::for_run(&session.result().run))
 }
 
-/// Builds the timeline of run A, and of run B during a comparison. Events hidden by an unanswered question are left out.
+/// Builds the timeline of run A, and of run B during a comparison. Omits events hidden by an unanswered question.
 pub fn timelines(session: &Session) -> Vec<Timeline> {
     let runs = session.runs();
     runs.map(|result| {
@@ -48,7 +48,8 @@ pub fn sources<'a>(session: &'a Session, timelines: &'a [Timeline]) -> Vec<Sourc
         .collect()
 }
 
-/// The letter of run A (0) or B (1) and the settings in which it differs. It is empty outside a comparison.
+/// Labels run A (`side` 0) or run B (`side` 1) with its letter and the settings in which it differs from the other run.
+/// Returns an empty string outside a comparison.
 pub fn run_name(session: &Session, side: usize) -> String {
     let Some(compared) = session.compared() else {
         return String::new();
@@ -150,7 +151,7 @@ pub fn step_at(session: &Session) -> Option<usize> {
     count.checked_sub(1)
 }
 
-/// A description names this many records and counts the rest.
+/// The maximum number of records that `in_words` describes individually. It only counts the rest.
 const NAMED: usize = 12;
 
 /// A text alternative for the diagram, starting with the sentence `how`.

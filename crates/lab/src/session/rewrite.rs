@@ -10,10 +10,11 @@ use highwater_core::scenario::{
 
 use super::lines;
 
-/// The fewest equal steps that are written as a `repeat` line.
+/// The minimum number of identical consecutive steps to write as one `repeat` line.
 const MIN_REPEAT: usize = 3;
 
-/// Replaces the settings of `text`, which must be valid. The result is invalid if it mentions a broker that `settings` lack.
+/// Replaces the settings of the valid script `text`. The new script is invalid if it mentions a broker that is not in
+/// `settings`.
 pub fn with_settings(text: &str, settings: &Settings) -> String {
     let parsed = parse_with_lines(text).unwrap_or_default();
     let (header, body) = split(text, &parsed);
@@ -30,7 +31,7 @@ pub fn with_settings(text: &str, settings: &Settings) -> String {
             + &print(&scenario)
     });
     let text = format!("{header}{body}");
-    // `kill leader` must keep its broker even if another one leads under the new settings.
+    // A step such as `kill leader` must still target the same broker, even if the new settings change the leader.
     if parse(&text).is_ok_and(|reparsed| reparsed.steps != steps) {
         return with_steps(&text, &steps);
     }
@@ -83,7 +84,8 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
             target.extend([line, "\n"]);
             continue;
         }
-        // Adding or removing steps shifts the later ones by `growth`. Moving one shifts those that it passes by one.
+        // Find this line's steps in the new list. An insertion or removal before them shifts their index by `growth`. A
+        // step that was moved past them shifts their index by 1 or -1.
         let expected_shift = if read + count <= common_prefix {
             0
         } else {
@@ -109,7 +111,8 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
     out + &pending
 }
 
-/// Gives the step at `index` its own line, splitting a `repeat` if necessary. Returns the new script and that line's number.
+/// Gives the step at `index` its own line, splitting a `repeat` if necessary. Returns the new script and that line's
+/// number.
 pub fn isolate_step(text: &str, index: usize) -> Option<(String, u32)> {
     let Parsed {
         scenario: Scenario { steps, .. },

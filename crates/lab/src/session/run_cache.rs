@@ -1,4 +1,5 @@
-//! Recent runs, so that an undo, or a change to A that B overrides, needs no new simulation.
+//! Caches recent runs. This avoids simulating again after an undo, and rerunning run B when the user changes a setting
+//! of run A that B overrides.
 
 use std::sync::Arc;
 

@@ -15,14 +15,14 @@ use super::moments::{Moments, after};
 use super::script;
 use super::story::Story;
 
-/// A run with its verdict and indexes.
+/// A simulated run, with its verdict and the data needed to play it back.
 #[derive(Clone, Debug)]
 pub struct RunResult {
     /// The run.
     pub run: Run,
     /// The outcome of each record.
     pub verdict: Verdict,
-    /// The outages and waits.
+    /// The partition's outages and the delays that clients experienced.
     pub impact: Impact,
     /// The findings that the headline reports.
     pub summary: Summary,
@@ -73,7 +73,8 @@ impl RunResult {
         self.event(self.moments.at(instant)?.1)
     }
 
-    /// The last significant event before the script's `check` step, if it has exactly one.
+    /// The instant just after the last significant event before the script's `check` step. `None` unless the script has
+    /// exactly one `check` step.
     pub fn marked_instant(&self) -> Option<Instant> {
         let steps = self.run.scenario.steps.iter().zip(&self.run.steps);
         let mut checks = steps.filter(|(step, _)| step.action == Action::Check);

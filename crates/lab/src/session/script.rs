@@ -21,7 +21,7 @@ pub fn exceeds_step_limit(errors: &[ScriptError]) -> bool {
     })
 }
 
-/// Returns the start time of each step. A step that never ran gets its `at` time, or else the time of the previous step.
+/// Returns the start time of each step. A step that never ran gets its `at` time, or else the previous step's time.
 pub fn times(scenario: &Scenario, records: &[StepRecord]) -> Vec<Millis> {
     let mut last = Millis(0);
     (0..scenario.steps.len())
@@ -41,7 +41,8 @@ pub fn times(scenario: &Scenario, records: &[StepRecord]) -> Vec<Millis> {
 pub fn add(scenario: &mut Scenario, times: &[Millis], mut action: Action, at: Millis) -> usize {
     let place = times.iter().take_while(|time| **time <= at).count();
     pin(scenario, times, place);
-    // The next send would interrupt a `start` step that is still waiting, and the step would be reported as timed out.
+    // A `start` step inserted before a send must not wait for its broker. The send would interrupt the wait, which
+    // would be reported as a timeout.
     if let Action::Start { wait, .. } = &mut action
         && let Some(Step {
             action: Action::Produce(_),
@@ -69,7 +70,8 @@ pub fn move_to(
     if index >= scenario.steps.len() {
         return None;
     }
-    // If the order is unchanged, the relative steps after this one move with it, as `then await-fenced 1` must after a kill.
+    // If the move keeps the steps in order, change only this step's time. The `after` and `then` steps that follow it
+    // move too: for example, `then await-fenced 1` stays right after `kill 1`.
     let fixed = |(step, time): (&Step, &Millis)| matches!(step.when, When::At(_)).then_some(*time);
     let rest = scenario.steps.iter().zip(times).skip(index + 1);
     let next = rest.filter_map(fixed).next();

@@ -107,7 +107,7 @@ pub struct Session {
     pub(super) until: Option<Instant>,
     /// Whether the messages view replaces the timelines.
     pub messages: bool,
-    /// The user's choice of Steps or Charts, or `None` to choose by the number of sends.
+    /// The user's choice of the Steps or the Charts view. With `None`, the run's number of sends decides.
     pub style: Option<Style>,
 }
 
@@ -208,7 +208,7 @@ impl Session {
         &self.result
     }
 
-    /// Set when the last edit changed a toggle but not the outcome.
+    /// Why the outcome stayed the same, if the last edit changed one of the four main settings without effect.
     pub fn no_effect(&self) -> Option<NoEffect> {
         self.no_effect
     }
@@ -248,7 +248,7 @@ impl Session {
         self.selected
     }
 
-    /// The start times of the unfolded idle periods.
+    /// The start times of the idle periods that the user has expanded.
     pub fn unfolded(&self) -> &Set<Millis> {
         &self.unfolded
     }
@@ -293,12 +293,12 @@ impl Session {
         (self.selected, self.playhead) = self.default_focus();
     }
 
-    /// The initial selection and playhead. The first lost record is selected. The playhead goes to the first of these that
-    /// exists: an A/B difference, a cause of the verdict, the script's only `check` step, the last event.
+    /// The initial selection and playhead. The first lost record is selected. The playhead goes to the first of these
+    /// that exists: an A/B difference, a cause of the verdict, the script's only `check` step, the last event.
     pub(super) fn default_focus(&self) -> (Option<u64>, Instant) {
         let verdict = &self.result.verdict;
         let lost = verdict.acknowledged_lost().chain(verdict.lost()).next();
-        // Skip link changes such as a fetch pause: their effect is not visible yet.
+        // Skip changes to network links, such as pausing fetches: nothing visible has happened yet at those events.
         let causes = verdict.chain.iter().filter_map(|id| self.result.event(*id));
         let mut causes = causes.filter(|e| !matches!(e.kind, EventKind::LinkChanged { .. }));
         let cause = causes.next().map(after);

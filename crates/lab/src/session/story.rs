@@ -1,8 +1,8 @@
-//! Condenses a run into the scenes that playback stops at.
+//! Condenses a run into scenes: the instants at which playback stops to show a caption.
 //!
-//! Every turning point gets a scene. Any other millisecond in which something visible happens gets one, captioned by its
-//! most important event. Idle time has none, so playback skips it. Under steady traffic, a routine send gets one short
-//! scene instead of one for each hop.
+//! Every major event, such as a fault or an election, gets a scene. Any other millisecond with a visible change gets
+//! one scene, captioned by its most important event. Idle time has no scenes, so playback skips it. In a run with many
+//! sends, a routine send gets one short scene instead of one for each network hop.
 
 use std::ops::Range;
 
@@ -14,19 +14,19 @@ use highwater_diagram::cluster::Flight;
 
 use super::moments::{after, matters};
 
-/// A run with more sends than this counts as steady traffic.
+/// In a run with more sends than this, playback shows routine sends briefly instead of hop by hop.
 const DETAILED_SENDS: usize = 20;
 
 /// The importance of an event, which decides how long playback stops at it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Weight {
-    /// One of many sends under steady traffic.
+    /// An ordinary send in a run with many sends.
     Routine,
     /// Bookkeeping, or a message on its way.
     Minor,
     /// The normal progress of a record.
     Normal,
-    /// A fault, an election, or a link in the verdict's chain of causes.
+    /// A fault, an election, or one of the events that caused the verdict.
     Major,
 }
 
@@ -46,7 +46,7 @@ pub struct Scene {
 pub struct Story(Vec<Scene>);
 
 impl Story {
-    /// Chooses the playback stops of a run. Every event in `chain`, the causes of the verdict, gets one.
+    /// Chooses the playback stops of a run. `chain` lists the events that caused the verdict; each of them gets a stop.
     pub fn new(run: &Run, chain: &[EventId]) -> Story {
         let mut scenes: Vec<Scene> = Vec::new();
         let mut previous = None;
@@ -106,7 +106,8 @@ fn is_send(event: &Event) -> bool {
     matches!(event.kind, EventKind::ProduceCalled { .. })
 }
 
-/// The time from the second send until the last. Empty if there are few sends.
+/// The period in which playback shows sends only briefly: from the second send to the last. Empty if there are at most
+/// `DETAILED_SENDS` sends.
 fn steady_traffic(run: &Run) -> Range<Millis> {
     let sends: Vec<_> = run.events.iter().filter(|event| is_send(event)).collect();
     match sends[..] {
@@ -124,7 +125,8 @@ fn end_of_millisecond(run: &Run, event: &Event) -> Instant {
     )
 }
 
-/// Returns a playback stop for the sending of the message that caused `event`, so that the user sees it travel first.
+/// Returns a playback stop at the instant when the message that caused `event` was sent. The user then sees the message
+/// travel before its effect.
 fn departure(run: &Run, event: &Event) -> Option<Scene> {
     let trigger = run.events.get(event.cause.trigger?.0 as usize)?;
     let EventKind::MessageArrived { message } = trigger.kind else {

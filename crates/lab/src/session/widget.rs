@@ -168,7 +168,8 @@ impl Session {
     }
 }
 
-/// An unknown setting name may be a misspelled widget attribute.
+/// Adapts an "unknown setting" error for a widget, where the name may be a misspelled attribute. The new error lists
+/// the attributes and suggests the closest. Other errors are returned unchanged.
 fn suggest_attribute(mistake: &LinkError) -> LinkError {
     let mut mistake = mistake.clone();
     if mistake.expected == Expected::SettingName {

@@ -15,7 +15,7 @@ pub struct EmbedForm {
     pub platform: Platform,
     /// Which of [`VIEWS`] are shown.
     pub views: [bool; 4],
-    /// Which of [`TOGGLES`] the reader gets.
+    /// Which of the settings in [`TOGGLES`] the reader can change.
     pub toggles: [bool; 4],
     /// The kind of question; empty for none.
     pub question: &'static str,
@@ -29,9 +29,9 @@ pub struct EmbedForm {
     pub locale: Locale,
     /// `auto`, `light` or `dark`.
     pub theme: &'static str,
-    /// Whether the fallback link holds a picture.
+    /// Whether the link that is shown until the widget loads contains a picture instead of text.
     pub picture: bool,
-    /// Whether the picture stays until the reader interacts with it.
+    /// Whether the widget loads only after the reader interacts with its placeholder picture.
     pub load_on_touch: bool,
     /// The URL of the uploaded picture; empty for the platform's usual place.
     pub picture_url: String,

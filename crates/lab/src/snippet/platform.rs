@@ -25,7 +25,7 @@ pub enum Platform {
     Medium,
     /// velog: a linked picture.
     Velog,
-    /// dev.to: a linked picture, or a frame from netlify.app.
+    /// dev.to: a linked picture, or an iframe if this copy of Highwater is hosted on netlify.app.
     DevTo,
 }
 
@@ -94,7 +94,7 @@ impl Platform {
         )
     }
 
-    /// Whether the snippet refers to the picture. Otherwise the author inserts it in the editor.
+    /// Whether the snippet contains the picture's URL. If not, the author inserts the picture in the platform's editor.
     pub fn uses_picture_url(self) -> bool {
         !matches!(self, Self::Notion | Self::Medium)
     }
@@ -135,7 +135,7 @@ impl Platform {
 
     pub(super) fn escape_attribute(self, value: &str) -> String {
         match self {
-            // MDX leaves quoted attributes alone.
+            // MDX does not interpret the text of quoted attributes, so HTML escaping is enough.
             Self::Mdx => Self::Html.escape_text(value),
             _ => self.escape_text(value),
         }
