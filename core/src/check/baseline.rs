@@ -37,8 +37,8 @@ pub(super) fn image(settings: &Settings, partition: PartitionState) -> MetadataI
     }
 }
 
-/// A partition with only its replicas set, in ascending order. Events reorder them to choose an
-/// election's winner.
+/// A partition with replicas but no leader or ISR. The replicas are in ascending order; the search reorders them to
+/// choose an election's winner.
 pub(super) fn blank_partition(settings: &Settings) -> PartitionState {
     PartitionState {
         replicas: settings.replicas.clone(),

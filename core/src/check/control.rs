@@ -28,8 +28,8 @@ impl World {
         controller.handle(&settings.rules, settings, NOW, id, broker.id, body, outbox);
     }
 
-    /// Computes an event's distinct outcomes by letting each replica come first in the election
-    /// order. Returns their start index and count in `decisions`.
+    /// Computes the distinct outcomes of the event `act` by running it with each replica first in the election order.
+    /// Stores them in `self.decisions`, and returns their start index and count.
     fn outcomes(
         &mut self,
         key: u64,
@@ -192,7 +192,8 @@ impl World {
 
     /// Delivers the pending heartbeat to the controller, and the response to the broker.
     fn heartbeat(&self, broker: &mut Broker, controller: &mut Controller, outbox: &mut Outbox) {
-        // Skip any fetch request from a new follower, because fetching is a separate event.
+        // A broker that just became a follower may have queued a fetch request. Skip it, because fetching is a separate
+        // event.
         let is_heartbeat = |body: &Body| matches!(body, Body::HeartbeatRequest(_));
         let request = core::iter::from_fn(|| outbox.take()).find(|(_, m)| is_heartbeat(&m.body));
         let Some((id, request)) = request else {

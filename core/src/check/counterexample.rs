@@ -19,11 +19,11 @@ pub struct Snapshot {
     pub brokers: Vec<Broker>,
     /// The controller's partition record.
     pub partition: PartitionState,
-    /// The brokers that may not lead.
+    /// The fenced brokers, which the controller may not elect.
     pub fenced: BrokerSet,
     /// The numbers of the acknowledged records.
     pub acked: Vec<u8>,
-    /// The longest sequence of records that was ever visible, by number.
+    /// The longest sequence of records that consumers could ever read, as record numbers.
     pub visible: Vec<u8>,
 }
 
@@ -65,8 +65,8 @@ impl Checker {
         }
     }
 
-    /// Replays the path to state `to`. With symmetry reduction the stored path links canonical
-    /// states, so each step is mapped back to a successor of the actual state.
+    /// Replays the events that lead to state `to`, and returns each with the resulting state. Symmetry reduction may
+    /// swap broker ids between stored states, so this finds an equivalent path on which every broker keeps its id.
     fn concrete_path(&self, world: &mut World, to: u32) -> Vec<(Choice, State)> {
         let mut symmetry = self.symmetry.clone();
         let mut represented = self.start;

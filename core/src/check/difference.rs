@@ -118,7 +118,8 @@ fn state_difference(snapshot: &Snapshot, cluster: &Cluster) -> Option<String> {
     })
 }
 
-/// Compares the snapshot's acknowledged records with those that the run acknowledged up to `by`.
+/// Describes a difference, if any, between the records acknowledged in `snapshot` and those acknowledged in `run` up to
+/// the time `by`.
 fn acked_difference(snapshot: &Snapshot, run: &Run, by: Millis) -> Option<String> {
     let mut first_of = Map::new();
     let mut acked = Set::new();

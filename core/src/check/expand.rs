@@ -5,7 +5,7 @@ use super::question::Fault;
 use super::state::{CONFLICT, DUPLICATE, EPOCH_DECREASED, NO_POSITION, State, TWO_LEADERS};
 use super::world::{Effect, World};
 
-/// The bounds that prevented at least one event.
+/// Records which of the search's limits kept it from exploring an event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct BoundsHit {
     /// The record limit prevented a write.
@@ -142,7 +142,8 @@ impl Expansion<'_> {
             self.hit.epochs = true;
             return;
         }
-        // Before 3.6 a shrink starts a new leader epoch, which the leader has yet to learn from metadata.
+        // Before Kafka 3.6, shrinking the ISR starts a new leader epoch, which the leader learns only later from
+        // metadata.
         let keeps_epoch = record.epoch() == self.world.view(broker).epoch;
         let after = self.add(index, act);
         after.controller = effect.second;
@@ -305,7 +306,7 @@ impl Expansion<'_> {
         self.found.add(choice, self.state)
     }
 
-    /// Stores the result of an event on replica `changed` in the successor state being built, and completes that state.
+    /// Completes the successor state being built with an event's `effect` on the replica at index `changed`.
     fn apply_effect(&mut self, changed: u8, effect: Effect) {
         if let Some((_, after)) = self.found.found_mut().last_mut() {
             after.brokers[usize::from(changed)] = effect.first;
@@ -341,7 +342,8 @@ fn registration_ends(world: &mut World, index: u8, after: &mut State) {
     }
 }
 
-/// Updates the history variables with newly visible records and leader epoch violations.
+/// Records in `after` which records became visible to consumers, and whether a broker's leader epoch decreased or two
+/// brokers lead in the same epoch.
 fn update_ghosts(world: &mut World, before: &State, after: &mut State) {
     for index in 0..world.ids.len() {
         let (old, new) = (before.brokers[index], after.brokers[index]);
@@ -368,7 +370,8 @@ fn update_ghosts(world: &mut World, before: &State, after: &mut State) {
     }
 }
 
-/// Marks the records below a leader's HW as visible, and flags conflicts and duplicates.
+/// Marks the records below a leader's HW as visible to consumers. Flags a violation if one offset has shown two
+/// different records, or one record has appeared at two offsets.
 fn expose(world: &mut World, after: &mut State, leader: u32) {
     let view = world.view(leader);
     let exposed = &view.log[..usize::from(view.hw).min(view.log.len())];

@@ -97,7 +97,7 @@ fn settings(question: &Question, order: Vec<BrokerId>) -> Settings {
         isr_mode: IsrMode::Manual,
         idempotence: stamped,
         retries: u32::from(stamped),
-        // The search sends each request on a connection of its own.
+        // Send each produce request on its own connection, as the search assumes.
         producer_metadata: ProducerMetadata::Fresh,
         request_timeout: PRODUCE_TIMEOUT,
         delivery_timeout: PRODUCE_TIMEOUT,
@@ -136,7 +136,7 @@ struct Writer {
     steps: Vec<Step>,
     /// The undelivered metadata images for each broker.
     waiting: Vec<(BrokerId, Vec<HeldImage>)>,
-    /// Brokers whose next registration is a clean one.
+    /// The brokers that must report a clean shutdown when they next register.
     clean: BrokerSet,
     attempts: u32,
 }
@@ -178,8 +178,8 @@ impl Writer {
                 }
                 self.step(at, Action::ProposeIsr(partition.isr.clone()));
                 if lost {
-                    // Deliver the leader's second AlterPartition request. The controller rejects it as stale, so the
-                    // leader waits for metadata.
+                    // The leader retries AlterPartition after the lost response. Let the retry through: the controller
+                    // rejects it as stale, so the leader waits for metadata.
                     let later = Millis(at.0 + 20);
                     self.step(later, Action::ReleaseAlterPartition(leader));
                 }
@@ -235,9 +235,9 @@ impl Writer {
         self.step(at, Action::Produce(produce));
     }
 
-    /// Writes one `fetch` step per fetch request, covering the truncation requests before it. If
-    /// the event ends with a truncation, a `check` step interrupts the round before the next fetch,
-    /// which is a separate event.
+    /// Writes one `fetch` step for each fetch request in `asked`. A step includes the truncation requests that precede
+    /// its fetch. If `asked` ends with truncation requests, they get a `fetch` step too, which a `check` step
+    /// interrupts before the follower fetches.
     fn fetch(&mut self, at: Millis, broker: BrokerId, lost: bool, asked: &[Asked]) {
         let rounds = asked.split_inclusive(|request| *request == Asked::Fetch);
         for (index, round) in rounds.enumerate() {
@@ -275,7 +275,8 @@ impl Writer {
             .iter()
             .rposition(wanted)
             .map_or(0, |index| index + 1);
-        // If the broker lost its leadership without learning of it, deliver that metadata change first.
+        // If the broker lost and then regained leadership in the held metadata, deliver the loss separately, so that
+        // the broker steps down first.
         let led = find(before).and_then(|b| b.leader().map(|leader| leader.epoch));
         let demoted = match led {
             Some(old) if leads && old < epoch => {

@@ -18,7 +18,7 @@ use crate::scenario::{Action, ConfigChange, Scenario};
 /// The faults so far in a run that can void a guarantee.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Faults {
-    /// The script has a start section, so nothing is known about the earlier history.
+    /// The script sets its own initial state (a start section), so the history before that state is unknown.
     pub start_section: bool,
     /// The initial state has both a leader and a last known leader. Kafka clears the latter at the
     /// next change (`PartitionChangeBuilder.maybeUpdateLastKnownLeader`).
@@ -39,8 +39,8 @@ pub struct Faults {
     /// The leader lost records and restarted unnoticed. Its epoch then has two histories, which epoch-based truncation
     /// cannot distinguish. `checker-golden.json` row R21 covers only followers.
     pub leader_lost_unnoticed: bool,
-    /// A broker restarted unnoticed. A leader then forgets an ISR proposal that the controller may
-    /// have accepted.
+    /// A broker restarted without the controller noticing. If it was the leader, it forgot any pending ISR proposal,
+    /// which the controller may have accepted.
     pub bounced: bool,
     /// The script forced a registration to claim a clean shutdown.
     pub false_proof: bool,
@@ -52,9 +52,9 @@ pub struct Faults {
     pub isr_forced: bool,
     /// `min.insync.replicas` was changed.
     pub min_isr_changed: bool,
-    /// Metadata can be overtaken by an AlterPartition response. Late metadata with an equal
-    /// partition epoch drops the leader's next proposal (`Partition.makeLeader`,
-    /// `updateAssignmentAndIsr`), so its ISR can briefly be smaller than the controller's.
+    /// Metadata may reach the leader after the AlterPartition response for the same partition epoch. Applying that
+    /// metadata discards any newer ISR proposal (`Partition.makeLeader`, `updateAssignmentAndIsr`), so the leader's ISR
+    /// can briefly be smaller than the controller's.
     pub metadata_late: bool,
     /// The smallest effective min ISR that was ever in force.
     pub least_min_isr: u32,
@@ -164,7 +164,8 @@ impl Faults {
         }
     }
 
-    /// Counts an unclean registration, unless the broker's crash was already counted.
+    /// Counts an unclean shutdown that a broker's registration reveals, unless it was already counted when the broker
+    /// crashed.
     fn note_unclean_registration(&mut self, broker: BrokerId) {
         if !self.crashed.remove(broker) {
             self.unclean_shutdowns = self.unclean_shutdowns.saturating_add(1);
@@ -229,7 +230,8 @@ pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> Prope
     .into_iter()
     .collect();
     if faults.start_section {
-        // A start section can describe logs that Kafka could never produce.
+        // A script's custom initial state can have logs that Kafka could never produce, so no property of the logs is
+        // guaranteed.
         if faults.leads_and_is_remembered && !settings.rules.last_known_leader_must_be_live {
             // Kafka 4.0 elects the last known leader even if it is fenced (KAFKA-19522), so a
             // leader can keep leading after its removal from the ISR.
@@ -266,13 +268,15 @@ pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> Prope
         }
     }
     if faults.own_sequence {
-        // A different batch with the same sequence range is mistaken for a duplicate (rules 4.3).
+        // If the script sets sequence numbers, a broker can mistake a new batch for a duplicate and acknowledge it
+        // without appending it (`docs/kafka-rules.md`, section 4.3).
         must.remove(Property::AckedDurable);
         must.remove(Property::AckedSomewhere);
         must.remove(Property::CandidatesComplete);
     }
     if !appends_once(settings, faults) {
-        // A retry without idempotence is appended again (rules 4.2, `checker-golden.json` row R22).
+        // A retry without idempotence is appended again (`docs/kafka-rules.md`, section 4.2; `checker-golden.json` row
+        // R22).
         must.remove(Property::NoDupVisible);
     }
     must
@@ -318,9 +322,9 @@ fn nothing_lost(settings: &Settings, faults: &Faults) -> bool {
         return false;
     }
     if settings.elr_enabled() && (faults.min_isr_changed || !settings.rules.hw_gated_by_min_isr) {
-        // ELR relies on the HW stopping below min ISR; otherwise the leader commits records that
-        // ELR members lack. A leader that has not yet learned of a higher min ISR does the same.
-        // Changing min ISR also clears the ELR (recording `min-isr-change-leaderless`).
+        // ELR is safe only if the HW does not advance while the ISR is smaller than min ISR. Otherwise the leader
+        // commits records that ELR members lack, as can a leader that has not yet learned of a higher min ISR. Changing
+        // min ISR also clears the ELR (recording `min-isr-change-leaderless`).
         return false;
     }
     if !faults.tail_lost && !faults.lost_unnoticed {
@@ -329,9 +333,9 @@ fn nothing_lost(settings: &Settings, faults: &Faults) -> bool {
         return true;
     }
     // ELR tolerates min ISR - 1 unclean shutdowns (`checker-golden.json` rows R7, R7b, R8), but no more (R9, R10).
-    // Without ELR, one is enough to lose records (R3, R5). The HW must stop below min ISR (R11), and the controller
-    // must notice each restart (R21). A false claim of a clean shutdown keeps a broker in the ELR although it lost
-    // records (KIP-966).
+    // Without ELR, one is enough to lose records (R3, R5). The guarantee requires that the HW does not advance while
+    // the ISR is smaller than min ISR (R11), and that the controller notices each restart (R21). A false claim of a
+    // clean shutdown voids it, because a broker that lost records then stays in the ELR (KIP-966).
     let counts_shutdowns = settings.elr_enabled()
         && settings.rules.hw_gated_by_min_isr
         && settings.rules.unclean_registration_leaves_elr;
@@ -341,9 +345,9 @@ fn nothing_lost(settings: &Settings, faults: &Faults) -> bool {
         && faults.unclean_shutdowns < faults.least_min_isr
 }
 
-/// Whether each record is appended at most once, because nothing is retried or brokers detect
-/// duplicates (KIP-98). Detection can fail after lost records, or with more than five requests in
-/// flight (rules 4.3).
+/// Whether each record is appended at most once, because nothing is retried or brokers detect duplicates (KIP-98).
+/// Detection can fail after lost records, or with more than five requests in flight (`docs/kafka-rules.md`, section
+/// 4.3).
 fn appends_once(settings: &Settings, faults: &Faults) -> bool {
     if !faults.sent_again {
         return true;
@@ -358,9 +362,9 @@ fn appends_once(settings: &Settings, faults: &Faults) -> bool {
 }
 
 impl Faults {
-    /// Whether the leader's maximal ISR must include every electable replica. That needs a constant min ISR, pending
-    /// additions that count (KIP-497, `checker-golden.json` row R20), and no restart or late metadata that drops a
-    /// proposal.
+    /// Whether the leader's maximal ISR (its ISR plus pending additions) must include every electable replica. This
+    /// requires KRaft and the maximal ISR rule (KIP-497, `checker-golden.json` row R20). A min ISR change or a forced
+    /// ISR change voids the guarantee, as does a restart or late metadata that can make the leader forget a proposal.
     fn maximal_isr_covers_electable(&self, settings: &Settings) -> bool {
         let rules = &settings.rules;
         !self.min_isr_changed

@@ -24,9 +24,9 @@ impl Guard {
         }
         let fresh = events.get(self.seen..).unwrap_or_default();
         if self.broken.is_none() && fresh.iter().any(may_matter) {
-            // A leader that loses records and resumes the same epoch records a second start for it.
-            // Refetching those records later drops older cache entries
-            // (`LeaderEpochFileCache.assign`), so the epoch cache cannot be checked.
+            // Skip the epoch cache check once a broker has lost records without the controller noticing. A leader that
+            // resumes its epoch after such a loss records a second start offset for that epoch. Refetching the lost
+            // records later drops older cache entries (`LeaderEpochFileCache.assign`).
             let lost = self.observer.as_ref().map(Observer::faults);
             let relaxed = simulation.scenario.start.is_some()
                 || lost.is_some_and(|faults| faults.lost_unnoticed);

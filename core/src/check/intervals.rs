@@ -24,7 +24,8 @@ impl Intervals {
         fresh
     }
 
-    /// The range of script record numbers in a batch, if it has any.
+    /// The half-open range of record numbers in a batch, or `None` if the batch holds no records that the script
+    /// produced.
     pub fn of_batch(batch: &Batch) -> Option<(u64, u64)> {
         match batch.payload {
             Payload::Records { first } => Some((first, first.saturating_add(batch.count))),
@@ -32,7 +33,7 @@ impl Intervals {
         }
     }
 
-    /// The script's records that a log holds, from its log start on.
+    /// The numbers of the records in `log` that the script produced, excluding those before the log start offset.
     pub fn of_log(log: &Log) -> Intervals {
         let mut held = Intervals::default();
         for batch in log.batches() {

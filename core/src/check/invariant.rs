@@ -82,8 +82,8 @@ fn check_log(log: &Log, up: bool, relaxed: bool) -> Option<String> {
     let sorted = batches
         .windows(2)
         .all(|pair| pair[0].epoch <= pair[1].epoch);
-    // Without epoch fencing, epochs can decrease along a log. The cache then drops entries, as
-    // Kafka's does.
+    // Find a batch whose epoch disagrees with the epoch cache. A mismatch is valid if epochs decrease along the log,
+    // which is possible without epoch fencing: the cache then drops entries, as Kafka's does.
     let mismatched = batches.iter().find(|batch| {
         batch.base >= start && log.epochs().epoch_for_offset(batch.base) != Some(batch.epoch)
     });

@@ -60,7 +60,8 @@ impl Observer {
         }
     }
 
-    /// Checks the state unconditionally. `fresh` holds the events since the last check.
+    /// Checks the properties in the current state, even after idle polling. `fresh` holds the events since the last
+    /// check.
     pub fn look_closely(&mut self, simulation: &Simulation, fresh: &[Event]) {
         let cluster = &simulation.cluster;
         for event in fresh {
@@ -101,7 +102,7 @@ impl Observer {
         &self.faults
     }
 
-    /// The run's history variables.
+    /// The facts about the run's past that the properties need, such as which records were acknowledged.
     pub fn ghosts(&self) -> &Ghosts {
         &self.ghosts
     }

@@ -21,7 +21,7 @@ use crate::kafka::partition::Recovery;
 use crate::kafka::record::{Batch, Payload, ProducerStamp};
 use crate::kafka::settings::Settings;
 
-/// A packed broker.
+/// A broker's state, encoded as bytes by `pack`.
 pub(super) type Packed = Box<[u8]>;
 
 /// The broker epoch that represents any outdated registration.
@@ -34,8 +34,8 @@ const PHASES: [Phase; 5] = [
     Phase::Failed,
 ];
 
-/// The position of a flag in the byte that packs a follower's phase. It is set if the next byte holds the follower's
-/// `passed_over_hw`.
+/// A bit position in the byte that encodes a follower's phase. The bit is set if the next byte holds `passed_over_hw`,
+/// the HW that the follower ignored in a diverging fetch response.
 const PASSED_OVER: u8 = 3;
 
 /// Narrows an offset to a byte. The bounds on records and retries keep logs short enough.
@@ -51,7 +51,7 @@ fn epoch(byte: u8) -> LeaderEpoch {
     LeaderEpoch(u32::from(byte))
 }
 
-/// Packs a broker.
+/// Encodes the broker state that matters between events as bytes in `to`.
 pub(super) fn pack(settings: &Settings, ids: &ReplicaIds, broker: &Broker, to: &mut Vec<u8>) {
     to.push(ids.index_of(broker.id));
     to.push(u8::from(broker.is_up()) | u8::from(broker.clean_shutdown.is_some()) << 1);

@@ -3,7 +3,7 @@
 use super::property::PropertySet;
 use crate::kafka::settings::Settings;
 
-/// A kind of fault that a search may inject; a kind without a budget does not happen.
+/// A kind of fault that a search may inject, if its fault budget allows that kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Fault {
     /// A process dies, and its log survives in the page cache. The controller notices immediately.

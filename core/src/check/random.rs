@@ -75,7 +75,7 @@ struct Draft {
     transaction: bool,
     /// The brokers that the steps so far leave stopped.
     down: BrokerSet,
-    /// Steps that end the incidents in progress.
+    /// The actions that undo the faults in progress, such as thawing a frozen broker.
     remedies: Vec<Action>,
 }
 

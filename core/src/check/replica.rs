@@ -98,8 +98,9 @@ impl World {
         })
     }
 
-    /// Applies a partition record to a running broker. A leader that `missed` its demotion first
-    /// applies a leaderless record, which drops its waiting requests and follower positions.
+    /// Applies the partition metadata in `record` to a running broker. `missed` means that the broker lost its
+    /// leadership in a change that it skipped. It then steps down first, dropping its waiting requests and its
+    /// followers' positions.
     pub fn learn(&mut self, broker: u32, record: Record, missed: bool) -> Option<Effect> {
         let leads = self.view(broker).leads;
         let missed = missed && leads && record.epoch() > 0;

@@ -1,4 +1,5 @@
-//! Breadth-first search, so the first counterexample is a shortest one. It runs in slices to keep the page responsive.
+//! Breadth-first search, so the first counterexample is a shortest one. The caller can advance it a limited number of
+//! states at a time, which keeps the web page responsive.
 
 use super::event::Choice;
 use super::expand::{BoundsHit, Expansion, Successors};
@@ -28,13 +29,13 @@ pub struct Progress {
     pub states: u64,
     /// Successors generated, including duplicates.
     pub generated: u64,
-    /// States that were expanded.
+    /// The number of states whose successors have been generated.
     pub expanded: u64,
     /// The depth of the current level, in events from the initial state.
     pub depth: u32,
     /// States that wait to be expanded.
     pub queue: u64,
-    /// The number of states in the largest level.
+    /// The largest number of states at any one depth of the search.
     pub widest: u64,
     /// Bytes in use.
     pub bytes: u64,
@@ -56,7 +57,7 @@ pub enum Answer {
     Holds {
         /// The greatest distance from the initial state to a reachable state, in events.
         diameter: u32,
-        /// The bounds that prevented at least one event.
+        /// The limits that kept the search from exploring at least one event.
         hit: BoundsHit,
     },
     /// No violation was found, but the search is incomplete or did not check this property.
@@ -66,7 +67,8 @@ pub enum Answer {
     },
 }
 
-/// A search that can be advanced in slices, and dropped at any time.
+/// A breadth-first search for property violations. It can be advanced a limited number of states at a time, and dropped
+/// at any point.
 #[derive(Clone, Debug)]
 pub struct Checker {
     pub(super) question: Question,
@@ -74,7 +76,7 @@ pub struct Checker {
     pub(super) start: State,
     pub(super) symmetry: Option<Symmetry>,
     seen: Fingerprints,
-    /// The index of each state's predecessor. `events` holds the event between them.
+    /// The index of each state's predecessor. `events` holds the event that leads from the predecessor to the state.
     parents: ChunkedVec<u32>,
     events: ChunkedVec<u16>,
     level: Queue,
@@ -209,7 +211,7 @@ impl Checker {
         self.level.is_empty() && self.next_level.is_empty() && !self.hit.history
     }
 
-    /// The bounds that prevented at least one event.
+    /// The limits that kept the search from exploring at least one event.
     pub fn bounds_hit(&self) -> BoundsHit {
         self.hit
     }

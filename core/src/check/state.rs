@@ -37,10 +37,9 @@ pub(super) struct State {
     pub next: u8,
     /// Past violations, such as [`CONFLICT`]. These bits are never cleared.
     pub flags: u8,
-    /// For each broker, the index in `history` of the last record that it applied.
+    /// For each broker, the index in `history` of the last partition change that it applied.
     pub positions: [u8; MAX_REPLICAS],
-    /// The partition records that are still relevant, oldest first. The last is the controller's
-    /// current one.
+    /// The partition changes that some broker still needs, oldest first. The last is the controller's current state.
     pub history: [Record; MAX_HISTORY],
     pub length: u8,
 }
@@ -82,8 +81,8 @@ impl State {
         }
     }
 
-    /// Whether the record at `position` matters to the replica at `index`: it names that replica as
-    /// leader, or is the last of its epoch.
+    /// Whether the replica at `index` needs the partition change at `position` in `history`. It does if the change
+    /// names it as leader or is the last change of a leader epoch.
     pub fn is_target(&self, index: u8, position: u8) -> bool {
         let record = self.record(position);
         let last_of_epoch =
@@ -91,13 +90,14 @@ impl State {
         last_of_epoch || record.leader() == Some(index)
     }
 
-    /// Puts the history in canonical form. Followers skip records that do not affect them, records
-    /// that no broker needs are dropped, and an ISR is kept only until its leader has applied it.
+    /// Reduces the history of partition changes so that equivalent states compare equal. Followers skip changes that do
+    /// not affect them, and changes that no broker needs are dropped. A change keeps its ISR only until the leader that
+    /// it names has applied it.
     pub fn normalise(&mut self, world: &World) {
         let newest = self.newest();
         let (last, led) = self.targets();
-        // For each replica, a bit mask of the partition changes that it has yet to apply. The index is the replica's
-        // index + 1.
+        // Entry `i + 1` is a bit mask of the partition changes that replica `i` has yet to apply. Entry 0 means "no
+        // leader" and stays empty.
         let mut learnable = [0_u32; 8];
         let mut wanted = 1 << newest;
         for index in 0..world.ids.len() {
@@ -139,8 +139,8 @@ impl State {
         self.length = length as u8;
     }
 
-    /// Returns bit masks over `history`: the last change of each leader epoch, and for each replica (at its index + 1)
-    /// the changes that name it as leader.
+    /// Returns bit masks over the partition changes in `history`. The first marks the last change of each leader epoch.
+    /// In the array, entry `i + 1` marks the changes that name replica `i` as leader.
     fn targets(&self) -> (u32, [u32; 8]) {
         let mut last = 1 << self.newest();
         let mut led = [0_u32; 8];

@@ -89,8 +89,8 @@ impl Shard {
     }
 }
 
-/// Items per chunk, or 512 KiB of words. Chunks are large because growing wasm memory calls into
-/// the JavaScript engine and can trigger garbage collection.
+/// The number of items per chunk (512 KiB for `u32` items). Chunks are large because growing wasm memory calls into the
+/// JavaScript engine and can trigger garbage collection.
 const CHUNK_LEN: usize = 1 << 17;
 
 /// An append-only list stored in chunks, so that growing does not copy the whole list.

@@ -36,8 +36,8 @@ pub fn trial(scenario: &Scenario, most_events: u32) -> Result<Trial, String> {
     let findings = watcher.guard.findings()?;
     super::error_codes::check(&first)?;
     check_event_order(&first)?;
-    // Skip samples after the end, which `Run::at` does not replay, and in the partial last
-    // millisecond of a cut-off run.
+    // `Run::at` cannot reproduce a state after the run's end. If the run was cut off, its last millisecond is
+    // incomplete, so skip that too.
     let replayable = |at| at < first.end || at == first.end && !first.cut_off;
     for sample in watcher.samples.iter().filter(|s| replayable(s.at)) {
         let state = first.at(first.after(sample.event));
@@ -73,8 +73,8 @@ struct Sample {
     cluster: Cluster,
 }
 
-/// A cluster state to compare with `Run::at`, held until the next event. If that event is in the same millisecond,
-/// `just_after` applies, and otherwise `end_of_millisecond`.
+/// Two versions of the cluster state after an event, one of which will be compared with `Run::at`. `just_after` is used
+/// if the next event is in the same millisecond, and `end_of_millisecond` otherwise.
 struct Candidate {
     events: usize,
     at: Millis,
@@ -104,7 +104,8 @@ impl Watcher {
         self.looks += 1;
     }
 
-    /// Samples the state at steps 3, 9, 27 and so on, or at the next step that has events.
+    /// Saves the cluster state at simulation steps 3, 9, 27 and so on. If such a step has no events, the next step that
+    /// has any is used.
     fn sample(&mut self, simulation: &Simulation, events: &[Event]) {
         let grown = events.len() > self.seen;
         if let Some(candidate) = &mut self.candidate {

@@ -98,7 +98,7 @@ impl Record {
     }
 }
 
-/// The result of an event: the new state ids of its one or two participants.
+/// The result of an event: the new state ids of the one or two nodes (brokers or controller) that take part.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Effect {
     /// The first participant's new state id, or [`Effect::NOTHING`] if the event has no effect.
@@ -143,7 +143,7 @@ pub(super) struct World {
     pub bounds: Bounds,
     pub ids: ReplicaIds,
     brokers: Interner<Packed>,
-    /// A reusable buffer, so that packing an already interned broker allocates nothing.
+    /// A reusable buffer for encoding a broker as bytes, so that looking up a known broker state allocates nothing.
     packing: Vec<u8>,
     views: Vec<View>,
     pub controllers: Interner<Controller>,
@@ -211,7 +211,7 @@ impl World {
         self.controller_views[controller as usize]
     }
 
-    /// Packs and interns a broker, and returns its state id.
+    /// Encodes a broker's state as bytes, interns them, and returns the state's id.
     pub fn intern_broker(&mut self, broker: &Broker) -> u32 {
         let mut packed = core::mem::take(&mut self.packing);
         packed.clear();

@@ -252,8 +252,8 @@ impl Checker<'_> {
         }
     }
 
-    /// Checks the record limit, that produce ids are unique and defined before use, and that `keep`
-    /// offsets are possible.
+    /// Checks that the total record count is within the limit, that produce ids are unique and defined before use, and
+    /// that no `keep` offset exceeds the longest possible log.
     fn calls(&mut self, scenario: &Scenario) {
         let mut names: Map<&str, u64> = Map::new();
         let mut sent = 0u64;
@@ -305,7 +305,7 @@ impl Checker<'_> {
         {
             self.fault(Place::Step(index, "id"), id, Expected::UnusedName);
         }
-        // The general argument check does not see a retry's record count, so check its range here.
+        // A retry's argument list omits its record count, so `form` has not checked the count's range.
         if !(1..=MAX_RECORDS).contains(&call.records) {
             let expected = Expected::Number {
                 min: 1,
@@ -379,7 +379,7 @@ impl Checker<'_> {
     }
 }
 
-/// The LEO of a replica at the start; saturates.
+/// A replica's initial LEO, saturating at `u64::MAX`.
 fn log_end(replica: &StartReplica) -> u64 {
     let counts = replica.log.iter().take(MAX_RANGES).map(|(_, count)| *count);
     counts.fold(replica.log_start.0, u64::saturating_add)

@@ -22,7 +22,7 @@ pub enum Expected {
     NameAndValue,
     /// One of these words.
     OneOf(&'static [&'static str]),
-    /// One of these words, which depend on the line.
+    /// One of these words. Unlike `OneOf`, the list is built at run time.
     Words(Vec<&'static str>),
     /// A required argument with this name.
     Argument(&'static str),
@@ -86,9 +86,9 @@ pub enum Expected {
     EarlierCall(Vec<String>),
     /// A name that no earlier produce call has.
     UnusedName,
-    /// As many records as the call that is retried.
+    /// This record count, because a retry must have as many records as the original produce call.
     SameRecords(u64),
-    /// No repetition of an item that may appear only once.
+    /// At most one occurrence of an item, such as the title, a setting or an argument.
     Once,
     /// Settings and the start section come before the first step.
     BeforeSteps,

@@ -124,8 +124,8 @@ fn read_pairs(text: &str, mark: char, ascending: bool) -> Option<Vec<(u32, u64)>
     valid_pairs(&pairs, ascending).then_some(pairs)
 }
 
-/// Checks that epochs increase. With `ascending`, the second values are offsets and must not
-/// decrease; otherwise they are counts and must be positive.
+/// Whether a list of `(epoch, value)` pairs has increasing epochs and at most `MAX_RANGES` entries. If `ascending` is
+/// true, the values are offsets and must not decrease; otherwise they are record counts and must be positive.
 pub(crate) fn valid_pairs(pairs: &[(u32, u64)], ascending: bool) -> bool {
     let epochs = pairs.windows(2).all(|w| match w {
         [a, b] => a.0 < b.0 && (!ascending || a.1 <= b.1),

@@ -25,7 +25,8 @@ impl Word {
         self.columns.extend(&other.columns);
     }
 
-    /// Returns `text` mapped to this word's source columns.
+    /// Returns a word with the new `text` but this word's source columns, so that errors still point at the original
+    /// input.
     pub(super) fn replaced(&self, text: &str) -> Word {
         let last = self.columns.last().copied().unwrap_or(1);
         let mut columns = self.columns.clone();
@@ -72,8 +73,8 @@ pub(super) fn join(words: &[Word]) -> Word {
     line
 }
 
-/// Rewrites a line into the exact syntax. `in_steps` distinguishes the action `start 1` from the
-/// start section.
+/// Rewrites an informally typed line into the exact script syntax. `in_steps` is true once the script's steps have
+/// begun: `start` then starts a broker instead of describing the initial state.
 pub(super) fn rewrite(line: &str, in_steps: bool) -> Vec<Word> {
     if normalize::is_fence(line) {
         return Vec::new();
@@ -203,7 +204,7 @@ fn split(line: &str) -> Vec<Word> {
     words
 }
 
-/// Joins `acks = all`, `1, 2, 3` and `500 ms`, and drops the punctuation after a word.
+/// Joins the parts of `acks = all`, `1, 2, 3` or `500 ms` into one word, and drops the punctuation after a word.
 fn merge(parts: Vec<Word>) -> Vec<Word> {
     let is_digit = |c: char| c.is_ascii_digit();
     let mut words: Vec<Word> = Vec::new();
@@ -254,7 +255,7 @@ fn normalize_step(words: &mut Vec<Word>, index: usize) -> Option<&'static Verb> 
     let (count, word, verb) = [2, 1].into_iter().find_map(|count| {
         let word = join(words.get(index..index + count)?);
         let verb = find(&word)?;
-        // `cut controller 1` names the two ends of a link.
+        // Do not join `cut controller 1` into the verb `cut-controller`: it is `cut` with the two ends of a link.
         (count == 1 || verb.word != "cut-controller").then_some((count, word, verb))
     })?;
     words.splice(index..index + count, [word.replaced(verb.word)]);
@@ -287,7 +288,8 @@ fn normalize_arguments(verb: Option<&Verb>, words: &[Word]) -> Vec<Word> {
     spelled
 }
 
-/// Normalizes `key=value` or a bare value. Names of calls and racks are case-sensitive.
+/// Normalizes the spelling of `key=value` or a bare value. User-defined names, such as produce ids and racks, keep
+/// their case.
 fn normalize_pair(word: &str, kind: Option<Kind>) -> String {
     let split = word
         .find('=')

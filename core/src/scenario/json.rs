@@ -49,8 +49,8 @@ fn key(name: &str) -> Segment {
     Segment::Key(name.to_owned())
 }
 
-/// The JSON path of an argument. If the argument is absent, the error is placed at its parent
-/// object.
+/// The JSON path of the value that a validation error refers to. If the document omits that value, the error is later
+/// reported at the enclosing object.
 fn path_of(place: Place) -> Vec<Segment> {
     match place {
         Place::Title => vec![key("title")],

@@ -203,8 +203,8 @@ impl<'a> Item<'a> {
     }
 }
 
-/// Converts a JSON value to script syntax. Returns `None` for an object or for arrays nested more
-/// than two deep.
+/// Converts a JSON value to script syntax. `mark` separates the two halves of a nested pair, as `:` does in `0:3`.
+/// Returns `None` if scripts cannot express the value, such as an object or arrays nested more than two deep.
 pub(crate) fn as_text(value: &Json, mark: char) -> Option<String> {
     let scalar = |value: &Json| match value {
         Json::Null => Some("none".to_owned()),

@@ -6,15 +6,15 @@ use super::value::Scenario;
 use super::{shorthand, verbs};
 use crate::sim::{self, Instant};
 
-/// The most uses of `leader` in a script. Resolving each takes a simulation; further ones are reported as invalid
-/// broker ids.
+/// How often a script may write `leader` in place of a broker id. Each use runs a simulation to find the leader. Uses
+/// beyond this limit are reported as invalid broker ids.
 pub(super) const MAX_USES: usize = 32;
 
-/// The position of `leader` where a step expects a broker.
+/// The index of the word `leader` in a step that uses it in place of a broker id.
 pub(super) fn position(words: &[Word]) -> Option<usize> {
     // `leader` is not allowed in `repeat`: it becomes one fixed id, but the leader may change between repetitions.
     let index = informal::verb_index(words).filter(|_| words[0].text != "repeat")?;
-    // After `kill leader`, `start leader` would mean the former leader.
+    // `start leader` is not allowed: after `kill leader`, the user would mean the former leader, not the current one.
     let verb =
         verbs::find_in_script(&words.get(index)?.text).filter(|verb| verb.word != "start")?;
     let takes_broker = matches!(verb.params.first()?.kind, Kind::Broker | Kind::Node);

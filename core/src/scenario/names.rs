@@ -105,7 +105,7 @@ macro_rules! field {
 
 macro_rules! settings {
     ($($name:literal $(/ $alias:literal)? => $kind:expr;)*) => {
-        /// Every setting in canonical order, in which a setting precedes those that depend on it.
+        /// Every setting, in canonical order: each comes before the settings that depend on it.
         pub static ALL: &[Setting] = &[$(Setting {
             name: $name,
             alias: { #[allow(unused_mut, unused_assignments)] { let mut alias = None; $(alias = Some($alias);)? alias } },
@@ -261,8 +261,8 @@ fn is_client(name: &str) -> bool {
     matches!(setting_name(name).as_str(), CLIENT | "client.defaults")
 }
 
-/// Sets one setting. `replicas` and `replication.factor` set `brokers` as well; `kafka.version` sets every rule.
-/// If that changes the default of another setting that is still at its default, the other setting follows.
+/// Sets one setting by name. `replicas` and `replication.factor` also set `brokers`, and `kafka.version` sets every
+/// version-dependent rule. If this changes other settings' defaults, those still at their old default take the new one.
 pub fn set(settings: &mut Settings, name: &str, value: &str) -> Result<(), SettingError> {
     if is_client(name) {
         return set_client(settings, value);
@@ -310,7 +310,8 @@ fn unknown_setting(name: &str) -> SettingError {
     }
 }
 
-/// Suggests a setting to someone who gave `brokers` a count instead of ids.
+/// Suggests a correction when `brokers` is given a count instead of ids, such as `replication.factor=3` for
+/// `brokers=3`.
 fn suggest_brokers(expected: &Expected, value: &str) -> Option<String> {
     let count: u32 = value.parse().ok()?;
     if !matches!(expected, Expected::AllReplicas(_))
@@ -332,8 +333,8 @@ fn suggest_brokers(expected: &Expected, value: &str) -> Option<String> {
 fn rank(name: &str) -> Option<usize> {
     let position = |name| ALL.iter().position(|setting| setting.name == name);
     if is_client(name) {
-        // `client` must be applied after the release and before the producer's settings. The position of
-        // `replication.factor` fits, and is free because that setting ranks as `replicas`.
+        // `client` must be applied after `kafka.version` and before the producer's settings, so it takes the position
+        // of `replication.factor`. The two do not collide, because `replication.factor` uses the rank of `replicas`.
         return position("replication.factor");
     }
     match find(name)?.name {
@@ -413,8 +414,8 @@ pub fn entries(settings: &Settings) -> Vec<(&'static str, String)> {
         .collect()
 }
 
-/// Returns the client that a printed script must name to keep idempotence on by default. Printing
-/// `enable.idempotence=true` would make it explicit, and so an error with `acks=1`.
+/// Returns the `client` value to print if idempotence is on only because of a client library's default. Printing
+/// `enable.idempotence=true` instead would change the meaning: Kafka rejects explicit idempotence with `acks=1`.
 fn implicit_idempotence_client(settings: &Settings, baseline: &Settings) -> Option<Client> {
     if !settings.idempotence_by_default || baseline.idempotence_by_default {
         return None;

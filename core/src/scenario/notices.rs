@@ -113,7 +113,8 @@ pub fn invalid_configs(scenario: &Scenario) -> Vec<InvalidConfig> {
     found
 }
 
-/// The settings and steps that need a later release. ELR is left out, because the lab turns it on by default.
+/// The scenario's settings and steps that need a later Kafka release than the chosen one. ELR is not reported, because
+/// Highwater turns it on by default.
 pub fn missing_features(scenario: &Scenario) -> Vec<MissingFeature> {
     let settings = &scenario.settings;
     let (rules, unset) = (&settings.rules, settings.baseline());
@@ -211,7 +212,8 @@ pub(crate) fn missing_for(
         Action::CancelReassignment if lacks(Feature::CancelReassignment) => {
             Feature::CancelReassignment
         }
-        // Before KIP-460, operators enabled the config and forced a controller election.
+        // Before KIP-460 there was no request for an unclean election. Operators enabled
+        // `unclean.leader.election.enable` and forced a controller election, so the step needs that config.
         Action::Elect(ElectionKind::Unclean)
             if !unclean && lacks(Feature::UncleanElectionRequest) =>
         {
@@ -228,7 +230,8 @@ pub(crate) fn missing_for(
     })
 }
 
-/// Lists the settings left at a lab default that differs from the chosen release's, each with the release's value.
+/// Lists the settings that are still at Highwater's default although the chosen Kafka release has a different one. Each
+/// entry has the setting's name and Kafka's default.
 pub fn differing_defaults(settings: &Settings) -> Vec<(&'static str, String)> {
     if settings.defaults == Defaults::Kafka {
         return Vec::new();

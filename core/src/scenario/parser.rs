@@ -100,7 +100,7 @@ pub fn parse_with_lines(text: &str) -> Result<Parsed, Vec<ScriptError>> {
         return Err(vec![too_long(text.len(), MAX_BYTES)]);
     }
     let text = normalize::line_ends(text.strip_prefix('\u{feff}').unwrap_or(text));
-    // The exact syntax goes first, so tolerance never changes the meaning of a valid script.
+    // Try the exact syntax first, so that rewriting informal input never changes the meaning of a valid script.
     parse_exact(text.lines()).or_else(|_| parse_informal(&text))
 }
 
@@ -121,8 +121,8 @@ fn parse_informal(text: &str) -> Result<Parsed, Vec<ScriptError>> {
                         words[index] = words[index].replaced(&leader);
                     }
                 }
-                // An earlier line is invalid. Substitute any broker id so that only that error is
-                // reported.
+                // The leader is unknown because an earlier line is invalid. Replace `leader` with an arbitrary broker
+                // id to avoid a second error.
                 Err(_) => words[index] = words[index].replaced("1"),
             }
         }
@@ -256,7 +256,7 @@ impl Parser {
 
     fn start(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> Line<()> {
         self.before_steps(first.mark, first.text)?;
-        // `start 1` is the action with its time missing, not a start section.
+        // A line such as `start 1` is meant to start a broker but lacks a time, so suggest `then start 1`.
         if let [token, ..] = rest
             && token.key.is_none()
             && lists::read_broker(token.text).is_some()
@@ -417,7 +417,8 @@ impl Parser {
     }
 }
 
-/// Gives a retry without a record count the count of the call that it repeats.
+/// If `action` is a produce retry whose record count was not `given`, copies the count from the original call in
+/// `before`.
 pub(crate) fn with_records(before: &[Step], action: Action, given: bool) -> Action {
     let Action::Produce(mut call) = action else {
         return action;

@@ -39,14 +39,16 @@ pub struct Trace {
     pub steps: Vec<TraceStep>,
     /// Brokers whose HW is unknown throughout.
     pub hw_not_recorded: Vec<BrokerId>,
-    /// When each step is due, if a script was recorded with the Java clients; empty for raw recordings.
+    /// When each step is due, for a recording of a script run with the Java clients. Empty for a recording made with
+    /// raw protocol requests.
     pub schedule: Vec<When>,
 }
 
 /// One step of a recording.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TraceStep {
-    /// The step's number. There are gaps where a check saw no change.
+    /// The step's number in the recording. Numbers can have gaps, because `check` steps that observed no change are
+    /// omitted.
     pub index: u64,
     /// The name of the step in the file, such as `stop_clean`.
     pub word: String,
@@ -54,9 +56,11 @@ pub struct TraceStep {
     pub actions: Vec<Action>,
     /// The wall-clock time since the first step.
     pub at: Millis,
-    /// The observed state. Raw recordings list only the changes; Java client recordings list every value.
+    /// The state observed after the step. Recordings made with the Java clients list every value; the others list only
+    /// the changes.
     pub observed: Observation,
-    /// Values (`hw/2`, `partition_epoch`) that are unknown until a later step observes them.
+    /// The names of the values, such as `hw/2` for broker 2's HW, that are unknown from this step until a later step
+    /// observes them.
     pub varies: Vec<String>,
     /// The response, if the step is a request.
     pub result: Option<StepResult>,
@@ -82,9 +86,9 @@ pub enum StepResult {
     Consumed {
         /// The error, if any.
         error: Option<KafkaError>,
-        /// HW.
+        /// The high watermark in the response.
         hw: Option<Offset>,
-        /// LSO.
+        /// The last stable offset in the response.
         lso: Option<Offset>,
         /// The number of aborted transactions in the response.
         aborted: u64,
@@ -97,7 +101,7 @@ pub enum StepResult {
         error: Option<KafkaError>,
         /// The offset.
         offset: Option<Offset>,
-        /// Its leader epoch.
+        /// The leader epoch returned with the offset.
         epoch: Option<LeaderEpoch>,
     },
     /// OffsetsForLeaderEpoch.
@@ -106,7 +110,7 @@ pub enum StepResult {
         error: Option<KafkaError>,
         /// The epoch in the response.
         epoch: Option<LeaderEpoch>,
-        /// Its end, exclusive.
+        /// The end offset of the returned epoch, exclusive.
         end_offset: Option<Offset>,
     },
 }

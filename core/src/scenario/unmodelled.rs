@@ -8,7 +8,8 @@ pub struct Unmodelled {
     pub lesson: Option<&'static str>,
 }
 
-/// Setting names by lesson. A `*` matches any ending, and the first match counts.
+/// The unmodelled settings, grouped by the lesson that explains them, if any. A `*` matches any suffix, and the first
+/// match wins.
 const SETTINGS: &[(Option<&str>, &str)] = &[
     (
         Some("offsets-topic"),

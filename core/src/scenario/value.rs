@@ -125,7 +125,7 @@ pub enum When {
     At(Millis),
     /// This long after the previous step completed.
     After(Millis),
-    /// When the step before is done and nothing has changed for `Settings::settle`.
+    /// Once the previous step has completed and the cluster has not changed for the duration `Settings::settle`.
     Settled,
 }
 
@@ -349,7 +349,7 @@ pub enum Action {
     RestartConsumer {
         /// The committed offset.
         offset: Offset,
-        /// The leader epoch committed with it.
+        /// The leader epoch committed with the offset.
         epoch: Option<LeaderEpoch>,
     },
     /// A transaction begins.

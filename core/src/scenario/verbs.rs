@@ -130,7 +130,7 @@ pub(crate) static VERBS: &[Verb] = verbs! {
     "check": ;
 };
 
-/// The line `start` of the start section.
+/// The syntax of the `start` line, which sets the partition's initial state.
 pub(crate) static START: Verb = Verb {
     word: "start",
     params: &[
@@ -145,7 +145,7 @@ pub(crate) static START: Verb = Verb {
     ],
 };
 
-/// The line `broker` of the start section.
+/// The syntax of a `broker` line, which sets one replica's initial state.
 pub(crate) static BROKER_LINE: Verb = Verb {
     word: "broker",
     params: &[

@@ -1,7 +1,7 @@
 //! Suggests corrections for mistyped words.
 
-/// Returns the closest of `words` by edit distance, if at most a third of its letters (or one
-/// letter) differ and at least one matches.
+/// Returns the word with the smallest edit distance to `found`, if one is close enough. The distance may be one edit or
+/// up to a third of the word's length, but must be less than its whole length.
 pub fn nearest<'a>(found: &str, words: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let found: String = found
         .chars()

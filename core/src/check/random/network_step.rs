@@ -5,7 +5,7 @@ use crate::kafka::ids::Millis;
 use crate::kafka::message::Node;
 use crate::scenario::Action;
 
-/// Two different nodes, mostly both of them brokers.
+/// Picks two different nodes as the ends of a link. Usually both are brokers.
 fn ends(draft: &mut Draft) -> (Node, Node) {
     let from = Node::Broker(draft.broker());
     let mut to = Node::Broker(draft.broker());

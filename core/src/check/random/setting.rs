@@ -129,7 +129,7 @@ fn sizes(random: &mut Random, s: &mut Settings) {
         s.fetch_mode = FetchMode::Manual;
     }
     if random.once_in(200) {
-        // Fetches that never wait produce the busiest possible run.
+        // Fetches that never wait generate the most events, so keep this case rare.
         s.replica_fetch_wait_max = Millis(0);
         s.consumer_fetch_wait_max = Millis(0);
     }

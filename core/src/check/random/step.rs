@@ -6,7 +6,7 @@ use crate::kafka::ids::{BrokerId, LeaderEpoch};
 use crate::kafka::settings::{Acks, Isolation};
 use crate::scenario::{Action, ConfigChange, ElectionKind, Produce};
 
-/// One or several actions that belong together.
+/// Generates a random action, or a short sequence of related actions.
 pub(super) fn actions(draft: &mut Draft) -> Vec<Action> {
     match draft.random.below(112) {
         0..=29 => vec![Action::Produce(produce(draft))],

@@ -20,7 +20,7 @@ pub struct LogEntry {
 /// The result of asking the leader for the latest offset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// The end, exclusive.
+    /// The end offset that the leader returned, exclusive.
     At(Offset),
     /// No leader, or its process is dead.
     NoLeader,

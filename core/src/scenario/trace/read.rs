@@ -101,7 +101,7 @@ fn read_trace(root: &Item<'_>) -> Read<Trace> {
     })
 }
 
-/// Applies the recording's `config` to the settings that all such recordings share.
+/// Builds a recording's settings from the recorder's fixed settings, the Kafka version and the file's `config`.
 fn read_settings(root: &Item<'_>, kafka: &Item<'_>, start: &Observation) -> Read<Settings> {
     let mut settings = Settings {
         heartbeat_interval: Millis(500),
@@ -178,7 +178,8 @@ fn acks_as_setting(settings: &mut Settings, steps: &mut [TraceStep]) {
     settings.acks = weakest;
     for action in steps.iter_mut().flat_map(|step| &mut step.actions) {
         if let Action::Produce(produce) = action {
-            // A retry would inherit the first attempt's value, and a transaction allows only `all`.
+            // Retries and transactional sends may need their explicit `acks`: without it a retry inherits the first
+            // attempt's value, and a transaction allows only `acks=all`.
             let again = produce.retry_of.is_some() && weakest != Acks::All;
             let keeps = again || produce.transactional;
             produce.acks = produce.acks.filter(|acks| *acks != weakest || keeps);

@@ -107,7 +107,8 @@ pub(super) fn read_step(item: &Item<'_>) -> Read<TraceStep> {
     })
 }
 
-/// Lists the values that are `null`, and so unknown from this step on, such as the ISR without a leader before 3.0.
+/// Lists the names of the observed values that are `null`, which means unknown from this step on. For example, before
+/// Kafka 3.0 the ISR is not recorded while there is no leader.
 fn not_recorded(observed: &Item<'_>) -> Read<Vec<String>> {
     let entries = observed.entries()?.into_iter();
     let names = entries.filter(|(_, item)| item.value.is_null());
@@ -174,7 +175,7 @@ fn action(item: &Item<'_>, word: &str) -> Read<Action> {
             broker: broker()?,
             keep: offset(&item.need("keep_leo")?)?,
         },
-        // The recorder only waited for the session to expire.
+        // A recorded `fence` step does not force fencing. It waits for the broker's session to expire.
         "fence" => Action::AwaitFenced(broker()?),
         "start" => Action::Start {
             broker: broker()?,
