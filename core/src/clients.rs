@@ -135,7 +135,7 @@ impl Client {
         }
     }
 
-    /// Replaces the producer's settings with this client's defaults. Choose the release first.
+    /// Replaces the producer's settings with this client's defaults. Set the Kafka release in `settings` first.
     ///
     /// A setting that the client or the release lacks gets the Java client's default.
     pub fn apply(self, settings: &mut Settings) {

@@ -1,5 +1,5 @@
-//! The queue of pending arrivals and timers. Ties in time are broken by kind, receiver and sequence, so an unrelated
-//! addition does not reorder them.
+//! The queue of pending message arrivals and timers. Simultaneous entries are ordered by kind, then receiver, then
+//! insertion order, so adding an unrelated entry does not reorder them.
 
 use crate::kafka::ids::{BrokerSet, EventId, MessageId, Millis};
 use crate::kafka::message::{Message, Node};
@@ -136,7 +136,7 @@ impl Agenda {
     }
 }
 
-/// The frozen and blackholed brokers, and the agenda entries that wait for them.
+/// The brokers that are frozen (paused) or blackholed (silently cut off), and the inputs postponed until they recover.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Stalls {
     pub frozen: BrokerSet,

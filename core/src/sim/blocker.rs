@@ -1,4 +1,4 @@
-//! Waits, divided into intervals by what blocked progress.
+//! The time that clients spend waiting, divided into intervals by what blocked progress.
 
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 
@@ -28,7 +28,7 @@ pub enum Blocker {
     },
     /// The leader's HW waits for these followers to fetch.
     Followers(BrokerSet),
-    /// An open transaction holds the LSO.
+    /// An open transaction keeps the LSO from advancing.
     #[non_exhaustive]
     OpenTransaction {
         /// The transaction's number in the script.
@@ -40,7 +40,7 @@ pub enum Blocker {
     FollowerHw(BrokerId),
     /// The request went to this broker, which is not the leader (any more).
     WrongLeader(BrokerId),
-    /// The producer's link to this leader is cut or held.
+    /// The producer's link to this leader is cut, or the script is holding back its messages.
     Unreachable(BrokerId),
     /// The request or its response is in transit.
     Network,
@@ -133,12 +133,12 @@ impl Wait {
         self.end.map(|end| end.since(self.start))
     }
 
-    /// The longest hold. For a wait that never ends, this is the last one.
+    /// The longest interval with a single blocker. For a wait that never ends, this is the last interval.
     pub fn main_hold(&self) -> Option<&Hold> {
         self.holds.iter().max_by_key(|hold| hold.length())
     }
 
-    /// The blocker of the longest hold.
+    /// The blocker during the wait's longest interval.
     pub fn held_by(&self) -> Option<&Blocker> {
         self.main_hold().map(|hold| &hold.by)
     }
@@ -157,12 +157,12 @@ impl Wait {
         }
     }
 
-    /// The time up to which the wait has been grown.
+    /// The time at which the wait ends so far.
     pub(super) fn reached(&self) -> Millis {
         self.end.unwrap_or(FOREVER)
     }
 
-    /// Prolongs the wait to `until`, unless it already lasts that long.
+    /// Extends the wait to `until` and attributes the added time to `by`. Does nothing if it already lasts that long.
     pub(super) fn extend(&mut self, until: Millis, by: &Blocker) {
         let start = self.reached();
         if until <= start {

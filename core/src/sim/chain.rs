@@ -11,8 +11,10 @@ use crate::kafka::message::Node;
 /// The maximum number of events listed as causes of a verdict.
 const MAX_CAUSES: usize = 20;
 
-/// Returns the causes of the worst outcome. From worst to least bad, the outcomes are: a lost record, reordering, a skipped
-/// record, unavailability, a rejected write, a duplicate and an unknown result. The chain is empty if there is none.
+/// Returns the events that caused the run's worst problem, or an empty list if there was no problem.
+///
+/// From worst to least bad, the problems are: a lost record, reordering, a skipped record, unavailability, a rejected
+/// write, a duplicate and an unknown result.
 pub fn chain(run: &Run, verdict: &Verdict) -> Vec<EventId> {
     let records = &verdict.records;
     let lost = records
@@ -64,12 +66,13 @@ pub fn chain(run: &Run, verdict: &Verdict) -> Vec<EventId> {
     chain
 }
 
-/// Adds the faults, restarts, ISR shrinks and elections between the last full recovery before the chain and its end.
+/// Adds faults, restarts, ISR shrinks and elections to `chain`. The search starts at the last full ISR recovery before
+/// the chain's first event, and ends at the chain's last event.
 fn add_disruptions(run: &Run, chain: &mut Set<EventId>) {
     let (Some(&first), Some(&last)) = (chain.first(), chain.iter().next_back()) else {
         return;
     };
-    // The settings matrix records runs without idle events, so an event's id is not always its index.
+    // Runs made only for a verdict omit idle events, so an event's id is not always its index.
     let [first, last] = [first, last].map(|id| run.events.partition_point(|event| event.id < id));
     let recovery = run.events[..first]
         .iter()
@@ -151,7 +154,7 @@ fn reordering(
     chain.extend(appended(record));
 }
 
-/// Returns the events that held the HW back, and the faults.
+/// Returns the `HwHeld` events and the fault events, among those that satisfy `between`.
 fn holds_and_faults(run: &Run, between: impl Fn(&&Event) -> bool) -> (Vec<EventId>, Vec<EventId>) {
     let all = |is: fn(&EventKind) -> bool| {
         let events = run.events.iter().filter(&between);

@@ -1,4 +1,4 @@
-//! Steps that act on links or the controller, and one-off queries.
+//! Script steps that change network links, act on the controller or query a broker.
 
 use super::recorder::Recorder;
 use super::simulation::Simulation;

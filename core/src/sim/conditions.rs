@@ -1,4 +1,4 @@
-//! Records what blocks writes and reads while a run executes, so that measuring its impact needs no replay.
+//! Records what blocks writes and reads during a run, so that outages can be measured without a replay.
 
 use super::blocker::{Blocker, FOREVER};
 use super::simulation::Simulation;
@@ -101,7 +101,7 @@ impl Conditions {
             self.hw.set(now, below_min_isr.clone());
         } else {
             let (_, holders) = leader.hw_candidate(broker.leo(), &broker.metadata, &context);
-            // Without holders the HW moves at the leader's next check. Until then the previous blocker applies.
+            // If no follower holds the HW back, it advances at the next check. Keep the previous blocker until then.
             if !holders.is_empty() || self.hw.0.is_empty() {
                 self.hw.set(now, Some(Blocker::Followers(holders)));
             }
@@ -127,7 +127,8 @@ impl Conditions {
     }
 }
 
-/// The leader that clients are told of. ZooKeeper can keep the id of one whose session has ended (KAFKA-3143).
+/// The leader in the metadata that clients receive. This can differ from the stored leader id, because ZooKeeper can
+/// keep the id of a broker whose session has ended (KAFKA-3143).
 pub(super) fn advertised_leader(cluster: &Cluster) -> Option<&Broker> {
     let broker = cluster.broker(cluster.controller.partition.leader?)?;
     let is_gone = broker.leader().is_none()
@@ -139,7 +140,8 @@ pub(super) fn advertised_leader(cluster: &Cluster) -> Option<&Broker> {
     (!is_gone).then_some(broker)
 }
 
-/// The controller's leader, if it can serve clients. Its epoch may lag: an epoch bump alone interrupts nothing.
+/// Returns the leader that the controller chose, or the reason that it cannot serve clients. The broker need not know
+/// the latest leader epoch, because an epoch bump alone does not interrupt service.
 fn serving_leader(simulation: &Simulation) -> Result<(&Broker, &Leader), Blocker> {
     let cluster = &simulation.cluster;
     let partition = &cluster.controller.partition;
@@ -160,7 +162,7 @@ fn serving_leader(simulation: &Simulation) -> Result<(&Broker, &Leader), Blocker
     Ok((broker, broker.leader().ok_or(Blocker::LeaderChange(id))?))
 }
 
-/// The transaction that holds a leader's LSO, and its first offset.
+/// The open transaction that keeps a leader's LSO from advancing, and that transaction's first offset.
 pub(super) fn open_transaction<'a>(
     simulation: &'a Simulation,
     leader: &Broker,

@@ -85,9 +85,10 @@ impl Connections {
             .is_some_and(|socket| socket.reset)
     }
 
-    /// Finishes a request and makes the next one readable.
+    /// Finishes a request and lets the broker read the next one on the same connection.
     ///
-    /// A broker notices a closed connection only when a second write fails, so it still reads one more request.
+    /// If the response was not `delivered`, the broker still reads one more request: it notices a closed connection
+    /// only when a second write fails.
     pub fn complete(&mut self, request: MessageId, delivered: bool) {
         let Some((connection, _)) = self.requests.remove(&request) else {
             return;

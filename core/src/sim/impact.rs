@@ -24,7 +24,7 @@ pub struct Impact {
     pub outages: Vec<Outage>,
     /// Every record that the script sent, in order.
     pub writes: Vec<Write>,
-    /// The transaction that holds the leader's LSO when the run ends.
+    /// The transaction that keeps the leader's LSO from advancing when the run ends.
     pub open_transaction: Option<OpenTransaction>,
 }
 
@@ -36,7 +36,8 @@ pub struct OpenTransaction {
     pub number: u32,
     /// Its first offset.
     pub offset: Offset,
-    /// When the coordinator will abort it. `None` if it is already decided and only lacks a committed marker.
+    /// When the coordinator will abort the transaction. `None` if the commit or abort is already decided, and only its
+    /// marker remains to be committed.
     pub expires: Option<Millis>,
 }
 
@@ -99,7 +100,8 @@ impl Impact {
         )
     }
 
-    /// The longest wait from append to readable. Records that were discarded before they became readable do not count.
+    /// The longest time from a record's append until a consumer could read it. Records that were discarded before they
+    /// became readable do not count.
     pub fn longest_hidden(&self) -> Option<(&Write, &Wait)> {
         let kept = self.writes.iter().filter(|w| w.discarded_at().is_none());
         longest(kept.filter_map(|w| Some((w, w.hidden.as_ref()?))))
@@ -114,7 +116,7 @@ impl Impact {
     }
 }
 
-/// The first of the longest waits. A wait without an end is longer than any other.
+/// Returns the longest wait, or the first one in a tie. A wait that never ends is longer than any other.
 fn longest<'a>(
     waits: impl DoubleEndedIterator<Item = (&'a Write, &'a Wait)>,
 ) -> Option<(&'a Write, &'a Wait)> {

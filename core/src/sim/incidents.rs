@@ -31,7 +31,7 @@ impl Simulation {
         self.is_frozen(broker) || self.is_blackholed(broker)
     }
 
-    /// The reason that a step is impossible, if the release lacks it or its broker is unresponsive.
+    /// Why a script step cannot run: the Kafka release does not support it, or the target broker is unresponsive.
     pub(super) fn obstacle(&self, action: &Action) -> Option<&'static str> {
         let (settings, controller) = (&self.cluster.settings, &self.cluster.controller);
         let replaces_move =
@@ -114,8 +114,9 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Delivers a heartbeat of a wiped broker. The broker reports its new log directory just after it is unfenced,
-    /// and that report elects nobody (`ReplicationControlManager.handleAssignReplicasToDirs`, rules 5.4).
+    /// Delivers a heartbeat from a broker whose disk was wiped. The broker reports its new log directory just after it
+    /// is unfenced, and that report triggers no election (`ReplicationControlManager.handleAssignReplicasToDirs`;
+    /// `docs/kafka-rules.md`, section 5.4).
     pub(super) fn heartbeat_from_new_disk(
         &mut self,
         id: MessageId,

@@ -1,4 +1,5 @@
-//! Finds the committed records of the start section that a run lost. They have no names, only offset ranges.
+//! Finds lost records that were already committed in the script's `start` section. Such records are identified by
+//! offset range, because they have no names like m1.
 
 use crate::kafka::broker::Broker;
 use crate::kafka::ids::Offset;

@@ -34,15 +34,15 @@ struct Judge<'a> {
     logs: Map<BrokerId, Vec<Batch>>,
     /// The broker that most recently became leader.
     leader: Option<BrokerId>,
-    /// Records of the transaction that each producer has open, to know what a marker aborts.
+    /// The records in each producer's open transaction. An abort marker aborts these records.
     open: Map<ProducerId, Vec<u64>>,
     aborted: Set<u64>,
     /// The sends with a failed attempt that may still have been appended.
     ambiguous: Set<SendId>,
     /// The sends with a request that has no response yet.
     in_flight: Set<SendId>,
-    /// When each record went missing: it left the last log, or a leader without it took over. The entry is removed if
-    /// the leader gets the record again.
+    /// When each record went missing: its last copy was removed, or a broker without it became leader. The entry is
+    /// removed if the leader gets the record again.
     missing_since: Map<u64, Since>,
     /// The records in each broker's latest response to the consumer.
     served: Map<BrokerId, Vec<u64>>,
@@ -136,7 +136,7 @@ impl<'a> Judge<'a> {
                 end,
                 ..
             } if end > offset => {
-                // The log may be truncated before the response arrives.
+                // Look up the records now, because the log may be truncated before the response arrives.
                 self.served
                     .insert(*broker, self.records_between(*broker, *offset, *end));
             }
@@ -477,7 +477,7 @@ fn electable(cluster: &Cluster) -> BrokerSet {
     if !clean.is_empty() {
         clean
     } else if partition.last_known_elr.is_empty() {
-        // Only a requested unclean election is left, and it may pick any replica.
+        // Only a manual unclean election can choose a leader now, and it may pick any replica.
         partition.replicas.iter().copied().collect()
     } else {
         partition.last_known_elr.iter().copied().collect()

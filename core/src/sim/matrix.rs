@@ -1,5 +1,5 @@
-//! The outcome matrix: runs the script under every combination of the four toggles, and labels each cell with its worst
-//! outcome. Each cell is one run, so the UI can compute the matrix incrementally.
+//! The outcome matrix: runs a script under every combination of acks, min ISR, unclean election and ELR, and reports
+//! the worst outcome of each. Each combination (a cell) is a separate run, so the UI can fill the matrix incrementally.
 
 use super::impact::Impact;
 use super::run::{Run, run_for_verdict};
@@ -10,7 +10,7 @@ use crate::kafka::rules::ControllerKind;
 use crate::kafka::settings::{Acks, Settings};
 use crate::scenario::value::Scenario;
 
-/// The four toggles.
+/// The four settings that the outcome matrix varies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Toggles {
     /// `acks`.
@@ -44,10 +44,10 @@ pub enum Worst {
     Safe,
 }
 
-/// The outcome of a script under one combination of toggles.
+/// One entry of the outcome matrix: the result of a script under one combination of settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cell {
-    /// The combination.
+    /// The settings that the run used.
     pub toggles: Toggles,
     /// The worst outcome.
     pub worst: Worst,
@@ -67,7 +67,8 @@ pub struct Cell {
 }
 
 impl Cell {
-    /// Derives the cell with unclean election on, if that setting cannot affect the run. This saves running it.
+    /// Reuses this result for the same settings with unclean election on, which saves a run. Returns `None` if unclean
+    /// election is already on or could change the result.
     pub fn with_unclean(&self) -> Option<Cell> {
         let toggles = Toggles {
             unclean_leader_election: true,
@@ -125,7 +126,7 @@ pub fn combinations(settings: &Settings) -> Vec<Toggles> {
     all
 }
 
-/// A [`Cell`] with the impact of its run.
+/// A [`Cell`] with its run's downtime and number of failed records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct MeasuredCell {
@@ -152,12 +153,12 @@ fn run_with(scenario: &Scenario, toggles: Toggles) -> Run {
     run_for_verdict(&scenario)
 }
 
-/// Runs the script under these toggles.
+/// Runs the script with the settings in `toggles`, and returns its outcome.
 pub fn cell(scenario: &Scenario, toggles: Toggles) -> Cell {
     judge(toggles, &run_with(scenario, toggles))
 }
 
-/// Runs the script under these toggles, and also measures its downtime.
+/// Runs the script with the settings in `toggles`, and returns its outcome and downtime.
 pub fn measure(scenario: &Scenario, toggles: Toggles) -> MeasuredCell {
     let run = run_with(scenario, toggles);
     let verdict = super::verdict(&run);
@@ -172,7 +173,7 @@ pub fn measure(scenario: &Scenario, toggles: Toggles) -> MeasuredCell {
     }
 }
 
-/// Builds the cell for a run that used these toggles.
+/// Summarizes a finished run as the matrix entry for the settings in `toggles`.
 pub fn judge(toggles: Toggles, run: &Run) -> Cell {
     classify(toggles, run, &super::verdict(run))
 }

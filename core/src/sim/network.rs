@@ -151,8 +151,8 @@ impl Network {
             ) => {
                 let gate = self.gates.entry(follower).or_default();
                 if gate.held {
-                    // A fetcher has one request in flight, so any older held request is from a
-                    // replaced fetcher.
+                    // Overwrite any held request. A fetcher has only one request in flight, so the older one is from a
+                    // fetcher that has since been replaced.
                     gate.waiting = Some(waiting);
                     return true;
                 }
@@ -281,7 +281,7 @@ impl Network {
         self.cut.iter().copied()
     }
 
-    /// Sets the latency one way.
+    /// Sets the latency from `from` to `to`, without changing the opposite direction.
     pub fn slow(&mut self, from: Node, to: Node, latency: Millis) {
         self.latency.insert((from, to), latency);
     }
@@ -322,7 +322,7 @@ impl Network {
         self.alter_partition_response_lost.insert(broker);
     }
 
-    /// Holds metadata to a broker.
+    /// Holds back the controller's metadata updates to a broker.
     pub fn hold_metadata(&mut self, broker: BrokerId) {
         self.metadata_held.entry(broker).or_default();
     }

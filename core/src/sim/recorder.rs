@@ -63,16 +63,16 @@ pub struct Recorder {
     pub messages: Vec<MessageRecord>,
     /// The result of each step so far. Empty in counting mode.
     pub steps: Vec<StepRecord>,
-    /// Which event set a quantity last, by [`Quantity::key`].
+    /// The event that last set each value, such as a broker's HW, keyed by [`Quantity::key`].
     set_by: Map<u64, EventId>,
     mode: Mode,
     event_count: u32,
     message_count: u32,
     now: Millis,
     sequence: u32,
-    /// The event that is recorded as the cause of the next one, unless that names its own.
+    /// The default cause of the next event. It applies unless that event specifies its own trigger.
     trigger: Option<EventId>,
-    /// The time of the last event that was not idle.
+    /// The time of the last event other than idle polling and heartbeats.
     pub last_significant: Millis,
     /// Reusable buffers for the outputs of the next input.
     lists: Lists,

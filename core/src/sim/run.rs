@@ -143,7 +143,7 @@ fn record(
         // are many.
         let deferred = u32::try_from(simulation.stalls.deferred.len()).unwrap_or(u32::MAX);
         let apart = CHECKPOINT_EVENTS.max(simulation.agenda.len()).max(deferred);
-        // `Run::at` finds a checkpoint by its event count, so it must be the state right after its last event.
+        // `Run::at` finds checkpoints by event count, so save one only right after an input that produced events.
         if recorder.event_count() > events_before && recorder.event_count() - marked >= apart {
             marked = recorder.event_count();
             checkpoints.extend(Checkpoint::of(&simulation, &recorder));
@@ -227,8 +227,8 @@ impl Run {
                 break;
             }
         }
-        // Also replay the inputs that produce no events: through this millisecond if all its events
-        // have happened, otherwise through the previous one.
+        // Also replay the inputs that produce no events. Include those at `instant.at` only if all events of that
+        // millisecond have already happened.
         let whole = self
             .events
             .get(wanted)

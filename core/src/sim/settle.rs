@@ -12,7 +12,7 @@ use crate::kafka::message::Node;
 /// The longest time that a run goes on after its last step and its last completed send.
 pub const TAIL_LIMIT: Millis = Millis(120_000);
 
-/// With nothing pending, a run ends after this many fetch waits without activity.
+/// With nothing pending, a run ends after being idle for this many times the maximum wait of a fetch request.
 const QUIET_ROUNDS: u64 = 2;
 
 /// Whether a run should continue.
@@ -49,8 +49,8 @@ pub fn run_status(simulation: &Simulation, recorder: &Recorder) -> RunStatus {
         .max(settings.consumer_fetch_wait_max)
         .0
         .saturating_mul(QUIET_ROUNDS);
-    // Pending work takes at most one ISR shrink (1.5 lag times) plus one session expiry (9/8
-    // session timeouts).
+    // Pending work takes at most one ISR shrink (1.5 times `replica.lag.time.max.ms`) plus one session expiry (9/8 of
+    // the session timeout).
     let longest = settings.replica_lag_time_max.0.saturating_mul(3) / 2
         + settings.session_timeout.0.saturating_mul(9) / 8;
     let quiet = if is_due(simulation) {
@@ -168,7 +168,7 @@ fn leader_is_due(simulation: &Simulation, leader: &Broker) -> bool {
     pending || behind || unread || !state.parked.is_empty()
 }
 
-/// Whether an ISR member that cannot fetch will be removed although it has every record, as before Kafka 2.1.
+/// Whether a follower that cannot fetch will leave the ISR even if it has every record. Kafka did this before 2.1.
 fn drops_idle_follower(simulation: &Simulation, state: &Leader, leader: &Broker) -> bool {
     let network = &simulation.network;
     let silent = |member| {

@@ -48,7 +48,7 @@ pub struct Simulation {
     pub(crate) isr_order: IsrOrder,
 }
 
-/// The simulator's sink. It records events and buffers the messages and timers of one input.
+/// Collects the cluster's outputs for one input: records the events, and buffers the messages and timers.
 pub struct Outputs<'a> {
     /// Where events and messages are recorded.
     pub recorder: &'a mut Recorder,
@@ -388,8 +388,8 @@ impl Simulation {
         });
     }
 
-    /// Runs `act` with a sink, schedules its messages and timers, and closes the connections of any
-    /// broker that stopped.
+    /// Runs `act`, schedules the messages and timers that it produces, and closes the connections of any broker that
+    /// stopped.
     pub fn with_outputs<R>(
         &mut self,
         recorder: &mut Recorder,
@@ -484,8 +484,8 @@ impl Simulation {
         }
     }
 
-    /// Releases a follower's held request if it is not paused, or if a `fetch` step allows another
-    /// round trip.
+    /// Releases a follower's held request if the follower is not paused, or if a `fetch` step allows another round
+    /// trip.
     pub fn pass_rounds(&mut self, follower: BrokerId) {
         let current = self
             .cluster

@@ -56,8 +56,8 @@ pub(super) fn load(broker: &mut Broker, replica: &StartReplica, open: Option<Ope
     }
 }
 
-/// Makes a start section's leader an established one rather than newly elected. Its epoch starts at
-/// `began`, and it knows the ISR members' LEOs if its HW equals their minimum.
+/// Sets up the initial leader as if it had been leading for a while, with its epoch starting at offset `began`. If its
+/// HW equals the lowest LEO in the ISR, it also starts out knowing each ISR member's LEO.
 pub(super) fn establish_leader(cluster: &mut Cluster, leader: BrokerId, began: Option<Offset>) {
     let replicas: Vec<(BrokerId, Option<BrokerEpoch>, Offset, Offset)> = cluster
         .brokers
@@ -88,8 +88,7 @@ pub(super) fn establish_leader(cluster: &mut Cluster, leader: BrokerId, began: O
     }
 }
 
-/// Splits the record at `first` out of `batch`, if it is there, and marks it as the start of a
-/// transaction.
+/// If `batch` contains offset `first`, splits that record into its own batch and marks it as a transaction's start.
 fn split_at_transaction(batch: &Batch, first: Offset, stamp: ProducerStamp) -> Vec<Batch> {
     if first < batch.base || first >= batch.end() {
         return vec![*batch];

@@ -1,4 +1,5 @@
-//! Transactions: the producer's calls (`TransactionManager`) and an always available coordinator (rules 7).
+//! Transactions: the producer's calls (`TransactionManager`) and a coordinator that is always available. See
+//! `docs/kafka-rules.md`, section 7.
 
 use super::agenda::{Coordinated, Due};
 use super::recorder::Recorder;
@@ -108,7 +109,8 @@ impl Simulation {
         }
     }
 
-    /// Checks a batch with the coordinator (KIP-890); returns false if the leader rejected it for a finished transaction.
+    /// Verifies a transactional batch with the coordinator (KIP-890). Returns false if the leader rejected the batch
+    /// because its transaction had already ended.
     pub(super) fn verify_transaction(
         &mut self,
         id: MessageId,
@@ -235,7 +237,7 @@ impl Simulation {
         });
     }
 
-    /// EndTxn waits for every unfinished batch (`TransactionManager.nextRequest`).
+    /// Whether all of this producer's batches have finished. EndTxn waits for that (`TransactionManager.nextRequest`).
     fn is_flushed(&self, identity: usize) -> bool {
         self.cluster.producer.open_calls(identity).next().is_none()
     }

@@ -1,4 +1,4 @@
-//! The outcome of each record, as separate facts that are never merged into one "success".
+//! The outcome of each record. Acknowledged, committed, visible and lost are tracked as separate facts.
 
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::Outcome;

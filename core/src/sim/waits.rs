@@ -18,7 +18,7 @@ use crate::kafka::settings::{Acks, Isolation};
 pub enum Fact {
     /// The producer received a success response.
     Acknowledged,
-    /// The leader's HW passed it.
+    /// The leader's HW passed the record.
     Committed,
     /// A consumer could read the record.
     Visible,
@@ -65,7 +65,7 @@ pub enum Wait {
         /// The replicas that have the record.
         has: BrokerSet,
     },
-    /// The HW does not advance below min ISR (rules 1.3).
+    /// The HW does not advance while the ISR is below min ISR (`docs/kafka-rules.md`, section 1.3).
     BelowMinIsr {
         /// The committed ISR.
         isr: BrokerSet,
@@ -74,7 +74,7 @@ pub enum Wait {
         /// The HW.
         hw: Offset,
     },
-    /// As [`Wait::BelowMinIsr`], and this follower may join only when it has reached the start of the leader's epoch.
+    /// Like [`Wait::BelowMinIsr`], and `follower` cannot join the ISR until it reaches the leader epoch's start offset.
     BeforeEpochStart {
         /// The committed ISR.
         isr: BrokerSet,
@@ -111,7 +111,7 @@ pub enum Wait {
     },
     /// These followers have the record, but the leader only learns that from their next fetch.
     NotTold(BrokerSet),
-    /// Nothing blocks the record; the leader's next HW check will pass it.
+    /// Nothing blocks the record: the HW will pass it when the leader next recomputes the HW.
     NextLook,
     /// The record is not committed, and consumers read only below the HW.
     NotCommitted,

@@ -11,7 +11,7 @@ use super::keys::slot;
 use super::{Key, Text};
 use crate::say;
 
-/// A value for a message slot. It borrows instead of formatting, which keeps the hundreds of call sites small.
+/// A value for a placeholder (slot) in a message. Formatting is deferred, which keeps the many call sites small.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arg<'a> {
     /// A count, offset, epoch or broker id, written without digit separators as Kafka does.

@@ -1,4 +1,4 @@
-//! Event captions: what happened and why, with the values of the cause and the rule's source.
+//! Event captions: what happened and why, with the values involved and links to Kafka's source.
 //!
 //! Nothing is recomputed: every value is read from the event, its cause or the message it refers to.
 

@@ -39,7 +39,7 @@ impl Catalogue {
         Catalogue::new(include_str!(concat!(env!("OUT_DIR"), "/en.txt")).into())
     }
 
-    /// Reads a language file of this build.
+    /// Parses a language file. It must come from the same build, because messages are matched to keys by line number.
     pub fn read(file: String) -> Result<Catalogue, CatalogueError> {
         let catalogue = Catalogue::new(file.into());
         match catalogue.ranges.len() {

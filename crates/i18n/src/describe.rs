@@ -1,4 +1,4 @@
-//! Text alternatives: a one-line summary of a record, and the labels of the script list (from [`super::step`]).
+//! Plain-text descriptions of records, config values and script steps (the latter from [`super::step`]).
 
 use highwater_core::kafka::cause::Value;
 use highwater_core::kafka::event::Outcome;

@@ -109,7 +109,8 @@ fn attempt_result(text: &Text, run: &Run, of: SendId, up_to: u32) -> String {
     }
 }
 
-/// This run's leader, ISR or ELR at the time when only the other run changed it. `None` if the two values are equal.
+/// Formats the leader, ISR or ELR of `run` at a time when only the other run changed it. Returns `None` if both runs
+/// then have the same value.
 fn unchanged_value(text: &Text, difference: &Difference, run: &Run) -> Option<String> {
     let mut then = None;
     for event in &run.events {

@@ -25,7 +25,7 @@ pub fn not_in_force(text: &Text, scenario: &Scenario) -> Vec<String> {
     sentences
 }
 
-/// Whether the script has produce steps and all of them override `acks`. Resends inherit it, so they are skipped.
+/// Whether the script has produce steps and each sets its own `acks`. Resends inherit `acks`, so they are ignored.
 fn every_call_has_acks(scenario: &Scenario) -> bool {
     let mut calls = scenario.steps.iter().filter_map(|step| match &step.action {
         Action::Produce(Produce {

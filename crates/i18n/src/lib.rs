@@ -61,7 +61,7 @@ impl Text {
         })
     }
 
-    /// Loads a language that is compiled into the binary. Calling this in the browser app would embed all three.
+    /// Loads a language that is compiled into the binary. Calling this in the browser app would embed every language.
     pub fn bundled(locale: Locale) -> Text {
         Text::read(locale, bundle(locale).to_owned())
             .expect("the build script checked the catalogue")

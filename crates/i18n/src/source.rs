@@ -134,7 +134,7 @@ fn begins_with_a_particle(text: &str) -> bool {
     })
 }
 
-/// The slots of a message; those that only choose a plural are left out when `values_only`.
+/// The placeholder names in a message. With `values_only`, omits those that only select a singular or plural word.
 fn slots(message: &str, values_only: bool) -> BTreeSet<String> {
     let mut names = BTreeSet::new();
     let mut rest = message;

@@ -9,7 +9,7 @@ use super::arg::assignment;
 use super::{Arg, Text};
 use crate::say;
 
-/// The steps of a scenario in the words of the script list: `send m3`, `crash broker 1`.
+/// A short label for each step of a scenario, such as `send m3` or `crash broker 1`.
 pub fn steps(text: &Text, scenario: &Scenario) -> Vec<String> {
     let mut next_record = 1;
     scenario

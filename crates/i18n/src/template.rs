@@ -32,8 +32,8 @@ pub enum Form<'a> {
     Particle(&'a str, &'a str),
 }
 
-/// Splits off the first piece of a message, unless it is empty. An unclosed slot is returned as literal text, which the
-/// build script then rejects.
+/// Splits a message into its first piece and the rest, or returns `None` for an empty message. An unclosed slot is
+/// returned as literal text, which the build script then rejects.
 pub fn next(message: &str) -> Option<(Piece<'_>, &str)> {
     if message.is_empty() {
         return None;

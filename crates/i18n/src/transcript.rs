@@ -65,7 +65,7 @@ pub fn transcript(text: &Text, run: &Run, detail: Detail) -> String {
     }
     let events: Vec<&Event> = run.events.iter().filter(|event| matters(event)).collect();
     let mut out = String::new();
-    // Retries are not folded across a change in the cluster, so that its effect on them stays visible.
+    // Collapse repeated retries only between cluster changes, so that the effect of each change stays visible.
     for phase in events.split_inclusive(|event| changes_cluster(&event.kind)) {
         let keys: Vec<Option<String>> = phase
             .iter()
@@ -108,7 +108,7 @@ fn changes_cluster(kind: &EventKind) -> bool {
 /// For an event that can be part of a retry loop, a key that is the same in every round.
 fn retry_key(narrator: &Narrator<'_>, event: &Event) -> Option<String> {
     match event.kind {
-        // These two captions contain an attempt number or a deadline.
+        // These two captions cannot serve as keys: their attempt number or deadline changes with each retry.
         EventKind::ProduceSent {
             send,
             attempt: 2..,

@@ -88,7 +88,8 @@ fn release_notes(text: &Text, settings: &Settings) -> Vec<String> {
         .iter()
         .map(|(name, value)| format!("{name}={value}"))
         .collect();
-    // Recordings of real clusters use `fresh` metadata and their cluster's settings, so they need no note on defaults.
+    // Skip this note for recordings of real clusters, which have their own settings. Recordings are recognized by their
+    // producer metadata mode, which is `fresh` instead of `cached`.
     if !defaults.is_empty() && settings.producer_metadata == ProducerMetadata::Cached {
         notes.push(say!(
             text,

@@ -27,7 +27,7 @@ pub fn final_outage(facts: Facts<'_>) -> Option<Vec<Finding>> {
     Some(findings)
 }
 
-/// Whether an outage is only the moment in which a planned leader change reaches the brokers.
+/// Whether an outage is only the brief gap while brokers learn of a planned leader change.
 pub fn is_handover(outage: &Outage) -> bool {
     matches!(&outage.wait.holds[..], [hold] if matches!(hold.by, Blocker::LeaderChange(_)) && hold.length() < NOTICEABLE)
 }
@@ -81,7 +81,7 @@ fn served_writes(facts: Facts<'_>, outage: &Outage) -> bool {
     })
 }
 
-/// The cause of the longest hold, and a second cause if the first leaves over a quarter of the time unexplained.
+/// Explains the longest blocked interval. Adds a second cause if the first accounts for less than 75% of `total`.
 fn main_causes(facts: Facts<'_>, mut holds: Vec<&Hold>, total: Millis) -> Vec<Finding> {
     let mut findings = Vec::new();
     while findings.len() < 2

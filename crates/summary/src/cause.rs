@@ -12,32 +12,32 @@ use crate::facts::{Facts, NOTICEABLE};
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the variants' comments cover their fields")]
 pub enum Cause {
-    /// The leader was `dead` or silent until its session expired.
+    /// The leader was down (if `dead`) or unresponsive until its session expired.
     LeaderSession {
         broker: BrokerId,
         dead: bool,
         setting: &'static str,
     },
-    /// The leader was `dead` or silent, and no session timeout ended that.
+    /// The leader was down (if `dead`) or unresponsive, and the wait was not ended by a session timeout.
     LeaderAway { broker: BrokerId, dead: bool },
-    /// No controller was running. Under KRaft that means no `quorum`.
+    /// No controller was running. `quorum` is true under KRaft, where this means that the quorum was lost.
     NoController { quorum: bool },
-    /// Only the `awaited` brokers could be elected. The `out_of_sync` ones ran, but unclean election was off.
+    /// Only the `awaited` brokers could be elected. The `out_of_sync` ones were up, but unclean election was off.
     NoCandidate {
         awaited: BrokerSet,
         out_of_sync: BrokerSet,
     },
     /// The only candidate returned with a new disk and was passed over (KIP-858).
     NewDisk(BrokerId),
-    /// The election waited for the controller's periodic check.
+    /// An unclean election waited for the controller's periodic check.
     UncleanTimer,
     /// The elected leader had not received its metadata.
     LateMetadata(BrokerId),
     /// The ISR was below the minimum, because these replicas had left it.
     SmallIsr { missing: BrokerSet, min: u32 },
-    /// The minimum exceeds the number of replicas.
+    /// `min.insync.replicas` exceeds the number of replicas.
     ImpossibleMinIsr { replicas: usize, min: u32 },
-    /// The HW stood still below min ISR.
+    /// The HW could not advance, because the ISR was below min ISR.
     HwFrozen { min: u32 },
     /// The HW waited for these ISR members.
     SlowFollowers(BrokerSet),
@@ -115,7 +115,8 @@ fn session_setting(facts: Facts<'_>) -> &'static str {
     }
 }
 
-/// Whether the hold lasted until its broker's session expired. A quickly restarted broker has to wait for that too.
+/// Whether this interval of a wait lasted until the blocking broker's session expired. This includes a quickly
+/// restarted broker, which cannot register until its old session expires.
 fn waited_for_session(facts: Facts<'_>, hold: &Hold) -> bool {
     let brokers = hold.by.brokers();
     hold.end.is_some()

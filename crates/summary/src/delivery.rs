@@ -10,7 +10,7 @@ use crate::facts::{Facts, NOTICEABLE, is_missing};
 use crate::finding::{Finding, Records};
 use crate::stalls::is_write_outage;
 
-/// Whether the only attempts went to a broker that had already stopped leading.
+/// Whether the record was never appended, and its last attempt was rejected by a broker that was not the leader.
 fn was_misdirected(record: &RecordVerdict) -> bool {
     record.appended.is_empty()
         && matches!(record.last_outcome, Some((Outcome::Refused(error), _)) if error.is_not_leader())
@@ -36,7 +36,8 @@ pub fn failures(facts: Facts<'_>) -> Vec<Vec<Finding>> {
     errors(facts, false)
 }
 
-/// One problem per kind of error, for either the records of unknown outcome or those that certainly failed.
+/// Groups unacknowledged records by error, and returns the findings for each group. Covers the records of unknown
+/// outcome if `unknown` is true, and otherwise those that certainly failed.
 fn errors(facts: Facts<'_>, unknown: bool) -> Vec<Vec<Finding>> {
     let mut groups: Vec<(&RecordVerdict, &Write, Records)> = Vec::new();
     for record in &facts.verdict.records {
@@ -102,7 +103,7 @@ fn error(
         }
         _ => return None,
     }
-    // What the request was waiting for does not explain a broken connection.
+    // Add no cause for a broken connection: whatever delayed the request did not break the connection.
     if matches!(
         write.delivery,
         Delivery::Failed(Outcome::ConnectionClosed | Outcome::ResponseLost)

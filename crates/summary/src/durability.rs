@@ -11,7 +11,7 @@ use highwater_core::sim::impact::Blocker;
 use crate::facts::{Facts, is_missing};
 use crate::finding::{Finding, Records};
 
-/// The opening statement of a run without losses. It claims no more than the run shows.
+/// Chooses the summary's first statement for a run without losses: the strongest claim that the run supports.
 pub fn no_loss(facts: Facts<'_>, uneventful: bool) -> Finding {
     let records = &facts.verdict.records;
     if records.is_empty() {
@@ -132,7 +132,8 @@ fn committed_loss(facts: Facts<'_>) -> Option<Finding> {
     loss_cause(&events[..=lost as usize], offset, Vec::new())
 }
 
-/// Looks back from a loss, the last of `events`, for the reason why the new leader (or anyone) lacked the offset.
+/// Finds why the record at `offset` was lost, searching backwards from the loss, which is the last of `events`. If the
+/// loss is a leader change, only the new leader's history is considered.
 fn loss_cause(events: &[Event], offset: Offset, records: Records) -> Option<Finding> {
     let new_leader = match events.last()?.kind {
         EventKind::BecameLeader { broker, .. } => Some(broker),
@@ -184,7 +185,7 @@ fn lost_committed(facts: Facts<'_>) -> bool {
     !facts.verdict.lost_initial.is_empty() || facts.verdict.lost().any(|r| r.committed.is_some())
 }
 
-/// An election from outside the ISR that cost no committed record.
+/// Reports a leader elected from outside the ISR, if no committed record was lost.
 pub fn lossless_election(facts: Facts<'_>) -> Option<Finding> {
     if lost_committed(facts) || facts.run.cut_off {
         return None;
@@ -203,7 +204,7 @@ pub fn lossless_election(facts: Facts<'_>) -> Option<Finding> {
                 EventKind::PartitionChanged { before, .. } => before.leader,
                 _ => None,
             });
-        // The previous leader could have returned without either setting.
+        // Do not report the previous leader's re-election, which needs neither ELR nor unclean election.
         (previous != Some(broker)).then_some(finding)
     })
 }
@@ -253,7 +254,7 @@ fn falling_latest_offset(facts: Facts<'_>) -> Option<Vec<Finding>> {
         else {
             continue;
         };
-        // Only equal queries are comparable: a read_committed one returns the LSO.
+        // Compare only identical queries, because `read_committed` returns the LSO instead of the HW.
         let query = &facts.run.scenario.steps.get(step as usize)?.action;
         if let Some(&(_, from)) = answers.iter().rfind(|(earlier, _)| *earlier == query)
             && to < from

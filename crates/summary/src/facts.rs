@@ -8,7 +8,8 @@ use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::sim::impact::{Delivery, Hold};
 use highwater_core::sim::{Impact, Instant, RecordVerdict, Run, State, Verdict};
 
-/// Shorter outages and waits are normal operation, such as a clean handover or a round of replication.
+/// The shortest outage or wait worth reporting. Shorter ones are normal, such as a planned leader change or a round of
+/// replication.
 pub const NOTICEABLE: Millis = Millis(100);
 
 #[derive(Clone, Copy)]
@@ -35,7 +36,7 @@ impl<'a> Facts<'a> {
         })
     }
 
-    /// The controller's partition state after a millisecond. Unlike [`Facts::state_at`], this replays nothing.
+    /// The controller's partition state after all events at time `at`. Unlike [`Facts::state_at`], it needs no replay.
     pub fn partition_at(self, at: Millis) -> &'a PartitionState {
         let events = &self.run.events;
         let later = &events[events.partition_point(|event| event.at <= at)..];
@@ -46,7 +47,7 @@ impl<'a> Facts<'a> {
         before_next_change.unwrap_or(&self.final_cluster().controller.partition)
     }
 
-    /// The events of a hold, including those that ended it.
+    /// The events during one interval of a wait, including those that ended the interval.
     pub fn events_during(self, hold: &Hold) -> &'a [Event] {
         let events = &self.run.events;
         let start = events.partition_point(|event| event.at < hold.start);
@@ -59,7 +60,7 @@ impl<'a> Facts<'a> {
         Some(matching.map(|record| record.record).collect::<Vec<_>>()).filter(|all| !all.is_empty())
     }
 
-    /// A produce step may override the `acks` setting.
+    /// The `acks` that a record was sent with. Its produce step may have overridden the scenario's setting.
     pub fn acks(self, record: &RecordVerdict) -> Option<Acks> {
         Some(
             self.final_cluster()

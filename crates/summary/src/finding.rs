@@ -36,9 +36,9 @@ pub enum OutageScope {
     Writes,
     /// There was a leader throughout, so only `acks=all` writes stopped.
     AcksAll,
-    /// There was no leader, but "writes stopped" would mislead: none were sent, or a deposed leader took them.
+    /// There was no leader, but no writes were stopped: none were sent, or a deposed leader accepted them.
     Leadership,
-    /// There was no leader for a while before the outage that lasts to the end.
+    /// The run ends in an outage, and there was also an earlier period without a leader.
     Earlier,
 }
 
@@ -60,24 +60,24 @@ pub enum Finding {
     Unconfirmed,
     /// All records sent with `acks=0` are in the log.
     UnconfirmedInLog,
-    /// These were sent with `acks=0` and are not in the log.
+    /// These records were sent with `acks=0` and are not in the log.
     UnconfirmedMissing(Records),
     /// Acknowledged records were lost.
     Lost(Records),
     /// Records that were readable, but never acknowledged, were lost.
     LostVisible(Records),
-    /// Committed records of the start section were lost.
+    /// Records that were already committed in the script's `start` section were lost.
     LostInitial(Vec<Range<Offset>>),
     /// The run stopped at one of the simulator's limits.
     Incomplete,
-    /// Where the run stopped.
+    /// When the unfinished run was stopped, and how many steps never began.
     CutOff(CutOff),
 
-    /// With `acks=1`, the leader acknowledged these before they were replicated, and possibly `crashed` next.
+    /// With `acks=1`, the leader acknowledged these records before replication. `crashed` is true if it then crashed.
     EarlyAck { records: Records, crashed: bool },
-    /// A leader that had already been replaced acknowledged these.
+    /// A leader that had already been replaced acknowledged these records.
     DeposedLeaderAck { broker: BrokerId, records: Records },
-    /// An unclean election chose a broker without the lost records. The list is empty for initial records.
+    /// An unclean election chose a broker without the lost records. `records` is empty if they predate the first step.
     UncleanLoss { broker: BrokerId, records: Records },
     /// The loss goes back to this broker's power failure.
     PowerLoss(BrokerId),
@@ -94,21 +94,21 @@ pub enum Finding {
     /// This broker was elected uncleanly, without loss.
     ElectedUncleanly(BrokerId),
 
-    /// These are in the log more than once.
+    /// These records are in the log more than once.
     Duplicated(Records),
-    /// The leader took a retry for a new write. `idempotence_off` means that the release has it but it was not used.
+    /// The leader treated a retry as a new write. `idempotence_off` is true if idempotence was available but disabled.
     UnrecognizedRetry { idempotence_off: bool },
-    /// These follow a later record in the log.
+    /// These records are in the log after a record that was sent later.
     Reordered(Records),
-    /// Explains reordering.
+    /// The cause of reordering: a later batch was appended before an earlier one.
     Overtaken,
-    /// The consumer passed these without reading them.
+    /// The consumer moved past these records without reading them.
     Skipped(Records),
-    /// Explains the skipping of this many records.
+    /// This many records were skipped because the consumer's position was already past their offsets.
     PositionPassed(usize),
-    /// Retention deleted these.
+    /// Retention deleted these records.
     Deleted(Records),
-    /// These belong to an aborted transaction.
+    /// These records belong to an aborted transaction.
     Aborted(Records),
     /// ListOffsets returned a lower latest offset than before.
     LatestOffsetFell { from: Offset, to: Offset },
@@ -119,7 +119,7 @@ pub enum Finding {
     NoLeaderSince(Millis),
     /// The ISR is below the minimum from this time to the end.
     BelowMinIsrSince(Millis),
-    /// The total length and the number of the interruptions that ended.
+    /// The total duration and the number of outages, excluding any that lasts to the end of the run.
     Outage {
         scope: OutageScope,
         time: Millis,
@@ -129,18 +129,18 @@ pub enum Finding {
     MinIsrUnenforced,
     /// The longest wait for an acknowledgment that no outage explains.
     SlowAck { record: u64, time: Millis },
-    /// The longest time from append to readable that no outage explains.
+    /// The longest time that an appended record stayed unreadable for a reason other than an outage.
     Hidden { record: u64, time: Millis },
-    /// These are in the log but not readable at the end.
+    /// These records are in the log but not readable at the end of the run.
     StillHidden(Records),
-    /// The cause of the preceding statement. `part` is its share of the time, if it explains only some.
+    /// The cause of the preceding finding. If it explains only some of the duration, `part` says how much.
     Because { cause: Cause, part: Option<Millis> },
 
     /// A reassignment still waits for these brokers.
     ReassignmentStuck(BrokerSet),
     /// No controller is running at the end.
     ControllerDown,
-    /// A transaction still holds the LSO.
+    /// An open transaction still keeps the LSO from advancing.
     TransactionOpen(OpenTransaction),
     /// The consumer threw an exception and did not resume.
     ConsumerStopped {
@@ -150,15 +150,15 @@ pub enum Finding {
     /// The consumer cannot reach this leader at the end.
     ConsumerCutOff(BrokerId),
 
-    /// The producer cannot tell whether these were written.
+    /// The producer cannot tell whether these records were written.
     Unknown(Records),
     /// How many of the records of unknown outcome are in the log.
     UnknownInLog { found: usize, total: usize },
     /// The application received this failure for these records.
     Failed { records: Records, outcome: Outcome },
-    /// The producer failed these without sending them, because their transaction was unusable.
+    /// The producer failed these records without sending them, because their transaction was unusable.
     Discarded(Records),
-    /// These expired in the producer. `setting` names the timeout.
+    /// These records expired in the producer. `setting` names the timeout.
     TimedOut {
         records: Records,
         after: Millis,
@@ -179,7 +179,8 @@ pub enum Finding {
     Handover { broker: BrokerId, time: Millis },
     /// An `acks=all` write was acknowledged with `copies` copies, without waiting for these replicas.
     AckedWithout { brokers: BrokerSet, copies: usize },
-    /// The longest waits of an uneventful run.
+    /// In a run without problems, the longest waits for an acknowledgment and for an appended record to become
+    /// readable.
     Latency { ack: Millis, hidden: Millis },
     /// Invites the user to send a record.
     SendHint,

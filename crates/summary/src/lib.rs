@@ -26,7 +26,7 @@ pub struct Summary {
     pub severity: Severity,
     /// Whether records were lost, and if none were, the worst other problem.
     pub title: Vec<Finding>,
-    /// The causes of the title, then other problems with their causes.
+    /// The causes of the problem in the title, then other problems with their causes.
     pub details: Vec<Finding>,
 }
 
@@ -38,7 +38,7 @@ impl Summary {
             verdict,
             impact,
         };
-        // Each problem is a statement followed by its causes. This order ranks them.
+        // Each problem is a finding followed by its causes. Problems are added from most to least serious.
         let mut problems = Vec::from_iter(durability::losses(facts));
         problems.extend(
             verdict
@@ -71,7 +71,7 @@ impl Summary {
         let mut problems = problems.into_iter();
         let mut worst = problems.next().unwrap_or_default().into_iter();
         title.extend(worst.next());
-        // A standing problem often explains the title, so it comes before unrelated problems.
+        // A problem that persists at the end of the run often explains the title, so list it before unrelated ones.
         let rest = worst
             .chain(standing)
             .chain(durability::lossless_election(facts))

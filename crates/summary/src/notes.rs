@@ -9,7 +9,7 @@ use crate::availability::is_handover;
 use crate::facts::Facts;
 use crate::finding::Finding;
 
-/// An `uneventful` run has no problem to report, which leaves room for details of normal operation.
+/// Returns informational findings. A run without problems (`uneventful`) also gets details such as its latency.
 pub fn notes(facts: Facts<'_>, uneventful: bool) -> impl Iterator<Item = Finding> {
     let mut notes = vec![
         facts

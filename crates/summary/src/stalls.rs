@@ -7,7 +7,8 @@ use crate::cause::{Cause, explain};
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::Finding;
 
-/// Above one default retry back-off, which a clean handover can cost a producer.
+/// The threshold for reporting a stall. It exceeds one default retry back-off, because even a planned leader change can
+/// delay a producer that long.
 const MIN_STALL: Millis = Millis(200);
 
 pub fn stalls(facts: Facts<'_>) -> Vec<Vec<Finding>> {
@@ -66,7 +67,7 @@ fn longest(facts: Facts<'_>, wait_of: fn(&Write) -> Option<&Wait>) -> Option<Sta
     stalls.max_by_key(|stall| stall.wait.length())
 }
 
-/// Whether the hold is part of an outage that the summary reports anyway.
+/// Whether this interval of a wait has the same blocker as a write outage that the summary already reports.
 pub fn is_write_outage(facts: Facts<'_>, hold: &Hold) -> bool {
     let outages = facts
         .impact

@@ -9,11 +9,11 @@ use crate::facts::is_missing;
 /// A cost of a run. Less is always better.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Metric {
-    /// Records that are gone although no send reported a failure, or that consumers could read.
+    /// Records that are gone although they were acknowledged, readable by consumers, or sent with `acks=0`.
     Lost,
     /// Records that are in the log more than once.
     Duplicated,
-    /// Records that follow a later one in the log.
+    /// Records that are in the log after a record that was sent later.
     Reordered,
     /// Records that the consumer passed without reading.
     Skipped,
@@ -23,7 +23,7 @@ pub enum Metric {
     Downtime,
     /// The longest time from a send to its result.
     AckWait,
-    /// The longest time from append to readable.
+    /// The longest time from a record's append until a consumer could read it.
     HiddenTime,
 }
 

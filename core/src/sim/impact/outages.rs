@@ -32,9 +32,9 @@ impl OutageKind {
 pub struct Outage {
     /// How it was unavailable.
     pub kind: OutageKind,
-    /// When, and why.
+    /// The outage's start, end and causes.
     pub wait: Wait,
-    /// False below min ISR if the run does not use `acks=all`.
+    /// Whether the outage blocks this run's writes. Being below min ISR does so only if the run uses `acks=all`.
     pub stops_writes: bool,
 }
 

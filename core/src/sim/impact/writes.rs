@@ -1,4 +1,4 @@
-//! Measures each record's two waits: from send to result, and from append to readable.
+//! Measures how long each record waits for its send to complete, and how long it stays unreadable after its append.
 
 use crate::kafka::event::{Event, EventKind, Outcome};
 use crate::kafka::ids::{BrokerId, Millis, SendId};
@@ -38,7 +38,7 @@ impl Delivery {
     }
 }
 
-/// Consecutive records of one send that share their waits. This is usually the whole batch.
+/// Consecutive records of one send that waited equally long for the same reasons. This is usually the whole batch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Write {
@@ -120,7 +120,7 @@ impl SendProgress {
                 self.attempts += 1;
                 self.stage = Stage::InTransit(to);
             }
-            // The guards skip a broker's work on an attempt that the producer has abandoned.
+            // The match guards ignore broker events for an attempt that the producer has abandoned.
             EventKind::ProduceQueued { broker, .. } | EventKind::ProduceParked { broker, .. }
                 if self.stage == Stage::InTransit(broker) =>
             {
@@ -143,7 +143,7 @@ impl SendProgress {
     }
 }
 
-/// Prolongs a wait with the blockers of a series, and with `fallback` where the series has none.
+/// Extends `wait` to `end`. Each added interval gets its blocker from `series`, or `fallback` if there is none.
 fn extend_from(wait: &mut Wait, series: &Series<Option<Blocker>>, end: Millis, fallback: &Blocker) {
     for (blocker, until) in series.between(wait.reached(), end) {
         wait.extend(until, blocker.as_ref().unwrap_or(fallback));
@@ -225,7 +225,7 @@ fn aborted_at(run: &Run, send: SendId) -> Option<Millis> {
     let decision = transactions
         .find(|t| t.identity == identity && !t.committed)?
         .decided_by?;
-    // The matrix's runs omit idle events, so an id is not always an index.
+    // Runs made only for a verdict omit idle events, so an event's id is not always its index.
     let index = run.events.partition_point(|event| event.id < decision);
     run.events.get(index).map(|event| event.at)
 }
@@ -280,7 +280,8 @@ fn hidden(
     Some(wait)
 }
 
-/// When a leader without this copy took over. If none did later, the copy was written to an already deposed leader.
+/// When an appended record was dropped: at the first later election of a leader whose log ends before it, or else at
+/// the next election. With no later election, the appending leader was already deposed, so this is the append time.
 fn dropped_at(append: &AppendFact, elections: &[&Event]) -> Millis {
     let later = &elections[elections.partition_point(|event| event.id < append.since.event)..];
     let shorter_log = later.iter().find(|event| {

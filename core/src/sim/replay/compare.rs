@@ -8,7 +8,7 @@ use super::report::{ComparedValue, Omission, StepReport};
 use crate::scenario::trace::{End, Known, LogEntry, Observation, Trace, TraceStep};
 use crate::sim::simulation::Simulation;
 
-/// Compares a simulation with everything that is `known` of the cluster after `step`, or at the start.
+/// Compares a simulation with the real cluster's `known` state after `step`, or at the start if `step` is `None`.
 ///
 /// The step's own result is not part of the state, and is not compared here.
 pub fn compare_state(
@@ -84,7 +84,7 @@ pub fn compare_state(
     }
 }
 
-/// Removes the epoch of each entry that was recorded without one, as all are on ZooKeeper clusters.
+/// Clears the epoch of each `log` entry whose `recorded` counterpart has none. ZooKeeper recordings never have them.
 pub(super) fn drop_unrecorded_epochs(log: &mut [LogEntry], recorded: &[LogEntry]) {
     for (entry, recorded) in log.iter_mut().zip(recorded) {
         entry.epoch = recorded.epoch.and(entry.epoch);

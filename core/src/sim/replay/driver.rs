@@ -66,7 +66,7 @@ impl<'a> Driver<'a> {
 
     /// Runs until all steps have finished and the cluster has been quiet for `quiet`.
     pub fn settle_for(&mut self, quiet: Millis) {
-        // Some clusters never become quiet.
+        // Limit the wait, because some clusters never become quiet.
         let limit = self.simulation.now.plus(AWAIT_LIMIT).plus(AWAIT_LIMIT);
         while self.simulation.now < limit {
             let progress = &self.simulation.progress;

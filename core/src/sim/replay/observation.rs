@@ -10,7 +10,7 @@ use crate::kafka::settings::Isolation;
 use crate::scenario::trace::{Ack, End, LogEntry, Observation};
 use crate::sim::{Simulation, latest_at_leader};
 
-/// Returns the values that the recorder would read from this state.
+/// Returns the values that a recording of a real cluster would contain for this state.
 pub fn observe(simulation: &Simulation) -> Observation {
     let cluster = &simulation.cluster;
     let partition = &cluster.controller.partition;
@@ -79,7 +79,7 @@ pub fn observe(simulation: &Simulation) -> Observation {
     }
 }
 
-/// Recordings name error codes as the latest release does.
+/// Converts an error to its name in the latest Kafka release, which is the name that recordings use.
 pub(super) fn as_recorded(error: KafkaError) -> KafkaError {
     if error.is_not_leader() {
         KafkaError::NotLeaderOrFollower

@@ -55,9 +55,9 @@ pub enum Omission {
     HwNotRecorded,
     /// There was no leader to ask for the `read_committed` end offset.
     NoLeaderToAsk,
-    /// The number of fetches after which a follower stopped.
+    /// The value counts the fetches after which a follower stopped. Replay does not compare such counts.
     FetchCount,
-    /// A record in the controller's log. Replay compares only the state after each step.
+    /// The value is a record in the controller's log. Replay compares only the state after each step.
     PartitionRecord,
 }
 

@@ -1,4 +1,4 @@
-//! Replays a recorded script at its own times and compares the state just before each following step.
+//! Replays a recording of a timed script. Each step's resulting state is compared just before the next step begins.
 
 use super::compare::compare_state;
 use super::driver::{Driver, Observe, Watch};

@@ -13,7 +13,7 @@ use crate::scenario::value::StepOutcome;
 use crate::sim::cluster_steps::NO_BROKER_RUNNING;
 use crate::sim::{Simulation, StepRecord};
 
-/// The model's result, or a description of an outcome that no recorded result can equal.
+/// A step's result in the model. `Err` describes an outcome that recordings cannot contain, so it never matches.
 type ModelResult = Result<StepResult, &'static str>;
 
 /// Compares a recorded result with that of the model's `step`, which caused `events`.

@@ -207,7 +207,7 @@ impl Narrator<'_> {
         match reason {
             ChangeReason::Created => say!(text, ReasonCreated),
             ChangeReason::SessionExpired(broker) => {
-                // The time since the broker's last heartbeat may be on the fencing event that triggered this change.
+                // Look for the time since the last heartbeat in this event and in the fencing event that triggered it.
                 let fenced = event
                     .cause
                     .trigger

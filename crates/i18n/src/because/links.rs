@@ -92,7 +92,8 @@ const FOLDERS: [(&str, &[&str]); 12] = [
     ),
 ];
 
-/// The links for an event's rule. Scripted and network events link to the Kafka code that handles them instead.
+/// Links to the Kafka source behind an event. For a send, a lost message or a scripted broker stop, the links point to
+/// the code that handles it.
 pub fn of(event: &Event) -> Vec<Link> {
     match (&event.kind, event.cause.rule) {
         (EventKind::ProduceCalled { .. }, _) => of_source("KafkaProducer.send", None),

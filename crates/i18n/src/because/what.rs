@@ -353,7 +353,7 @@ impl Narrator<'_> {
     }
 }
 
-/// Whether the topic's `min.insync.replicas` was already below the value that the leader used.
+/// Whether `min.insync.replicas` was lowered before `event`, while the leader still applied the older value `used`.
 fn min_isr_was_lowered(events: &[Event], event: &Event, used: u32) -> bool {
     let latest = events
         .iter()
