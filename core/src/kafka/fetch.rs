@@ -96,12 +96,13 @@ impl Broker {
             since: context.now,
             until,
         });
-        // This fetch may have advanced the HW and unblocked a waiting consumer, or may itself be
-        // ready by now (`DelayedOperationPurgatory.tryCompleteElseWatch`).
+        // Recheck all waiting fetches. This one may have advanced the HW, which can unblock a consumer's fetch, or may
+        // itself be ready by now (`DelayedOperationPurgatory.tryCompleteElseWatch`).
         self.complete_parked_fetches(context, sink);
     }
 
-    /// Whether a follower's fetch completes because the HW advanced (`followerNeedsHwUpdate`, 2.4 and 2.5).
+    /// Whether a follower's fetch should stop waiting because the HW is above the one last sent to that follower
+    /// (`followerNeedsHwUpdate`, Kafka 2.4 and 2.5 only).
     fn has_new_hw_for(&self, fetch: &FetchRequest, context: &Context<'_>) -> bool {
         let state = || self.leader()?.followers.get(&fetch.replica?);
         context.rules().hw_wakes_follower_fetch

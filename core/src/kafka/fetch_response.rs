@@ -73,8 +73,9 @@ impl Broker {
         same_epoch && response.fetch_offset == self.log.leo()
     }
 
-    /// Whether Kafka would leave this partition out of an incremental fetch response, because nothing changed since
-    /// a response that reported log divergence. The follower then keeps its old HW. Observed on 4.4.0.
+    /// Whether Kafka would leave this partition out of an incremental fetch response, so that the follower keeps its
+    /// old HW. This happens if `response` has no records and repeats the HW of an earlier response that reported log
+    /// divergence. Observed on 4.4.0.
     fn omits_partition(&self, response: &FetchResponse) -> bool {
         let passed_over = self.follower().and_then(|f| f.passed_over_hw);
         response.batches.is_empty() && passed_over == Some(response.high_watermark)
@@ -145,7 +146,7 @@ impl Broker {
         }
     }
 
-    /// Brings the HW checkpoint up to date before the HW changes.
+    /// Stores the current HW in the checkpoint if a periodic write has fallen due. Call this before changing the HW.
     fn checkpoint_before_hw(&mut self, context: &Context<'_>) {
         let hw = self.log.hw();
         self.checkpoint
@@ -268,9 +269,9 @@ impl Broker {
         self.ask_leader(context, sink);
     }
 
-    /// Models "Exiting because log truncation is not allowed"
-    /// (`ReplicaFetcherThread.handleOffsetOutOfRange`). Observed on 0.10.2.2: the shutdown hook
-    /// deadlocks on the fetcher thread, so the broker stays registered but stops fetching.
+    /// Models a follower that is ahead of its leader and logs "Exiting because log truncation is not allowed"
+    /// (`ReplicaFetcherThread.handleOffsetOutOfRange`). Observed on 0.10.2.2: the shutdown hook deadlocks on the
+    /// fetcher thread, so the broker stays registered but stops fetching.
     fn exit<S: Sink>(&mut self, leo: Offset, leader_leo: Offset, sink: &mut S) {
         self.set_phase(Phase::Failed);
         sink.event(|| {
@@ -342,9 +343,9 @@ impl Broker {
     }
 }
 
-/// Returns the part of `batch` that a throttled follower appends. Pre-existing records are split at
-/// `limit`. Other batches are never split, and the first is always accepted, as with
-/// `replica.fetch.max.bytes`.
+/// Returns the part of `batch` to append when a follower may copy only up to offset `limit`. A batch that predates the
+/// script is split at `limit`. Any other batch is taken whole if it fits or, as with `replica.fetch.max.bytes`, if it
+/// is the first in the response.
 fn limit_batch(limit: Option<Offset>, first: bool, batch: &Batch) -> Option<Batch> {
     match limit {
         Some(end) if batch.payload == Payload::Before => batch.up_to(end),

@@ -13,8 +13,8 @@ use super::settings::Isolation;
 use super::sink::{Sink, Timer};
 
 impl Broker {
-    /// Chooses a new fetcher's phase (`AbstractFetcherThread.partitionFetchState`). It skips the
-    /// initial truncation if fetch responses can report divergence and the log has an epoch.
+    /// Chooses a new fetcher's phase (`AbstractFetcherThread.partitionFetchState`). The fetcher skips the initial
+    /// truncation if the release reports divergence in fetch responses and the log has a leader epoch.
     pub(super) fn first_phase(&self, leader: Option<BrokerId>, rules: &Rules) -> Phase {
         match (leader, rules.truncation) {
             (None, _) => Phase::Idle,
@@ -173,8 +173,8 @@ impl Broker {
         self.wait_before_fetch(Rule::FetchBackoff, error, context, sink);
     }
 
-    /// Records a successful fetch. The first one in an epoch, or one with records, makes the follower forget the
-    /// back-off of an earlier failure.
+    /// Records a successful fetch. If it returned records or is the first success in this leader epoch, the follower
+    /// also clears the back-off stored by an earlier failed fetch.
     pub(super) fn record_successful_fetch(&mut self, with_records: bool) {
         if let Role::Follower(follower) = &mut self.role {
             follower.keeps_delay &= follower.answered && !with_records;

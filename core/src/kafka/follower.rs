@@ -14,7 +14,7 @@ pub enum Phase {
     Fetching,
     /// Asks the leader for its offsets after OFFSET_OUT_OF_RANGE.
     OutOfRange,
-    /// Stopped until the leader epoch moves (`onPartitionFenced`).
+    /// Stopped by an error, such as an outdated leader epoch, until the leader epoch changes (`onPartitionFenced`).
     Failed,
 }
 
@@ -35,8 +35,8 @@ pub struct Follower {
     pub generation: u32,
     /// When the current back-off ends.
     pub backoff_until: Option<Millis>,
-    /// The HW in the last diverging response, which the follower ignored. Until the leader's HW
-    /// changes, empty responses omit the partition (KIP-227,
+    /// The HW in the last response that reported log divergence. The follower did not adopt this HW, and does not
+    /// receive it again in empty responses: they omit the partition until the leader's HW changes (KIP-227,
     /// `FetchSession.CachedPartition.maybeUpdateResponseData`).
     pub passed_over_hw: Option<Offset>,
     /// Whether the partition still stores the back-off of a failed fetch

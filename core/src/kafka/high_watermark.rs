@@ -74,7 +74,7 @@ impl Broker {
         true
     }
 
-    /// Builds a cause that lists the LEO of each replica that limits the HW.
+    /// Builds the explanation for an HW event, listing the LEO of each replica that limits the HW.
     fn hw_cause(&self, leader: &Leader, hw: Offset, context: &Context<'_>) -> Cause {
         let maximal = leader.maximal_isr(context);
         let leo = self.log.leo();

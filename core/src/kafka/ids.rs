@@ -49,11 +49,11 @@ number! {
     ProducerId(u64)
 }
 number! {
-    /// A produce call of the script, counted from 0 in the order in which they are made.
+    /// Identifies one of the script's produce calls. Calls are numbered in order, from 0.
     SendId(u32)
 }
 number! {
-    /// A message between two nodes, counted from 0 in the order in which they are sent.
+    /// Identifies a message between two nodes. Messages are numbered in sending order, from 0.
     MessageId(u32)
 }
 number! {

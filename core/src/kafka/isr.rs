@@ -12,7 +12,7 @@ use super::message::{AlterPartitionRequest, AlterPartitionResponse, Body, Node};
 use super::rules::ControllerKind;
 use super::sink::{Sink, Timer};
 
-/// The wait before an AlterPartition is sent again after a top-level error (`DefaultAlterPartitionManager`).
+/// The delay before resending an AlterPartition request that failed as a whole (`DefaultAlterPartitionManager`).
 pub const ALTER_PARTITION_RETRY: Millis = Millis(50);
 
 impl Broker {
@@ -102,8 +102,8 @@ impl Broker {
         );
     }
 
-    /// Proposes `isr`, which must either remove members, lagging or not, or add one replica that
-    /// may join.
+    /// Proposes `isr` on behalf of a script. It must either remove ISR members, which need not be lagging, or add
+    /// exactly one replica that qualifies to join.
     ///
     /// Returns false and does nothing if `isr` does neither, this broker is not the leader, or a
     /// change is pending.
@@ -209,7 +209,7 @@ impl Broker {
         self.alter_partition_in_flight = Some(sent);
     }
 
-    /// Resends AlterPartition when the back-off after a top-level error ends.
+    /// Resends an AlterPartition request that failed as a whole, once the retry delay has passed.
     pub fn retry_alter_partition<S: Sink>(&mut self, sink: &mut S) {
         let waits = self
             .leader()
@@ -224,8 +224,8 @@ impl Broker {
         }
     }
 
-    /// Handles an AlterPartition response, or a disconnection if `response` is `None`. A response
-    /// to a replaced proposal is ignored, but allows the next request (rules 3.4).
+    /// Handles an AlterPartition response, or a disconnection if `response` is `None`. A response to an obsolete
+    /// proposal is ignored, except that it frees the broker to send the next request (rules 3.4).
     ///
     /// A disconnection or STALE_BROKER_EPOCH is a top-level error: the request is resent after 50
     /// ms and the proposal stays pending
@@ -271,8 +271,8 @@ impl Broker {
         };
         match response.error {
             None => {
-                // A success with mismatched epochs counts as a failure and leaves the proposal
-                // pending. Report it with the error for that epoch.
+                // Even a successful response counts as a failure if its leader epoch differs from the leader's or its
+                // partition epoch is older. The proposal then stays pending.
                 let mismatch = if response.leader_epoch != leader.epoch {
                     Some(KafkaError::FencedLeaderEpoch)
                 } else if response.partition_epoch < leader.partition_epoch {
@@ -367,8 +367,8 @@ fn cause_if_recorded<S: Sink>(sink: &S, make: impl FnOnce() -> Cause) -> Cause {
     }
 }
 
-/// The rule that committed an ISR proposal: a ZooKeeper write or the controller's response (rules
-/// 5.8).
+/// The rule to cite as the cause of a committed ISR change: the leader's own ZooKeeper write or the controller's
+/// response, depending on the release (rules 5.8).
 fn isr_commit_rule(context: &Context<'_>) -> Rule {
     if context.rules().leader_writes_isr() {
         Rule::ZooKeeperIsr

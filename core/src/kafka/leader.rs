@@ -29,7 +29,7 @@ pub struct FollowerState {
     pub last_fetch_leader_leo: Option<Offset>,
     /// Whether the follower has fetched from this leader.
     pub fetched: bool,
-    /// The HW sent for the follower's last fetch. Tracked only in 2.4 and 2.5, where a new HW
+    /// The HW sent in response to the follower's last fetch. Tracked only in Kafka 2.4 and 2.5, where a new HW
     /// completes a waiting fetch.
     pub last_sent_hw: Offset,
     /// The broker epoch in the follower's last fetch, if it sent one.
@@ -45,7 +45,7 @@ pub struct PendingIsr {
     pub isr: BrokerSet,
     /// The id of the AlterPartition request, or `None` while it waits to be sent or resent.
     pub request: Option<MessageId>,
-    /// Whether an error left the proposal pending until new metadata arrives. It is not resent.
+    /// Whether the proposal failed with an error that is not retried. It then stays pending until new metadata arrives.
     pub stuck: bool,
 }
 
@@ -84,7 +84,7 @@ pub struct Leader {
     pub epoch_start: Offset,
     /// The partition epoch.
     pub partition_epoch: PartitionEpoch,
-    /// The assignment.
+    /// The partition's assigned replicas.
     pub replicas: Vec<BrokerId>,
     /// The ISR that the controller agreed to.
     pub committed_isr: BrokerSet,
@@ -115,7 +115,7 @@ impl Default for FollowerState {
 }
 
 impl FollowerState {
-    /// Whether the follower is at the leader's LEO, or was within `lag_time_max`
+    /// Whether the follower is at the leader's LEO now, or was last caught up at most `lag_time_max` ago
     /// (`ReplicaState.isCaughtUp`, rules 3.1).
     pub fn is_caught_up(&self, leader_leo: Offset, now: Millis, lag_time_max: Millis) -> bool {
         self.leo == Some(leader_leo) || self.caught_up_within(now, lag_time_max)
@@ -246,8 +246,8 @@ impl Leader {
         state.fetched && state.broker_epoch.is_none_or(|epoch| epoch == image.epoch)
     }
 
-    /// Whether a replica outside the ISR holds the HW back, because it is about to join (rules
-    /// 1.2).
+    /// Whether the HW must wait for a replica outside the ISR, because that replica is caught up and eligible to join
+    /// (rules 1.2).
     pub fn counts_outside_isr(
         &self,
         replica: BrokerId,
@@ -308,8 +308,7 @@ impl Leader {
                 let idle = context.rules().idle_follower_stays && state.leo == Some(leo);
                 let late = !idle
                     && !state.caught_up_within(context.now, context.settings.replica_lag_time_max);
-                // Before KIP-16, a follower too many records behind was removed however recently it
-                // had fetched.
+                // Before KIP-16, a follower that lagged by too many records was removed, even if it had just fetched.
                 let far =
                     by_count.is_some_and(|most| leo.since(state.leo.unwrap_or_default()) > most);
                 late || far

@@ -127,7 +127,8 @@ impl Broker {
         }
     }
 
-    /// Exits without a broker epoch, so the next start cannot prove a clean shutdown.
+    /// Stops the process after a failed registration. The broker has no broker epoch to save, so its next start counts
+    /// as unclean.
     fn fail_startup<S: Sink>(&mut self, rule: Rule, sink: &mut S) {
         self.clean_shutdown = None;
         self.end_process(Stop::Clean, rule, self.log.hw(), sink);
@@ -192,7 +193,7 @@ impl Broker {
                 let doubled =
                     REGISTRATION_BACKOFF.0 << self.registration_attempts.saturating_sub(1).min(16);
                 let wait = if response.is_none() {
-                    // The request stays queued while the connection is retried.
+                    // The connection failed. Kafka keeps the registration request queued while it reconnects.
                     Millis(doubled).min(context.settings.heartbeat_interval)
                 } else if context.rules().steady_registration_retry {
                     context.settings.heartbeat_interval

@@ -115,7 +115,7 @@ impl Log {
         self.epochs.assign(epoch, offset)
     }
 
-    /// Clears the epoch cache, to model a release that has none.
+    /// Clears the leader epoch cache, to model a Kafka release that has no such cache.
     pub fn clear_epochs(&mut self) {
         self.epochs.clear();
     }

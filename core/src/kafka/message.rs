@@ -16,7 +16,7 @@ pub enum Node {
     Broker(BrokerId),
     /// The active controller.
     Controller,
-    /// The producers, which share one node.
+    /// All producers, modelled as a single network node.
     Producer,
     /// The consumer.
     Consumer,
@@ -106,7 +106,7 @@ pub struct ProduceRequest {
     pub batch: Batch,
 }
 
-/// The response to a produce request. None is sent for `acks=0`.
+/// The response to a produce request. With `acks=0`, the broker sends no response.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct ProduceResponse {
@@ -114,7 +114,7 @@ pub struct ProduceResponse {
     pub send: SendId,
     /// The attempt number, starting at 1.
     pub attempt: u32,
-    /// The base offset of the batch (of the first append, when it was a duplicate), or the error.
+    /// The batch's base offset, or the error that failed the request. A duplicate gets the original batch's offset.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::result"))]
     pub result: Result<Offset, KafkaError>,
 }
@@ -338,7 +338,8 @@ pub struct MetadataImage {
     pub brokers: Vec<BrokerImage>,
     /// The topic's `min.insync.replicas`.
     pub min_insync_replicas: u32,
-    /// `unclean.leader.election.enable`, which followers read up to 2.0.0.
+    /// `unclean.leader.election.enable`. Up to Kafka 2.0.0, a follower that is ahead of its leader reads it to decide
+    /// whether to truncate or exit.
     pub unclean_leader_election: bool,
 }
 

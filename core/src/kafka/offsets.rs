@@ -58,8 +58,9 @@ impl Broker {
         sink.reply(Node::Broker(self.id), from, request, body);
     }
 
-    /// The latest offset for a client: HW or LSO; OFFSET_NOT_AVAILABLE while HW < leader epoch start
-    /// (`Partition.fetchOffsetForTimestamp`, KIP-207, rules 1.5). For a replica: LEO.
+    /// The latest offset to report in ListOffsets: the LEO to a replica, and the HW or LSO to a client. Since KIP-207,
+    /// a client gets OFFSET_NOT_AVAILABLE until the HW reaches the start offset of the current leader epoch
+    /// (`Partition.fetchOffsetForTimestamp`, rules 1.5).
     ///
     /// # Errors
     /// NOT_LEADER_OR_FOLLOWER, OFFSET_NOT_AVAILABLE, epoch errors.

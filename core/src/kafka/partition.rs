@@ -28,13 +28,13 @@ impl Recovery {
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct PartitionState {
-    /// Assignment order; the first is the preferred leader.
+    /// The replicas in assignment order. The first is the preferred leader.
     pub replicas: Vec<BrokerId>,
     /// In-sync replicas.
     pub isr: BrokerSet,
     /// Eligible leader replicas.
     pub elr: BrokerSet,
-    /// Last known ELR: in all released versions at most one entry, the last known leader.
+    /// The last known ELR. Despite the name, every Kafka release stores at most one broker here: the last known leader.
     pub last_known_elr: Vec<BrokerId>,
     /// The leader, or `None` if the partition is offline.
     pub leader: Option<BrokerId>,

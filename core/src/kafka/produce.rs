@@ -126,7 +126,8 @@ impl Broker {
         true
     }
 
-    /// Before KIP-360 an unknown producer must start at sequence 0 (`ProducerAppendInfo.checkSequence`).
+    /// Before KIP-360, rejects a batch whose producer is unknown to the log, unless the batch starts at sequence number
+    /// 0 (`ProducerAppendInfo.checkSequence`).
     fn check_known_producer(
         &self,
         stamp: Option<ProducerStamp>,

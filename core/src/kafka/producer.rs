@@ -21,7 +21,8 @@ use sequences::SequenceState;
 /// The clients' `metadata.max.age.ms`.
 pub(crate) const METADATA_MAX_AGE: Millis = Millis(300_000);
 
-/// Before KIP-91 a send has no deadline, so the simulator waits for at most this many retries.
+/// The maximum number of producer retries that the simulator waits for in releases without `delivery.timeout.ms`
+/// (before KIP-91), where a send has no deadline.
 const AWAITED_ATTEMPTS: u32 = 10;
 
 /// The result of a client's metadata request.
@@ -48,7 +49,7 @@ pub struct Producer {
     /// The cached leader.
     pub known_leader: Option<BrokerId>,
     pub(crate) reachability: Reachability,
-    /// When the last incomplete produce call expires.
+    /// The latest expiry time of any produce call so far. The run waits until then for incomplete calls.
     pub(crate) deadline: Millis,
     /// When a call last completed.
     pub(crate) completed_at: Millis,
@@ -59,7 +60,7 @@ pub struct Producer {
     sequences: Vec<SequenceState>,
     clients: Vec<Client>,
     connections_opened: u32,
-    /// When the next metadata request for a waiting batch is due.
+    /// When the producer next looks up the leader for a batch that it could not send.
     next_poll: Millis,
     /// All calls before this index are complete.
     open_from: usize,
@@ -172,7 +173,7 @@ impl Producer {
         }
         self.resolve_sequences(context);
         for client in 0..self.clients.len() {
-            // Only the head of a queue is drained, so a batch that must wait holds back the rest.
+            // Batches are sent in queue order, so one that cannot be sent yet blocks those behind it.
             while let Some(&index) = self.clients[client].waiting.front() {
                 if self.calls[index].is_open() && !self.try_send(index, context, lookup, sink) {
                     break;
@@ -256,7 +257,8 @@ impl Producer {
         }
     }
 
-    /// A retry skips its back-off when the leader has changed (`RecordAccumulator.shouldBackoff`, KIP-951).
+    /// Whether a call's retry may skip its back-off because the leader has changed (`RecordAccumulator.shouldBackoff`,
+    /// KIP-951).
     fn has_new_leader(&self, index: usize, context: &Context<'_>) -> bool {
         let call = &self.calls[index];
         context.rules().leader_hint

@@ -43,7 +43,7 @@ pub struct EndedTransaction {
     pub producer: ProducerId,
     /// The offset of the transaction's first record.
     pub first: Offset,
-    /// The offset of its marker.
+    /// The offset of the transaction's commit or abort marker.
     pub marker: Offset,
 }
 
@@ -92,8 +92,8 @@ impl ProducerStates {
         self.validate(stamp).map(|()| None)
     }
 
-    /// The remembered batch of the same epoch with exactly these sequence numbers
-    /// (`ProducerStateEntry.findDuplicateBatch`); a partial overlap is no duplicate.
+    /// Finds a recent batch with the same producer id, producer epoch and sequence range
+    /// (`ProducerStateEntry.findDuplicateBatch`). A partial overlap does not count as a duplicate.
     pub fn duplicate(&self, stamp: &ProducerStamp, count: u64) -> Option<SequencedBatch> {
         let entry = self.entry(stamp.id).filter(|e| e.epoch == stamp.epoch)?;
         let last = stamp.advanced(count.saturating_sub(1)).first_sequence;

@@ -33,12 +33,12 @@ impl Version {
     /// The newest release line, and the lab's default.
     pub const LATEST: Version = Version::V4_4;
 
-    /// The line of a release such as `4.4.0` or `0.10.2.2`, if the model knows it.
+    /// The release line that a release such as `4.4.0` or `0.10.2.2` belongs to, if the model knows that line.
     pub fn of_release(release: &str) -> Option<Version> {
         Release::parse(release).map(|release| release.version)
     }
 
-    /// The patch number assumed when none is given: 0, unless the recordings used a later patch.
+    /// The patch number assumed when none is given: 0, unless the traces recorded from real clusters used a later one.
     fn default_patch(self) -> u32 {
         match self {
             Version::V0_10 => 2,
@@ -54,14 +54,15 @@ impl fmt::Display for Version {
     }
 }
 
-/// A release line, with the patch number where it makes a difference.
+/// A Kafka release: a major and minor version, plus the patch number if that affects behaviour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Release {
     /// The release line.
     pub version: Version,
     /// The patch number, if that patch behaves differently from the one assumed by default.
     pub patch: Option<u32>,
-    /// The requested major and minor number, if the model does not know that line. It runs as `version`, with a warning.
+    /// The requested major and minor version, if the model does not know it. The model then simulates `version` instead
+    /// and gives a warning.
     pub unknown_line: Option<(u32, u32)>,
 }
 
@@ -102,7 +103,8 @@ impl Release {
     }
 }
 
-// Changes that `Feature` does not list, because a new variant would break programs that match on it.
+// More differences between releases. They are methods because adding a `Feature` variant would break programs that
+// match on that enum.
 impl Release {
     /// Whether the ZooKeeper controller keeps the last ISR member even with unclean election on
     /// (`ReplicaStateMachine.doRemoveReplicasFromIsr`).
@@ -110,7 +112,8 @@ impl Release {
         self.version >= Version::V1_1
     }
 
-    /// Whether a new ZooKeeper controller takes absent replicas offline (KAFKA-3143, `ReplicaStateMachine.startup`).
+    /// Whether a starting ZooKeeper controller marks the replicas of unregistered brokers as offline (KAFKA-3143,
+    /// `ReplicaStateMachine.startup`).
     pub(crate) fn clears_absent_leader_at_startup(self) -> bool {
         self.version >= Version::V2_3
     }
@@ -127,13 +130,14 @@ impl Release {
         self.version >= Version::V3_7
     }
 
-    /// Whether the release has this error in its `Errors`.
+    /// Whether Kafka's `Errors` enum includes `error` in this release.
     pub fn has_error(self, error: KafkaError) -> bool {
         if error.is_not_leader() {
             return (error == KafkaError::NotLeaderOrFollower)
                 == self.has(Feature::NotLeaderOrFollower);
         }
-        // Kafka assigns codes in ascending order. These are the ranges of the codes that the model uses.
+        // Kafka assigns error codes in ascending order, so a code's range gives the release that introduced it. Only
+        // the ranges that the model uses are listed.
         let since = match error.code() {
             ..=44 => Version::V0_10,
             45..=55 => Version::V0_11,
@@ -199,7 +203,8 @@ macro_rules! features {
                 match self { $(Feature::$name => Version::$since,)* }
             }
 
-            /// Earlier lines that received the feature, each with its first patch release.
+            /// The older release lines that the feature was backported to, each with the first patch number that has
+            /// it.
             pub fn backports(self) -> &'static [(Version, u32)] {
                 match self { $(Feature::$name => &[$((Version::$line, $patch)),*],)* }
             }

@@ -260,8 +260,8 @@ impl Broker {
 }
 
 impl Broker {
-    /// Whether to stop fetching because this broker is shutting down and out of the ISR. A
-    /// departing leader therefore keeps records that its successor lacks (KIP-841, 3.3;
+    /// Whether to stop fetching because this broker is shutting down and out of the ISR. A leader that shuts down
+    /// therefore does not truncate the records that its successor lacks (KIP-841, Kafka 3.3;
     /// `ReplicaManager.applyLocalFollowersDelta`).
     fn stops_fetching(&self, partition: &PartitionState, rules: &Rules) -> bool {
         self.process == Process::ShuttingDown

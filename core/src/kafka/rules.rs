@@ -47,7 +47,7 @@ pub enum LastKnownLeader {
 pub struct Rules {
     /// How a follower finds its truncation point.
     pub truncation: Truncation,
-    /// KIP-320 (2.1): fetch and truncation carry the leader epoch and are fenced by it.
+    /// KIP-320 (2.1): Fetch and OffsetsForLeaderEpoch requests carry the leader epoch, and a mismatch is rejected.
     pub epoch_fencing: bool,
     /// KAFKA-7415 (2.0.1): a new leader records its epoch's start offset at election, before any
     /// write.
@@ -69,7 +69,7 @@ pub struct Rules {
     pub min_isr_capped_at_rf: bool,
     /// The kind of controller that manages the partition.
     pub controller: ControllerKind,
-    /// Whether the version has ELR at all (4.0+); the setting switches it on.
+    /// Whether the release supports ELR (since 4.0). `Settings::elr` decides whether it is enabled.
     pub elr_available: bool,
     /// When the last known leader is remembered.
     pub last_known_leader: LastKnownLeader,
@@ -78,21 +78,22 @@ pub struct Rules {
     pub last_known_leader_must_be_live: bool,
     /// An ISR shrink also bumps the leader epoch (metadata version below 3.6-IV0, KAFKA-15021).
     pub leader_epoch_bump_on_isr_shrink: bool,
-    /// 4.0: a truncation restarts the back-off of the last failed fetch if no records have arrived
-    /// since. Observed on 4.4.0.
+    /// Since 4.0: after truncating, a follower repeats the back-off of its last failed fetch, unless it has received
+    /// records since that failure. Observed on 4.4.0.
     pub truncation_delays_again: bool,
     /// KAFKA-18723 (4.1, 4.0.1): a follower skips batches of an epoch higher than its own.
     pub higher_epoch_batches_skipped: bool,
-    /// 2.4 and 2.5 (KAFKA-8443): an advanced HW wakes parked follower fetches.
+    /// 2.4 and 2.5 (KAFKA-8443): the leader completes followers' waiting fetches as soon as the HW advances.
     pub hw_wakes_follower_fetch: bool,
     /// Whether the controller reads `unclean.leader.election.enable`. The ZooKeeper controller did; the KRaft one does since
     /// 3.9 (KAFKA-12670), and before that only an ElectLeaders call elected uncleanly (seen on 3.6.2 and 3.7.2).
     pub unclean_election_config: bool,
-    /// 3.9 (KAFKA-12670): the controller looks for leaderless partitions with unclean election on a timer.
+    /// 3.9 (KAFKA-12670): the controller periodically tries an unclean election for leaderless partitions that allow
+    /// it.
     pub unclean_election_timer: bool,
     /// 4.0 (KIP-966): a broker that registers after an unclean shutdown leaves the ELR.
     pub unclean_registration_leaves_elr: bool,
-    /// Up to 2.0.0: a follower longer than its leader exits instead of truncating when unclean election is off.
+    /// Up to 2.0.0: if unclean election is off, a follower that is ahead of its leader exits instead of truncating.
     pub exits_rather_than_truncate: bool,
     /// Kafka 0.8.2 and older (removed by KIP-16): a follower this many records behind leaves the ISR.
     pub replica_lag_max_messages: Option<u64>,
@@ -100,7 +101,7 @@ pub struct Rules {
     /// latest epoch and LEO. Published models of KIP-279 assume this. Real releases return
     /// "undefined", and the follower truncates to its HW.
     pub higher_epoch_answered: bool,
-    /// KIP-392 (2.4): the leader sends a consumer to the replica of its rack.
+    /// KIP-392 (2.4): the leader redirects a consumer to a replica in the consumer's rack.
     pub preferred_read_replica: bool,
     /// KIP-360 (2.5): an idempotent producer recovers from a sequence error by bumping its epoch.
     pub producer_epoch_bump: bool,
@@ -110,13 +111,13 @@ pub struct Rules {
     pub idempotence: bool,
     /// Transactions exist.
     pub transactions: bool,
-    /// A follower at the leader's LEO stays in the ISR however long it is silent.
+    /// A follower at the leader's LEO stays in the ISR even if it stops fetching.
     pub idle_follower_stays: bool,
     /// Followers serve consumers.
     pub follower_reads: bool,
-    /// Consumers are sent only to ISR members.
+    /// The leader chooses a consumer's preferred read replica only from the ISR.
     pub read_replica_in_isr: bool,
-    /// A log remembers a producer after deleting its last record.
+    /// A log keeps a producer's state after all of that producer's records are deleted.
     pub producer_outlives_retention: bool,
     /// The controller reads `auto.leader.rebalance.enable`.
     pub leader_rebalance: bool,
@@ -138,11 +139,12 @@ pub struct Rules {
     pub transaction_verification: bool,
     /// Every transaction bumps the producer epoch.
     pub transaction_v2: bool,
-    /// The error for a nonzero sequence number from an unknown producer; `None` accepts it.
+    /// The error for a batch from an unknown producer that does not start at sequence number 0. `None` means that such
+    /// a batch is accepted.
     pub unknown_producer_error: Option<KafkaError>,
     /// NOT_LEADER_OR_FOLLOWER, or NOT_LEADER_FOR_PARTITION before 2.6.
     pub not_leader_error: KafkaError,
-    /// When a reassignment is complete.
+    /// Which replicas must be in the ISR for a reassignment to complete.
     pub reassignment: Completion,
 }
 
@@ -249,7 +251,8 @@ impl Rules {
         self.unclean_election_config || self.controller == ControllerKind::ZooKeeper
     }
 
-    /// The error of a rejected ISR change. ZooKeeper rejects a leader's own write without any Kafka error code.
+    /// The error to report for a rejected ISR change. This is `error`, unless the leader writes to ZooKeeper itself:
+    /// that failure has no Kafka error code, so it becomes UNKNOWN_SERVER_ERROR.
     pub(crate) fn isr_change_error(&self, error: KafkaError) -> KafkaError {
         if self.leader_writes_isr() {
             KafkaError::UnknownServerError

@@ -61,16 +61,16 @@ pub enum OffsetReset {
     None,
 }
 
-/// Whether followers fetch by themselves.
+/// Whether followers fetch automatically or only when the script says so.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum FetchMode {
     /// Running followers fetch all the time, except those paused.
     Auto,
-    /// No follower's fetch request reaches the leader except in a `fetch` step.
+    /// A follower's fetch request reaches the leader only during a `fetch` step of the script.
     Manual,
 }
 
-/// Whether leaders propose ISR changes by themselves.
+/// Whether leaders propose ISR changes automatically or only when the script says so.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum IsrMode {
     /// The `isr-expiration` task shrinks the ISR, an accepted fetch expands it.
@@ -85,8 +85,8 @@ pub enum ProducerMetadata {
     /// Like the Java client: caches the leader until an error or a disconnection. A batch with no
     /// reachable leader waits until `delivery.timeout.ms`.
     Cached,
-    /// Like the recordings' raw clients: asks the controller for the leader before every request,
-    /// and fails immediately if it cannot send.
+    /// Asks the controller for the leader before every request, and fails immediately if it cannot send. This matches
+    /// the low-level clients used to record traces from real clusters.
     Fresh,
 }
 
@@ -106,7 +106,7 @@ pub struct Settings {
     pub version: Version,
     /// The patch number, where it changes the rules; see [`Release`].
     pub patch: Option<u32>,
-    /// See [`Release::unknown_line`].
+    /// The requested major and minor version, if the model does not know it. See [`Release::unknown_line`].
     pub unknown_line: Option<(u32, u32)>,
     /// Which defaults apply.
     pub defaults: Defaults,
@@ -118,7 +118,7 @@ pub struct Settings {
     pub replicas: Vec<BrokerId>,
     /// The default `acks` for produce steps.
     pub acks: Acks,
-    /// `min.insync.replicas`, as configured (not capped).
+    /// `min.insync.replicas` as configured, not capped at the replication factor.
     pub min_insync_replicas: u32,
     /// `unclean.leader.election.enable`.
     pub unclean_leader_election: bool,
@@ -127,7 +127,8 @@ pub struct Settings {
     /// `enable.idempotence` as configured. See [`Settings::idempotence_in_force`] for the effective
     /// value.
     pub idempotence: bool,
-    /// Idempotence is on only by Kafka's default, so a conflicting setting turns it off without an error.
+    /// Whether idempotence is on by Kafka's default rather than set explicitly. If so, a conflicting setting turns it
+    /// off without an error.
     pub idempotence_by_default: bool,
     /// `retries` of the producer.
     pub retries: u32,
@@ -180,7 +181,7 @@ pub struct Settings {
     pub consumer_fetch_min_bytes: u64,
     /// The consumer's `auto.offset.reset`.
     pub auto_offset_reset: OffsetReset,
-    /// Whether the consumer's client library implements KIP-320, where the release has it.
+    /// Whether the consumer's client library detects log truncation (KIP-320). Ignored in releases without KIP-320.
     pub consumer_validates_position: bool,
     /// The consumer's `request.timeout.ms`.
     pub consumer_request_timeout: Millis,
@@ -197,11 +198,11 @@ pub struct Settings {
     pub client_rack: String,
     /// The size of one record in bytes, for the fetch size limits.
     pub record_bytes: u64,
-    /// Whether followers fetch by themselves.
+    /// Whether followers fetch automatically or only when the script says so.
     pub fetch_mode: FetchMode,
-    /// Whether leaders propose ISR changes by themselves.
+    /// Whether leaders propose ISR changes automatically or only when the script says so.
     pub isr_mode: IsrMode,
-    /// How long the cluster must be quiet to count as settled, which a `then` step waits for.
+    /// How long the cluster must go without a significant event before a script's `then` step runs.
     pub settle: Millis,
 }
 
@@ -353,7 +354,8 @@ impl Settings {
         baseline
     }
 
-    /// Updates the settings that still have their `old` default to the current default.
+    /// Applies a change of defaults. Each setting that still equals its value in `old`, the previous defaults, takes
+    /// the current default.
     pub(crate) fn follow_baseline(&mut self, old: &Settings) {
         let new = self.baseline();
         macro_rules! follow {

@@ -5,7 +5,7 @@ use super::ids::BrokerId;
 /// The topic's configs as the active controller resolves them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TopicConfig {
-    /// `min.insync.replicas`, as configured (not capped).
+    /// `min.insync.replicas` as configured, not capped at the replication factor.
     pub min_insync_replicas: u32,
     /// `unclean.leader.election.enable`.
     pub unclean_leader_election: bool,

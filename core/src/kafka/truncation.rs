@@ -9,8 +9,8 @@ use super::message::DivergingEpoch;
 pub struct Truncate {
     /// The offset to truncate to, which becomes the LEO.
     pub to: Offset,
-    /// False if the follower lacks the leader's epoch. It then truncates to the end of an earlier
-    /// epoch and asks again.
+    /// False if the follower's log lacks the epoch in the leader's response. The follower then truncates to the end of
+    /// an earlier epoch and asks the leader again.
     pub completed: bool,
 }
 
@@ -30,7 +30,7 @@ pub fn truncation_point(
     )
 }
 
-/// Like [`truncation_point`], given the follower's own lookup of the epoch in `answer`.
+/// Like [`truncation_point`], but `own` is the result of looking up `answer.epoch` in the follower's epoch cache.
 pub fn decide(
     answer: DivergingEpoch,
     own: DivergingEpoch,

@@ -65,7 +65,7 @@ fn of_broker(simulation: &Simulation, broker: &Broker, topic: &Topic) -> Vec<Str
     ]
 }
 
-/// Up to 2.1 the tool read ZooKeeper.
+/// Whether `kafka-topics.sh` reads from ZooKeeper rather than from a broker, as it did up to Kafka 2.1.
 fn reads_zookeeper(version: Version) -> bool {
     version <= Version::V2_1
 }

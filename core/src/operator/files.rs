@@ -86,7 +86,7 @@ fn of_broker(
     files
 }
 
-/// `LeaderEpochCheckpointFile`: version, count, and a line for each epoch with its start.
+/// Formats a `LeaderEpochCheckpointFile`: the version, the entry count, then each epoch and its start offset.
 pub fn epochs(entries: &[(crate::kafka::ids::LeaderEpoch, Offset)]) -> String {
     let lines = entries
         .iter()

@@ -79,7 +79,7 @@ fn exists_in(version: Version, name: &str) -> bool {
         .all(|(part, since)| version >= *since || !name.contains(part))
 }
 
-/// The metrics that differ.
+/// The metrics that changed, appeared or disappeared between `before` and `after`.
 pub fn moved(before: &[Metric], after: &[Metric]) -> Vec<Moved> {
     let value = |list: &[Metric], like: &Metric| {
         let same = |metric: &&Metric| metric.origin == like.origin && metric.name == like.name;

@@ -11,8 +11,8 @@ const BATCH: u64 = 61;
 /// no headers.
 const MARKER: u64 = 17;
 
-/// The byte position of `offset` in the segment. Returns `None` if it follows pre-existing records,
-/// whose sizes are unknown.
+/// The byte position of `offset` in the segment. Returns `None` if any earlier record predates the script, because the
+/// sizes of such records are unknown.
 ///
 /// Assumes records like those in the recordings: uncompressed, with no key or headers, and values
 /// `m1`, `m2` and so on.
@@ -34,7 +34,7 @@ fn size(batch: &Batch) -> Option<u64> {
         Payload::Records { first } => {
             let mut bytes = BATCH;
             let (mut from, end) = (first, first.saturating_add(batch.count));
-            // Records whose numbers have equally many digits have equal sizes, so iterate once per
+            // A record's size depends only on the number of digits in its value (`m9`, `m10`), so iterate once per
             // digit count.
             while from < end {
                 let digits = from.checked_ilog10().unwrap_or(0) + 1;

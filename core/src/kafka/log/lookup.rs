@@ -50,12 +50,12 @@ impl Log {
         self.batch_at(offset).map(|batch| batch.epoch)
     }
 
-    /// The first offset that holds the script's record `number`.
+    /// The first offset of the record with this number (1 for the script's m1), or `None` if the log lacks it.
     pub fn contains_record(&self, number: u64) -> Option<Offset> {
         self.offsets_of_record(number).next()
     }
 
-    /// Every offset that holds the script's record `number`. A retry can cause more than one.
+    /// Every offset of the record with this number (1 for the script's m1). A producer retry can write it twice.
     pub fn offsets_of_record(&self, number: u64) -> impl Iterator<Item = Offset> + '_ {
         self.batches.iter().filter_map(move |batch| {
             let Payload::Records { first } = batch.payload else {
@@ -69,13 +69,14 @@ impl Log {
         })
     }
 
-    /// The first offset, at or after both log starts and below both LEOs, at which two logs hold different records.
+    /// The first offset at which two logs hold different records. Only the offset range that both logs cover is
+    /// compared.
     pub fn first_difference(&self, other: &Log) -> Option<Offset> {
         self.differences(other).next().map(|range| range.start)
     }
 
-    /// The offsets, at or after both log starts and below both LEOs, at which two logs hold different records, as ranges in
-    /// order; neighbours are not merged.
+    /// The offset ranges in which two logs hold different records, in ascending order. Only the offsets that both logs
+    /// cover are compared. Adjacent ranges are not merged.
     pub fn differences<'a>(&'a self, other: &'a Log) -> impl Iterator<Item = Range<Offset>> + 'a {
         let at = self.log_start.max(other.log_start);
         Differences {
@@ -108,8 +109,8 @@ impl Iterator for Differences<'_> {
         while self.at < self.end {
             let at = self.at;
             let begun = |batches: &[Batch]| batches.first().copied().filter(|b| b.base <= at);
-            // Record and sequence numbers increase with the offset, so comparing the first offset
-            // of an overlap decides all of it.
+            // Within a batch, record and sequence numbers increase with the offset. Two overlapping batches therefore
+            // agree at either all or none of their shared offsets, so comparing one offset is enough.
             let (differs, end) = match (begun(self.mine), begun(self.theirs)) {
                 (Some(left), Some(right)) => {
                     (!left.agrees_at(&right, at), left.end().min(right.end()))

@@ -11,14 +11,15 @@ pub(super) const RECONNECT_BACKOFF: Millis = Millis(50);
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Connection {
     pub id: ConnectionId,
-    /// Calls that await a response, oldest first. A call that expired still occupies its slot.
+    /// The indices of the produce calls that await a response, oldest first. An expired call still counts towards the
+    /// limit on requests in flight.
     pub in_flight: Vec<usize>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Client {
     pub key: ClientKey,
-    /// Calls in the order in which they will be sent.
+    /// The indices of the queued produce calls, in sending order.
     pub waiting: VecDeque<usize>,
     connections: Map<BrokerId, Connection>,
     disconnected_at: Map<BrokerId, Millis>,
@@ -45,7 +46,8 @@ impl Client {
             .all(|connection| connection.in_flight.is_empty())
     }
 
-    /// Applies `max.in.flight.requests.per.connection`; a limit of 1 covers all brokers (`guaranteeMessageOrder`).
+    /// Whether another request to `broker` fits within `limit` (`max.in.flight.requests.per.connection`). A limit of 1
+    /// allows only one request across all brokers (`guaranteeMessageOrder`).
     pub fn has_room(&self, broker: BrokerId, limit: usize) -> bool {
         if limit == 1 {
             return self.is_idle();
@@ -55,7 +57,8 @@ impl Client {
             .is_none_or(|connection| connection.in_flight.len() < limit)
     }
 
-    /// A reconnection waits for its back-off, and its handshake needs a broker that responds.
+    /// Whether the client may connect to `broker` now. After a disconnection, the reconnect back-off must have passed,
+    /// and the broker must not be `silent`, because the handshake needs a response.
     pub fn can_connect(&self, broker: BrokerId, silent: bool, now: Millis) -> bool {
         self.disconnected_at
             .get(&broker)

@@ -145,7 +145,7 @@ impl Producer {
         let Some((broker, in_flight)) = self.client_of(index).disconnect(id, context.now) else {
             return;
         };
-        // With acks=0 no send fails, so nothing else would show the disconnection.
+        // With acks=0, a disconnection does not fail any produce call, so it needs an event of its own to be visible.
         if self.calls[index].acks == Acks::None && !is_raw(context) {
             sink.event(|| {
                 (

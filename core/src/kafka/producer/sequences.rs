@@ -18,11 +18,12 @@ pub(super) struct SequenceState {
     acked_sequence: u32,
     /// The offset after the last acknowledged record.
     acked_offset: Offset,
-    /// The sequence number after a batch that expired during its retries and may or may not be in the log.
+    /// Set when a batch expires during its retries, so the producer cannot tell whether it was written. Holds the
+    /// sequence number that follows that batch.
     unresolved: Option<u32>,
     /// The error of a failed transactional send.
     failure: Option<KafkaError>,
-    /// Whether the batches wait for the previous transaction's marker.
+    /// Whether new batches must wait for the previous transaction's commit or abort marker.
     blocked: bool,
 }
 
@@ -41,8 +42,8 @@ impl Producer {
         &mut self.identities[index]
     }
 
-    /// Returns a call's index in `identities` and its producer id, epoch and sequence number, unless the call is
-    /// not idempotent or the script chose the sequence number.
+    /// Returns the index in `identities` of a call's producer, and the batch's producer id, epoch and sequence number.
+    /// Returns `None` if the call is not idempotent or the script chose its sequence number.
     fn managed(&self, index: usize) -> Option<(usize, ProducerStamp)> {
         let call = &self.calls[index];
         call.identity
@@ -94,7 +95,8 @@ impl Producer {
         first.is_some_and(|first| first.send != call.send)
     }
 
-    /// Batches stamped with a producer id that was since replaced are not retried.
+    /// Returns false if the call's batch carries a producer id that has since been replaced. Such a batch is not
+    /// retried.
     pub(super) fn has_current_id(&self, call: &Call) -> bool {
         call.identity
             .zip(call.batch.producer)
@@ -116,7 +118,8 @@ impl Producer {
         }
     }
 
-    /// A failed send forces its transaction to abort (`maybeTransitionToErrorState`).
+    /// Records the error if a transactional send failed, which forces its transaction to abort
+    /// (`maybeTransitionToErrorState`).
     pub(super) fn note_outcome(&mut self, index: usize, outcome: Outcome) {
         let Some((identity, _)) = self.managed(index).filter(|(_, stamp)| stamp.transactional)
         else {
@@ -130,7 +133,8 @@ impl Producer {
         self.sequences[identity].failure.get_or_insert(error);
     }
 
-    /// Prepares a retry and returns its reason, or `None` if the error is final (`canRetry`).
+    /// Returns the rule that allows retrying a batch after `error`, or `None` if the error is final (`canRetry`).
+    /// Restarts the sequence numbers or bumps the producer epoch if the retry requires it.
     pub(super) fn recover(
         &mut self,
         index: usize,
@@ -176,7 +180,7 @@ impl Producer {
         error: KafkaError,
         context: &Context<'_>,
     ) {
-        // Kafka's `UnknownProducerIdException` is an `OutOfOrderSequenceException`.
+        // In Kafka, `UnknownProducerIdException` extends `OutOfOrderSequenceException`, so both are handled alike.
         if matches!(
             error,
             KafkaError::OutOfOrderSequenceNumber | KafkaError::UnknownProducerId
@@ -200,8 +204,8 @@ impl Producer {
         }
     }
 
-    /// Resets the producer after a batch expired, unless a later acknowledgement proves that it was
-    /// written (`maybeResolveSequences`).
+    /// Gives a producer a new epoch or id after one of its batches expired, unless a later acknowledgement proves that
+    /// the batch was written (`maybeResolveSequences`). Waits until all its sent batches are complete.
     pub(super) fn resolve_sequences(&mut self, context: &Context<'_>) {
         for identity in 0..self.sequences.len() {
             if self.sequences[identity].unresolved.is_none()
@@ -229,7 +233,7 @@ impl Producer {
         }
     }
 
-    /// Numbers the unfinished batches from 0 (`startSequencesAtBeginning`).
+    /// Reassigns the sequence numbers of a producer's incomplete batches, starting at 0 (`startSequencesAtBeginning`).
     fn renumber(&mut self, identity: usize) {
         self.identities[identity].next_sequence = 0;
         self.sequences[identity].acked_sequence = 0;
@@ -251,7 +255,7 @@ impl Producer {
         self.sequences.get(identity)?.failure
     }
 
-    /// Holds back or releases a transaction's batches; returns whether that is a change.
+    /// Blocks or unblocks the sending of a transactional producer's new batches. Returns whether the state changed.
     pub(crate) fn set_blocked(&mut self, identity: usize, blocked: bool) -> bool {
         std::mem::replace(&mut self.sequences[identity].blocked, blocked) != blocked
     }

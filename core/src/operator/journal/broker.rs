@@ -93,8 +93,8 @@ impl Journal {
             );
             self.write(Origin::Broker(broker), Level::Info, STATE, message);
         }
-        // Kafka logs this before changing role, so only a continuing leader reports being under min
-        // ISR.
+        // Kafka logs this line before changing role, so "(under-min-isr)" can appear only if the broker was already the
+        // leader.
         let under = was_leader && self.is_under_min(isr);
         let note = if under { "(under-min-isr)" } else { "" };
         let message = match version {
@@ -173,8 +173,8 @@ impl Journal {
         end: Option<Offset>,
         cut: Offset,
     ) {
-        // The wording differed before 2.8. For those releases, only the log's own truncation line
-        // is written.
+        // Before 2.8 the fetcher's message had different wording, so it is omitted. Those releases show only the
+        // message of `Log.truncateTo`.
         if self.settings.rules.truncation != Truncation::InFetch {
             return;
         }
@@ -379,7 +379,7 @@ impl Journal {
     }
 }
 
-/// The name and the logger of the log class.
+/// The name of Kafka's partition log class in `version`, and the name of that class's logger.
 fn log_class(version: Version) -> (&'static str, &'static str) {
     if version < Version::V3_1 {
         ("Log", "kafka.log.Log")

@@ -30,8 +30,8 @@ struct Change {
 }
 
 impl Journal {
-    /// Writes the line for the topic's creation. If `created` is false, it appears only when a
-    /// restarted controller replays it.
+    /// Writes the log line for the topic's creation. `created` is false if the topic existed before the run; the line
+    /// then appears only when a restarted controller replays the metadata log.
     pub(super) fn log_creation(&mut self, created: bool) {
         if !self.kraft() {
             return;
@@ -53,8 +53,7 @@ impl Journal {
         }
     }
 
-    /// Writes the controller's lines for `event`. `changes` is true if the same action also changes
-    /// the partition.
+    /// Writes the controller's log lines for `event`. `changes` is true if `event` triggers a partition change.
     pub(super) fn log_controller_event(&mut self, event: &Event, changes: bool) {
         if !self.kraft() {
             return;
@@ -158,8 +157,8 @@ impl Journal {
                 REPLICATION,
                 "handleBrokerUnfenced: changing 1 partition(s)".to_owned(),
             ),
-            // The partition change precedes the registration record, which shifts that record's
-            // offset by one.
+            // In the metadata log, the partition change comes before the broker's registration record, so the
+            // registration's offset increases by one.
             ChangeReason::Registered { broker, .. } => {
                 if let Some(known) = self.registrations.get_mut(&broker) {
                     known.record = known.record.saturating_add(1);

@@ -11,8 +11,8 @@ use crate::sim::MessageRecord;
 /// The counters behind the JMX metrics, accumulated over a run.
 #[derive(Clone, Debug, Default)]
 pub struct Counts {
-    /// Unclean elections, including those of the last known leader. As in `TopicDelta`, these are
-    /// the ones that set RECOVERING.
+    /// The number of unclean elections, including elections of the last known leader. As in Kafka's `TopicDelta`, an
+    /// election counts as unclean if it leaves the partition RECOVERING.
     pub unclean: u64,
     /// Elections from the ELR.
     pub from_elr: u64,
@@ -32,7 +32,8 @@ pub struct BrokerCounts {
     pub follower_fetch_expired: u64,
     /// Consumers' fetches that ran out of time.
     pub consumer_fetch_expired: u64,
-    /// A follower's last leader, and its lag in records behind the HW of the last fetch response.
+    /// The leader that this follower last fetched from, and how many records the follower is behind the HW in that
+    /// leader's response.
     pub lag: Option<(BrokerId, u64)>,
 }
 
