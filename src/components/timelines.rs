@@ -6,6 +6,7 @@ mod row;
 pub mod scroll;
 mod step_editor;
 mod steps;
+mod table;
 
 use std::sync::Arc;
 

@@ -89,6 +89,6 @@ fn read_source(index: usize, source: &Source, reading: &mut Reading) {
     let mut context = Context::default();
     context.layer.profile = client::profile_of_file(&source.name);
     hcl::read(&mut lines, &context, reading);
-    yaml::read(&mut lines, &context, reading);
+    document::read_yaml(&mut lines, &context, reading);
     properties::read(&lines, &context, reading);
 }

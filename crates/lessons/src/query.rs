@@ -6,7 +6,7 @@ pub mod eval;
 pub mod fetch;
 mod mismatch;
 mod operator;
-mod value;
+pub mod value;
 
 pub use condition::{Condition, holds};
 pub use mismatch::Mismatch;

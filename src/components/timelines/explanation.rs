@@ -7,14 +7,15 @@ use highwater_i18n::say;
 use highwater_lab::session::query;
 use leptos::prelude::*;
 
-use super::steps::Table;
+use super::step_editor::StepEditor;
+use super::table::Table;
 use crate::i18n::use_text;
 
 /// A script can put thousands of steps in one millisecond. The Script tab lists them all.
 const MAX_STEPS: usize = 5;
 
 #[component]
-pub fn Explanation(table: Table, row: Arc<Row>) -> impl IntoView {
+pub fn Explanation(table: Table, row: Arc<Row>, editor: Option<StepEditor>) -> impl IntoView {
     let (text, at, sides) = (use_text(), row.at, row.sides.len());
     let sentences = move || {
         let models = table.models.get();
@@ -26,7 +27,7 @@ pub fn Explanation(table: Table, row: Arc<Row>) -> impl IntoView {
             .map(|sentence| view! { <p>{sentence}</p> })
             .collect_view()
     };
-    let controls = table.editor.map(|editor| {
+    let controls = editor.map(|editor| {
         row.steps
             .iter()
             .take(MAX_STEPS)

@@ -11,11 +11,12 @@ use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 
 use super::explanation::Explanation;
-use super::steps::Table;
+use super::step_editor::StepEditor;
+use super::table::Table;
 use crate::i18n::use_text;
 
 #[component]
-pub fn RowView(table: Table, row: Arc<Row>) -> impl IntoView {
+pub fn RowView(table: Table, row: Arc<Row>, editor: Option<StepEditor>) -> impl IntoView {
     let (at, time) = (row.at, row.time());
     let toggle = move |_| {
         if table.explained.get_untracked() == Some(at) {
@@ -25,7 +26,7 @@ pub fn RowView(table: Table, row: Arc<Row>) -> impl IntoView {
         }
     };
     // The keyboard reaches the same controls with Enter on the row, which saves a tab stop for every step.
-    let edit_button = (table.editor.is_some() && !row.steps.is_empty()).then(|| {
+    let edit_button = (editor.is_some() && !row.steps.is_empty()).then(|| {
         let label = say!(use_text(), TimelineEditStep, at = at);
         view! { <button type="button" class="tl-edit" tabindex="-1" title=label.clone() aria-label=label /> }
     });
@@ -44,7 +45,7 @@ pub fn RowView(table: Table, row: Arc<Row>) -> impl IntoView {
             <div class="tl-time" role="rowheader">{edit_button}{time}</div>
             {sides}
         </div>
-        {move || (table.explained.get() == Some(at)).then(|| view! { <Explanation table row=row.clone() /> }.into_any())}
+        {move || (table.explained.get() == Some(at)).then(|| view! { <Explanation table row=row.clone() editor /> }.into_any())}
     }
 }
 

@@ -6,7 +6,7 @@ use highwater_lab::session::Command;
 use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
 
-use super::steps::Table;
+use super::table::Table;
 use crate::i18n::use_text;
 
 /// Adds editing controls to [`Timelines`](super::Timelines). Pages without it do not download their code.

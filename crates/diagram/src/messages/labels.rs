@@ -1,13 +1,14 @@
-//! Places a label on each arrow that has room for one. The message list names the others.
+//! Places the names of the lanes, and a label on each arrow that has room for one. The message list names the others.
 
 use std::collections::BTreeSet;
 
 use highwater_core::kafka::ids::MessageId;
-use highwater_core::kafka::message::Body;
+use highwater_core::kafka::message::{Body, Node};
 use highwater_core::sim::Run;
+use highwater_i18n::{Text, say};
 
 use super::arrow::{Arrow, End};
-use super::lanes::Lanes;
+use super::lanes::{HEADING_HEIGHT, Lane, Lanes};
 use super::summary::summary;
 use crate::figure::Font;
 use crate::svg::{Point, Tenths, at, px};
@@ -51,6 +52,25 @@ impl Label {
             ..self
         }
     }
+}
+
+/// The node names above the lanes. If the lanes are narrow, brokers show only their ids, and the names of the producer
+/// and consumer move up one line.
+pub fn for_lanes(lanes: &Lanes, text: &Text) -> Vec<Label> {
+    let narrow = lanes.right - lanes.left < px(70) * lanes.list.len() as i32;
+    let name = |lane: &Lane| {
+        let name = match lane.node {
+            Node::Broker(broker) if narrow => broker.to_string(),
+            Node::Broker(broker) => say!(text, TimelineBroker, broker = broker),
+            Node::Producer => say!(text, NameProducer),
+            Node::Consumer => say!(text, NameConsumer),
+            Node::Controller => say!(text, NameController),
+        };
+        let raised = narrow && matches!(lane.node, Node::Producer | Node::Consumer);
+        let y = HEADING_HEIGHT - px(5) - if raised { LINE } else { 0 };
+        Label::new("msg-strong", name).centred(at(lane.x, y), lanes)
+    };
+    lanes.list.iter().map(name).collect()
 }
 
 /// The order in which labels claim space.

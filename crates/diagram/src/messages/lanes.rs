@@ -2,11 +2,9 @@
 
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::message::Node;
-use highwater_i18n::{Text, say};
 
-use super::labels::{LINE, Label};
 use crate::clock::Clock;
-use crate::svg::{Tenths, at, px};
+use crate::svg::{Tenths, px};
 use crate::timeline::{self, Fault, SpanKind};
 use crate::view::Source;
 
@@ -90,24 +88,5 @@ impl Lanes {
 
     pub fn lane(&self, node: Node) -> Option<&Lane> {
         self.list.iter().find(|lane| lane.node == node)
-    }
-
-    /// The node names above the lanes. If the lanes are narrow, brokers show only their ids, and the names of the
-    /// producer and consumer move up one line.
-    pub fn names(&self, text: &Text) -> Vec<Label> {
-        let narrow = self.right - self.left < px(70) * self.list.len() as i32;
-        let name = |lane: &Lane| {
-            let name = match lane.node {
-                Node::Broker(broker) if narrow => broker.to_string(),
-                Node::Broker(broker) => say!(text, TimelineBroker, broker = broker),
-                Node::Producer => say!(text, NameProducer),
-                Node::Consumer => say!(text, NameConsumer),
-                Node::Controller => say!(text, NameController),
-            };
-            let raised = narrow && matches!(lane.node, Node::Producer | Node::Consumer);
-            let y = HEADING_HEIGHT - px(5) - if raised { LINE } else { 0 };
-            Label::new("msg-strong", name).centred(at(lane.x, y), self)
-        };
-        self.list.iter().map(name).collect()
     }
 }

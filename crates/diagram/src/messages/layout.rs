@@ -111,7 +111,7 @@ impl Diagram {
             arrows,
             pauses,
             extent,
-            names: lanes.names(text),
+            names: labels::for_lanes(&lanes, text),
             lanes,
             labels,
         }

@@ -44,6 +44,13 @@ const NAME_PATHS: [&str; 10] = [
     "topic",
 ];
 
+/// Reads every YAML and JSON document in a text.
+pub fn read_yaml(lines: &mut [Line], context: &Context, reading: &mut Reading) {
+    yaml::parse_all(lines, reading, |root, lines, reading| {
+        read(root, lines, Format::Yaml, context, reading)
+    });
+}
+
 pub fn read(root: &Node, lines: &[Line], format: Format, context: &Context, reading: &mut Reading) {
     if kcat::is_json(root) {
         return kcat::read_json(root, |node| locate(lines, node.line), reading);
@@ -282,7 +289,7 @@ impl<'a> Visitor<'a> {
             self.reading,
         );
         if !outer.embedded && (text.contains('\n') || text.starts_with('{')) {
-            yaml::read(&mut lines, &context, self.reading);
+            read_yaml(&mut lines, &context, self.reading);
         }
         properties::read(&lines, &context, self.reading);
     }

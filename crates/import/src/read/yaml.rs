@@ -4,11 +4,10 @@ mod parser;
 
 use std::iter;
 
-use super::context::Context;
-use super::document;
 use super::line::{Line, mark_used};
+use super::tree::Node;
 use crate::problem::Problem;
-use crate::reading::{Format, Reading};
+use crate::reading::Reading;
 
 /// Prose and code with a colon also start like YAML. A syntax error is reported only in text that has one of these.
 const MARKERS: [&str; 12] = [
@@ -26,19 +25,28 @@ const MARKERS: [&str; 12] = [
     "acks",
 ];
 
-pub fn read(mut lines: &mut [Line], context: &Context, reading: &mut Reading) {
+/// Parses each document, and calls `visit` with its root and its lines.
+pub fn parse_all(
+    mut lines: &mut [Line],
+    reading: &mut Reading,
+    visit: impl Fn(&Node, &[Line], &mut Reading),
+) {
     while let Some(start) =
         (0..lines.len()).find(|index| is_entry(&lines[*index]) || opens_json(&lines[*index..]))
         && reading.exceeded.is_none()
     {
         let length = document_length(&lines[start..]);
         let (document, rest) = lines[start..].split_at_mut(length);
-        read_document(document, context, reading);
+        parse_document(document, reading, &visit);
         lines = rest;
     }
 }
 
-fn read_document(lines: &mut [Line], context: &Context, reading: &mut Reading) {
+fn parse_document(
+    lines: &mut [Line],
+    reading: &mut Reading,
+    visit: impl Fn(&Node, &[Line], &mut Reading),
+) {
     let is_json = opens_json(lines);
     // The fields of an object in a program. They are read line by line.
     if !is_json && lines[0].text.trim_end().ends_with([',', ';', '{', '(']) {
@@ -59,7 +67,7 @@ fn read_document(lines: &mut [Line], context: &Context, reading: &mut Reading) {
     });
     let parsed = parser::parse(text, reading);
     if let Some(root) = &parsed.root {
-        document::read(root, lines, Format::Yaml, context, reading);
+        visit(root, lines, reading);
     }
     let Some(error) = parsed.error else {
         return mark_used(lines);

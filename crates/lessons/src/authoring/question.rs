@@ -18,7 +18,7 @@ use super::feedback::records;
 use super::offset_choices::offset_choices;
 use super::spec::{Ask, Expression};
 use crate::query::eval::{self, OUTCOMES, has_fact, outcome_word};
-use crate::query::{Mismatch, Value, anchor, fetch};
+use crate::query::{Mismatch, Value, anchor, fetch, value};
 
 /// What a question asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -342,7 +342,7 @@ impl Builder<'_> {
             .and_then(|event| Some((event, fetch::reply(event)?)));
         let (event, actual) = reply.ok_or_else(|| Mismatch::new(step, "a `consume` step"))?;
         let choices = self.literals(actual, |word| {
-            check_response(word, &[fetch::RECORDS, fetch::NO_RECORDS, "no leader"])?;
+            check_response(word, &[value::RECORDS, value::NO_RECORDS, "no leader"])?;
             Ok(reason::reply(self.result, event, word))
         })?;
         Ok((Kind::Reply, choices, self.result.run.after(event.id)))

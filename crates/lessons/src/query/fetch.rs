@@ -7,12 +7,7 @@ use highwater_core::sim::Instant;
 use highwater_lab::message_fields::fields;
 use highwater_lab::session::RunResult;
 
-use super::value::Value;
-
-/// A successful fetch with records.
-pub const RECORDS: &str = "records";
-/// A successful, empty fetch.
-pub const NO_RECORDS: &str = "no records";
+use super::value::{NO_RECORDS, RECORDS, Value};
 
 /// A field of a node's latest fetch request or response, such as `request.fetchOffset` of `2`.
 pub fn field(result: &RunResult, when: Instant, key: &str, of: &str) -> Option<Value> {

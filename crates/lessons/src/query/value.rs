@@ -7,7 +7,11 @@ use highwater_i18n::headline::record_names;
 use highwater_i18n::{Text, say};
 
 use super::anchor::{self, record_number};
-use super::fetch;
+
+/// The word for a successful fetch with records.
+pub const RECORDS: &str = "records";
+/// The word for a successful, empty fetch.
+pub const NO_RECORDS: &str = "no records";
 
 /// A value read from a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -105,8 +109,8 @@ pub fn response_label(text: &Text, word: &str) -> String {
         "leader down" => say!(text, ChoiceLeaderDown),
         "no leader" => say!(text, QuestionNobody),
         "no answer expected" => say!(text, ChoiceNoneExpected),
-        fetch::RECORDS => say!(text, ChoiceRecords),
-        fetch::NO_RECORDS => say!(text, ChoiceNoRecords),
+        RECORDS => say!(text, ChoiceRecords),
+        NO_RECORDS => say!(text, ChoiceNoRecords),
         _ => word.to_owned(),
     }
 }

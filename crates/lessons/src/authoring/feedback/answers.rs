@@ -12,7 +12,7 @@ use highwater_i18n::keys::{Key, slot};
 use highwater_lab::session::RunResult;
 
 use super::message::{Message, members, word};
-use crate::query::{Value, fetch};
+use crate::query::{Value, value};
 
 /// Why the response for a record is not `pick`.
 pub fn answer(
@@ -184,8 +184,8 @@ pub fn reply(result: &RunResult, answered: &Event, pick: &str) -> Option<Message
                 (slot::leo, Value::Number(broker.leo().0)),
             ],
         ),
-        fetch::RECORDS => Message::new(Key::FeedbackNotBelow, [asked, (slot::what, word(&bound))]),
-        fetch::NO_RECORDS => Message::new(Key::FeedbackBelow, [asked, (slot::what, word(&bound))]),
+        value::RECORDS => Message::new(Key::FeedbackNotBelow, [asked, (slot::what, word(&bound))]),
+        value::NO_RECORDS => Message::new(Key::FeedbackBelow, [asked, (slot::what, word(&bound))]),
         "UNKNOWN_LEADER_EPOCH" => Message::new(Key::FeedbackKnownEpoch, [(slot::epoch, epoch)]),
         "FENCED_LEADER_EPOCH" => Message::new(Key::FeedbackNoOlderEpoch, [(slot::epoch, epoch)]),
         _ => return None,
