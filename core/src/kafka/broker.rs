@@ -70,8 +70,8 @@ pub struct Broker {
     pub epoch: Option<BrokerEpoch>,
     /// The broker epoch stored in the `.kafka_cleanshutdown` file, if the file exists.
     pub clean_shutdown: Option<BrokerEpoch>,
-    /// A script's `clean=` option: forces the next registration to report a clean (`true`) or unclean (`false`)
-    /// shutdown, regardless of the `.kafka_cleanshutdown` file.
+    /// Overrides the `.kafka_cleanshutdown` file: the next registration reports a clean (`true`) or unclean (`false`)
+    /// shutdown. A scenario script sets this to test either case.
     pub registration_override: Option<bool>,
     /// The latest metadata that the broker has applied.
     pub metadata: MetadataImage,
@@ -112,7 +112,8 @@ impl HwCheckpoint {
         }
     }
 
-    /// Records that the HW is about to change from the value `from`.
+    /// Updates the checkpoint just before the HW changes. If a periodic write has fallen due since the previous change,
+    /// the checkpoint takes the old HW, `from`.
     pub fn hw_changes(&mut self, interval: Millis, now: Millis, from: Offset) {
         if self.period(interval, now) > self.period(interval, self.changed_at) {
             self.written = from;
@@ -129,8 +130,8 @@ impl HwCheckpoint {
         }
     }
 
-    /// Returns the checkpointed HW as of the last HW change, ignoring any periodic write due since then. Use it for a
-    /// stopped broker, which writes no checkpoints.
+    /// Returns the checkpointed HW of a stopped broker. Unlike [`content`](Self::content), this assumes that no
+    /// periodic write has happened since the HW last changed.
     pub fn written(&self) -> Offset {
         self.written
     }

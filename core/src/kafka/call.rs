@@ -1,4 +1,4 @@
-//! A produce call in the script, and the producer that makes it.
+//! Produce calls (batches that a scenario script passes to a producer) and the producers that send them.
 
 use super::event::Outcome;
 use super::ids::{BrokerId, LeaderEpoch, MessageId, Millis, ProducerId, SendId};
@@ -16,7 +16,7 @@ pub enum CallState {
     Done(Outcome),
 }
 
-/// A produce call of the script.
+/// One batch that the scenario script passed to a producer, with its delivery and retry state.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Call {
     /// The id of the produce call.
@@ -29,9 +29,9 @@ pub struct Call {
     pub acks: Acks,
     /// The request's timeout.
     pub timeout: Millis,
-    /// The broker to send to, if the script overrides the leader lookup.
+    /// The broker to send to, if the scenario names one. Otherwise the producer looks up the leader.
     pub to: Option<BrokerId>,
-    /// Whether the script set the sequence number, in which case the producer never changes it.
+    /// Whether the scenario gave the batch an explicit sequence number, which the producer then never changes.
     pub own_sequence: bool,
     /// The number of attempts sent so far.
     pub attempt: u32,
@@ -41,7 +41,7 @@ pub struct Call {
     pub not_before: Millis,
     /// The call's progress.
     pub state: CallState,
-    /// The index into `Producer::identities`, for an idempotent call.
+    /// The index of the sending producer in `Producer::identities`. `None` if the producer is not idempotent.
     pub(crate) identity: Option<usize>,
     /// Whether the call has its own queue and connection, instead of sharing them with the producer's other calls.
     pub(crate) standalone: bool,
@@ -70,7 +70,8 @@ pub struct Identity {
 /// The parameters of a produce call.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CallSpec {
-    /// The number that identifies the first record in the script. This is not a log offset.
+    /// The id of the batch's first record. Records are numbered from 1 as they are produced, independently of log
+    /// offsets.
     pub first_record: u64,
     /// The number of records.
     pub count: u64,
@@ -78,11 +79,11 @@ pub struct CallSpec {
     pub acks: Acks,
     /// The request's timeout.
     pub timeout: Millis,
-    /// The broker to send to, if the script overrides the leader lookup.
+    /// The broker to send to, if the scenario names one. Otherwise the producer looks up the leader.
     pub to: Option<BrokerId>,
     /// The producer id, epoch and sequence number of an idempotent batch.
     pub stamp: Option<ProducerStamp>,
-    /// Whether the script chose the batch's sequence number.
+    /// Whether the scenario gave the batch an explicit sequence number, instead of letting the producer assign one.
     pub own_sequence: bool,
 }
 
@@ -90,7 +91,7 @@ pub struct CallSpec {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ConnectionId(pub u32);
 
-/// Calls with the same key come from the same producer and share its queue and connections.
+/// Identifies a producer client. Produce calls with the same key share a send queue and connections.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct ClientKey {
     acks: Acks,

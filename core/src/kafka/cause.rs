@@ -1,4 +1,5 @@
-//! The cause of an event: the rule, its trigger, and each value the rule read with the event that set it.
+//! Explanations of events. A [`Cause`] names the protocol rule behind an event, the earlier event that triggered it,
+//! and the values that the rule read.
 
 use super::ids::{
     BrokerEpoch, BrokerId, BrokerSet, EventId, LeaderEpoch, Millis, Offset, PartitionEpoch,
@@ -14,11 +15,11 @@ pub struct Cause {
     pub rule: Rule,
     /// The triggering event, if there is one.
     pub trigger: Option<EventId>,
-    /// The values that the rule read, in the order in which they were added to this cause.
+    /// The values that the rule read, in insertion order.
     pub numbers: Vec<Number>,
 }
 
-/// One input of a rule.
+/// A value that a protocol rule read, such as a replica's LEO, and the event that last set it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Number {
@@ -32,7 +33,8 @@ pub struct Number {
 }
 
 impl Cause {
-    /// Creates a cause for `rule`. The trigger defaults to the message or timer being handled.
+    /// Creates a cause for `rule`. Unless [`Cause::by`] names a triggering event, the simulator uses the message or
+    /// timer that it is handling.
     pub fn of(rule: Rule) -> Cause {
         Cause {
             rule,
@@ -52,7 +54,7 @@ impl Cause {
         self
     }
 
-    /// Names the triggering event, when it is not the message or timer being handled.
+    /// Sets the event that triggered this one. By default, the trigger is the message or timer being handled.
     pub fn by(mut self, trigger: EventId) -> Cause {
         self.trigger = Some(trigger);
         self
@@ -73,7 +75,7 @@ impl Cause {
     }
 }
 
-/// A value of a quantity.
+/// The value of a [`Quantity`], such as an offset, an epoch or a set of brokers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 #[cfg_attr(feature = "json", serde(untagged))]
@@ -229,7 +231,7 @@ pub enum Quantity {
     RequiredOffset,
     /// The leader's HW in a fetch response.
     ResponseHw,
-    /// An epoch that a request carried.
+    /// The leader, partition or broker epoch in a request.
     RequestEpoch,
     /// The leader epoch of the last record that a follower or consumer fetched, as stated in its request.
     LastFetchedEpoch,
@@ -249,7 +251,7 @@ pub enum Quantity {
     Attempt,
     /// The producer's remaining retries.
     Retries,
-    /// The LEO that remains after a power loss.
+    /// The LEO after a power loss has discarded the unflushed records.
     KeepLeo,
     /// The first offset of the earliest transaction that is still open, or whose marker the HW has not passed.
     FirstUnstable,
@@ -258,8 +260,8 @@ pub enum Quantity {
 }
 
 impl Quantity {
-    /// Returns a compact lookup key for a quantity that events set (see
-    /// [`EventKind::sets`](super::event::EventKind::sets)). Settings and request fields have none.
+    /// Returns a compact map key for a quantity that events can change (see
+    /// [`EventKind::sets`](super::event::EventKind::sets)). Returns `None` for settings and request fields.
     pub fn key(self) -> Option<u64> {
         // Broker ids are positive Java ints: 31 bits each.
         let of = |kind: u64, broker: BrokerId| Some((kind << 31) | u64::from(broker.0));
@@ -323,9 +325,9 @@ macro_rules! rules {
 }
 
 rules! {
-    /// A step of the script.
+    /// The scenario script caused the event directly.
     Script: "script", None;
-    /// The state that the run starts from.
+    /// The event sets up the cluster's initial state.
     Start: "start", None;
     /// A message arrives after the link's latency.
     Link: "link", None;
@@ -421,8 +423,8 @@ rules! {
     DelayedFetchExpired: "DelayedFetch.onExpiration", None;
     /// The leader records a follower's position.
     FollowerState: "Replica.updateFetchStateOrThrow", None;
-    /// A follower has reached the LEO that the leader had at the follower's previous fetch, so it counts as caught up
-    /// as of that fetch.
+    /// A follower's fetch offset has reached the leader's LEO from the time of its previous fetch. The follower counts
+    /// as caught up at that earlier time.
     PreviousFetch: "Replica.updateFetchStateOrThrow", None;
     /// A fetch with a stale broker epoch is rejected.
     FetchBrokerEpoch: "Replica.updateFetchStateOrThrow", Some(903);
@@ -446,9 +448,9 @@ rules! {
     ApplyMetadata: "ReplicaManager.applyDelta", None;
     /// A follower starts to fetch.
     FetcherStart: "AbstractFetcherThread.partitionFetchState", None;
-    /// A follower appends what it fetched.
+    /// A follower appends the batches from a fetch response.
     FollowerAppend: "ReplicaFetcherThread.processPartitionData", None;
-    /// A follower takes the HW from the response.
+    /// A follower updates its HW from the leader's fetch response.
     FollowerHw: "ReplicaFetcherThread.processPartitionData", None;
     /// A follower truncates its log where it diverges.
     FollowerTruncate: "AbstractFetcherThread.getOffsetTruncationState", Some(101);
@@ -458,7 +460,8 @@ rules! {
     FollowerOutOfRange: "AbstractFetcherThread.fetchOffsetAndTruncate", None;
     /// A follower backs off.
     FetchBackoff: "AbstractFetcherThread.processFetchRequest", None;
-    /// After truncating its log, a follower backs off again because an earlier fetch failed.
+    /// After truncating its log, a follower waits before fetching, because the back-off from an earlier failed fetch is
+    /// still set.
     TruncationDelay: "AbstractFetcherThread.updateFetchOffsetAndMaybeMarkTruncationComplete", None;
     /// A follower stops fetching until the leader epoch changes.
     PartitionFenced: "AbstractFetcherThread.onPartitionFenced", None;
@@ -466,9 +469,9 @@ rules! {
     StaleResponse: "AbstractFetcherThread.processFetchRequest", None;
     /// A follower stops appending at a batch with a newer leader epoch than its own.
     HigherEpochBatch: "UnifiedLog.hasHigherPartitionLeaderEpoch", None;
-    /// A log is loaded at start.
+    /// A starting broker loads its log from disk.
     LogLoad: "LogLoader.load", None;
-    /// The HW of a loaded log is the checkpointed one.
+    /// A starting broker restores its HW from the checkpoint file.
     HwCheckpoint: "ReplicaManager.checkpointHighWatermarks", None;
     /// Records that were not flushed are gone.
     PowerLoss: "log.flush.interval.messages", None;

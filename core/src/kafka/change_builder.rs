@@ -125,7 +125,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         self
     }
 
-    /// Sets the recovery state that an AlterPartition carries.
+    /// Sets the target leader recovery state (KIP-704), as given in an AlterPartition request.
     pub fn target_recovery(mut self, recovery: Recovery) -> Self {
         self.target_recovery = recovery;
         self
@@ -302,7 +302,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
     }
 
     fn record_elr(&mut self, change: &mut PartitionChange) {
-        // If the change already has an ISR at this point, an unclean election set it.
+        // Only an unclean election can have set `change.isr` before this point.
         let unclean = change.isr.is_some();
         if unclean || !self.elr_enabled {
             self.target_elr = BrokerSet::new();
@@ -331,7 +331,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
     fn bump_epoch_for_isr_shrink(&self, change: &mut PartitionChange) {
         let Some(isr) = &change.isr else { return };
         let shrinks = self.partition.isr.iter().any(|b| !isr.contains(b));
-        // With ZooKeeper, a shrink by the leader changes only the znode version.
+        // With ZooKeeper, an ISR shrink by the leader bumps only the znode version, not the leader epoch.
         let bumps = self.rules.leader_epoch_bump_on_isr_shrink
             && self.rules.controller == ControllerKind::KRaft;
         if bumps && change.leader.is_none() && shrinks {

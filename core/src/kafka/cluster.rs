@@ -1,5 +1,5 @@
-//! The cluster state machine. [`Cluster::step`] takes an input, updates the state, and pushes messages, timers and
-//! events into a sink. The simulator and the checker provide links, clocks and scripts.
+//! The cluster state machine. [`Cluster::step`] takes an input, updates the state, and writes messages, timers and
+//! events to a sink. The caller (the simulator or the model checker) delivers the messages and fires the timers.
 
 mod clients;
 
@@ -64,8 +64,8 @@ impl Cluster {
         }
     }
 
-    /// Returns the broker that the controller lists as leader, if that broker is running and has become leader in the
-    /// controller's current leader epoch.
+    /// Returns the controller's current leader, provided that this broker is running and has already become leader in
+    /// the current leader epoch.
     pub fn acting_leader(&self) -> Option<&Broker> {
         let broker = self.broker(self.controller.partition.leader?)?;
         let epoch = self.controller.partition.leader_epoch;
@@ -298,7 +298,7 @@ impl Cluster {
         });
     }
 
-    /// The LEO of [`Cluster::acting_leader`], if there is one.
+    /// The LEO of the running leader, as returned by [`Cluster::acting_leader`].
     pub fn leader_leo(&self) -> Option<Offset> {
         self.acting_leader().map(Broker::leo)
     }

@@ -50,14 +50,14 @@ pub struct Consumer {
     pub in_flight: Option<MessageId>,
     /// Incremented to invalidate pending fetch timers.
     pub generation: u32,
-    /// The leader epoch of the record before the position.
+    /// The leader epoch of the last consumed record, used to detect log truncation.
     pub position_epoch: Option<LeaderEpoch>,
     pub(crate) state: PositionState,
     pub(crate) reachability: Reachability,
     pub(crate) metadata_expired: bool,
     /// The leader epoch in the cached metadata.
     pub(crate) leader_epoch: Option<LeaderEpoch>,
-    /// The receiver of the last request.
+    /// The broker that the consumer sent its last request to.
     connected_to: Option<BrokerId>,
     request_expires: Millis,
     /// Whether a request timeout timer is pending. All requests share one timer, which keeps idle polling cheap.
@@ -65,12 +65,13 @@ pub struct Consumer {
     /// Whether the consumer ignores the `consumer_reads_from` setting. Set when a follower rejects a fetch because the
     /// Kafka release does not support reading from followers.
     leader_only: bool,
-    /// The numbers of the records given to the application, as half-open ranges.
+    /// The ids of the records delivered to the application, as half-open ranges.
     received: Vec<(u64, u64)>,
 }
 
 impl Consumer {
-    /// The numbers of the script's records that the application has received, in order.
+    /// The ids of the records delivered to the application, in delivery order. Ids count produced records from 1 and
+    /// are not log offsets.
     pub fn received(&self) -> impl Iterator<Item = u64> {
         self.received.iter().flat_map(|&(first, end)| first..end)
     }
@@ -103,8 +104,8 @@ impl Consumer {
         match self.preferred {
             Some((_, until)) if context.now >= until => self.preferred = None,
             Some((broker, _)) if !is_up(broker) => {
-                // Fall back to the leader, but back off first: it may name the same unreachable
-                // replica again.
+                // The preferred read replica is unreachable, so return to the leader. Back off first, because the
+                // leader may redirect the consumer to the same replica again.
                 self.preferred = None;
                 return self.poll_at(context.now.plus(RECONNECT_BACKOFF_MAX), sink);
             }
@@ -195,7 +196,8 @@ impl Consumer {
             .is_some()
     }
 
-    /// Schedules a metadata refresh after a back-off. Always returns false, meaning "do not poll now".
+    /// Forgets the leader and schedules a new lookup after a back-off. Always returns false, which tells the caller not
+    /// to poll immediately.
     fn find_leader<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) -> bool {
         self.asks = None;
         self.preferred = None;

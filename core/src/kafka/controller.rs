@@ -55,8 +55,7 @@ pub struct Registration {
     /// Whether the broker is in controlled shutdown. Only a new incarnation clears this; fencing
     /// does not.
     pub in_controlled_shutdown: bool,
-    /// During controlled shutdown, the metadata offset that all active brokers must reach before
-    /// this one may stop.
+    /// The metadata offset that all active brokers must reach before this broker may finish its controlled shutdown.
     pub controlled_shutdown_offset: Option<MetadataOffset>,
     /// The metadata offset in the broker's last heartbeat.
     pub metadata_offset: MetadataOffset,
@@ -64,7 +63,7 @@ pub struct Registration {
     pub registered_at: MetadataOffset,
     /// The time of the broker's last heartbeat or registration.
     pub last_contact: Millis,
-    /// Whether a script fenced the broker. It then stays fenced until the script unfences or
+    /// Whether the scenario script fenced the broker. Heartbeats then cannot unfence it until the script unfences or
     /// restarts it.
     pub kept_fenced: bool,
 }
@@ -104,7 +103,7 @@ pub struct Controller {
     pub elr_index: ElrIndex,
 }
 
-/// The context and sink shared by the parts of one controller action.
+/// The settings, time and output sink for one controller operation, such as handling a request.
 struct Step<'a, S> {
     rules: &'a Rules,
     settings: &'a Settings,
@@ -171,7 +170,7 @@ impl Controller {
             };
             brokers.insert(id, registration);
         }
-        // One unfence record per broker, and one record for the partition.
+        // Advance the metadata offset past the initial records: one to unfence each broker, and one for the partition.
         offset.0 = offset.0.saturating_add(brokers.len() as u64 + 1);
         let mut controller = Controller {
             running: true,
@@ -227,7 +226,8 @@ impl Controller {
         self.respond(Step::new(rules, settings, now, sink), request, from, body);
     }
 
-    /// Like [`Controller::handle`], for a broker that has not yet reported the log directory of its new disk.
+    /// Like [`Controller::handle`], but for a request from a broker whose disk was replaced and that has not yet
+    /// reported its new log directory.
     pub(crate) fn handle_from_new_disk<S: Sink>(
         &mut self,
         context: &Context<'_>,

@@ -18,7 +18,7 @@ pub struct Event {
     pub id: EventId,
     /// When the event happened.
     pub at: Millis,
-    /// The event's position among the events of that millisecond, from 0.
+    /// The event's position among the events with the same timestamp, starting at 0.
     pub sequence: u32,
     /// The kind of event, with its details.
     pub kind: EventKind,
@@ -29,8 +29,8 @@ pub struct Event {
 }
 
 impl Event {
-    /// If this event unfences a broker that is not elected leader only because its disk was replaced, returns that
-    /// broker (KIP-858).
+    /// Returns the broker that this event unfences, if it would have been elected leader had its disk not been replaced
+    /// (KIP-858). Returns `None` for any other event.
     ///
     /// The partition then has no leader until something else triggers an election.
     pub fn skips_new_disk(&self) -> Option<BrokerId> {
@@ -40,8 +40,8 @@ impl Event {
         self.cause.value(Quantity::Leo(broker)).map(|_| broker)
     }
 
-    /// Whether this is a `Diverged` event that removes no records, because the truncation point is at or beyond the
-    /// follower's LEO.
+    /// Whether this event is a follower's divergence check (`Diverged`) that truncates nothing, because the truncation
+    /// point is at or beyond the follower's LEO.
     pub fn removes_nothing(&self) -> bool {
         let EventKind::Diverged { broker, cut, .. } = self.kind else {
             return false;
@@ -132,7 +132,7 @@ pub enum ChangeReason {
     LeaderRebalance,
     /// A change of min.insync.replicas cleared the ELR (ClearElrRecord).
     ElrCleared,
-    /// The script chose the new leader.
+    /// The scenario script requested the election of this broker.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     NamedElection(BrokerId),
     /// A reassignment was requested.
@@ -314,7 +314,8 @@ pub enum EventKind {
     ProduceCalled {
         /// The id of the produce call.
         send: SendId,
-        /// The number that identifies the first record in the script. This is not a log offset.
+        /// The id of the batch's first record. Records are numbered from 1 as they are produced, independently of log
+        /// offsets.
         first_record: u64,
         /// The number of records.
         count: u64,
@@ -355,7 +356,7 @@ pub enum EventKind {
         /// The id of the produce call.
         send: SendId,
     },
-    /// A client's connection closed, and no failed produce call reports it: the producer uses `acks=0`, or the
+    /// A client's connection closed without failing a produce call: either the producer uses `acks=0`, or the
     /// consumer's request timed out.
     ClientDisconnected {
         /// The producer or the consumer.
@@ -371,7 +372,7 @@ pub enum EventKind {
         broker: BrokerId,
         /// The batch, with its offsets.
         batch: Batch,
-        /// The produce call, if this is the leader's append.
+        /// The produce call that sent the batch. Set only when the leader appends, not when a follower replicates.
         send: Option<SendId>,
         /// LEO afterwards.
         leo: Offset,
@@ -589,8 +590,8 @@ pub enum EventKind {
     FetchBackedOff {
         /// The follower.
         broker: BrokerId,
-        /// The error, or `None` after a disconnection or a truncation. The cause's rule
-        /// distinguishes the two.
+        /// The fetch error, or `None` if the back-off follows a disconnection or a truncation. `Cause::rule`
+        /// distinguishes those two cases.
         error: Option<KafkaError>,
         /// When the back-off ends.
         until: Millis,
@@ -628,7 +629,8 @@ pub enum EventKind {
         broker: BrokerId,
         /// The new broker epoch.
         epoch: BrokerEpoch,
-        /// Whether the broker's last shutdown counts as clean, because it reported its previous broker epoch.
+        /// Whether the controller treats the broker's last shutdown as clean. It does if the registration carries the
+        /// broker's previous epoch.
         clean: bool,
     },
     /// A registration was refused: the old session is still valid.
@@ -698,18 +700,18 @@ pub enum EventKind {
         /// When the consumer returns to the leader.
         until: Millis,
     },
-    /// A query step of the script completed.
+    /// A scenario script made a one-off read request (Fetch, ListOffsets or OffsetsForLeaderEpoch) and got a result.
     QueryAnswered {
-        /// The index of the query step.
+        /// The index of the script step that made the request.
         step: u32,
-        /// The query's result.
+        /// The broker's response, or `NoLeader` if no broker could be asked.
         answer: QueryAnswer,
     },
 
     // --- transactions ---
     /// A commit or abort call threw an exception.
     TransactionEndFailed {
-        /// The transaction's number.
+        /// The transaction's number. Transactions are numbered in the order in which they begin.
         transaction: u32,
         /// Whether the call was a commit.
         commit: bool,
@@ -718,7 +720,7 @@ pub enum EventKind {
     },
     /// A transaction began, or ended with a marker being written.
     TransactionChanged {
-        /// The transaction's number in the script.
+        /// The transaction's number. Transactions are numbered in the order in which they begin.
         transaction: u32,
         /// Began, committed or aborted.
         state: TransactionState,
@@ -784,7 +786,7 @@ pub enum Outcome {
     ResponseLost,
 }
 
-/// The result of a script's query step.
+/// The result of a one-off Fetch, ListOffsets or OffsetsForLeaderEpoch request made by a scenario script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum QueryAnswer {
@@ -830,8 +832,8 @@ pub enum TransactionState {
 }
 
 impl EventKind {
-    /// Calls `set` for each quantity that this event changes, so that later causes can refer to the
-    /// event.
+    /// Calls `set` for each quantity (LEO, HW, ISR and so on) that this event changes. The simulator uses this to track
+    /// which event last changed each value.
     pub fn sets(&self, set: impl FnMut(Quantity)) {
         let mut set = set;
         let mut all = |quantities: &[Quantity]| quantities.iter().copied().for_each(&mut set);
@@ -894,8 +896,8 @@ impl EventKind {
         }
     }
 
-    /// Returns the first record's number in the script and the record count, if this event is a produce call or an
-    /// append of the script's records.
+    /// Returns `(first record id, record count)` for the batch that this event produces or appends. Returns `None` for
+    /// other events, transaction markers and records that predate the run.
     pub fn records(&self) -> Option<(u64, u64)> {
         match self {
             EventKind::Appended { batch, .. } => match batch.payload {

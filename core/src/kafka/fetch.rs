@@ -19,13 +19,13 @@ pub struct FetchRead {
     pub batches: Vec<Batch>,
     /// Set if the fetcher's log diverges from this one.
     pub diverging: Option<DivergingEpoch>,
-    /// HW before this request had any effect.
+    /// The HW when the log was read, before the fetch could advance it.
     pub hw: Offset,
-    /// LSO before this request had any effect.
+    /// The LSO when the log was read, before the fetch could advance it.
     pub lso: Offset,
     /// Log start.
     pub log_start: Offset,
-    /// LEO before this request had any effect.
+    /// The LEO when the log was read.
     pub leo: Offset,
 }
 
@@ -101,8 +101,8 @@ impl Broker {
         self.complete_parked_fetches(context, sink);
     }
 
-    /// Whether a follower's fetch should stop waiting because the HW is above the one last sent to that follower
-    /// (`followerNeedsHwUpdate`, Kafka 2.4 and 2.5 only).
+    /// Whether the leader's HW is above the HW that it last sent to this follower. In Kafka 2.4 and 2.5 only, that
+    /// completes the follower's waiting fetch (`followerNeedsHwUpdate`).
     fn has_new_hw_for(&self, fetch: &FetchRequest, context: &Context<'_>) -> bool {
         let state = || self.leader()?.followers.get(&fetch.replica?);
         context.rules().hw_wakes_follower_fetch

@@ -73,9 +73,9 @@ impl Broker {
         same_epoch && response.fetch_offset == self.log.leo()
     }
 
-    /// Whether Kafka would leave this partition out of an incremental fetch response, so that the follower keeps its
-    /// old HW. This happens if `response` has no records and repeats the HW of an earlier response that reported log
-    /// divergence. Observed on 4.4.0.
+    /// Whether Kafka would omit the partition from this incremental fetch response, leaving the follower's HW
+    /// unchanged. It does so when there are no records and the HW was already sent in a diverging-epoch response, whose
+    /// HW the follower ignores. Observed on 4.4.0.
     fn omits_partition(&self, response: &FetchResponse) -> bool {
         let passed_over = self.follower().and_then(|f| f.passed_over_hw);
         response.batches.is_empty() && passed_over == Some(response.high_watermark)
@@ -140,7 +140,8 @@ impl Broker {
             });
         }
         self.advance_log_start(response.log_start, Rule::FollowerLogStart, context, sink);
-        // A consumer that reads from this follower is bounded by its HW (KIP-392).
+        // Consumers read from this follower only up to its HW (KIP-392), so a new HW may complete their waiting
+        // fetches.
         if to != from {
             self.complete_parked_fetches(context, sink);
         }
@@ -343,9 +344,9 @@ impl Broker {
     }
 }
 
-/// Returns the part of `batch` to append when a follower may copy only up to offset `limit`. A batch that predates the
-/// script is split at `limit`. Any other batch is taken whole if it fits or, as with `replica.fetch.max.bytes`, if it
-/// is the first in the response.
+/// Returns the part of `batch` that a throttled follower appends when it may copy only up to offset `limit`. A batch
+/// from the initial log (`Payload::Before`) is split at `limit`. Any other batch is taken whole if it fits or, as with
+/// `replica.fetch.max.bytes`, if it is the first in the response.
 fn limit_batch(limit: Option<Offset>, first: bool, batch: &Batch) -> Option<Batch> {
     match limit {
         Some(end) if batch.payload == Payload::Before => batch.up_to(end),

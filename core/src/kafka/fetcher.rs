@@ -25,8 +25,9 @@ impl Broker {
         }
     }
 
-    /// Performs a pending truncation to the HW if the release or the log has no leader epochs
-    /// (`AbstractFetcherThread.truncateToHighWatermark`). Returns whether it did.
+    /// If the follower is due to truncate, truncates its log to its HW and returns true
+    /// (`AbstractFetcherThread.truncateToHighWatermark`). This applies only when the Kafka release predates leader
+    /// epochs or the log has none.
     pub fn maybe_truncate<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) -> bool {
         let truncating = self.follower().map(|f| f.phase) == Some(Phase::Truncating);
         let by_hw = context.rules().truncation == Truncation::HighWatermark
@@ -39,7 +40,8 @@ impl Broker {
         true
     }
 
-    /// Stores or clears the HW of a response that reported log divergence. A follower does not adopt that HW.
+    /// Remembers the HW from a diverging-epoch fetch response, which the follower does not apply to its log. `None`
+    /// clears it.
     pub(super) fn set_ignored_hw(&mut self, hw: Option<Offset>) {
         if let Role::Follower(follower) = &mut self.role {
             follower.passed_over_hw = hw;
@@ -182,8 +184,8 @@ impl Broker {
         }
     }
 
-    /// Resumes fetching after a truncation. Since 4.0, the follower first repeats the back-off of an earlier failed
-    /// fetch, if it still remembers one.
+    /// Resumes fetching after a truncation. Since Kafka 4.0, the follower waits first if the back-off from an earlier
+    /// failed fetch has not been cleared.
     pub(super) fn resume_after_truncation<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         let delayed = self.follower().is_some_and(|follower| follower.keeps_delay);
         if context.rules().truncation_delays_again && delayed {

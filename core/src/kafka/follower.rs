@@ -35,8 +35,8 @@ pub struct Follower {
     pub generation: u32,
     /// When the current back-off ends.
     pub backoff_until: Option<Millis>,
-    /// The HW in the last response that reported log divergence. The follower did not adopt this HW, and does not
-    /// receive it again in empty responses: they omit the partition until the leader's HW changes (KIP-227,
+    /// The leader's HW from the last diverging-epoch fetch response, which the follower ignored. Later empty responses
+    /// omit the partition, so the follower's HW stays stale until the leader's HW changes (KIP-227,
     /// `FetchSession.CachedPartition.maybeUpdateResponseData`).
     pub passed_over_hw: Option<Offset>,
     /// Whether the partition still stores the back-off of a failed fetch

@@ -49,7 +49,7 @@ number! {
     ProducerId(u64)
 }
 number! {
-    /// Identifies one of the script's produce calls. Calls are numbered in order, from 0.
+    /// Identifies a produce call: one batch passed to a producer. Calls are numbered in order, from 0.
     SendId(u32)
 }
 number! {

@@ -102,11 +102,10 @@ impl Broker {
         );
     }
 
-    /// Proposes `isr` on behalf of a script. It must either remove ISR members, which need not be lagging, or add
-    /// exactly one replica that qualifies to join.
+    /// Proposes an ISR chosen by the scenario script. `isr` must either remove ISR members, which need not be lagging,
+    /// or add exactly one replica that qualifies to join.
     ///
-    /// Returns false and does nothing if `isr` does neither, this broker is not the leader, or a
-    /// change is pending.
+    /// Returns false and does nothing if `isr` does neither, this broker is not the leader, or a change is pending.
     pub fn propose_isr<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -367,8 +366,8 @@ fn cause_if_recorded<S: Sink>(sink: &S, make: impl FnOnce() -> Cause) -> Cause {
     }
 }
 
-/// The rule to cite as the cause of a committed ISR change: the leader's own ZooKeeper write or the controller's
-/// response, depending on the release (rules 5.8).
+/// Returns the rule that explains a committed ISR change: the leader's own ZooKeeper write in older releases, or else
+/// the controller's AlterPartition response (rules 5.8).
 fn isr_commit_rule(context: &Context<'_>) -> Rule {
     if context.rules().leader_writes_isr() {
         Rule::ZooKeeperIsr

@@ -21,8 +21,8 @@ const REGISTRATION_BACKOFF: Millis = Millis(100);
 const REGISTRATION_TIMEOUT: Millis = Millis(60_000);
 
 impl Broker {
-    /// Kills the process. If `keep` is set, the records from that offset on were unflushed and are
-    /// lost.
+    /// Kills the broker's process. `keep: Some(offset)` models a power loss, which discards the records from that
+    /// offset on.
     pub fn crash<S: Sink>(&mut self, context: &Context<'_>, keep: Option<Offset>, sink: &mut S) {
         if self.process == Process::Down {
             return;
@@ -351,8 +351,8 @@ impl Broker {
                 Cause::of(Rule::LogLoad).number(Quantity::Hw(self.id), checkpointed),
             )
         });
-        // Clear the metadata first, or it would be ignored as already applied and the broker would
-        // have no role.
+        // Reset the cached metadata first. Otherwise the broker would skip the image as already applied and become
+        // neither leader nor follower.
         self.metadata = MetadataImage::default();
         self.apply_metadata(context, &metadata, sink);
     }

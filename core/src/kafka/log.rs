@@ -29,7 +29,7 @@ pub enum Appended {
     Batch(Batch),
     /// Nothing was appended, because the log already has this batch.
     Duplicate {
-        /// The base offset of the first append.
+        /// The base offset of the copy that is already in the log.
         base: Offset,
         /// The batch's exclusive end offset.
         end: Offset,

@@ -21,8 +21,8 @@ use sequences::SequenceState;
 /// The clients' `metadata.max.age.ms`.
 pub(crate) const METADATA_MAX_AGE: Millis = Millis(300_000);
 
-/// The maximum number of producer retries that the simulator waits for in releases without `delivery.timeout.ms`
-/// (before KIP-91), where a send has no deadline.
+/// The number of retries that the simulator waits for before it may end a run. Applies only before KIP-91
+/// (`delivery.timeout.ms`), when a send has no deadline.
 const AWAITED_ATTEMPTS: u32 = 10;
 
 /// The result of a client's metadata request.
@@ -42,18 +42,19 @@ pub struct LeaderLookup {
 /// The producers of a run. They share one metadata cache.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Producer {
-    /// Every produce call, by its number.
+    /// Every produce call, indexed by its `SendId`.
     pub calls: Vec<Call>,
-    /// Idempotent producers; the first is the default one.
+    /// The id, epoch and next sequence number of each idempotent producer. Index 0 is the default producer.
     pub identities: Vec<Identity>,
     /// The cached leader.
     pub known_leader: Option<BrokerId>,
     pub(crate) reachability: Reachability,
-    /// The latest expiry time of any produce call so far. The run waits until then for incomplete calls.
+    /// The time by which all produce calls so far will have expired. The simulator waits until then for incomplete
+    /// calls.
     pub(crate) deadline: Millis,
     /// When a call last completed.
     pub(crate) completed_at: Millis,
-    /// The log start offset reported with the response being handled.
+    /// The log start offset of the broker that sent the latest produce error.
     pub(crate) log_start: Offset,
     known_epoch: LeaderEpoch,
     /// The sequence numbers of each idempotent producer, indexed like `identities`.
@@ -66,13 +67,14 @@ pub struct Producer {
     open_from: usize,
 }
 
-/// Whether each call is a single raw request, without the Java client's retries and metadata cache.
+/// Whether the producer acts as a low-level client: one request per produce call, with no retries and no metadata
+/// cache.
 fn is_raw(context: &Context<'_>) -> bool {
     context.settings.producer_metadata == ProducerMetadata::Fresh
 }
 
 impl Producer {
-    /// Queues a batch, sends it if possible, and returns the call's number.
+    /// Queues a batch, sends it if possible, and returns the id of the new produce call.
     pub fn call<S: Sink>(
         &mut self,
         context: &Context<'_>,

@@ -5,11 +5,11 @@ use super::ids::{BrokerId, BrokerSet};
 /// Which replicas must be in the ISR for a reassignment to complete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Completion {
-    /// The added replicas.
+    /// Only the replicas being added must be in the ISR.
     Added,
-    /// All target replicas.
+    /// Every replica of the target assignment must be in the ISR.
     Targets,
-    /// The added replicas, and all target replicas if the replication factor falls.
+    /// The replicas being added must be in the ISR. If the replication factor falls, so must every target replica.
     TargetsIfShrinking,
 }
 

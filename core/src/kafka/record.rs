@@ -35,9 +35,10 @@ impl ProducerStamp {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Payload {
-    /// Consecutive records produced by the script, which names them m1, m2 and so on.
+    /// Application records with consecutive ids. Ids count produced records from 1 and are displayed as m1, m2 and so
+    /// on.
     Records {
-        /// The number of the first record, from 1.
+        /// The id of the batch's first record.
         first: u64,
     },
     /// A transaction's control record (one offset, never delivered to an application).
@@ -45,7 +46,7 @@ pub enum Payload {
         /// COMMIT (true) or ABORT.
         commit: bool,
     },
-    /// Records that existed before the script began. Only their offsets and epoch are known.
+    /// Records that were already in the log when the run began. Only their offsets and leader epoch are known.
     Before,
 }
 
@@ -86,8 +87,8 @@ impl Batch {
         (count > 0).then_some(Batch { count, ..*self })
     }
 
-    /// Returns the part of the batch from `start` on, with adjusted record and sequence numbers, or `None` if it is
-    /// empty.
+    /// Returns the part of the batch from offset `start` on, or `None` if that is empty. The first record id and
+    /// sequence number advance to match.
     pub fn starting_at(&self, start: Offset) -> Option<Batch> {
         let dropped = start.since(self.base);
         if dropped == 0 {

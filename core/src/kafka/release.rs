@@ -14,7 +14,7 @@ macro_rules! versions {
             /// Every release line, oldest first.
             pub const ALL: [Version; [$($name),*].len()] = [$(Version::$variant),*];
 
-            /// The name used in settings, links and scripts.
+            /// The version string, such as `3.9`, as written in settings, URLs and scenario scripts.
             pub fn name(self) -> &'static str {
                 match self { $(Version::$variant => $name,)* }
             }
@@ -30,7 +30,7 @@ versions! {
 }
 
 impl Version {
-    /// The newest release line, and the lab's default.
+    /// The newest Kafka version that the model supports, and the default for simulations.
     pub const LATEST: Version = Version::V4_4;
 
     /// The release line that a release such as `4.4.0` or `0.10.2.2` belongs to, if the model knows that line.
@@ -38,7 +38,8 @@ impl Version {
         Release::parse(release).map(|release| release.version)
     }
 
-    /// The patch number assumed when none is given: 0, unless the traces recorded from real clusters used a later one.
+    /// The patch number assumed for a version given without one. It is 0, except where the model was validated against
+    /// recordings of a later patch release.
     fn default_patch(self) -> u32 {
         match self {
             Version::V0_10 => 2,
@@ -59,10 +60,10 @@ impl fmt::Display for Version {
 pub struct Release {
     /// The release line.
     pub version: Version,
-    /// The patch number, if that patch behaves differently from the one assumed by default.
+    /// The patch number, such as the 2 in 3.3.2. `None` if that patch behaves like the version's default patch.
     pub patch: Option<u32>,
-    /// The requested major and minor version, if the model does not know it. The model then simulates `version` instead
-    /// and gives a warning.
+    /// The major and minor version that the user asked for, if the model does not support it. The model then simulates
+    /// `version` instead and gives a warning.
     pub unknown_line: Option<(u32, u32)>,
 }
 
@@ -103,8 +104,8 @@ impl Release {
     }
 }
 
-// More differences between releases. They are methods because adding a `Feature` variant would break programs that
-// match on that enum.
+// Further version-dependent behaviour. These checks are methods rather than `Feature` variants, because a new variant
+// would break programs that match on that enum.
 impl Release {
     /// Whether the ZooKeeper controller keeps the last ISR member even with unclean election on
     /// (`ReplicaStateMachine.doRemoveReplicasFromIsr`).
@@ -214,7 +215,7 @@ macro_rules! features {
                 match self { $(Feature::$name => $source,)* }
             }
 
-            /// One English sentence, as in `docs/releases.md`.
+            /// A one-sentence description of the feature, as listed in `docs/releases.md`.
             pub fn description(self) -> &'static str {
                 match self { $(Feature::$name => $doc.trim(),)* }
             }

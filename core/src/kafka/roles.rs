@@ -54,9 +54,8 @@ impl Broker {
         if changed && !partition.replicas.contains(&self.id) {
             self.delete_replica(context, sink);
         } else if changed {
-            // Kafka applies the partition change before the config change. The HW is therefore
-            // checked with the old min ISR, and a lower one takes effect at the next append or
-            // fetch. Observed on real clusters.
+            // Kafka applies the partition change before the config change, so the HW check here uses the old min ISR. A
+            // lowered min ISR takes effect only at the next append or fetch. Observed on real clusters.
             if !first {
                 self.metadata.min_insync_replicas = known.min_insync_replicas;
             }
@@ -260,8 +259,8 @@ impl Broker {
 }
 
 impl Broker {
-    /// Whether to stop fetching because this broker is shutting down and out of the ISR. A leader that shuts down
-    /// therefore does not truncate the records that its successor lacks (KIP-841, Kafka 3.3;
+    /// Whether this broker should stop fetching because it is shutting down and has left the ISR. As a result, a leader
+    /// that shuts down does not truncate the records that the new leader lacks (KIP-841, Kafka 3.3;
     /// `ReplicaManager.applyLocalFollowersDelta`).
     fn stops_fetching(&self, partition: &PartitionState, rules: &Rules) -> bool {
         self.process == Process::ShuttingDown
@@ -269,7 +268,7 @@ impl Broker {
             && !partition.isr.contains(self.id)
     }
 
-    /// The broker's current leader epoch and partition epoch, if it has a role.
+    /// The broker's current leader epoch and partition epoch, or `None` if it is neither leader nor follower.
     fn known_epochs(&self) -> Option<(LeaderEpoch, PartitionEpoch)> {
         match &self.role {
             Role::Leader(leader) => Some((leader.epoch, leader.partition_epoch)),

@@ -1,6 +1,6 @@
-//! The rules of a Kafka release as data, derived from the table in [`super::release`].
+//! The version-dependent behaviour of a Kafka release, as flags derived from the feature table in [`super::release`].
 //!
-//! Transitions read these fields, never a version number.
+//! The state machines read these flags and never compare version numbers.
 
 use super::error::KafkaError;
 use super::reassignment::Completion;
@@ -42,7 +42,8 @@ pub enum LastKnownLeader {
     ByLeader,
 }
 
-/// The behaviour of a release. Scripts and the checker can override single rules.
+/// The version-dependent behaviour of a Kafka release. Scenario scripts and the model checker can override individual
+/// fields.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Rules {
     /// How a follower finds its truncation point.
@@ -97,9 +98,8 @@ pub struct Rules {
     pub exits_rather_than_truncate: bool,
     /// Kafka 0.8.2 and older (removed by KIP-16): a follower this many records behind leaves the ISR.
     pub replica_lag_max_messages: Option<u64>,
-    /// For an epoch newer than any it knows, the leader responds to OffsetsForLeaderEpoch with its
-    /// latest epoch and LEO. Published models of KIP-279 assume this. Real releases return
-    /// "undefined", and the follower truncates to its HW.
+    /// Whether a leader answers OffsetsForLeaderEpoch for an epoch newer than its own with its latest epoch and LEO, as
+    /// published models of KIP-279 assume. Real releases return "undefined", and the follower truncates to its HW.
     pub higher_epoch_answered: bool,
     /// KIP-392 (2.4): the leader redirects a consumer to a replica in the consumer's rack.
     pub preferred_read_replica: bool,
@@ -139,8 +139,8 @@ pub struct Rules {
     pub transaction_verification: bool,
     /// Every transaction bumps the producer epoch.
     pub transaction_v2: bool,
-    /// The error for a batch from an unknown producer that does not start at sequence number 0. `None` means that such
-    /// a batch is accepted.
+    /// The error returned when a producer unknown to the log sends a batch with a nonzero first sequence number. `None`
+    /// means that such a batch is accepted.
     pub unknown_producer_error: Option<KafkaError>,
     /// NOT_LEADER_OR_FOLLOWER, or NOT_LEADER_FOR_PARTITION before 2.6.
     pub not_leader_error: KafkaError,
@@ -149,12 +149,12 @@ pub struct Rules {
 }
 
 impl Rules {
-    /// The rules of a release line.
+    /// Returns the behaviour of a major and minor Kafka version, such as 3.9.
     pub fn of(version: Version) -> Rules {
         Rules::of_release(version.into())
     }
 
-    /// The rules of a release.
+    /// Returns the behaviour of a specific Kafka release, including changes made in patch releases.
     pub fn of_release(release: Release) -> Rules {
         let has = |feature| release.has(feature);
         let kraft = has(Feature::KRaft);

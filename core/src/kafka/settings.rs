@@ -61,7 +61,7 @@ pub enum OffsetReset {
     None,
 }
 
-/// Whether followers fetch automatically or only when the script says so.
+/// Whether followers fetch continuously or only on a scenario script's `fetch` command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum FetchMode {
     /// Running followers fetch all the time, except those paused.
@@ -70,7 +70,7 @@ pub enum FetchMode {
     Manual,
 }
 
-/// Whether leaders propose ISR changes automatically or only when the script says so.
+/// Whether leaders propose ISR changes automatically or only on a scenario script's `propose-isr` command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum IsrMode {
     /// The `isr-expiration` task shrinks the ISR, an accepted fetch expands it.
@@ -90,25 +90,26 @@ pub enum ProducerMetadata {
     Fresh,
 }
 
-/// Which values apply to the settings that a script leaves out.
+/// The source of default values for the settings that a scenario script omits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Defaults {
-    /// The lab's defaults, which are the same for every release.
+    /// Highwater's own defaults ([`Settings::default`]), which are the same for every Kafka release.
     Lab,
     /// The chosen Kafka release's defaults.
     Kafka,
 }
 
-/// The settings of a run. Defaults are [`Settings::default`], which is how the lab starts.
+/// The settings of a simulation run. [`Settings::default`] gives the values that the web app starts with.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Settings {
     /// The Kafka release line from which [`Settings::rules`] is derived.
     pub version: Version,
-    /// The patch number, where it changes the rules; see [`Release`].
+    /// The Kafka patch number, if that patch release changes the simulated behaviour. See [`Release`].
     pub patch: Option<u32>,
-    /// The requested major and minor version, if the model does not know it. See [`Release::unknown_line`].
+    /// The major and minor version that the user asked for, if the model does not support it. See
+    /// [`Release::unknown_line`].
     pub unknown_line: Option<(u32, u32)>,
-    /// Which defaults apply.
+    /// Whether omitted settings take Highwater's defaults or those of the chosen Kafka release.
     pub defaults: Defaults,
     /// The release's rules, with any overrides from the script.
     pub rules: Rules,
@@ -116,7 +117,7 @@ pub struct Settings {
     pub brokers: Vec<BrokerId>,
     /// The partition's 1 to 6 replicas in assignment order. The first is the preferred leader.
     pub replicas: Vec<BrokerId>,
-    /// The default `acks` for produce steps.
+    /// The producer's `acks`, used unless a produce call specifies its own.
     pub acks: Acks,
     /// `min.insync.replicas` as configured, not capped at the replication factor.
     pub min_insync_replicas: u32,
@@ -146,8 +147,8 @@ pub struct Settings {
     pub producer_metadata: ProducerMetadata,
     /// `replica.lag.time.max.ms`.
     pub replica_lag_time_max: Millis,
-    /// Shifts each broker's periodic check for lagging followers earlier by this much. The check runs every half
-    /// `replica.lag.time.max.ms`.
+    /// The phase of each broker's periodic check for lagging followers: the check runs every half
+    /// `replica.lag.time.max.ms`, shifted earlier by this amount.
     pub isr_tick_phase: Millis,
     /// `replica.fetch.wait.max.ms`.
     pub replica_fetch_wait_max: Millis,
@@ -198,17 +199,18 @@ pub struct Settings {
     pub client_rack: String,
     /// The size of one record in bytes, for the fetch size limits.
     pub record_bytes: u64,
-    /// Whether followers fetch automatically or only when the script says so.
+    /// Whether followers fetch continuously or only on a scenario script's `fetch` command.
     pub fetch_mode: FetchMode,
-    /// Whether leaders propose ISR changes automatically or only when the script says so.
+    /// Whether leaders propose ISR changes automatically or only on a scenario script's `propose-isr` command.
     pub isr_mode: IsrMode,
-    /// How long the cluster must go without a significant event before a script's `then` step runs.
+    /// How long the cluster must be quiet, apart from idle polling and heartbeats, before a script step that begins
+    /// with `then` runs.
     pub settle: Millis,
 }
 
 impl Default for Settings {
-    /// The lab's defaults: Kafka 4.4, RF 3, min.insync.replicas 2, acks all, unclean election off,
-    /// ELR on, retries 0, idempotence off, 1 ms per hop, everything else at Kafka's default.
+    /// Highwater's defaults: Kafka 4.4, RF 3, min.insync.replicas 2, acks all, unclean election off, ELR on, retries 0,
+    /// idempotence off and 1 ms link latency. Everything else has Kafka's default.
     fn default() -> Settings {
         let replicas: Vec<BrokerId> = (1..=3).map(BrokerId).collect();
         Settings {
@@ -338,7 +340,7 @@ impl Settings {
         }
     }
 
-    /// The values that apply where nothing is set, given the release and [`Settings::defaults`].
+    /// Returns the default settings for the chosen Kafka release and [`Settings::defaults`].
     pub fn baseline(&self) -> Settings {
         let release = self.release();
         if self.defaults == Defaults::Lab {
@@ -354,8 +356,8 @@ impl Settings {
         baseline
     }
 
-    /// Applies a change of defaults. Each setting that still equals its value in `old`, the previous defaults, takes
-    /// the current default.
+    /// Updates the settings after their defaults have changed. `old` holds the previous defaults. Each setting still at
+    /// its previous default moves to the new one.
     pub(crate) fn follow_baseline(&mut self, old: &Settings) {
         let new = self.baseline();
         macro_rules! follow {

@@ -1,5 +1,5 @@
-//! Collects the outputs of transitions: messages, timers and events. The simulator records all three. The checker's
-//! sink keeps only messages and timers, which avoids the cost of events.
+//! Collects the outputs of the state machines: messages, timers and events. The simulator records all three. The model
+//! checker keeps only messages and timers, which avoids the cost of building events.
 
 use super::cause::Cause;
 use super::event::EventKind;

@@ -159,8 +159,8 @@ impl Controller {
         }
     }
 
-    /// Submits `isr` on the leader's behalf with the current epochs, for a script step. The leader
-    /// learns the result from metadata.
+    /// Proposes `isr` as if the leader had sent AlterPartition with the current epochs. Scenario scripts use this to
+    /// force an ISR change. The leader learns the result from metadata.
     ///
     /// # Errors
     ///

@@ -27,10 +27,11 @@ impl ElrIndex {
 }
 
 impl Controller {
-    /// Removes a broker from the ISR and ELR when it registers after an unclean shutdown, or is unregistered. Kafka
-    /// writes the same change record once for each of the broker's entries in its ISR and ELR indexes, because it
-    /// builds all records before applying any (`ReplicationControlManager.handleBrokerShutdown`,
-    /// `handleBrokerUnregistered`).
+    /// Removes a broker from the ISR and ELR when it is unregistered, or registers after an unclean shutdown
+    /// (`ReplicationControlManager.handleBrokerShutdown`, `handleBrokerUnregistered`).
+    ///
+    /// Kafka builds one change record per entry for this broker in its ISR and ELR indexes, before applying any of
+    /// them. A stale index entry therefore produces a duplicate record.
     pub(super) fn leave_isr_and_elr<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,

@@ -7,7 +7,7 @@ use crate::kafka::ids::{BrokerId, BrokerSet, EventId};
 use crate::kafka::partition::PartitionState;
 use crate::kafka::rules::Rules;
 
-/// Why a partition record is written.
+/// The reason, rule and triggering event to report for a partition change.
 #[derive(Clone, Copy)]
 pub(super) struct ChangeCause {
     /// The reason to report in the event.
@@ -43,8 +43,8 @@ impl ElectionInputs {
         }
     }
 
-    /// Builds the cause of a partition change. It names the election rule if there was an election,
-    /// and otherwise the rule that updated the ELR or requested the change.
+    /// Builds the explanation of a partition change. It cites the election rule if a leader election took place.
+    /// Otherwise it cites the rule that updated the ELR or requested the change.
     pub fn cause(
         &self,
         before: &PartitionState,

@@ -43,7 +43,7 @@ impl Controller {
             .map(|(id, _)| *id)
     }
 
-    /// Fences a broker for a script step. It stays fenced until [`Controller::unfence`] or a
+    /// Fences a broker at a scenario script's request. The broker stays fenced until [`Controller::unfence`] or a
     /// restart.
     pub fn fence<S: Sink>(
         &mut self,
@@ -127,8 +127,8 @@ impl Controller {
             new_disk: step.new_disk,
             ..Exclusions::default()
         };
-        // `Event::skips_new_disk` looks for an LEO in the cause, so add one only if the broker's replaced disk prevents
-        // its election.
+        // If only its replaced disk keeps the broker from being elected, record its LEO of 0 in the event's cause.
+        // `Event::skips_new_disk` detects this case by the presence of that LEO.
         let cause = if self.stays_leaderless_for_new_disk(step, exclusions) {
             cause.number(Quantity::Leo(broker), Offset(0))
         } else {

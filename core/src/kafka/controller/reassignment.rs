@@ -120,7 +120,8 @@ impl Controller {
     ) {
         let Some(mut built) = built else { return };
         if step.zookeeper() {
-            // `KafkaController.updateLeaderEpochAndSendRequest` bumps the leader epoch.
+            // With ZooKeeper, a reassignment bumps the leader epoch
+            // (`KafkaController.updateLeaderEpochAndSendRequest`). Setting the leader field causes the bump.
             built.change.leader.get_or_insert(self.partition.leader);
         }
         self.commit(step, built, because(reason, Rule::Reassignment, None));

@@ -114,7 +114,8 @@ impl Controller {
         }
         let (isr, winner, how) = self.offline_election(step.rules, self.partition.isr.clone());
         if winner.is_none() && !step.settings.release().clears_absent_leader_at_startup() {
-            // ZooKeeper goes on naming the absent leader, although clients are told that there is none.
+            // No replica can be elected. In this release ZooKeeper keeps listing the dead leader, although clients see
+            // no leader.
             return;
         }
         if let Some(built) = self.zookeeper_change(isr, Some((winner, how))) {

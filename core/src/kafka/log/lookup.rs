@@ -50,12 +50,13 @@ impl Log {
         self.batch_at(offset).map(|batch| batch.epoch)
     }
 
-    /// The first offset of the record with this number (1 for the script's m1), or `None` if the log lacks it.
+    /// Returns the first offset that holds the record with id `number`, or `None` if the log lacks it. Ids count
+    /// produced records from 1.
     pub fn contains_record(&self, number: u64) -> Option<Offset> {
         self.offsets_of_record(number).next()
     }
 
-    /// Every offset of the record with this number (1 for the script's m1). A producer retry can write it twice.
+    /// Returns every offset that holds the record with id `number`. A producer retry can write the same record twice.
     pub fn offsets_of_record(&self, number: u64) -> impl Iterator<Item = Offset> + '_ {
         self.batches.iter().filter_map(move |batch| {
             let Payload::Records { first } = batch.payload else {

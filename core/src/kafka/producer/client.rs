@@ -35,7 +35,8 @@ impl Client {
         }
     }
 
-    /// Whether to keep this client. One that was created for a single request is dropped when that request is done.
+    /// Whether to keep this client. A client created for a single produce call is dropped once it has nothing queued or
+    /// in flight.
     pub fn is_needed(&self) -> bool {
         self.key.standalone.is_none() || !self.waiting.is_empty() || !self.is_idle()
     }
@@ -57,8 +58,8 @@ impl Client {
             .is_none_or(|connection| connection.in_flight.len() < limit)
     }
 
-    /// Whether the client may connect to `broker` now. After a disconnection, the reconnect back-off must have passed,
-    /// and the broker must not be `silent`, because the handshake needs a response.
+    /// Whether the client may connect to `broker` now. Reconnecting requires that the reconnect back-off has passed and
+    /// that the broker can answer the handshake. `silent` means that the broker is not responding.
     pub fn can_connect(&self, broker: BrokerId, silent: bool, now: Millis) -> bool {
         self.disconnected_at
             .get(&broker)

@@ -16,7 +16,8 @@ impl Producer {
         self.clients.iter().any(|client| client.is_open(id))
     }
 
-    /// The connection on which this attempt awaits its response, if it still does.
+    /// Returns the connection on which a produce attempt is in flight, or `None` if the attempt no longer awaits a
+    /// response.
     pub(crate) fn awaiting(&mut self, send: SendId, attempt: u32) -> Option<ConnectionId> {
         let index = send.0 as usize;
         let (_, id) = self

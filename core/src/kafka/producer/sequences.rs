@@ -9,7 +9,8 @@ use crate::kafka::ids::{Offset, ProducerId};
 use crate::kafka::record::ProducerStamp;
 use crate::kafka::sink::Sink;
 
-/// Added to a producer id to get an unused one; larger than the number of producers a script can have.
+/// The increment used to derive a fresh producer id from an old one. It exceeds the number of producers in any
+/// scenario, so ids cannot collide.
 const ID_BLOCK: u64 = 10_000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -42,8 +43,9 @@ impl Producer {
         &mut self.identities[index]
     }
 
-    /// Returns the index in `identities` of a call's producer, and the batch's producer id, epoch and sequence number.
-    /// Returns `None` if the call is not idempotent or the script chose its sequence number.
+    /// Looks up the producer that manages the sequence numbers of produce call `index`. Returns its index in
+    /// `identities` and the batch's producer fields, or `None` if the call is not idempotent or is a standalone
+    /// request.
     fn managed(&self, index: usize) -> Option<(usize, ProducerStamp)> {
         let call = &self.calls[index];
         call.identity
@@ -66,8 +68,8 @@ impl Producer {
         }
     }
 
-    /// Assigns sequence numbers to a batch and to all incomplete batches before it, so that the script can resend
-    /// an exact copy.
+    /// Assigns sequence numbers to a batch ahead of sending, after doing so for its producer's earlier incomplete
+    /// batches. A scenario can then send an exact duplicate of the batch.
     pub(crate) fn assign_sequences_through(&mut self, index: usize) {
         for earlier in self.open_from..index {
             if self.calls[earlier].is_open()
@@ -95,8 +97,8 @@ impl Producer {
         first.is_some_and(|first| first.send != call.send)
     }
 
-    /// Returns false if the call's batch carries a producer id that has since been replaced. Such a batch is not
-    /// retried.
+    /// Whether the call's batch still carries its producer's current id, or has no producer id. A batch with a replaced
+    /// id is not retried.
     pub(super) fn has_current_id(&self, call: &Call) -> bool {
         call.identity
             .zip(call.batch.producer)
