@@ -100,7 +100,7 @@ pub fn send_at(timeline: &Timeline, at: Millis) -> Option<&SendLatency> {
     timeline.sends[..timeline.sends.partition_point(|send| send.at <= at)].last()
 }
 
-/// The values of the charts at a time, in words.
+/// Describes the plotted values at time `at` as text.
 pub fn values_at(timeline: &Timeline, at: Millis, text: &Text) -> String {
     let mut parts = Vec::new();
     if let Some(send) = send_at(timeline, at) {

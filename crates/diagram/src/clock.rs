@@ -16,14 +16,14 @@ use highwater_core::sim::{Instant, Run};
 
 use crate::svg::{Tenths, px};
 
-/// The possible heights of one millisecond. A clock uses the largest that keeps its axis within [`MAX_HEIGHT`].
+/// The available scales of the time axis, as the height of 1 ms. The largest that fits in [`MAX_HEIGHT`] is used.
 const RATES: [Tenths; 8] = [74, 52, 37, 24, 15, 10, 6, 3];
 const MAX_HEIGHT: Tenths = px(12_000);
-/// A pause up to this many ms is never folded.
+/// An idle period of up to this many ms is never collapsed.
 const LONGEST_PAUSE: u64 = 20;
-/// An unfolded segment begins this many ms before its first event.
+/// The margin before the first event of an uncollapsed part of the time axis, in ms.
 const LEAD: u64 = 2;
-/// An unfolded segment ends this many ms after its last event.
+/// The margin after the last event of an uncollapsed part of the time axis, in ms.
 const REST: u64 = 3;
 /// The height of a folded pause.
 const FOLDED: Tenths = px(30);
@@ -35,11 +35,11 @@ const MAX_Y: i64 = (Tenths::MAX / 4) as i64;
 /// The kinds of [`Segment`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SegmentKind {
-    /// Time with events, at the clock's scale.
+    /// A period with events, drawn at the normal scale of the time axis.
     Span,
-    /// A folded pause.
+    /// An idle period that is collapsed to a fixed height.
     Folded,
-    /// An expanded pause, at a scale of its own.
+    /// An idle period that the user has expanded. It has its own scale.
     Opened,
 }
 
@@ -87,8 +87,8 @@ pub fn significant(event: &Event) -> bool {
 }
 
 impl Clock {
-    /// Builds the time axis of one run, or of two compared runs. A pause is folded only if every run is idle during it.
-    /// `unfolded` holds the start times of the pause segments that the user has expanded.
+    /// Builds the time axis of one run, or of two compared runs. A period is collapsed only if every run is idle during
+    /// it. `unfolded` holds the start times of the idle periods that the user has expanded.
     pub fn new(runs: &[&Run], unfolded: &Set<Millis>) -> Clock {
         let mut times = BTreeSet::new();
         for run in runs {
@@ -114,7 +114,7 @@ impl Clock {
         clock
     }
 
-    /// The pauses, folded or opened, from top to bottom.
+    /// The idle periods, whether collapsed or expanded, from top to bottom.
     pub fn folds(&self) -> impl Iterator<Item = &Segment> {
         self.segments.iter().filter(|s| s.kind != SegmentKind::Span)
     }
@@ -135,7 +135,7 @@ impl Clock {
         self.segments.get(index).map_or(self.bottom(), |s| s.y(t))
     }
 
-    /// The instant at `y`, rounded to a whole millisecond and placed after all events of that millisecond. A `y`
+    /// Converts `y` to a time, rounded to the nearest ms, and returns the instant after all events at that time. A `y`
     /// outside the axis is clamped to the nearer end.
     pub fn instant(&self, y: Tenths) -> Instant {
         let index = self.segments.partition_point(|s| s.bottom < y);
@@ -143,7 +143,7 @@ impl Clock {
         self.after_all(at)
     }
 
-    /// The instant after all events of that millisecond.
+    /// The instant after all events at time `at`.
     pub fn after_all(&self, at: Millis) -> Instant {
         let position = match self.counts.binary_search_by_key(&at, |(t, _)| *t) {
             Ok(index) => self.counts.get(index).map_or(0, |(_, count)| *count),
@@ -152,14 +152,14 @@ impl Clock {
         Instant { at, position }
     }
 
-    /// The position of a time on a scrubber of that length.
+    /// Converts a time to a position on a playback slider of the given `length`.
     pub fn scrub(&self, t: Millis, length: Tenths) -> Tenths {
         let height = i64::from(self.bottom()).max(1);
         let y = i64::from(self.y(t));
         narrow(y.saturating_mul(i64::from(length)) / height)
     }
 
-    /// The instant at a position on a scrubber of that length.
+    /// Converts a position on a playback slider of the given `length` to an instant.
     pub fn unscrub(&self, place: Tenths, length: Tenths) -> Instant {
         let height = i64::from(self.bottom());
         let y = i64::from(place).saturating_mul(height) / i64::from(length.max(1));

@@ -51,16 +51,16 @@ pub struct PanelHeading {
     pub lanes: Vec<String>,
 }
 
-/// The changes of one millisecond.
+/// A table row, which shows all changes that have the same timestamp.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Row {
-    /// The millisecond.
+    /// The row's timestamp.
     pub at: Millis,
     /// A long pause before this row.
     pub gap: Option<Gap>,
     /// The row's content for each run, in the order of the section's headings.
     pub sides: Vec<Side>,
-    /// The indexes of the script steps that begin here in run A.
+    /// The indexes of run A's script steps that begin at this row's time.
     pub steps: Vec<usize>,
 }
 
@@ -84,10 +84,10 @@ pub struct Side {
     pub cells: Vec<Cell>,
 }
 
-/// One lane of one row.
+/// One table cell: the producer, a broker or the consumer at one row's time.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Cell {
-    /// The lane.
+    /// The column that the cell is in.
     pub lane: Lane,
     /// The vertical line at the left edge.
     pub line: Option<Line>,
@@ -102,19 +102,19 @@ pub struct Cell {
 /// A short phrase, such as "**✓ m1 acked** in 4 ms".
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Label {
-    /// The label's number in the verdict's chain of causes, drawn as a badge before the text.
+    /// The event's position among the events that caused the run's outcome. It is drawn as a badge before the text.
     pub cause: Option<usize>,
     /// The style of `strong`.
     pub tone: Tone,
-    /// The emphasized start. It may be empty.
+    /// The first part of the label, which is emphasized. It may be empty.
     pub strong: String,
-    /// The plain remainder. It may be empty.
+    /// The rest of the label, in plain text. It may be empty.
     pub rest: String,
     /// The records that the label is about.
     pub records: Option<Records>,
 }
 
-/// The style of a label's emphasized part. A chip is text in a rounded box.
+/// The style of a label's emphasized part: either styled text, or text in a rounded box.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Tone {
     /// Bold text.
@@ -124,21 +124,21 @@ pub enum Tone {
     Lag,
     /// Small text for the name of a Kafka error.
     Error,
-    /// An outlined chip for records in a log.
+    /// An outlined box, for records in a log.
     Record,
-    /// A black chip.
+    /// A black box, for a broker that becomes the leader.
     Leader,
-    /// A dark blue chip.
+    /// A dark blue box, for the leader's HW.
     LeaderHw,
-    /// A light blue chip, for a follower's HW and for readable records.
+    /// A light blue box, for a follower's HW and for readable records.
     Hw,
-    /// A green chip.
+    /// A green box, for an acknowledged write.
     Acked,
-    /// A purple outlined chip.
+    /// A purple outlined box, for a rejected write or for records that never become readable.
     Rejected,
-    /// An amber outlined chip.
+    /// An amber outlined box, for a write with an unknown outcome or for duplicated records.
     Unknown,
-    /// A red chip.
+    /// A red box, for lost or truncated records.
     Lost,
 }
 

@@ -17,15 +17,15 @@ use highwater_core::sim::{Instant, Run, Verdict};
 
 use crate::clock::significant;
 
-/// The marks and spans of a run.
+/// A run as point events ([`Mark`]) and intervals ([`Span`]), each assigned to a column ([`Lane`]).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Timeline {
-    /// The brokers that have a lane.
+    /// The brokers that have a column in the timeline.
     pub brokers: Vec<BrokerId>,
-    /// The marks, in order of time.
+    /// The point events, in order of time.
     pub marks: Vec<Mark>,
-    /// The spans. Those with the same lane and `SpanKind` variant are in order of time and, except for `Wait` spans, do
-    /// not overlap.
+    /// The intervals. Those in the same column with the same `SpanKind` variant are in order of time and, except for
+    /// `Wait` intervals, do not overlap.
     pub spans: Vec<Span>,
     /// The latencies of each batch, in order of sending.
     pub sends: Vec<SendLatency>,
@@ -36,7 +36,7 @@ pub struct Timeline {
 /// A column of the timelines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Lane {
-    /// Script steps, the controller's decisions and the verdict's causes.
+    /// Script steps, the controller's decisions and the events that caused the run's outcome.
     Story,
     /// Producer acks.
     Producer,
@@ -84,7 +84,7 @@ impl From<&std::ops::Range<u64>> for Records {
 /// A point event on the timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// The lane that shows the mark.
+    /// The column that shows this event.
     pub lane: Lane,
     /// The time of the mark.
     pub at: Millis,
@@ -94,31 +94,31 @@ pub struct Mark {
     pub records: Option<Records>,
     /// The simulator event behind the mark.
     pub event: Option<EventId>,
-    /// The mark's number in the verdict's chain of causes, from 1.
+    /// The event's position among the events that caused the run's outcome, counted from 1.
     pub cause: Option<usize>,
-    /// The number of occurrences. Repeated failures are merged into the first.
+    /// The number of times that the event occurred. Repeats of a failure are merged into its first occurrence.
     pub times: u32,
     /// The time of the last repetition.
     pub last: Millis,
 }
 
-/// The shortest and the longest latency among the records that one mark covers.
+/// The shortest and the longest latency in a group of records.
 pub type Waits = (Millis, Millis);
 
 /// The kinds of [`Mark`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MarkKind {
-    /// A step, election or error that is labelled from its event alone.
+    /// A script step, election or error. Its label is derived from [`Mark::event`].
     Event,
-    /// An event that is shown only because it is among the verdict's causes.
+    /// An event that is shown only because it is one of the causes of the run's outcome.
     Cause,
     /// The application called `send`.
     Sent,
-    /// The write waits for this reason.
+    /// A write is waiting for its acknowledgement, for the given reason.
     Waiting(Blocker),
     /// An attempt failed, and the producer tries again.
     Retried(Outcome),
-    /// The write was acknowledged, this long after the call.
+    /// The write was acknowledged. Holds the latency since the `send` call.
     Acked(Waits),
     /// The write ended without an ack. `None` is a delivery timeout.
     NotAcked(Option<Outcome>, Waits),
@@ -142,9 +142,9 @@ pub enum MarkKind {
     LeaderHw(Offset),
     /// A follower's HW moved to this offset.
     FollowerHw(Offset),
-    /// Appended records cannot be read, with the reason if it is known yet.
+    /// Records are in the log but not yet readable by consumers. Holds the reason, if it is already known.
     Hidden(Option<Blocker>),
-    /// The records became readable, this long after their append.
+    /// The records became readable by consumers. Holds the latency since they were appended.
     Readable(Waits),
     /// The records were dropped or aborted before they became readable.
     Discarded(Blocker),
@@ -155,7 +155,7 @@ pub enum MarkKind {
 /// A state that holds over an interval of the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
-    /// The lane that shows the span.
+    /// The column that shows this interval.
     pub lane: Lane,
     /// The span's first millisecond.
     pub start: Millis,
@@ -165,7 +165,7 @@ pub struct Span {
     pub kind: SpanKind,
 }
 
-/// The kinds of [`Span`]. A follower has lag spans only while it runs and there is a leader to compare it with.
+/// The kinds of [`Span`]. `HwLag` and `LeoLag` exist only while the follower is running and the partition has a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SpanKind {
     /// A write is waiting for its result, or an appended record is not yet readable.
@@ -250,7 +250,7 @@ struct Known<'a> {
     verdict: &'a Verdict,
     impact: &'a Impact,
     events: &'a [Event],
-    /// The first millisecond whose changes are not all known, or `None` if the whole run is known.
+    /// The time from which significant events are hidden, or `None` if the whole run is shown.
     horizon: Option<Millis>,
 }
 
@@ -295,7 +295,8 @@ impl Timeline {
             story::number_causes(&mut timeline, &known);
         }
         timeline.marks.sort_by_key(|mark| {
-            // Within a millisecond, only `Story` marks are sorted by event. Other marks keep their insertion order.
+            // Among events with the same timestamp, sort only those of the `Story` column by event id. The others keep
+            // their insertion order.
             (
                 mark.at,
                 mark.lane,
@@ -306,7 +307,7 @@ impl Timeline {
         timeline
     }
 
-    /// The marks of one millisecond.
+    /// The point events at time `at`.
     pub fn marks_at(&self, at: Millis) -> &[Mark] {
         let later = &self.marks[self.marks.partition_point(|mark| mark.at < at)..];
         &later[..later.partition_point(|mark| mark.at == at)]
@@ -333,7 +334,7 @@ impl Timeline {
         }
     }
 
-    /// Merges similar marks in each lane and millisecond, so that a burst of batches reads as one.
+    /// Merges similar events with the same column and timestamp, so that a burst of batches gets one label.
     fn merge_marks(&mut self) {
         for mark in std::mem::take(&mut self.marks) {
             let earlier = self.marks.iter_mut().rev();

@@ -59,7 +59,7 @@ impl Panel {
 pub struct Source<'a> {
     /// The run.
     pub run: &'a Run,
-    /// The run's marks and spans.
+    /// The run's timeline.
     pub timeline: &'a Timeline,
     /// The run's name in a comparison, such as "B: acks=1".
     pub name: String,
@@ -86,7 +86,7 @@ impl Default for Options {
     }
 }
 
-/// A run with more sends than this opens in Charts.
+/// A run with more sends than this is shown as charts by default, instead of as a table of steps.
 const MAX_SENDS_IN_STEPS: usize = 20;
 
 /// A view of the timelines.

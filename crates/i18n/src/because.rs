@@ -35,7 +35,7 @@ use crate::say;
 /// The explanation of an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sentence {
-    /// What happened and, if that does not already say so, a second sentence on why.
+    /// A sentence that describes the event. A second sentence gives the reason, unless the first already does.
     pub text: String,
     /// Links to the Kafka method and the KIP behind the event.
     pub links: Vec<Link>,

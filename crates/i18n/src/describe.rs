@@ -1,4 +1,4 @@
-//! Plain-text descriptions of records, config values and script steps (the latter from [`super::step`]).
+//! Plain-text descriptions of records and config values. Also re-exports the step descriptions of [`super::step`].
 
 use highwater_core::kafka::cause::Value;
 use highwater_core::kafka::event::Outcome;

@@ -9,7 +9,8 @@ use super::Text;
 use super::arg::{Arg, millis, set};
 use crate::say;
 
-/// The first record and the record count that a difference concerns. `None` if it concerns the partition.
+/// Returns the first record number and the record count that a difference between two runs is about. Returns `None` for
+/// a difference in the partition's state.
 pub fn records(subject: Subject, run: &Run) -> Option<(u64, u64)> {
     match subject {
         Subject::Answer { send, .. } => records_of(run, send),

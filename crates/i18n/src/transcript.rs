@@ -105,10 +105,11 @@ fn changes_cluster(kind: &EventKind) -> bool {
     )
 }
 
-/// For an event that can be part of a retry loop, a key that is the same in every round.
+/// Returns a key that is equal for all repeats of an event in a retry loop, or `None` for an event outside such loops.
 fn retry_key(narrator: &Narrator<'_>, event: &Event) -> Option<String> {
     match event.kind {
-        // These two captions cannot serve as keys: their attempt number or deadline changes with each retry.
+        // Build a key for these two events. Their captions include an attempt number or a deadline, which changes with
+        // each retry.
         EventKind::ProduceSent {
             send,
             attempt: 2..,

@@ -15,7 +15,7 @@ use crate::{Text, say};
 /// How prominently to show a [`Warning`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Severity {
-    /// The run is not what the script asks for, or Kafka would not start with it.
+    /// The run did not follow the script, or Kafka would refuse to start with its settings.
     Warning,
     /// The run is valid, and the message explains a setting or the Kafka release.
     Note,

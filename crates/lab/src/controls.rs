@@ -24,12 +24,12 @@ pub struct Control {
     pub action: Action,
 }
 
-/// The controls of one node.
+/// The buttons and menu items offered for one node of the cluster view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Offer {
-    /// The common actions.
+    /// The common actions, shown as buttons.
     pub buttons: Vec<Control>,
-    /// The less common actions.
+    /// The less common actions, shown in a menu.
     pub menu: Vec<Control>,
 }
 

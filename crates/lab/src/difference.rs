@@ -13,14 +13,14 @@ use highwater_summary::trade_off::{Metric, changes};
 use crate::session::RunResult;
 use crate::session::comparison::{ComparedRun, reason};
 
-/// A comparison in words.
+/// The text that describes how runs A and B differ.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Summary {
     /// A heading with the time of the first difference, or saying that there is none.
     pub title: String,
-    /// The first difference.
+    /// A sentence that describes the first difference between the runs.
     pub sentence: String,
-    /// The cause of that difference in each run, then the settings that differ.
+    /// Sentences that give the cause of the first difference in each run, then the settings that differ.
     pub reasons: Vec<String>,
     /// The number of differences in outcome.
     pub count: usize,
@@ -34,8 +34,8 @@ pub fn trade_off(text: &Text, a: &RunResult, b: &RunResult) -> Option<String> {
     }
     let changes = changes((&a.verdict, &a.impact), (&b.verdict, &b.impact));
     let differences = highwater_i18n::trade_off::sentences(text, &changes)?;
-    // Also mention a delay that both runs have. If only one run's headline reports it, the reader would otherwise take
-    // it for a cost of that run.
+    // Also mention a delay that both runs have. Otherwise, if only one run's verdict reports the delay, the user would
+    // think that the other run does not have it.
     let shared = |metric: Metric, time: Option<Millis>| {
         let unchanged = changes.iter().all(|change| change.metric != metric);
         time.filter(|time| unchanged && *time >= NOTICEABLE)

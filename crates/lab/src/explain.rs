@@ -12,16 +12,17 @@ use highwater_summary::trade_off::{Metric, changes};
 use crate::session::run_result::RunResult;
 use crate::toggle::Toggle;
 
-/// A change of a toggle that left the outcome as it was.
+/// A change to one of the four main settings that did not change the run's outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NoEffect {
-    /// The toggle that was changed.
+    /// The setting that was changed.
     pub toggle: Toggle,
     /// The message that explains why the change had no effect.
     pub reason: Key,
 }
 
-/// Compares two runs that differ only in `toggle`. Returns `None` if their outcomes differ or are incomplete.
+/// Explains why changing the setting `toggle` had no effect, given the runs before and after the change. Returns `None`
+/// if their outcomes differ or are incomplete.
 pub fn no_effect(toggle: Toggle, before: &RunResult, after: &RunResult) -> Option<NoEffect> {
     let runs = [&before.run, &after.run];
     let settings = &after.run.scenario.settings;
@@ -92,7 +93,7 @@ fn same_outcome(a: &Verdict, b: &Verdict) -> bool {
             .eq(b.records.iter().map(summary))
 }
 
-/// Whether both runs' headlines report the same kinds of findings, and both runs have about the same write downtime.
+/// Whether both runs' verdict titles report the same kinds of findings, and their write downtime is about the same.
 fn same_impact(a: &RunResult, b: &RunResult) -> bool {
     let changes = changes((&a.verdict, &a.impact), (&b.verdict, &b.impact));
     a.summary

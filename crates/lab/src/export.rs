@@ -39,8 +39,8 @@ impl Export {
     /// Draws the session's current view.
     pub fn of(session: &Session, text: &Text, options: &ExportOptions<'_>) -> Export {
         let mut session = session.clone();
-        // If a timeline is hidden or a question is unanswered, draw timelines instead of the Messages view, as a widget
-        // does.
+        // Draw timelines instead of the Messages view if a timeline is hidden or a question is unanswered. An embedded
+        // widget does the same.
         session.messages &= !options.hidden.contains(&true) && session.question().is_none();
         let width = options.width_for(session.compared().is_some());
         let name = naming::name(text, &session);

@@ -1,4 +1,4 @@
-//! The internal state of the cluster at an instant, and what an operator would see of it.
+//! The inspector panel: the cluster's internal state at an instant, and the tool output that an operator would see.
 
 mod broker;
 mod controller;
@@ -103,7 +103,7 @@ pub struct Output {
 }
 
 impl Output {
-    /// The last lines, with an ellipsis for any that are left out.
+    /// Returns the last lines of the output, with an ellipsis in place of the omitted lines.
     pub fn tail(&self) -> String {
         match self.content.rmatch_indices('\n').nth(TAIL_LINES) {
             Some((cut, _)) => format!("…{}", &self.content[cut..]),

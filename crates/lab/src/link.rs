@@ -46,8 +46,8 @@ pub fn to_recording(id: &str) -> String {
     })
 }
 
-/// Returns the path of the lesson that a lab link names with `lesson` or `step`, relative to the course index. The
-/// parser reports both parameters as errors. Returns `None` if `errors` contains neither.
+/// Builds a lesson's path, relative to the course index, from a link's `lesson` and `step` parameters. Their values are
+/// taken from `errors`, because the link parser rejects both. Returns `None` if the link has neither.
 pub fn lesson_path(errors: &[LinkError]) -> Option<String> {
     errors.iter().find(|error| error.names_a_lesson())?;
     let value = |name| {
@@ -100,7 +100,7 @@ impl Default for Content {
 /// A position of the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Playhead {
-    /// A time in ms, and how many events of that millisecond have happened.
+    /// A time in ms, and the number of events at that time that the playhead has already passed.
     At(u64, u32),
     /// At the end of the run.
     End,
@@ -123,7 +123,7 @@ pub struct View {
     pub open: Vec<u64>,
     /// Whether the messages view replaces the timelines.
     pub messages: bool,
-    /// Whether the timelines use the Steps or the Charts view. With `None`, the run's number of sends decides.
+    /// Whether the run is drawn as a table of steps or as charts. `None` chooses by the number of sends in the run.
     pub style: Option<Style>,
     /// A language tag, or `None` for the user's language.
     pub language: Option<String>,

@@ -117,7 +117,7 @@ pub enum Move {
 }
 
 impl Move {
-    /// Returns the message to select after this key press. If none is selected yet, the search starts at the playhead.
+    /// Returns the message to select after a key press. If no message is selected, moves relative to the playhead.
     pub fn target(
         self,
         run: &Run,

@@ -111,7 +111,8 @@ impl Question {
         }
     }
 
-    /// The picks before the reader changes anything: all choices as listed for an ordering question, otherwise none.
+    /// Returns the initial answer: all choices in their listed order for an ordering question, and no choices
+    /// otherwise.
     pub fn initial_picks(&self) -> Vec<usize> {
         match self.mode {
             Mode::Order => (0..self.choices.len()).collect(),
@@ -174,8 +175,8 @@ pub fn default_prompt(asks: Asks, text: &Text) -> String {
     }
 }
 
-/// Returns where playback pauses for the reader's answer: after the last step that is not a send and precedes any
-/// record loss. If there is no such step, playback pauses after the script's last step.
+/// Returns the instant at which playback pauses to ask the question. This is just after the last script step that is
+/// not a send and runs before any record is lost. If there is no such step, it is after the script's last step.
 pub fn default_pause(result: &RunResult) -> Instant {
     let losses = result.verdict.lost().filter_map(|record| record.lost);
     let first_loss = losses.map(|since| since.at).min();

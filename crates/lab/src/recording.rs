@@ -1,4 +1,4 @@
-//! Recordings of real clusters, in the form that the lab plays and shows beside the model.
+//! Recordings of real Kafka clusters, which the lab plays back and compares with the simulator's results.
 
 mod convert;
 mod format;

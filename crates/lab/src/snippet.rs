@@ -106,7 +106,7 @@ impl Embed {
         Export::of(&session, text, &export)
     }
 
-    /// The path and content of a file that the author adds to the site once.
+    /// Returns the path and content of the Hugo shortcode file that the author must install. `None` on other platforms.
     pub fn setup(&self) -> Option<(&'static str, String)> {
         // Hugo's `relURL` function keeps picture URLs working on a site below a sub-path.
         const SHORTCODE: &str = r#"<highwater-lab {{ .Get 0 | safeHTMLAttr }}>

@@ -189,7 +189,7 @@ impl Canvas<'_> {
         } else {
             PLOTS[usize::from(peers.len() > 1)]
         };
-        // One line above the plot stays free for the label of the highest peak.
+        // Reserve one line of text above the plot for the label of the highest peak.
         let bottom = top + strips * SYMBOL_STRIP + LINE + 2 + height;
         for incident in incidents {
             self.bands("chart-band", incident, top, bottom - top);

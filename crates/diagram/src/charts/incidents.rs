@@ -13,7 +13,7 @@ use crate::view::Source;
 /// An incident that recurs more often than this gets one label for all its occurrences.
 const MAX_SEPARATE: usize = 3;
 
-/// A label and the intervals that it names, in order of time.
+/// A labelled incident, such as a broker crash, and the time intervals in which it occurs, in order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Incident {
     pub label: String,
@@ -102,8 +102,8 @@ pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text)
     labelled
 }
 
-/// The label for a mark that starts a shutdown or removes a slow follower from the ISR. Both affect the plotted values,
-/// but neither starts a fault span, so they would otherwise have no label.
+/// Returns a label if `mark` is the start of a broker shutdown or the removal of a slow follower from the ISR. Both
+/// affect the plotted values, but neither counts as a fault, so they would otherwise have no label.
 fn turning_point(text: &Text, run: &Run, mark: &Mark) -> Option<String> {
     match &run.events.get(mark.event?.0 as usize)?.kind {
         EventKind::Step { step } => match run.scenario.steps.get(*step as usize)?.action {

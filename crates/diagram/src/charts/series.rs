@@ -41,7 +41,7 @@ pub enum Form {
     Symbol(&'static str),
 }
 
-/// A value that holds from one time to another.
+/// A plotted value and the time interval to which it applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Point {
     pub from: Millis,
@@ -54,7 +54,7 @@ const SQUARE: &str = "m-2.5-2.5h5v5h-5z";
 const DIAMOND: &str = "m0-3l3 3l-3 3l-3-3z";
 const TICK: &str = "m0-3v6";
 
-/// The name of the reason why a latency has no value.
+/// Returns a short label that says why a latency could not be measured.
 pub fn missing(text: &Text, why: Missing) -> String {
     match why {
         Missing::Pending => say!(text, ChartPending),

@@ -10,13 +10,13 @@ use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::settings::Isolation;
 use highwater_core::sim::Run;
 
-/// Only this many of the latest sends are kept, and checked against the leader's log.
+/// The number of recent sends that the cluster view lists and checks against the leader's log.
 const LATEST_SENDS: usize = 6;
 
 /// Consecutive records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Records {
-    /// The number of the first record, or `None` for records that were in the log before the run began.
+    /// The first record's number (1 for m1), or `None` for records that were in the log before the run began.
     pub first: Option<u64>,
     /// The number of records.
     pub count: u64,
@@ -52,7 +52,7 @@ pub enum SendState {
     Retrying,
     /// Acknowledged at this offset.
     Acknowledged(Offset),
-    /// Acknowledged, but the current leader does not have it.
+    /// The send was acknowledged, but its records are not in the current leader's log.
     Missing,
     /// Sent with acks=0.
     Unconfirmed,

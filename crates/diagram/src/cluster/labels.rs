@@ -373,7 +373,7 @@ fn body(text: &Text, body: &Body, parts: Parts) -> Label {
             unless(response.result.err(), quiet(say!(text, ClusterRegistered)))
         }
         Body::Metadata(image) => quiet(leader(text, image.partition.leader)),
-        // Never in flight: see `Flight::is_shown`.
+        // These messages need no label, because the view never draws them (see `Flight::is_shown`).
         Body::HeartbeatRequest(_) | Body::HeartbeatResponse(_) | Body::Disconnected => {
             quiet(String::new())
         }
@@ -619,7 +619,7 @@ fn nodes(text: &Text, nodes: &[Node]) -> String {
     nodes.iter().map(short).collect::<Vec<_>>().join(", ")
 }
 
-/// The last few ranges, as in "m1–m3, m5".
+/// Formats the last four ranges of records, such as "m1–m3, m5".
 fn records(text: &Text, ranges: &[Records]) -> String {
     let skipped = ranges.len().saturating_sub(4);
     let mut names = Vec::from_iter((skipped > 0).then(|| "…".to_owned()));

@@ -33,7 +33,7 @@ pub struct Cell {
     pub offsets: Range<Offset>,
     /// The state of these offsets in the broker's log.
     pub state: CellState,
-    /// The content of the cell's first offset.
+    /// The content of the log at the cell's first offset: records or a transaction marker.
     pub payload: Option<Payload>,
     /// The leader epoch, if all of the cell's offsets share one.
     pub epoch: Option<LeaderEpoch>,
@@ -81,7 +81,7 @@ impl Cell {
         self.offsets.end.since(self.offsets.start)
     }
 
-    /// The record's number, if the cell holds exactly one record and the script produced that record.
+    /// The record's number (1 for m1), if the cell holds exactly one record and it was sent during the run.
     pub fn record(&self) -> Option<u64> {
         match self.payload {
             Some(Payload::Records { first }) if self.count() == 1 => Some(first),

@@ -7,8 +7,8 @@ use highwater_core::kafka::ids::{MessageId, Millis};
 use highwater_core::kafka::message::{Body, Message, Node};
 use highwater_core::sim::{MessageRecord, Run, Simulation};
 
-/// The fraction of the current millisecond that counts as elapsed when a message is drawn without animation. It is not
-/// 0.5, so that a request and a response on one connection do not cover each other.
+/// The position of a message that is drawn without animation, as a fraction of the distance that it travels in 1 ms. It
+/// is not 0.5, so that a request and a response on one connection do not cover each other.
 const RESTING: f64 = 0.7;
 
 /// The condition of a connection.
@@ -63,7 +63,7 @@ pub(super) fn is_paused(simulation: &Simulation, node: Node) -> bool {
         .is_some_and(|gate| gate.held)
 }
 
-/// The progress of the playback animation from the current instant to the next instant that it will show.
+/// The progress of the playback animation between the playhead and the next instant to be shown.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Motion {
     /// The time that playback is moving to.
@@ -72,19 +72,19 @@ pub struct Motion {
     pub fraction: f64,
 }
 
-/// Where a message is.
+/// The delivery state of a message at the instant that the cluster view shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FlightState {
     /// The message is in transit.
     Travelling {
-        /// When the message was sent or, if a fault held it back, released.
+        /// The time at which the message was sent. If a fault held it back, the time at which it was released.
         departure: Millis,
         /// When it reaches the other end.
         arrival: Millis,
     },
     /// Held back by a fault.
     Held,
-    /// Lost in this millisecond, or on its way to a node that is down.
+    /// The message was lost at the time that the view shows, or is on its way to a node that is down.
     Lost,
 }
 
@@ -95,7 +95,7 @@ pub struct Flight {
     pub id: MessageId,
     /// The message's endpoints and body.
     pub message: Arc<Message>,
-    /// Where the message is.
+    /// The message's delivery state.
     pub state: FlightState,
     /// The number of later undelivered messages with the same sender and receiver.
     pub queued: usize,

@@ -22,7 +22,7 @@ pub const COLUMNS: u64 = 7;
 pub struct Replica {
     /// The broker.
     pub id: BrokerId,
-    /// The broker's colour, from 1 to 5, as in the timelines.
+    /// The index of the broker's colour, from 1 to 5. The timelines use the same colour.
     pub hue: usize,
     /// The state of the broker's process.
     pub process: Process,

@@ -1,4 +1,4 @@
-//! Draws the rows of the Steps view.
+//! Draws the Steps view (a table of a run's changes) as SVG, for an exported picture.
 
 use std::fmt::Write;
 
@@ -11,10 +11,10 @@ use crate::steps::{Fill, Heading, KEY, Label, Line, Row, Section, Side, Steps, T
 use crate::view::Panel;
 
 const TIME_WIDTH: u32 = 68;
-/// A broker's lane is never narrower than this; the picture grows instead.
+/// The minimum width of a broker's column. If the columns do not fit, the picture is widened.
 const MIN_LANE: u32 = 64;
-/// The width that a broker's lane must keep for either of two wider layouts to be used: a separate "What happens"
-/// column, and runs A and B side by side.
+/// The width needed by each broker's column before the table gets a separate "What happens" column or shows runs A and
+/// B side by side.
 const COMFORTABLE_LANE: u32 = 96;
 /// The relative widths of the columns.
 const BROKER_SHARE: u32 = 4;
@@ -213,7 +213,7 @@ impl<'a> Table<'a> {
     }
 
     fn row(&self, row: &Row) -> Figure {
-        // Without a column of its own, "What happens" goes above the lanes.
+        // If there is no room for a "What happens" column, draw its text above the row's cells.
         let (mut above, mut content) = <(Figure, Figure)>::default();
         for columns in &self.runs {
             let Side { story, cells } = &row.sides[columns.side];

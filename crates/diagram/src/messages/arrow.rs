@@ -68,7 +68,7 @@ impl Arrow {
         };
         let until = ended(run, message);
         let from = at(from_x, clock.y(message.sent_at));
-        // The arrow reaches a receiver that is down, but stops short on a broken link.
+        // Draw the arrow all the way to a receiver that is down, but only part of the way across a broken link.
         let tenths = match (end, why) {
             (End::Arrived, _) | (End::Lost, Some(Loss::ReceiverDown)) => 10,
             (End::Lost, _) => 6,

@@ -12,7 +12,7 @@ use highwater_core::sim::{MessageRecord, Run};
 
 use crate::clock::significant;
 
-/// The significance, response and records of each message of a run.
+/// An index of a run's messages: whether each is significant, which message answers it, and which records it carries.
 #[derive(Clone, Debug, Default)]
 pub struct MessageIndex {
     /// Whether each message is more than idle polling, indexed by message id.
@@ -179,7 +179,8 @@ fn has_a_reason(body: &Body) -> bool {
     )
 }
 
-/// The category used to detect repeated losses. Each kind of message that is retried indefinitely has its own.
+/// Returns a message's category, for detecting repeated losses. Each message type that is retried indefinitely has a
+/// separate category.
 fn kind(body: &Body) -> &'static str {
     match body {
         Body::FetchRequest(_) | Body::FetchResponse(_) => "fetch",

@@ -1,4 +1,5 @@
-//! Places the names of the lanes, and a label on each arrow that has room for one. The message list names the others.
+//! Positions the node names and arrow labels of the sequence diagram. An arrow with no room for a label is named only
+//! in the message list.
 
 use std::collections::BTreeSet;
 

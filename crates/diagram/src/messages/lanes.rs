@@ -1,4 +1,5 @@
-//! One lane for each node. A broker's lane is thick while it leads and dotted while it is down.
+//! The vertical lines (lanes) of the sequence diagram, one for each node. A broker's line is thick while the broker is
+//! the leader, and dotted while it is down.
 
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::message::Node;

@@ -13,7 +13,7 @@ use crate::clock::{Clock, SegmentKind};
 use crate::svg::{Tenths, px};
 use crate::view::Source;
 
-/// The space above the first and below the last millisecond.
+/// The vertical padding above and below the diagram's time range.
 const PADDING: Tenths = px(20);
 
 /// The display options of a diagram.
@@ -27,7 +27,7 @@ pub struct Layout {
     pub record: Option<u64>,
     /// The first and the last millisecond, or `None` for the whole run.
     pub range: Option<(Millis, Millis)>,
-    /// Messages that end after this instant are left out.
+    /// Messages that arrive or are lost after this instant are not drawn.
     pub until: Option<Instant>,
 }
 

@@ -1,4 +1,4 @@
-//! Arranges the marks and spans of one or two runs in rows.
+//! Builds the rows of the Steps table from the timelines of one or two runs.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -27,7 +27,8 @@ impl Steps {
             })
             .collect();
         for source in sources {
-            // Number the verdict's causes only for a single run. In a comparison, A and B would use the same numbers.
+            // Number the events that caused the outcome only if there is one run. In a comparison, runs A and B would
+            // use the same numbers.
             let labeller = Labeller::new(text, source.run, sources.len() == 1);
             for (row, side) in rows
                 .iter_mut()
@@ -83,7 +84,7 @@ fn lanes(sources: &[Source<'_>], options: &Options) -> Vec<Lane> {
     lanes
 }
 
-/// The milliseconds in which a shown lane changes.
+/// Returns the times at which a visible column changes. Each time becomes a table row.
 fn times(sources: &[Source<'_>], options: &Options, lanes: &[Lane]) -> Vec<Millis> {
     let (from, to) = options.range.unwrap_or((Millis(0), Millis(u64::MAX)));
     let shown = |lane| lane == Lane::Story || lanes.contains(&lane);
@@ -146,7 +147,7 @@ fn sides(
                 side.story.extend(labeller.mark(mark));
             } else if let Some(cell) = side.cells.iter_mut().find(|cell| cell.lane == mark.lane) {
                 cell.labels.extend(labeller.mark(mark));
-                // Error names are too long for a lane, so they go in the "What happens" column.
+                // Error names are too long for the narrow cells, so they go in the wider "What happens" column.
                 let error = labeller
                     .error(mark)
                     .filter(|error| !side.story.contains(error));
@@ -170,14 +171,14 @@ fn sides(
     sides
 }
 
-/// Sets the lines, backgrounds and labels of a lane's cells from the spans that cover them.
+/// Sets the lines, backgrounds and labels of one column's cells from `spans`, the states that last over an interval.
 fn paint<'a>(
     cells: &mut [&mut Cell],
     times: &[Millis],
     spans: impl Iterator<Item = &'a Span>,
     labeller: &Labeller<'_>,
 ) {
-    // Thousands of `Wait` spans can overlap. Instead of drawing each, record how their number changes at each row.
+    // Thousands of waits can overlap. Instead of drawing each, record the change in the number of waits at each row.
     let mut wait_changes = vec![0_i64; times.len() + 1];
     for span in spans {
         let row_of = |at| times.partition_point(|time| *time < at);

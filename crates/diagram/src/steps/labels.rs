@@ -1,4 +1,4 @@
-//! The label text for the marks and spans of a timeline.
+//! The labels for a timeline's point events (`Mark`) and intervals (`Span`).
 
 mod events;
 
@@ -266,7 +266,7 @@ impl<'a> Labeller<'a> {
         })
     }
 
-    /// The ISR and the minimum that the leader compared before it sent this response.
+    /// Formats the ISR and `min.insync.replicas` that the leader compared before it sent this produce response.
     fn min_isr_check(&self, response: &Event) -> Option<String> {
         let EventKind::ProduceAnswered { send: answered, .. } = response.kind else {
             return None;

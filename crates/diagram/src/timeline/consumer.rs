@@ -76,8 +76,8 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>, calls: &[Call]) {
     }
 }
 
-/// Adds the span and marks for the period in which `records` are appended but not yet readable. Returns the time at
-/// which they become readable or the reason why there is none. Returns `None` if they have not been appended.
+/// Adds the period in which `records` are appended but not yet readable to the consumer's timeline. Returns when they
+/// become readable, or why there is no such time. Returns `None` if they have not been appended.
 fn add_visibility(
     timeline: &mut Timeline,
     known: &Known<'_>,
@@ -94,8 +94,8 @@ fn add_visibility(
     let readable = hidden
         .end
         .filter(|end| exposure.is_some() || known.covers(*end));
-    // A dropped record may reappear, so it counts as discarded only if the whole run is known or its transaction was
-    // aborted.
+    // A dropped record may reappear later. Show it as discarded only if no later events are hidden, or if its
+    // transaction was aborted.
     let is_final = known.horizon.is_none() || hidden.held_by() == Some(&Blocker::Aborted);
     let discarded = write
         .discarded_at()

@@ -12,11 +12,11 @@ pub(super) struct Call {
     pub ack: Result<Millis, Missing>,
     records: Records,
     span: usize,
-    /// The errors that were retried, each with the index of its mark.
+    /// The errors that were retried, each with its index in `Timeline::marks`.
     retried: Vec<(Outcome, usize)>,
 }
 
-/// Adds the producer's marks and spans to the timeline. Returns the produce calls, indexed by `SendId`.
+/// Adds the producer's sends, waits and results to the timeline. Returns the produce calls, indexed by `SendId`.
 pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) -> Vec<Call> {
     let mut calls = Vec::new();
     for event in known.events {
@@ -104,9 +104,10 @@ impl Call {
     }
 }
 
-/// Marks each change in the reason why writes wait.
+/// Adds a timeline entry whenever the reason that writes are waiting changes.
 fn add_holds(timeline: &mut Timeline, known: &Known<'_>) {
-    // The last wait that got a mark. Writes that start waiting during it for the same reason get no mark of their own.
+    // The last wait that was added to the timeline. Another write that starts waiting for the same reason before this
+    // wait ends is not added again.
     let mut named: Option<&Hold> = None;
     for write in &known.impact.writes {
         let mut previous = None;
@@ -114,8 +115,8 @@ fn add_holds(timeline: &mut Timeline, known: &Known<'_>) {
             let matters = match hold.by {
                 Blocker::Network | Blocker::ProducerQueue => false,
                 Blocker::Followers(_) => true,
-                // Skip other brief waits. Each is just the round trip of a failing request, whose error label already
-                // gives the reason.
+                // Skip other waits if they are brief. A brief wait is just the round trip of a failing request, and the
+                // request's error label already gives the reason.
                 _ => !timeline.is_brief(hold),
             };
             if !matters || !known.covers(hold.start) || previous.replace(&hold.by) == Some(&hold.by)

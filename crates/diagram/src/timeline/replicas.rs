@@ -1,4 +1,4 @@
-//! The brokers' lanes, and the consumer's reads from their logs.
+//! Builds each broker's timeline, and adds the consumer's reads from the brokers' logs.
 
 use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState};
 use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
@@ -11,7 +11,7 @@ use highwater_core::sim::Instant;
 
 use super::{Fault, Known, Lane, Mark, MarkKind, Records, Span, SpanKind, Timeline};
 
-/// The cluster state that the brokers' lanes show. It is updated as each event is replayed.
+/// The cluster state that the brokers' timelines show. It is updated as each event is replayed.
 struct Cluster {
     replicas: Vec<Replica>,
     partition: PartitionState,
@@ -150,7 +150,8 @@ impl Cluster {
         }
     }
 
-    /// Ends the spans whose state changed and begins their successors. `open` holds each replica's unfinished spans.
+    /// For each replica state (role, fault or lag) that has changed, ends its interval at `at` and starts a new one.
+    /// `open` holds the indexes in `spans` of each replica's unfinished intervals.
     fn update_spans(&self, spans: &mut Vec<Span>, open: &mut [[Option<usize>; 4]], at: Millis) {
         for (replica, open) in self.replicas.iter().zip(open) {
             for (kind, open) in self.state_of(replica).into_iter().zip(open) {
@@ -197,7 +198,7 @@ impl Cluster {
         } else if replica.blackholed || self.is_isolated(replica.id) {
             return Some(Fault::Isolated);
         }
-        // An isolated leader is marked in its own lane, not in those of all its followers.
+        // Show a leader's isolation in the leader's own column, not as a cut link in every follower's column.
         let leader = self
             .partition
             .leader
@@ -294,7 +295,7 @@ impl Replica {
         }
     }
 
-    /// Marks the consumer's reads from this replica.
+    /// Adds the consumer's reads from this replica to `marks`.
     fn serve(&mut self, event: &Event, known: &Known<'_>, marks: &mut Vec<Mark>) {
         match event.kind {
             EventKind::FetchServed { offset, end, .. } if end > offset => {
@@ -304,7 +305,7 @@ impl Replica {
                 from, to, skipped, ..
             } if to.since(from) > skipped => {
                 let mut batches = std::mem::take(&mut self.served);
-                // Aborted records are the only ones that are served without ever becoming readable.
+                // Leave out aborted records: the broker returns them in a fetch, but they never become readable.
                 batches.retain(|records| {
                     let write = known.impact.record(records.first);
                     !write.is_some_and(|write| write.aborted && write.discarded_at().is_some())
@@ -350,7 +351,7 @@ impl Replica {
         self.leo = to;
     }
 
-    /// The script's records between two offsets, batch by batch.
+    /// Returns the record numbers of each batch between two offsets. Only records sent during the run are included.
     fn records(&self, from: Offset, to: Offset) -> Vec<Records> {
         let later = &self.log[self.log.partition_point(|batch| batch.end() <= from)..];
         let inside = later

@@ -1,4 +1,4 @@
-//! Marks for script steps, decisions and errors, and the numbers of the verdict's causes.
+//! Adds script steps, controller decisions and errors to a timeline, and numbers the events that caused the outcome.
 
 use highwater_core::kafka::event::{ChangeReason, Event, EventKind, Incident};
 use highwater_core::kafka::settings::Isolation;
@@ -8,8 +8,8 @@ use highwater_core::scenario::value::StepOutcome;
 use super::{Known, Lane, Mark, MarkKind, Records, Timeline};
 
 pub(super) fn add_events(timeline: &mut Timeline, known: &Known<'_>) {
-    // Recent errors and the indexes of their marks, so that a repeated error reuses its mark. Any other kind of mark
-    // clears the list.
+    // Recent errors and their indexes in `timeline.marks`, so that a repeated error is merged into its first entry.
+    // Adding any other kind of event clears the list.
     let mut errors: Vec<(&EventKind, usize)> = Vec::new();
     for event in known.events.iter().filter(|event| !event.idle) {
         let Some(lane) = lane_of(event, known) else {
@@ -38,7 +38,8 @@ fn lane_of(event: &Event, known: &Known<'_>) -> Option<Lane> {
     match &event.kind {
         EventKind::Step { step } => {
             let shown = match &scenario.steps.get(*step as usize)?.action {
-                // An ordinary send already has a mark in the producer's lane, so show only unusual or failed ones here.
+                // The producer's column already shows ordinary sends, so show a send step only if it is unusual or
+                // failed.
                 Action::Produce(produce) => {
                     produce.acks.is_some()
                         || produce.to.is_some()
@@ -93,8 +94,7 @@ fn lane_of(event: &Event, known: &Known<'_>) -> Option<Lane> {
     }
 }
 
-/// Numbers the events in the verdict's chain of causes. Each number goes on the event's mark in the `Story` lane, which
-/// is added if it is missing.
+/// Numbers the events that caused the run's outcome. An event that is not yet in the `Story` column is added to it.
 pub(super) fn number_causes(timeline: &mut Timeline, known: &Known<'_>) {
     let causes = known.verdict.chain.iter().filter_map(|id| known.event(*id));
     for (event, number) in causes.zip(1..) {

@@ -207,7 +207,8 @@ impl Narrator<'_> {
         match reason {
             ChangeReason::Created => say!(text, ReasonCreated),
             ChangeReason::SessionExpired(broker) => {
-                // Look for the time since the last heartbeat in this event and in the fencing event that triggered it.
+                // The time since the last heartbeat is recorded either in this event or in the fencing event that
+                // triggered it, so check both.
                 let fenced = event
                     .cause
                     .trigger

@@ -62,7 +62,7 @@ impl Narrator<'_> {
         })
     }
 
-    /// Whether the broker's disk is replaced in the same millisecond, after `event`.
+    /// Whether the broker's disk is replaced after `event` but at the same timestamp.
     pub(super) fn is_wiped_next(&self, broker: BrokerId, event: &Event) -> bool {
         let wipe = EventKind::Incident {
             broker,

@@ -17,7 +17,7 @@ pub(super) fn find(cause: &Cause, matches: impl Fn(&Quantity) -> bool) -> Option
         .map(|n| &n.value)
 }
 
-/// One input of a rule, formatted for display.
+/// A value that a replication rule read, such as the HW, formatted for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NumberLine {
     /// The translated name of the input, such as the leader's HW.
@@ -29,7 +29,7 @@ pub struct NumberLine {
 }
 
 impl Narrator<'_> {
-    /// Formats the inputs of a cause's rule, in order.
+    /// Formats the values that the rule in `cause` read when it caused an event, in order.
     pub fn numbers(&self, cause: &Cause) -> Vec<NumberLine> {
         cause
             .numbers

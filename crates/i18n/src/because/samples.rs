@@ -64,7 +64,7 @@ pub(super) fn event(kind: EventKind, rule: Rule) -> Event {
     }
 }
 
-/// A cause with every input that any explanation reads.
+/// Builds a `Cause` that holds every input value used by any explanation.
 pub(super) fn rich(rule: Rule) -> Cause {
     let follower = |follower| Quantity::FollowerLeo {
         leader: B1,
@@ -380,7 +380,7 @@ fn leader() -> Vec<EventKind> {
     ]
 }
 
-/// A run whose messages are [`bodies`] and whose produce calls are m3 and m4–m8.
+/// A sample run with one message for each of [`bodies`], and two produce calls that send records m3 and m4–m8.
 pub(super) fn run() -> Run {
     let step = |action| Step {
         when: When::Settled,

@@ -166,7 +166,7 @@ impl Narrator<'_> {
         }
     }
 
-    /// Explains an HW advance: the ISR that it covers, and the follower that confirmed last.
+    /// Explains why the leader's HW advanced. Names the ISR, and the follower that was the last to fetch the records.
     fn leader_hw(&self, event: &Event) -> String {
         let (text, cause) = (self.text, &event.cause);
         let isr = find(cause, |q| matches!(q, Quantity::MaximalIsr(_)))

@@ -15,7 +15,7 @@ pub const LONGEST: usize = 500;
 /// Builds the alt text: `title`, then the run's main events and each record's outcome, up to the length limit.
 pub fn alt(text: &Text, session: &Session, title: &str) -> String {
     let mut alt = title.to_owned();
-    // The title of a comparison already has both verdicts.
+    // Add nothing to the title of an A/B comparison, because it already states the outcome of both runs.
     if session.compared().is_some() {
         return alt;
     }

@@ -32,7 +32,7 @@ pub fn draw(
     };
     let heading =
         |side| Figure::paragraph(TextStyle::TITLE, &query::run_name(session, side), run_width);
-    // One drawing for each run, under the run's name.
+    // Calls `draw` for each run, and puts the run's name above each drawing.
     let each_run = |draw: &mut dyn FnMut(usize) -> Figure| {
         let runs = (0..results.len()).map(|side| Figure::column(2, [heading(side), draw(side)]));
         Figure::rows(GAP, width, runs)

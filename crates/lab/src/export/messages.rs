@@ -1,4 +1,4 @@
-//! The Messages view in a picture.
+//! Draws the Messages view (the sequence diagram) for an exported picture.
 
 use highwater_diagram::figure::{Figure, TextStyle};
 use highwater_diagram::messages::idle::MessageIndex;

@@ -2,7 +2,7 @@
 
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
-/// The keyword of the chunk that holds a picture's link.
+/// The keyword of the PNG text chunk that stores the link to the exported view.
 pub const LINK: &str = "Highwater";
 /// The first bytes of every PNG file.
 pub(super) const SIGNATURE: &[u8] = b"\x89PNG\r\n\x1a\n";

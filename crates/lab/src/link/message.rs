@@ -11,12 +11,12 @@ pub const PREFIX: &str = "highwater:1?";
 pub const MAX_LENGTH: usize = 1_000;
 const MAX_PARTS: usize = 12;
 
-/// One part of a message.
+/// One `name=value` parameter of a message from the host page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
     /// `theme`: one of `auto`, `light` and `dark`.
     Theme(&'static str),
-    /// `lang`: a tag of one of the three languages.
+    /// `lang`: a language tag for English, Korean or Chinese.
     Language(String),
     /// `at`: the new position of the playhead.
     At(Playhead),

@@ -13,7 +13,7 @@ const ESCAPES: &[(char, char)] = &[
     ('\t', 't'),
     ('\r', 'r'),
 ];
-/// Prefixes a line that looks like a shortened step but must not be expanded.
+/// The prefix for a script line that happens to look like a shortened step. It stops the line from being expanded.
 const VERBATIM: &str = "!v";
 /// The escape code for a script without a final line break.
 const NO_FINAL_NEWLINE: char = 'n';

@@ -8,7 +8,7 @@ use super::{LinkError, query};
 
 /// The values of `show`: the three timelines from left to right, then the cluster view.
 pub const VIEWS: &[&str] = &["acks", "lag", "visibility", "cluster"];
-/// The values of `controls`. Every alias of these settings is accepted too.
+/// The settings that the `controls` attribute can name. Their aliases are accepted too.
 pub const TOGGLES: &[&str] = &["acks", "min.insync.replicas", "unclean", "elr"];
 /// The values of `question`.
 pub const QUESTIONS: &[&str] = &["lost", "acknowledged", "visible", "leader"];
@@ -19,15 +19,15 @@ pub const NAMES: &[&str] = &[
     "show", "controls", "start", "end", "question", "caption", "theme", "autoplay", "height",
     "load",
 ];
-/// The values of `load`. The boot script acts on them; they are only validated here.
+/// The values of the `load` attribute. This module only validates them; the widget's boot script applies them.
 const LOADS: &[&str] = &["near", "touch"];
 /// The longest caption or question, in characters.
 pub const LONGEST: usize = 600;
 /// The range of a fixed `height`, in px.
 const HEIGHTS: (u64, u64) = (80, 4_000);
 
-/// The height of a widget with one diagram, in px. `embed.js` reserves space with copies of this value and the next
-/// two.
+/// The height of a widget with one diagram, in px. `embed.js` has its own copy of this constant, `QUESTION_HEIGHT` and
+/// `SECOND_DIAGRAM_HEIGHT`, to reserve space on the page.
 const BASE_HEIGHT: u32 = 640;
 /// The height that a question adds.
 const QUESTION_HEIGHT: u32 = 160;
@@ -43,7 +43,7 @@ pub enum Asks {
     Acknowledged,
     /// Which records a consumer could read.
     Visible,
-    /// Who leads at the end.
+    /// Which broker is the leader at the end.
     Leader,
 }
 
@@ -66,7 +66,7 @@ pub enum Height {
 /// The options of a widget.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Options {
-    /// Which timelines are shown. At least one is, unless the cluster is shown.
+    /// Whether each of the three timelines is shown. All may be hidden only if the cluster view is shown.
     pub show: [bool; 3],
     /// Whether the cluster view is shown.
     pub cluster: bool,
@@ -180,7 +180,7 @@ fn reject(options: &mut Options, name: &str, found: &str, expected: Expected) {
         _ => None,
     };
     let instead = near.map(str::to_owned);
-    // The position is omitted: the author wrote an attribute and never saw the query.
+    // Report no position in the query, because the author wrote an HTML attribute and never saw the query.
     let mistake = LinkError::new(name, 0, found, expected);
     options.mistakes.push(LinkError { instead, ..mistake });
 }

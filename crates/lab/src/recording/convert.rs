@@ -9,8 +9,8 @@ use highwater_core::sim::replay::{self, Report};
 use super::format::{IndexEntry, Recording, Row, Totals};
 use super::playback::Playback;
 
-/// Converts a trace to a recording. The trace is compared with the model by `replay::report`, so the result matches the
-/// command line and the evidence page.
+/// Converts a trace to a recording. Uses `replay::report` to compare the trace with the simulator, so that the lab
+/// reports the same differences as the command line and the site's evidence page.
 pub fn from_trace(trace: &Trace) -> Recording {
     let report = replay::report(trace);
     let playback = Playback::of(trace);
@@ -55,8 +55,8 @@ pub fn index(traces: &[Trace]) -> String {
         .expect("strings always serialize")
 }
 
-/// Builds the rows that compare the recording with the model. A value gets a row when it first appears, when it changes
-/// in either, and whenever the two disagree. A step's `result` always gets a row.
+/// Builds the table rows that compare recorded values with simulated ones. A value gets a row when it first appears,
+/// when its recorded or simulated value changes, and whenever the two differ. A step's `result` always gets a row.
 fn rows(report: &Report, last_steps: &[usize]) -> Vec<Row> {
     let steps = std::iter::once(None).chain(last_steps.iter().copied().map(Some));
     let mut latest = BTreeMap::new();

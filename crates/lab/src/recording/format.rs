@@ -30,7 +30,8 @@ pub struct IndexEntry {
 pub struct Row {
     /// The index of the step in the script, or `None` for the initial state.
     pub step: Option<usize>,
-    /// The name of the value, such as `isr` or `leo/2`. Empty for a step after which the state was not read.
+    /// The name of the value, such as `isr` or `leo/2`. Empty if the real cluster's state was not recorded for the
+    /// step.
     pub name: String,
     /// The recorded value and the model's, or `None` if they were not compared.
     pub values: Option<(String, String)>,
@@ -45,7 +46,7 @@ impl Row {
     }
 }
 
-/// Counts over the whole comparison, including unchanged values, which have no row.
+/// Counts of all values in a recording, including the unchanged values that the comparison table omits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Totals {
     /// The values that were compared.
@@ -54,7 +55,7 @@ pub struct Totals {
     pub differing: usize,
     /// The values that were not compared.
     pub omitted: usize,
-    /// The steps after which the state was not read.
+    /// The number of steps for which the real cluster's state was not recorded.
     pub unobserved_steps: usize,
 }
 
@@ -70,7 +71,7 @@ pub struct Recording {
     pub times: u64,
     /// The script.
     pub text: Arc<str>,
-    /// The size and result of the comparison.
+    /// The numbers of compared, differing and omitted values.
     #[serde(default)]
     pub totals: Totals,
     /// The comparison, in step order.

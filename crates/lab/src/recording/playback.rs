@@ -82,7 +82,7 @@ fn script(trace: &Trace, isr_tick_phase: Millis, short_pauses: bool) -> Playback
             .replace(step)
             .filter(|_| short_pauses)
             .and_then(|previous| replay::short_pause(trace, previous, step));
-        // If the trace first shows a send as timed out after this step, make the script wait here for that timeout.
+        // If the trace reports a send as timed out after this step, add a script step that waits for the timeout.
         let timed_out = step
             .observed
             .acks

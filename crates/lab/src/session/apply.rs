@@ -130,8 +130,8 @@ impl Session {
             .folds()
             .map(|pause| pause.from)
             .find(|at| range.contains(at));
-        // `range` may be a gap between timeline rows that is full of retries and has no idle period. In that case,
-        // identify the gap by its start.
+        // `range` may contain no idle period, for example if the producer retries throughout it. In that case, use the
+        // start of `range` as the pause's identifier.
         let start = first.unwrap_or(range.start);
         let others = self
             .unfolded

@@ -31,7 +31,7 @@ pub enum Command {
         /// The value, in script syntax.
         value: String,
     },
-    /// Gives the producer a client library's default settings.
+    /// Sets the producer's settings to the defaults of a client library.
     SetClient(Client),
     /// Replaces the script. The last valid run is kept while the text is invalid.
     EditText(String),
@@ -39,7 +39,7 @@ pub enum Command {
     AddStep(Action),
     /// Opens a healthy, empty cluster.
     New,
-    /// Adds a step after the playhead and plays its consequences.
+    /// Adds a script step after the playhead, and plays the run from there.
     Act(Action),
     /// Moves a step to another time. Consecutive moves are undone together, until [`Command::DropStep`].
     MoveStep {

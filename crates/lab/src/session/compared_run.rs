@@ -17,7 +17,7 @@ pub type Overrides = Vec<(String, String)>;
 pub struct ComparedRun {
     /// The settings that B overrides. It inherits the rest from A.
     pub overrides: Arc<Overrides>,
-    /// The script under B's settings.
+    /// Run A's scenario with run B's settings applied.
     pub scenario: Scenario,
     /// The result of running B's scenario.
     pub result: Arc<RunResult>,

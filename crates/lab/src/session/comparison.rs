@@ -35,7 +35,8 @@ pub fn toggle_values(toggles: Toggles) -> [String; 4] {
     TOGGLES.map(|name| names::get(&settings, name).unwrap_or_default())
 }
 
-/// Finds the event in `result` that best explains why this run differs from the other in the subject `of`.
+/// Finds the event in `result` that best explains a difference between two runs. `of` identifies the thing that
+/// differs, such as the response to a send.
 pub fn reason<'a>(
     result: &'a RunResult,
     of: Subject,
@@ -103,7 +104,8 @@ impl Session {
         Some(self.instant_of(self.compared()?.comparison.first()?))
     }
 
-    /// Explains why run B has the same outcome as the run `before`, if their settings differ in exactly one toggle.
+    /// Explains why run B has the same outcome as the run `before`. Applies only if the two runs differ in a single
+    /// setting, and it is one of the four main settings.
     fn no_effect_on_b(&self, before: &RunResult) -> Option<NoEffect> {
         let b = self.compared()?;
         match b.changed(&before.run.scenario.settings).as_slice() {

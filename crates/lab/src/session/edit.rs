@@ -72,7 +72,8 @@ impl Session {
         } else {
             &*self.text
         };
-        // This removes the script's own producer settings, which would override the client's.
+        // Rewriting the settings removes the script's explicit producer settings, which would override the defaults of
+        // the chosen client library.
         let text = rewrite::with_settings(text, &settings);
         self.begin_edit(None);
         self.take_text(text.into());

@@ -1,4 +1,4 @@
-//! Free play: actions on the cluster view become ordinary script steps.
+//! Free play: the user acts on the cluster view, such as by crashing a broker, and each action becomes a script step.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ impl Session {
         self.seek(self.begin());
     }
 
-    /// Adds a step after the playhead and plays its consequences.
+    /// Adds a script step after the playhead, and plays the run from there.
     pub(super) fn act(&mut self, action: Action) {
         let at = self.action_time(&action);
         let before = self.result.clone();
@@ -71,8 +71,8 @@ impl Session {
             let settled = self.end().at.plus(self.scenario.settings.settle);
             Millis((settled.0 / 100 + 1) * 100)
         } else {
-            // A step runs before the other events of its millisecond. Use the next millisecond, so that events already
-            // shown do not change.
+            // Add the step 1 ms after the playhead. A step runs before all other events with the same timestamp, so
+            // adding it at the playhead's time could change events that the user has already seen.
             self.playhead.at.plus(Millis(1))
         }
     }

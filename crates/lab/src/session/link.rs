@@ -46,7 +46,7 @@ impl Session {
         session
     }
 
-    /// Whether the session shows the scenario of a first visit, at its initial playhead.
+    /// Whether the session shows the scenario that first-time visitors see, with the playhead at its initial position.
     pub fn is_landing(&self) -> bool {
         !self.player.positioned
             && self.compared.is_none()
@@ -97,7 +97,8 @@ impl Session {
         link::write(&view)
     }
 
-    /// The shortest link content that reproduces the script exactly.
+    /// Returns the shortest way for a link to identify the exact script: a recording id, a library id, or the script
+    /// text.
     fn content(&self) -> View {
         let library = match &self.origin {
             // A recording from the user's own file has no id to link to.
@@ -178,7 +179,7 @@ impl Session {
         }));
     }
 
-    /// Applies a link's settings on top of its recording.
+    /// Applies the link's settings to the recording that the link opened.
     fn apply_link_settings(&mut self, read: &mut Link) {
         let mut scenario = Scenario::clone(&self.scenario);
         set_all(read, &mut scenario.settings, |_| {});
@@ -216,7 +217,7 @@ impl Session {
         self.run(Arc::new(parse(&valid).unwrap_or_default()));
     }
 
-    /// Applies the link's run B, or clears it.
+    /// Starts the A/B comparison that the link specifies. Ends any comparison if the link specifies none.
     fn open_compared(&mut self, read: &mut Link) {
         let Some(settings) = read.view.against.take() else {
             if self.compared().is_some() {

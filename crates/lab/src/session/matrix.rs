@@ -13,9 +13,9 @@ use crate::record_table::Tone;
 /// The outcome matrix of a script, which may be incomplete.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Matrix {
-    /// The scenario with its toggles reset, so that changing a toggle does not restart the matrix.
+    /// The scenario with the four main settings reset, so that changing one of them does not restart the computation.
     of: Scenario,
-    /// Every combination, in the order of the table.
+    /// Every combination of the four main settings, in table order.
     pub all: Vec<Toggles>,
     /// The cells computed so far, in table order.
     pub done: Vec<MeasuredCell>,
@@ -49,7 +49,7 @@ impl Matrix {
         self.done.push(next);
     }
 
-    /// Discards the computed cells if anything other than a toggle has changed.
+    /// Discards the computed cells if `scenario` has changed in anything but the four main settings.
     pub fn follow(&mut self, scenario: &Scenario) {
         let now = Matrix::new(scenario);
         if now.of != self.of || now.all != self.all {

@@ -26,7 +26,7 @@ fn same_steps(script: &str, scenario: &Scenario) -> bool {
     parse(script).is_ok_and(|other| other.steps == scenario.steps && other.start == scenario.start)
 }
 
-/// The script of the library entry or recording that the open scenario's title comes from.
+/// Returns the original script of the recording or built-in scenario that has the same title as the open scenario.
 pub(super) fn title_source(session: &Session) -> Option<&str> {
     let title = &session.scenario().title;
     match session.origin() {

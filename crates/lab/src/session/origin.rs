@@ -21,6 +21,6 @@ pub struct Opened {
     pub original: String,
     /// The invalid parameters.
     pub mistakes: Vec<LinkError>,
-    /// The recording that has to be fetched.
+    /// The id of the recording that the link names, if it still has to be fetched.
     pub(super) wanted: Option<String>,
 }

@@ -17,14 +17,14 @@ const LONG_GAP: Millis = Millis(2_000);
 /// simulated timeout fires.
 const HOLD_BEFORE_GAP: f64 = 1_000.0;
 
-/// The content of the caption.
+/// The content of the caption that playback shows at the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Caption {
     /// The event to describe in run A and in run B.
     pub events: [Option<EventId>; 2],
     /// Whether to add the event's explanation. It is omitted when playback moves on too quickly to read it.
     pub explained: bool,
-    /// The idle time that was skipped to get here, if it was long.
+    /// The idle time that playback skipped just before this caption, if it was long.
     pub skipped: Option<Millis>,
 }
 
@@ -42,7 +42,7 @@ impl Session {
         })
     }
 
-    /// The next stop of playback, or the end.
+    /// The next instant at which playback stops to show a caption, or the end if there is none.
     pub fn next_scene(&self) -> Instant {
         let next = self
             .runs()
@@ -51,7 +51,7 @@ impl Session {
             .fold(self.last(), Instant::min)
     }
 
-    /// The previous stop of playback, or the beginning.
+    /// The previous instant at which playback stops to show a caption, or the beginning if there is none.
     pub fn previous_scene(&self) -> Instant {
         let now = self.playhead.min(self.settled(self.playhead.at));
         let previous = self.runs().filter_map(|run| {
@@ -65,8 +65,8 @@ impl Session {
         previous.fold(self.begin(), Instant::max)
     }
 
-    /// Returns where playback stops for `scene`. In a comparison it stops at the end of the scene's millisecond,
-    /// because the two runs may order the events within a millisecond differently.
+    /// Returns the playhead position for `scene`. In an A/B comparison, this is after all events with the scene's
+    /// timestamp, because the two runs may order those events differently.
     fn stop_for(&self, scene: &Scene) -> Instant {
         if self.compared.is_some() {
             self.settled(scene.instant.at)
@@ -75,7 +75,7 @@ impl Session {
         }
     }
 
-    /// The instant after the last event of a millisecond, in both runs.
+    /// The instant after all events at time `at`, in both runs.
     fn settled(&self, at: Millis) -> Instant {
         self.runs()
             .map(|run| run.settle(at))
@@ -87,7 +87,7 @@ impl Session {
         run.story.split(self.playhead).0.last().copied()
     }
 
-    /// The importance of the playback stop in the playhead's millisecond, if there is one.
+    /// The importance of the event that playback stops for at the playhead's time, if there is one.
     fn weight(&self) -> Option<Weight> {
         let scenes = self.runs().filter_map(|run| self.scene(run));
         scenes
@@ -96,7 +96,7 @@ impl Session {
             .max()
     }
 
-    /// Whether playback has no stop left between the playhead and the end of the visible range.
+    /// Whether playback has no more captions to show before the end of the visible time range.
     pub(super) fn is_finished(&self) -> bool {
         let mut next = self
             .runs()

@@ -25,9 +25,9 @@ pub(super) struct Player {
     pub positioned: bool,
     /// Where the current playback stops, if before the end.
     pub stop_at: Option<Instant>,
-    /// The progress from the current playback stop to the next, from 0 to 1. Pausing keeps it and seeking clears it.
+    /// The fraction of the way from the current caption to the next, from 0 to 1. Pausing keeps it; seeking clears it.
     pub progress: Option<f64>,
-    /// The current step of the walk-through.
+    /// The index of the current step in the walk-through of the run's main events.
     pub walk: Option<usize>,
 }
 

@@ -1,4 +1,4 @@
-//! A widget's question.
+//! The question that an embedded widget asks the reader before it shows the outcome.
 
 use highwater_i18n::Text;
 

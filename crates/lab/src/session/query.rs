@@ -15,7 +15,7 @@ use highwater_i18n::because::Narrator;
 use highwater_i18n::describe::record_line;
 use highwater_i18n::say;
 
-/// Whether to draw the Steps or the Charts view. Unless the user has chosen, the run's number of sends decides.
+/// Whether to draw the run as a table of steps or as charts. The default depends on the number of sends in the run.
 pub fn style(session: &Session) -> Style {
     session
         .style
@@ -120,7 +120,7 @@ pub fn explain_row(
                 .event(*id)
                 .is_some_and(|event| matches!(event.kind, EventKind::Step { .. }))
         };
-        // If the timeline marks only script steps here, explain the other significant events of this millisecond too.
+        // If the timeline shows only script steps at time `at`, also explain the other significant events at that time.
         if ids.iter().all(is_step) {
             let moments = result.moments.iter().filter(|(instant, _)| {
                 instant.at == at && session.until().is_none_or(|until| *instant <= until)
@@ -154,7 +154,7 @@ pub fn step_at(session: &Session) -> Option<usize> {
 /// The maximum number of records that `in_words` describes individually. It only counts the rest.
 const NAMED: usize = 12;
 
-/// A text alternative for the diagram, starting with the sentence `how`.
+/// Describes the run for screen readers: the introduction `how`, each record's outcome, and the final partition state.
 pub fn in_words(text: &Text, session: &Session, how: String) -> String {
     let result = session.result();
     let mut out = vec![how];

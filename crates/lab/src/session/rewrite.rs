@@ -84,8 +84,8 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
             target.extend([line, "\n"]);
             continue;
         }
-        // Find this line's steps in the new list. An insertion or removal before them shifts their index by `growth`. A
-        // step that was moved past them shifts their index by 1 or -1.
+        // Find this line's steps in the new list. Their index has shifted by `growth` if steps were inserted or removed
+        // before them, or by 1 if another step was moved past them.
         let expected_shift = if read + count <= common_prefix {
             0
         } else {

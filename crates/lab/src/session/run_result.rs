@@ -24,9 +24,9 @@ pub struct RunResult {
     pub verdict: Verdict,
     /// The partition's outages and the delays that clients experienced.
     pub impact: Impact,
-    /// The findings that the headline reports.
+    /// The main findings about the run, such as lost records or an outage.
     pub summary: Summary,
-    /// The significant events, which the arrow keys on the slider step through.
+    /// The significant events. The arrow keys step through them when the playback slider has focus.
     pub moments: Moments,
     /// The instants at which playback stops to show a caption.
     pub story: Story,
@@ -90,7 +90,7 @@ impl RunResult {
         }
     }
 
-    /// The instant after the last event of a millisecond, clamped to the end of the run.
+    /// The instant after all events at time `at`, clamped to the end of the run.
     pub fn settle(&self, at: Millis) -> Instant {
         let at = at.min(self.run.end);
         let count = self.run.events.partition_point(|event| event.at <= at);

@@ -86,7 +86,7 @@ pub fn move_to(
     if index < others.len() {
         others.remove(index);
     }
-    // Keep the step's order relative to the other steps in its new millisecond.
+    // If other steps already run at the new time, keep the moved step's original order relative to them.
     let earlier = others.iter().take_while(|time| **time < at).count();
     let same = others
         .iter()

@@ -107,7 +107,7 @@ pub struct Session {
     pub(super) until: Option<Instant>,
     /// Whether the messages view replaces the timelines.
     pub messages: bool,
-    /// The user's choice of the Steps or the Charts view. With `None`, the run's number of sends decides.
+    /// Whether the user chose a table of steps or charts. `None` chooses by the number of sends in the run.
     pub style: Option<Style>,
 }
 
@@ -293,12 +293,13 @@ impl Session {
         (self.selected, self.playhead) = self.default_focus();
     }
 
-    /// The initial selection and playhead. The first lost record is selected. The playhead goes to the first of these
-    /// that exists: an A/B difference, a cause of the verdict, the script's only `check` step, the last event.
+    /// Returns the initial selection and playhead position. The first lost record is selected. The playhead goes to the
+    /// first that exists of: a difference between runs A and B, an event that caused the outcome, the script's only
+    /// `check` step, and the last event.
     pub(super) fn default_focus(&self) -> (Option<u64>, Instant) {
         let verdict = &self.result.verdict;
         let lost = verdict.acknowledged_lost().chain(verdict.lost()).next();
-        // Skip changes to network links, such as pausing fetches: nothing visible has happened yet at those events.
+        // Skip network link changes, such as pausing fetches, because they have no visible effect until later.
         let causes = verdict.chain.iter().filter_map(|id| self.result.event(*id));
         let mut causes = causes.filter(|e| !matches!(e.kind, EventKind::LinkChanged { .. }));
         let cause = causes.next().map(after);

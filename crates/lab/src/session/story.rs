@@ -30,12 +30,12 @@ pub enum Weight {
     Major,
 }
 
-/// One stop of playback.
+/// An instant at which playback stops to show a caption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Scene {
     /// The position of the playhead.
     pub instant: Instant,
-    /// The event in the caption.
+    /// The event that the caption describes.
     pub event: EventId,
     /// The importance of the event.
     pub weight: Weight,
@@ -46,7 +46,8 @@ pub struct Scene {
 pub struct Story(Vec<Scene>);
 
 impl Story {
-    /// Chooses the playback stops of a run. `chain` lists the events that caused the verdict; each of them gets a stop.
+    /// Chooses the instants at which playback stops. It always stops at the events in `chain`, which caused the
+    /// outcome.
     pub fn new(run: &Run, chain: &[EventId]) -> Story {
         let mut scenes: Vec<Scene> = Vec::new();
         let mut previous = None;
@@ -145,7 +146,7 @@ fn weight(run: &Run, event: &Event) -> Option<Weight> {
     Some(match &event.kind {
         _ if event.idle || event.removes_nothing() => return None,
         EventKind::Step { step } => return step_weight(run, *step as usize),
-        // Every run begins with this event.
+        // Skip the initial leader's election at 0 ms, because every run has it.
         EventKind::BecameLeader { .. } if event.at.0 == 0 => return None,
         EventKind::Incident {
             what: Incident::LogStartMoved(_),
@@ -193,7 +194,7 @@ fn step_weight(run: &Run, index: usize) -> Option<Weight> {
         | Action::AwaitAck(_)
         | Action::Wait(_)
         | Action::Check => None,
-        // The events that these steps cause make better captions.
+        // Rank these steps low, so that the caption describes the step's effect instead of the step itself.
         Action::Produce(_)
         | Action::Fetch { .. }
         | Action::Kill(_)

@@ -34,7 +34,7 @@ impl Session {
             if given.is_none() {
                 self.playhead = question::default_pause(&self.result);
             }
-            // The selected record would give the answer away.
+            // Clear the selection. A lost record is selected by default, which would reveal the answer.
             self.selected = None;
             self.until = Some(self.playhead);
             self.question = Some(Prompt { asks, custom });
@@ -108,7 +108,8 @@ impl Session {
         }
     }
 
-    /// The instant after which the run is hidden from a reader who is asked to predict it.
+    /// The instant after which events are hidden, so that the reader can predict the outcome. `None` if none are
+    /// hidden.
     pub fn until(&self) -> Option<Instant> {
         self.until
     }

@@ -5,13 +5,13 @@ use highwater_i18n::Locale;
 use super::platform::Platform;
 use crate::link::widget::{TOGGLES, VIEWS};
 
-/// What a widget shows without a `show` attribute: the three timelines.
+/// The views that a widget shows if it has no `show` attribute: the three timelines, but not the cluster view.
 const DEFAULT_VIEWS: [bool; 4] = [true, true, true, false];
 
 /// An author's choices. Text is kept as typed; the widget itself reports invalid values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EmbedForm {
-    /// Where the snippet goes.
+    /// The publishing platform that the embed code is for.
     pub platform: Platform,
     /// Which of [`VIEWS`] are shown.
     pub views: [bool; 4],
