@@ -1,5 +1,5 @@
-//! Process and controller events, applied through the model's transitions. Each possible winner of an election is a
-//! separate outcome, with the replicas ordered so that it wins.
+//! The search's events that involve the controller: session expiry, fencing, restarts, shutdowns and leader moves. If
+//! several replicas could win an election, each winner is a separate outcome, forced by reordering the replica list.
 
 use super::baseline::{self, NOW};
 use super::outbox::Outbox;

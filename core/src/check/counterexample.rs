@@ -23,7 +23,7 @@ pub struct Snapshot {
     pub fenced: BrokerSet,
     /// The numbers of the acknowledged records.
     pub acked: Vec<u8>,
-    /// The longest sequence of records that consumers could ever read, as record numbers.
+    /// The longest log prefix that was ever readable by consumers, as record numbers (m1 is 1).
     pub visible: Vec<u8>,
 }
 

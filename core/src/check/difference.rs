@@ -1,4 +1,5 @@
-//! Checks that an exported scenario reproduces the search's state after every event.
+//! Checks that a counterexample, once exported as a scenario and simulated, passes through the same states as it did in
+//! the search.
 
 use super::counterexample::{Counterexample, Snapshot};
 use crate::kafka::cluster::Cluster;
@@ -19,8 +20,8 @@ pub struct Difference {
     pub what: String,
 }
 
-/// The gap between exported events. It exceeds the session timeout, the lag time, and the
-/// checkpoint and heartbeat intervals.
+/// The time between consecutive counterexample events in an exported scenario. It exceeds the session timeout,
+/// `replica.lag.time.max.ms`, and the HW checkpoint and heartbeat intervals.
 pub(super) fn period(settings: &Settings) -> Millis {
     let session = settings.session_timeout.0 + settings.session_timeout.0 / 8;
     let longest = session

@@ -1,4 +1,4 @@
-//! The events of the search, in 16 bits each.
+//! The events that the search can explore, such as a fetch or a crash, and their 16-bit encoding.
 
 use core::fmt;
 
@@ -15,7 +15,7 @@ pub(super) enum Act {
     /// The leader proposes adding this replica to the ISR, or removing it.
     ChangeIsr(u8),
     ChangeIsrLost(u8),
-    /// The broker applies the controller's partition changes up to this index in the state's history.
+    /// The broker catches up on metadata: it applies the partition changes up to this index in `State::history`.
     Learn(u8),
     Clean,
     Crash,
@@ -78,7 +78,8 @@ impl Act {
 }
 
 impl Choice {
-    /// Packs the choice as 4 bits of kind, 3 of replica index, 5 of argument and 3 of outcome.
+    /// Packs the event into 16 bits: 4 for the kind of action, 3 for the replica index, 5 for the action's argument and
+    /// 3 for the election outcome.
     pub fn pack(self) -> u16 {
         let (kind, argument) = self.act.parts();
         kind | u16::from(self.index) << 4
@@ -121,7 +122,7 @@ pub enum Asked {
     EpochEnd,
     /// A fetch.
     Fetch,
-    /// ListOffsets, after OFFSET_OUT_OF_RANGE.
+    /// ListOffsets, which the follower sends after an OFFSET_OUT_OF_RANGE error.
     Offsets,
 }
 
@@ -168,9 +169,9 @@ pub enum CheckEvent {
     Learn {
         /// The broker.
         broker: BrokerId,
-        /// The leader in that metadata.
+        /// The partition leader named in the metadata that the broker reads.
         leader: Option<BrokerId>,
-        /// The leader epoch in that metadata, starting at 0.
+        /// The leader epoch in the metadata that the broker reads. The first epoch is 0.
         epoch: u8,
     },
     /// A process ends.
@@ -204,7 +205,7 @@ pub enum CheckEvent {
     Bounce {
         /// The broker.
         broker: BrokerId,
-        /// The number of records that survive, or `None` if all do.
+        /// The number of records left in the broker's log after the restart, or `None` if it loses none.
         keep: Option<u8>,
     },
 }

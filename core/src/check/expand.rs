@@ -296,7 +296,8 @@ impl Expansion<'_> {
         }
     }
 
-    /// Starts a successor for an action of the replica at `index`, as a copy of the current state.
+    /// Adds a copy of the current state as a successor and returns it, so that the caller can apply the action `act` of
+    /// the replica at `index`.
     fn add(&mut self, index: u8, act: Act) -> &mut State {
         let choice = Choice {
             index,
@@ -306,7 +307,8 @@ impl Expansion<'_> {
         self.found.add(choice, self.state)
     }
 
-    /// Completes the successor state being built with an event's `effect` on the replica at index `changed`.
+    /// Applies an event's `effect` to the newest successor state, then finishes that state. `changed` is the index of
+    /// the broker that the event changed.
     fn apply_effect(&mut self, changed: u8, effect: Effect) {
         if let Some((_, after)) = self.found.found_mut().last_mut() {
             after.brokers[usize::from(changed)] = effect.first;
@@ -315,8 +317,8 @@ impl Expansion<'_> {
         self.finish();
     }
 
-    /// Completes the successor state being built: deducts any fault from the budget, puts the state in canonical form,
-    /// and records what became visible.
+    /// Finishes the newest successor state: deducts any fault from the budget, normalises the state, and records which
+    /// records became visible to consumers.
     fn finish(&mut self) {
         let Some((choice, after)) = self.found.found_mut().last_mut() else {
             return;

@@ -1,8 +1,8 @@
-//! Exports a counterexample as a scenario for the lab, with each event at its own instant.
+//! Exports a counterexample as a scenario script that the simulator can run, with each event at its own time.
 //!
-//! The script follows the search's conventions. Fetches and ISR proposals happen only in explicit steps, and every
-//! broker's metadata is held and delivered step by step. The gap between events exceeds the lag time, the session
-//! timeout and the checkpoint interval.
+//! The script behaves as the search does. Fetches and ISR proposals happen only in explicit steps, and every broker's
+//! metadata is held back and delivered step by step. The gap between events exceeds `replica.lag.time.max.ms`, the
+//! session timeout and the HW checkpoint interval.
 
 use super::counterexample::{Counterexample, Snapshot};
 use super::difference::{Difference, period};
@@ -84,7 +84,8 @@ impl Counterexample {
     }
 }
 
-/// The settings being checked, adjusted so that the simulator follows the search's conventions.
+/// The settings for the exported scenario: those of `question`, with the replicas in `order`, adjusted so that the
+/// simulator behaves as the search does.
 fn settings(question: &Question, order: Vec<BrokerId>) -> Settings {
     let asked = &question.settings;
     let stamped = asked.idempotence && question.faults.allows(super::question::Fault::Retry);
@@ -170,8 +171,8 @@ impl Writer {
                 ..
             } => self.fetch(at, broker, lost, asked),
             CheckEvent::ChangeIsr { leader, lost, .. } => {
-                // The leader already has every partition change. Deliver the held registration changes too, so that it
-                // knows which brokers may join the ISR.
+                // The leader already has every partition change. Also deliver the broker registration changes that were
+                // held back, so that it knows which brokers may join the ISR.
                 self.deliver_all(Millis(at.0 - 20), leader);
                 if lost {
                     self.step(at, Action::LoseAlterPartitionResponse(leader));
@@ -235,9 +236,9 @@ impl Writer {
         self.step(at, Action::Produce(produce));
     }
 
-    /// Writes one `fetch` step for each fetch request in `asked`. A step includes the truncation requests that precede
-    /// its fetch. If `asked` ends with truncation requests, they get a `fetch` step too, which a `check` step
-    /// interrupts before the follower fetches.
+    /// Writes the script steps for a follower's requests in `asked`: one `fetch` step per Fetch request, which also
+    /// covers the OffsetsForLeaderEpoch and ListOffsets requests before it. If `asked` does not end with a Fetch, the
+    /// last `fetch` step is interrupted by a `check` step before the follower can send one.
     fn fetch(&mut self, at: Millis, broker: BrokerId, lost: bool, asked: &[Asked]) {
         let rounds = asked.split_inclusive(|request| *request == Asked::Fetch);
         for (index, round) in rounds.enumerate() {

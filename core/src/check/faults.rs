@@ -20,8 +20,8 @@ use crate::scenario::{Action, ConfigChange, Scenario};
 pub struct Faults {
     /// The script sets its own initial state (a start section), so the history before that state is unknown.
     pub start_section: bool,
-    /// The initial state has both a leader and a last known leader. Kafka clears the latter at the
-    /// next change (`PartitionChangeBuilder.maybeUpdateLastKnownLeader`).
+    /// The initial state has both a leader and a last known leader (`LastKnownElr`). Kafka clears the last known leader
+    /// at the next partition change (`PartitionChangeBuilder.maybeUpdateLastKnownLeader`).
     pub leads_and_is_remembered: bool,
     /// The leader epoch that the run began with.
     pub first_epoch: LeaderEpoch,
@@ -29,8 +29,7 @@ pub struct Faults {
     pub leader_moved: bool,
     /// A process ended, cleanly or not.
     pub stopped: bool,
-    /// The number of unclean shutdowns: kills, power losses and registrations without proof of a
-    /// clean shutdown.
+    /// The number of unclean shutdowns: kills, power losses, and registrations that do not report a clean shutdown.
     pub unclean_shutdowns: u32,
     /// A log lost records that were not flushed.
     pub tail_lost: bool,
@@ -58,10 +57,10 @@ pub struct Faults {
     pub metadata_late: bool,
     /// The smallest effective min ISR that was ever in force.
     pub least_min_isr: u32,
-    /// A batch was sent again.
+    /// The producer sent some batch more than once.
     pub sent_again: bool,
-    /// A produce step used a named producer or different `acks`, so the default producer's
-    /// idempotence may not cover it.
+    /// A `produce` step of the script used a separate producer or its own `acks`, so the default producer's idempotence
+    /// may not cover its records.
     pub own_producer: bool,
     /// A produce step set its own sequence number, so a broker may acknowledge it as a duplicate of
     /// a different batch.
@@ -216,8 +215,8 @@ impl Faults {
     }
 }
 
-/// The properties that must hold under these settings after these faults. `ghosts` shows whether
-/// any record was acknowledged with `acks=1`.
+/// Returns the properties that must hold under these settings after these faults. `ghosts`, the run's history, shows
+/// whether any record was acknowledged with `acks=1`.
 pub fn must_hold(settings: &Settings, faults: &Faults, ghosts: &Ghosts) -> PropertySet {
     let mut must: PropertySet = [
         // `PartitionChangeBuilder` elects from the target ISR, or makes the winner its only member.

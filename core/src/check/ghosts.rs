@@ -1,5 +1,5 @@
-//! Ghost (history) variables: the records that were acknowledged or ever visible, and past violations, which are never
-//! cleared.
+//! Facts about a run's past that properties need ("ghost variables" in model checking): which records were acknowledged
+//! or ever visible to consumers, and which violations have occurred.
 
 use super::intervals::Intervals;
 use crate::kafka::broker::{Broker, Role};
@@ -20,8 +20,8 @@ pub struct Ghosts {
     pub deleted: Intervals,
     /// Whether any record was acknowledged with `acks=1`.
     pub acked_by_leader_alone: bool,
-    /// The longest sequence of records that was below a leader's HW. A replaced leader counts until
-    /// it learns of the change, because consumers can still read from it.
+    /// The longest log prefix that was ever below a leader's HW, and so visible to consumers. A deposed leader counts
+    /// until it learns that it was replaced, because consumers can still read from it.
     pub visible: Log,
     /// Two different records were visible at the same offset.
     pub conflict: bool,
@@ -31,7 +31,7 @@ pub struct Ghosts {
     pub two_leaders: bool,
     /// A running broker's leader epoch decreased.
     pub epoch_went_back: bool,
-    /// The numbers of the visible records.
+    /// The numbers of the records in `visible`, for detecting a record that appears twice.
     seen: Intervals,
     led: BTreeMap<LeaderEpoch, BrokerId>,
     epochs: BTreeMap<BrokerId, (u32, LeaderEpoch)>,
@@ -81,7 +81,8 @@ impl Ghosts {
         }
     }
 
-    /// Records the visible records, leaders and leader epochs of the current state.
+    /// Updates the history from the current state: the records that consumers can read, who leads each epoch, and each
+    /// broker's leader epoch.
     pub fn look(&mut self, cluster: &Cluster) {
         for broker in &cluster.brokers {
             if !broker.is_up() {

@@ -16,7 +16,7 @@ pub struct Guard {
 }
 
 impl Guard {
-    /// Checks the next state. `events` holds all events of the run so far.
+    /// Checks the simulation's current state. `events` holds all events of the run so far.
     pub fn look(&mut self, simulation: &Simulation, events: &[Event]) {
         match &mut self.observer {
             None => self.observer = Some(Observer::new(simulation, events)),

@@ -13,7 +13,7 @@ impl Intervals {
         if first >= end {
             return true;
         }
-        // The ranges from `from` to `to` (exclusive) touch or overlap the new one.
+        // The stored ranges at indices `from..to` touch or overlap the new range.
         let from = self.0.partition_point(|range| range.1 < first);
         let to = self.0.partition_point(|range| range.0 <= end);
         let touched = self.0.get(from..to).unwrap_or_default();
@@ -24,8 +24,8 @@ impl Intervals {
         fresh
     }
 
-    /// The half-open range of record numbers in a batch, or `None` if the batch holds no records that the script
-    /// produced.
+    /// The half-open range of record numbers in a batch (m1 is 1). Returns `None` for a transaction marker, or for
+    /// records that were in the log before the run.
     pub fn of_batch(batch: &Batch) -> Option<(u64, u64)> {
         match batch.payload {
             Payload::Records { first } => Some((first, first.saturating_add(batch.count))),
@@ -33,7 +33,8 @@ impl Intervals {
         }
     }
 
-    /// The numbers of the records in `log` that the script produced, excluding those before the log start offset.
+    /// The numbers of the records in `log` (m1 is 1), from the log start offset on. Records that were in the log before
+    /// the run have no numbers and are left out.
     pub fn of_log(log: &Log) -> Intervals {
         let mut held = Intervals::default();
         for batch in log.batches() {

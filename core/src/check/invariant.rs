@@ -18,7 +18,7 @@ pub fn broken_invariant(cluster: &Cluster, relaxed: bool) -> Option<String> {
     })
 }
 
-/// Returns the message of the first false condition.
+/// Returns the message of the first condition that is false, or `None` if all are true.
 macro_rules! first_false {
     ($($holds:expr => $($words:expr),+;)*) => {{
         $(if !$holds {

@@ -1,4 +1,4 @@
-//! Checks each step of a run against the named properties.
+//! Checks each state of a simulation run against the safety properties in [`Property`].
 
 use super::faults::{Faults, must_hold};
 use super::ghosts::Ghosts;
@@ -48,9 +48,10 @@ impl Observer {
         observer
     }
 
-    /// Checks the next state. `events` holds all events of the run so far.
+    /// Checks the simulation's current state. `events` holds all events of the run so far.
     ///
-    /// Idle polling cannot affect a property, so the check is skipped if all new events are idle.
+    /// The check is skipped if all new events are idle (empty fetches and heartbeats), since those cannot affect a
+    /// property.
     pub fn look(&mut self, simulation: &Simulation, events: &[Event]) {
         let fresh = events.get(self.seen..).unwrap_or_default();
         let first = self.seen == 0;
@@ -60,8 +61,8 @@ impl Observer {
         }
     }
 
-    /// Checks the properties in the current state, even after idle polling. `fresh` holds the events since the last
-    /// check.
+    /// Checks the properties in the current state. Unlike [`Observer::look`], it never skips the check. `fresh` holds
+    /// the events since the last check.
     pub fn look_closely(&mut self, simulation: &Simulation, fresh: &[Event]) {
         let cluster = &simulation.cluster;
         for event in fresh {
@@ -108,7 +109,7 @@ impl Observer {
     }
 }
 
-/// Whether an event is more than idle polling.
+/// Whether an event could change a checked property or invariant. Empty fetches and heartbeats cannot.
 pub(super) fn may_matter(event: &Event) -> bool {
     !event.idle || matches!(event.kind, EventKind::MetadataApplied { .. })
 }

@@ -1,5 +1,5 @@
-//! Collects the output of the model's transitions for the checker. It queues messages, tracks acknowledgements and
-//! ignores events and timers.
+//! Collects the output of the broker and controller state machines during a search. It queues their messages, tracks
+//! acknowledged records, and ignores their events and timers.
 
 use crate::kafka::cause::Cause;
 use crate::kafka::event::EventKind;
@@ -7,11 +7,11 @@ use crate::kafka::ids::{BrokerId, EventId, MessageId, Millis};
 use crate::kafka::message::{Body, Message, MetadataImage};
 use crate::kafka::sink::{Sink, Timer};
 
-/// The first message id within an event. Lower ids are reserved for produce requests, which use
-/// their record number.
+/// The id of the first message sent during a search event. Lower ids are reserved for produce requests, whose id is the
+/// number of the record that they carry.
 const FIRST_MESSAGE: u32 = 1_000;
 
-/// The output of the transitions in one search event.
+/// The messages and acknowledgements that the brokers and the controller produce during one search event.
 #[derive(Debug, Default)]
 pub(super) struct Outbox {
     /// Undelivered messages, oldest first.
@@ -58,7 +58,7 @@ impl Sink for Outbox {
     fn timer(&mut self, _at: Millis, _timer: Timer) {}
 }
 
-/// The bit of record `number` (from 1) in a mask.
+/// Returns the mask bit that represents record `number`: bit 0 for record 1, and so on.
 pub(super) fn bit(number: u32) -> u32 {
     1_u32.checked_shl(number.wrapping_sub(1)).unwrap_or(0)
 }

@@ -159,7 +159,7 @@ pub(super) fn unpack(settings: &Settings, ids: &ReplicaIds, packed: &[u8]) -> Br
                 phase: phase.unwrap_or(Phase::Idle),
                 in_flight: None,
                 generation: 0,
-                // An expired back-off lets the next fetch event send a request.
+                // Set the fetcher's back-off as already expired, so that the follower can fetch at once.
                 backoff_until: Some(Millis(0)),
                 passed_over_hw: passed_over.then(|| offset(from.byte())),
                 // The checker does not model delays.

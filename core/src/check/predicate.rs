@@ -1,4 +1,4 @@
-//! The named properties as predicates over a cluster state and its history variables.
+//! Evaluates the safety properties in [`Property`] on a cluster state and the run's history.
 
 use super::ghosts::Ghosts;
 use super::intervals::Intervals;

@@ -1,4 +1,4 @@
-//! Definitions of the named properties, shared by the run observer and the exhaustive checker.
+//! The safety properties that are checked, both in single simulation runs and in the exhaustive search.
 
 use core::fmt;
 
@@ -61,7 +61,7 @@ properties! {
     /// data loss, when a follower with an older HW is elected.
     NaiveHwMonotone = "NaiveHwMonotone"
         "There is no acting leader, or its HW covers everything that was ever visible.";
-    /// The HW waits for every replica that the controller could elect.
+    /// The leader's HW waits for every replica that the controller could elect as leader.
     EffIsrSuperset = "EffIsrSuperset"
         "The acting leader's ISR is below the min ISR, or its maximal ISR contains the controller's ISR and ELR.";
     /// The controller's leader is always in its ISR.

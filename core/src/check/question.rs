@@ -170,7 +170,7 @@ impl Budget {
 pub struct Bounds {
     /// The maximum number of records produced.
     pub records: u8,
-    /// The maximum number of leader epochs, including the first.
+    /// The maximum number of leader epochs, including the initial epoch.
     pub epochs: u8,
 }
 

@@ -65,7 +65,7 @@ impl Random {
 struct Draft {
     random: Random,
     settings: Settings,
-    /// The name and record count of each named produce call.
+    /// The name and record count of each `produce` step that was given a name with `id=`.
     named: Vec<(String, u64)>,
     /// Records sent so far.
     sent: u64,
@@ -73,7 +73,7 @@ struct Draft {
     longest: u64,
     /// Whether a transaction is open.
     transaction: bool,
-    /// The brokers that the steps so far leave stopped.
+    /// The brokers that are stopped after the steps generated so far.
     down: BrokerSet,
     /// The actions that undo the faults in progress, such as thawing a frozen broker.
     remedies: Vec<Action>,

@@ -1,6 +1,6 @@
-//! Replica events (append, fetch, metadata, ISR changes), applied through the model's transitions.
-//! Results are memoized by participants, so a transition runs once per pair of broker states
-//! instead of once per search state.
+//! The search's replica events (append, fetch, metadata, ISR changes), run on the broker state machine. Results are
+//! cached by the states of the participants, so a transition runs once per pair of broker states instead of once per
+//! search state.
 
 use super::event::Asked;
 use super::outbox::Outbox;
@@ -99,8 +99,8 @@ impl World {
     }
 
     /// Applies the partition metadata in `record` to a running broker. `missed` means that the broker lost its
-    /// leadership in a change that it skipped. It then steps down first, dropping its waiting requests and its
-    /// followers' positions.
+    /// leadership in an earlier metadata change that it never applied. The broker then steps down first, dropping its
+    /// delayed requests and its followers' fetch positions.
     pub fn learn(&mut self, broker: u32, record: Record, missed: bool) -> Option<Effect> {
         let leads = self.view(broker).leads;
         let missed = missed && leads && record.epoch() > 0;
@@ -162,9 +162,9 @@ impl World {
         effect.map_or(broker, |effect| effect.first)
     }
 
-    /// Runs one fetch event, including the truncation requests before the fetch. If they remove
-    /// records, the event ends there. `lost` drops the fetch response, and cannot apply to an event
-    /// that only truncates.
+    /// Runs one fetch by `follower`, including any truncation requests before it. If the follower truncates records,
+    /// the event ends without the fetch. `lost` drops the fetch response, so it cannot apply to an event that only
+    /// truncates.
     pub fn fetch(&mut self, leader: u32, follower: u32, lost: bool) -> Option<Effect> {
         let kind = if lost { Kind::FetchLost } else { Kind::Fetch };
         self.memoized(key(kind, leader, follower, 0), |world| {

@@ -27,11 +27,11 @@ pub struct Found {
 pub struct Progress {
     /// Distinct states.
     pub states: u64,
-    /// Successors generated, including duplicates.
+    /// The number of successor states generated, including duplicates.
     pub generated: u64,
     /// The number of states whose successors have been generated.
     pub expanded: u64,
-    /// The depth of the current level, in events from the initial state.
+    /// The depth that the search has reached, in events from the initial state.
     pub depth: u32,
     /// States that wait to be expanded.
     pub queue: u64,
@@ -259,8 +259,8 @@ impl Checker {
         }
     }
 
-    /// Canonicalises and visits a batch of successors. The fingerprint set exceeds the CPU cache,
-    /// so all their slots are prefetched first to overlap the cache misses.
+    /// Visits a batch of successor states, after applying symmetry reduction if it is on. The set of seen states is
+    /// larger than the CPU cache, so the whole batch's hash slots are prefetched first to overlap the cache misses.
     fn visit_all(&mut self, states: &mut Successors, parent: u32) {
         let mut prints = std::mem::take(&mut self.prints);
         prints.clear();

@@ -36,7 +36,7 @@ pub fn shrink(
     }
 }
 
-/// Tries removing the start section, then chunks of steps, halving the chunk size down to one.
+/// Tries removing the script's initial state, then chunks of steps, halving the chunk size down to one.
 fn drop_steps(best: &mut Scenario, attempt: &mut impl FnMut(&Scenario, &mut Scenario) -> bool) {
     let mut without = best.clone();
     without.start = None;

@@ -1,15 +1,15 @@
-//! A search state: interned broker and controller states, each broker's position in the partition
-//! history, and the history variables that properties need.
+//! One state of the search: the ids of the broker and controller states, how much metadata each broker has applied, and
+//! the facts about the past that properties need.
 
 use super::intern::mix;
 use super::question::Budget;
 use super::world::{MAX_REPLICAS, Record, World};
 
-/// The maximum length of a state's partition history. A state that needs more is dropped, and the
-/// search reports that it hit this bound.
+/// The maximum number of partition changes in `State::history`. A state that needs more is dropped, and the search
+/// reports that it hit this bound.
 pub(super) const MAX_HISTORY: usize = 20;
 
-/// Marks a stopped broker in `positions`, since it applies no metadata.
+/// The value in `State::positions` for a stopped broker, which applies no metadata.
 pub(super) const NO_POSITION: u8 = u8::MAX;
 
 /// Two different records were visible at the same offset.
@@ -25,7 +25,7 @@ pub(super) const EPOCH_DECREASED: u8 = 8;
 pub(super) struct State {
     pub brokers: [u32; MAX_REPLICAS],
     pub controller: u32,
-    /// The interned id of the longest record sequence that was ever visible.
+    /// The interned id of the longest log prefix that was ever visible to consumers.
     pub visible: u32,
     /// The acknowledged records. Bit n - 1 represents record n.
     pub acked: u32,
@@ -33,7 +33,7 @@ pub(super) struct State {
     pub faults: Budget,
     /// The remaining total number of faults, or 255 for no limit.
     pub faults_left: u8,
-    /// The next record's number.
+    /// The number that the next produced record gets.
     pub next: u8,
     /// Past violations, such as [`CONFLICT`]. These bits are never cleared.
     pub flags: u8,
@@ -44,10 +44,10 @@ pub(super) struct State {
     pub length: u8,
 }
 
-/// A state serialized for the search queue.
+/// A search state serialized as 32-bit words, for the queue of states to expand.
 pub(super) type Words = Vec<u32>;
 
-/// The seed of the two hashes that form a fingerprint.
+/// The seed for hashing a state into its fingerprint.
 const SEED: u64 = 0x9AE1_6A3B_2F90_404F;
 
 /// Mixes 64 more bits into a hash. It is bijective, and uses only 64-bit multiplication, the widest
@@ -107,7 +107,7 @@ impl State {
             }
             let targets = last | led[index + 1];
             let from = self.positions[index].min(newest);
-            // The mask is never empty, because every broker has to apply the newest partition change.
+            // `targets >> from` is never 0, because every broker has to apply the newest partition change.
             let at = u32::from(from) + (targets >> from).trailing_zeros();
             self.positions[index] = at as u8;
             learnable[index + 1] = targets & !((2 << at) - 1);

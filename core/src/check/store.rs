@@ -1,9 +1,9 @@
 //! Storage for millions of search states. It grows in small chunks to keep peak memory close to actual use.
 
-/// The number of shards in the fingerprint set. Each grows independently.
+/// The number of shards in the set of state hashes. Each shard grows independently.
 const SHARDS: usize = 64;
 
-/// A hash set of 8-byte fingerprints, kept 60 to 75% full.
+/// The set of states seen so far, stored as 64-bit hashes (fingerprints) and kept 60 to 75% full.
 #[derive(Clone, Debug)]
 pub(super) struct Fingerprints {
     shards: Vec<Shard>,

@@ -22,8 +22,8 @@ pub(super) struct Symmetry {
     /// The id of each permuted broker state, keyed by the original id and the permutation.
     brokers: Table<u32>,
     controllers: Table<u32>,
-    /// For each broker state, a hash of the attributes that do not depend on broker ids (its
-    /// colour). 0 means not computed.
+    /// For each broker state id, a cached hash of the attributes that do not depend on broker ids. 0 means that it has
+    /// not been computed yet.
     colours: Vec<u64>,
     candidate: Words,
     best: Words,
@@ -50,8 +50,8 @@ impl Symmetry {
         }
         order.sort_unstable();
         let mut best = self.renamed(world, state, &renaming(order));
-        // Usually only one order of the brokers is possible, so serialize the state only when there is a second to
-        // compare.
+        // Usually no brokers tie, so there is only one order to try. Serialize `best` only when there is a second order
+        // to compare it with.
         self.best.clear();
         while next_order(order) {
             if self.best.is_empty() {

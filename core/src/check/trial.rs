@@ -66,15 +66,15 @@ fn check_round_trip(scenario: &Scenario) -> Result<(), String> {
     }
 }
 
-/// A state that `Run::at` must reproduce.
+/// A cluster state saved during the run, to check that `Run::at` reproduces it.
 struct Sample {
     event: EventId,
     at: Millis,
     cluster: Cluster,
 }
 
-/// Two versions of the cluster state after an event, one of which will be compared with `Run::at`. `just_after` is used
-/// if the next event is in the same millisecond, and `end_of_millisecond` otherwise.
+/// The cluster state after a sampled event, saved both just after the event and at the end of that event's millisecond.
+/// `Run::at` must reproduce the first if the next event has the same timestamp, and the second otherwise.
 struct Candidate {
     events: usize,
     at: Millis,

@@ -17,7 +17,7 @@ use crate::kafka::settings::Settings;
 /// The maximum number of replicas in a search.
 pub(super) const MAX_REPLICAS: usize = 5;
 
-/// The fields of a broker state that event conditions and properties read.
+/// A summary of a broker state: the fields needed to find the enabled events and to evaluate the properties.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct View {
     pub up: bool,
@@ -101,9 +101,9 @@ impl Record {
 /// The result of an event: the new state ids of the one or two nodes (brokers or controller) that take part.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Effect {
-    /// The first participant's new state id, or [`Effect::NOTHING`] if the event has no effect.
+    /// The new state id of the first node that takes part, or [`Effect::NOTHING`] if the event has no effect.
     pub first: u32,
-    /// The second participant's new state id.
+    /// The new state id of the second node, if one takes part.
     pub second: u32,
     /// The acknowledged records. Bit n - 1 represents record n.
     pub acked: u32,
@@ -132,7 +132,7 @@ pub(super) struct Decision {
     /// The broker's new state id, if a broker takes part.
     pub broker: u32,
     pub controller: u32,
-    /// Whether a partition record was written.
+    /// Whether the controller changed the partition's metadata, which bumps the partition epoch.
     pub wrote: bool,
 }
 
@@ -258,8 +258,8 @@ impl World {
         )
     }
 
-    /// Builds the metadata image for a partition change. Its partition epoch and offset are one above those that
-    /// brokers hold between events, so they accept it as new.
+    /// Builds the metadata image for a partition change. Its partition epoch and metadata offset are one above the
+    /// values that brokers are reset to between events, so that brokers accept the image as new.
     pub fn image(&self, record: Record) -> crate::kafka::message::MetadataImage {
         let mut image = baseline::image(&self.settings, baseline::blank_partition(&self.settings));
         image.offset.0 = BASE_METADATA_OFFSET.0 + 1;

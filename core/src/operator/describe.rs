@@ -1,4 +1,5 @@
-//! `kafka-topics.sh --describe` (`TopicCommand.TopicDescription`, `PartitionDescription`; rules 10.1).
+//! Generates the output of `kafka-topics.sh --describe` (Kafka's `TopicCommand.TopicDescription` and
+//! `PartitionDescription`; `docs/kafka-rules.md`, section 10.1).
 
 use super::topic::Topic;
 use crate::kafka::broker::{Broker, Process};
@@ -19,7 +20,7 @@ pub enum Described {
     NoAnswer,
 }
 
-/// The tool's output when it connects to the broker with the newest metadata.
+/// The output of `kafka-topics.sh --describe` when it connects to the broker with the newest metadata.
 pub fn describe(simulation: &Simulation, topic: &Topic) -> Described {
     let serving = || serving(simulation);
     let Some(newest) = serving().max_by_key(|broker| broker.metadata.offset) else {
@@ -33,8 +34,8 @@ pub fn describe(simulation: &Simulation, topic: &Topic) -> Described {
     Described::Lines(of_broker(simulation, newest, topic))
 }
 
-/// The tool's output for each available broker. The outputs differ while metadata is in transit or
-/// a broker is isolated.
+/// The output of `kafka-topics.sh --describe` from each available broker. The outputs differ while metadata is in
+/// transit or a broker is isolated.
 pub fn answers(simulation: &Simulation, topic: &Topic) -> Vec<(BrokerId, Vec<String>)> {
     serving(simulation)
         .map(|broker| (broker.id, of_broker(simulation, broker, topic)))
@@ -116,7 +117,7 @@ fn partition_line(
             joined(&partition.removing)
         ));
     }
-    // The tool prints these fields since 3.8, even with ELR off (KIP-966).
+    // `kafka-topics.sh` prints `Elr` and `LastKnownElr` since 3.8, even with ELR off (KIP-966).
     if version >= Version::V3_8 {
         line.push_str(&format!(
             "\tElr: {}\tLastKnownElr: {}",

@@ -1,4 +1,5 @@
-//! The small files in a broker's log directory (rules 10.2).
+//! Generates the checkpoint files and the clean shutdown file in a broker's log directory (`docs/kafka-rules.md`,
+//! section 10.2).
 
 use super::journal::Journal;
 use super::topic::Topic;
@@ -76,7 +77,7 @@ fn of_broker(
     if broker.process == Process::Down
         && let Some(epoch) = broker.clean_shutdown
     {
-        // The file holds the broker epoch since 3.7 (KIP-966), and was empty before.
+        // `.kafka_cleanshutdown` holds the broker epoch since 3.7 (KIP-966), and was empty before.
         let text = match version >= Version::V3_7 {
             true => format!("{{\"version\":0,\"brokerEpoch\":{epoch}}}"),
             false => String::new(),

@@ -24,7 +24,7 @@ pub(super) struct BrokerState {
     pub log: Log,
     /// The offset up to which the log is flushed, as stored in `recovery-point-offset-checkpoint`.
     pub recovery_point: Offset,
-    /// The leader and leader epoch known to the process, once it has metadata.
+    /// The leader and leader epoch that the broker knows, or `None` until it has received metadata.
     role: Option<(Option<BrokerId>, LeaderEpoch)>,
     /// Whether the broker is the leader.
     leads: bool,

@@ -53,7 +53,7 @@ pub struct Line {
     pub event: EventId,
     /// The process that logged the line.
     pub origin: Origin,
-    /// The severity of a log line.
+    /// The line's severity.
     pub level: Level,
     /// The message text.
     pub message: String,

@@ -1,4 +1,4 @@
-//! JMX metrics and their values at an instant (rules 10.4).
+//! Computes JMX metrics and their values at a point in a run (`docs/kafka-rules.md`, section 10.4).
 
 mod counted;
 

@@ -4,17 +4,17 @@ use crate::kafka::ids::Offset;
 use crate::kafka::log::Log;
 use crate::kafka::record::{Batch, Payload};
 
-/// The header of a record batch (`DefaultRecordBatch.RECORD_BATCH_OVERHEAD`).
+/// The size in bytes of a record batch's header (`DefaultRecordBatch.RECORD_BATCH_OVERHEAD`).
 const BATCH: u64 = 61;
 
 /// The size of a control record: length, attributes, two deltas, a 4-byte key, a 6-byte value and
 /// no headers.
 const MARKER: u64 = 17;
 
-/// The byte position of `offset` in the segment. Returns `None` if any earlier record predates the script, because the
-/// sizes of such records are unknown.
+/// The byte position of `offset` in the segment. Returns `None` if any earlier record was in the log before the run,
+/// because the sizes of such records are unknown.
 ///
-/// Assumes records like those in the recordings: uncompressed, with no key or headers, and values
+/// Assumes records like those in the recordings of real clusters: uncompressed, with no key or headers, and values
 /// `m1`, `m2` and so on.
 pub fn position(log: &Log, offset: Offset) -> Option<u64> {
     let mut bytes = 0u64;

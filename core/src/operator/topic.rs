@@ -1,4 +1,4 @@
-//! Identifies the run's topic in operator output.
+//! The name and id of the simulated topic, as they appear in logs and tool output.
 
 /// A topic: its name and its id. The partition is always 0.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -10,7 +10,7 @@ pub struct Topic {
 }
 
 impl Default for Topic {
-    /// The topic of the lab: `orders`.
+    /// Returns the default topic, `orders`.
     fn default() -> Topic {
         Topic::named("orders")
     }

@@ -8,7 +8,7 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::sync::Arc;
 
-/// A scheduled input to the simulation.
+/// A scheduled input to the simulation, such as a message arrival or a timer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Due {
     /// A message arrives.
@@ -24,12 +24,12 @@ pub enum Due {
         request: MessageId,
         /// The receiver of the request.
         asked: Node,
-        /// The sender of the request, which is notified.
+        /// The sender of the request, which is notified that the connection broke.
         requester: Node,
         /// Whether a response was sent and then lost.
         response_lost: bool,
     },
-    /// The transaction coordinator acts.
+    /// The transaction coordinator wakes up to check its deadlines.
     Coordinator(Coordinated),
     /// A timer.
     Timer {
@@ -40,7 +40,7 @@ pub enum Due {
     },
 }
 
-/// Wakes the transaction coordinator, which tracks its own deadlines.
+/// A wake-up for the transaction coordinator. It carries no data, because the coordinator tracks its own deadlines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Coordinated;
 
@@ -145,7 +145,7 @@ pub(super) struct Stalls {
 }
 
 impl Stalls {
-    /// Whether a scheduled input must be postponed because its broker is frozen or blackholed.
+    /// Whether a scheduled input must be postponed because its broker is paused or silently cut off from the network.
     pub fn blocks(&self, due: &Due) -> bool {
         if self.frozen.is_empty() && self.blackholed.is_empty() {
             return false;

@@ -1,4 +1,4 @@
-//! The time that clients spend waiting, divided into intervals by what blocked progress.
+//! Describes the time that clients spend waiting, split into intervals by the reason for the wait.
 
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 
@@ -31,9 +31,9 @@ pub enum Blocker {
     /// An open transaction keeps the LSO from advancing.
     #[non_exhaustive]
     OpenTransaction {
-        /// The transaction's number in the script.
+        /// Which transaction it is: the first that the script begins is 1.
         transaction: u32,
-        /// Its first offset, which the LSO cannot pass.
+        /// The transaction's first offset, which the LSO cannot pass.
         offset: Offset,
     },
     /// The consumer reads from this follower, whose HW is behind the leader's (KIP-392).
@@ -93,57 +93,57 @@ impl Blocker {
     }
 }
 
-/// A part of a wait during which the blocker stayed the same.
+/// A part of a wait during which the reason for waiting stayed the same.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Hold {
-    /// When it began.
+    /// When the interval began.
     pub start: Millis,
-    /// When it ended, or `None` if it outlasts the run.
+    /// When the interval ended, or `None` if it outlasts the run.
     pub end: Option<Millis>,
     /// The reason for waiting.
     pub by: Blocker,
 }
 
 impl Hold {
-    /// The duration for comparisons: `u64::MAX` ms if it outlasts the run.
+    /// The interval's duration. One that outlasts the run counts as `u64::MAX` ms, so that it compares as the longest.
     pub fn length(&self) -> Millis {
         self.end.map_or(FOREVER, |end| end.since(self.start))
     }
 }
 
-/// Stands in for a missing end or duration in comparisons.
+/// The end time or duration of a wait that never ends. It compares as greater than any real time.
 pub(super) const FOREVER: Millis = Millis(u64::MAX);
 
 /// An interval spent waiting, with its reasons.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Wait {
-    /// When it began.
+    /// When the wait began.
     pub start: Millis,
-    /// When it ended, or `None` if it outlasts the run.
+    /// When the wait ended, or `None` if it outlasts the run.
     pub end: Option<Millis>,
-    /// Covers the wait in order, without gaps. Empty if the wait took 0 ms.
+    /// The wait split into consecutive intervals, each with one reason. Empty if the wait took 0 ms.
     pub holds: Vec<Hold>,
 }
 
 impl Wait {
-    /// How long it took, or `None` if it outlasts the run.
+    /// The wait's duration, or `None` if it outlasts the run.
     pub fn duration(&self) -> Option<Millis> {
         self.end.map(|end| end.since(self.start))
     }
 
-    /// The longest interval with a single blocker. For a wait that never ends, this is the last interval.
+    /// The longest interval with a single reason for waiting. For a wait that never ends, this is the last interval.
     pub fn main_hold(&self) -> Option<&Hold> {
         self.holds.iter().max_by_key(|hold| hold.length())
     }
 
-    /// The blocker during the wait's longest interval.
+    /// The main reason for the wait: the one during its longest interval.
     pub fn held_by(&self) -> Option<&Blocker> {
         self.main_hold().map(|hold| &hold.by)
     }
 
-    /// The duration for comparisons: `u64::MAX` ms if it outlasts the run.
+    /// The wait's duration. One that outlasts the run counts as `u64::MAX` ms, so that it compares as the longest.
     pub fn length(&self) -> Millis {
         self.duration().unwrap_or(FOREVER)
     }
@@ -157,7 +157,7 @@ impl Wait {
         }
     }
 
-    /// The time at which the wait ends so far.
+    /// The wait's current end time, or [`FOREVER`] if it never ends.
     pub(super) fn reached(&self) -> Millis {
         self.end.unwrap_or(FOREVER)
     }

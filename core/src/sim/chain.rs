@@ -1,4 +1,4 @@
-//! Finds a verdict's causal chain: the events that led to it, in order.
+//! Finds the chain of events that explains a run's outcome, such as the faults and the election that lost a record.
 
 use super::run::Run;
 use super::verdict::{RecordVerdict, Verdict};
@@ -66,13 +66,13 @@ pub fn chain(run: &Run, verdict: &Verdict) -> Vec<EventId> {
     chain
 }
 
-/// Adds faults, restarts, ISR shrinks and elections to `chain`. The search starts at the last full ISR recovery before
-/// the chain's first event, and ends at the chain's last event.
+/// Adds faults, restarts, ISR shrinks and elections to `chain`, up to its last event. It looks back from the chain's
+/// first event only as far as the last time that the ISR grew to include every replica.
 fn add_disruptions(run: &Run, chain: &mut Set<EventId>) {
     let (Some(&first), Some(&last)) = (chain.first(), chain.iter().next_back()) else {
         return;
     };
-    // Runs made only for a verdict omit idle events, so an event's id is not always its index.
+    // A run made by `run_for_verdict` omits idle events, so an event's id is not always its index.
     let [first, last] = [first, last].map(|id| run.events.partition_point(|event| event.id < id));
     let recovery = run.events[..first]
         .iter()
@@ -154,7 +154,8 @@ fn reordering(
     chain.extend(appended(record));
 }
 
-/// Returns the `HwHeld` events and the fault events, among those that satisfy `between`.
+/// Returns two lists from the events that satisfy `between`: those in which the HW could not advance (`HwHeld`), and
+/// the faults.
 fn holds_and_faults(run: &Run, between: impl Fn(&&Event) -> bool) -> (Vec<EventId>, Vec<EventId>) {
     let all = |is: fn(&EventKind) -> bool| {
         let events = run.events.iter().filter(&between);
@@ -174,7 +175,7 @@ fn in_doubt(record: &RecordVerdict) -> Option<(&RecordVerdict, EventId)> {
 fn doubt(run: &Run, record: &RecordVerdict, response: EventId, chain: &mut Set<EventId>) {
     let sent = record.sent.event;
     let (held, faults) = holds_and_faults(run, |event| event.id > sent && event.id < response);
-    // Every follower lacks the record at first, so only the last `HwHeld` event names the slow ones.
+    // Just after an append, the HW waits for every follower. Only the last `HwHeld` event shows which were slow.
     chain.extend(held.last().into_iter().chain(&faults).copied());
     chain.insert(response);
     if let Some(append) = record.appended.first().filter(|_| !record.in_final_log) {
@@ -246,7 +247,8 @@ fn unanswered(run: &Run, record: &RecordVerdict) -> Option<EventId> {
     after.next().map(|event| event.id)
 }
 
-/// Finds the broker's successful response at or before `ack`, or returns `ack` if there is none.
+/// Finds the event in which the broker sent its success response for `record`, at or before the producer's
+/// acknowledgment `ack`. Returns `ack` if there is none.
 fn completed(run: &Run, record: &RecordVerdict, ack: EventId) -> EventId {
     let answer = run.events.iter().find(|e| {
         e.id <= ack && matches!(e.kind, EventKind::ProduceCompleted { send, result: Ok(_), .. } if send == record.send)

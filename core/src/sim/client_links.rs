@@ -78,7 +78,7 @@ impl Simulation {
         }
     }
 
-    /// Processes the queued requests and transaction steps that the last input unblocked.
+    /// Advances transactions, and lets brokers read any queued produce requests that are no longer blocked.
     pub(super) fn resume_clients(&mut self, recorder: &mut Recorder) {
         loop {
             self.advance_transactions(recorder);

@@ -221,7 +221,7 @@ impl Simulation {
         self.cluster.settings.isr_mode == IsrMode::Manual
     }
 
-    /// Makes the acting leader send AlterPartition for `isr`. Returns false if it cannot.
+    /// Makes the current leader send an AlterPartition request for `isr`. Returns false if it cannot.
     fn leader_proposes(
         &mut self,
         isr: &BrokerSet,
@@ -241,7 +241,8 @@ impl Simulation {
         proposed
     }
 
-    /// Evaluates a query step against the broker's current state, without changing it.
+    /// Performs a script step that only reads from a broker, such as a one-off consumer fetch or an offset lookup. The
+    /// broker's state does not change.
     pub(super) fn perform_query(
         &mut self,
         index: usize,

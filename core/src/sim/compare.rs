@@ -1,8 +1,8 @@
 //! Compares two runs of one script, separating different outcomes from delays.
 //!
-//! Events are aligned by cause instead of time: responses by call and attempt, facts by record, and elections and ISR
-//! changes by order (longest common subsequence, so one extra change does not shift the rest). Idle polling and
-//! heartbeats are not matched.
+//! Events are matched by meaning instead of time: responses by produce call and attempt, record outcomes by record, and
+//! elections and ISR changes by order (longest common subsequence, so one extra change does not shift the rest). Idle
+//! polling and heartbeats are not matched.
 
 use super::align::common;
 use super::run::Run;
@@ -16,7 +16,7 @@ use crate::kafka::map::Map;
 pub enum Subject {
     /// The result of one produce attempt.
     Answer {
-        /// The call.
+        /// The produce call that made the attempt.
         send: SendId,
         /// The attempt, counted from 1.
         attempt: u32,
@@ -41,13 +41,13 @@ pub enum Subject {
     Skipped(u64),
     /// Committed records that existed before the first step were lost.
     LostInitial,
-    /// The run was cut off.
+    /// The run was stopped early by one of the simulator's limits.
     CutOff,
     /// The partition is unavailable at the end.
     Unavailable,
 }
 
-/// A value at a moment of one run.
+/// The value of a [`Subject`] in one of the two runs, and when it took that value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
     /// The time.
@@ -87,7 +87,7 @@ pub enum Answer {
 pub enum Kind {
     /// The outcome differs, or only one run has it.
     Outcome,
-    /// The outcome is the same, but this many ms later in B. Negative means earlier.
+    /// The outcome is the same, but happens this many ms later in run B than in run A. Negative means earlier.
     Timing(i64),
 }
 
@@ -105,7 +105,7 @@ pub struct Difference {
 }
 
 impl Difference {
-    /// The instant of the difference: the earlier of the two moments.
+    /// The time of the difference: the earlier of its times in the two runs.
     pub fn at(&self) -> Millis {
         let times = [&self.a, &self.b].into_iter().flatten().map(|m| m.at);
         times.min().unwrap_or_default()
@@ -117,7 +117,7 @@ impl Difference {
 pub struct Comparison {
     /// All differences in order of time. Within a millisecond, outcomes come before timings.
     pub differences: Vec<Difference>,
-    /// A run was cut off, so the absence of a difference proves nothing.
+    /// Whether a run was stopped early by a simulator limit. If so, the absence of a difference proves nothing.
     pub cut_off: bool,
 }
 
@@ -152,7 +152,7 @@ pub fn compare(a: (&Run, &Verdict), b: (&Run, &Verdict)) -> Comparison {
 
 type Moments = Map<Subject, Moment>;
 
-/// Compares the subjects that occur at most once per run.
+/// Compares the outcomes that occur at most once per run, such as a given record being committed.
 fn compare_unique(a: &Moments, b: &Moments, differences: &mut Vec<Difference>) {
     let mut subjects: Vec<Subject> = a.keys().chain(b.keys()).copied().collect();
     subjects.sort();
@@ -162,7 +162,7 @@ fn compare_unique(a: &Moments, b: &Moments, differences: &mut Vec<Difference>) {
     }
 }
 
-/// Compares a subject that changes repeatedly, by aligning the two sequences of values.
+/// Compares a value that changes repeatedly, such as the ISR, by aligning its sequences of values in the two runs.
 fn compare_sequences(
     subject: Subject,
     a: &[Moment],

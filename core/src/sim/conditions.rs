@@ -28,7 +28,7 @@ impl<T: PartialEq> Series<T> {
         }
     }
 
-    /// The values in force between two times, each with the time until which it holds.
+    /// Returns each value that applies between `from` and `to`, with the time at which it stops applying.
     pub fn between(&self, from: Millis, to: Millis) -> impl Iterator<Item = (&T, Millis)> {
         let first = self.0.partition_point(|(since, _)| *since <= from);
         (first.saturating_sub(1)..self.0.len())
@@ -59,7 +59,7 @@ pub(super) struct Conditions {
     pub hw: Series<Option<Blocker>>,
     /// Why the leader's LSO cannot advance.
     pub lso: Series<Option<Blocker>>,
-    /// The follower that the consumer reads from, and the end of what it may read there.
+    /// The follower that the consumer reads from, and the offset up to which it may read there.
     pub read_replica: Series<Option<(BrokerId, Offset)>>,
 }
 
@@ -101,7 +101,8 @@ impl Conditions {
             self.hw.set(now, below_min_isr.clone());
         } else {
             let (_, holders) = leader.hw_candidate(broker.leo(), &broker.metadata, &context);
-            // If no follower holds the HW back, it advances at the next check. Keep the previous blocker until then.
+            // If no follower holds the HW back, the HW advances when the leader next recomputes it. Until then, keep
+            // the previous reason for the delay.
             if !holders.is_empty() || self.hw.0.is_empty() {
                 self.hw.set(now, Some(Blocker::Followers(holders)));
             }

@@ -1,7 +1,7 @@
-//! What a run cost its clients: outages, and how long each record waited and why.
+//! Measures a run's impact on clients: outages, and how long each record waited and why.
 //!
-//! The [`Verdict`] says which records survived. The [`Impact`] says when writes stopped and when records were hidden.
-//! All intervals are half-open, in milliseconds since the start of the run.
+//! The [`Verdict`] says which records survived. The [`Impact`] says when writes stopped and when records were not yet
+//! readable. All intervals are half-open, in milliseconds since the start of the run.
 
 mod outages;
 mod writes;
@@ -20,7 +20,7 @@ use crate::kafka::ids::{Millis, Offset};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Impact {
-    /// In order of time. Outages never overlap.
+    /// The outages in order of time. They never overlap.
     pub outages: Vec<Outage>,
     /// Every record that the script sent, in order.
     pub writes: Vec<Write>,
@@ -32,9 +32,9 @@ pub struct Impact {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct OpenTransaction {
-    /// Its number in the script.
+    /// Which transaction it is: the first that the script begins is 1.
     pub number: u32,
-    /// Its first offset.
+    /// The transaction's first offset.
     pub offset: Offset,
     /// When the coordinator will abort the transaction. `None` if the commit or abort is already decided, and only its
     /// marker remains to be committed.
@@ -83,7 +83,7 @@ impl Impact {
         }
     }
 
-    /// The write that contains a record (m1 is 1).
+    /// Returns the write that contains the record with this number (m1 is 1).
     pub fn record(&self, record: u64) -> Option<&Write> {
         let index = self.writes.partition_point(|w| w.records.end <= record);
         self.writes

@@ -1,7 +1,7 @@
-//! Incident steps: process pauses, silent outages, empty disks and retention.
+//! Script steps that simulate incidents: process pauses, silent network outages, wiped disks and retention.
 //!
-//! Pauses and outages close no connection. Whatever cannot be delivered waits, as it would in a socket buffer or
-//! TCP's retransmission queue, so other nodes notice only through their timeouts.
+//! Pauses and outages close no connection. Undeliverable messages wait, as they would in a socket buffer or TCP's
+//! retransmission queue, so other nodes notice only through their timeouts.
 
 use super::recorder::Recorder;
 use super::simulation::Simulation;
@@ -26,7 +26,7 @@ impl Simulation {
         self.stalls.blackholed.contains(broker)
     }
 
-    /// Whether the broker is frozen or blackholed.
+    /// Whether the broker's process is paused, or the broker is in a silent network outage.
     pub fn is_unresponsive(&self, broker: BrokerId) -> bool {
         self.is_frozen(broker) || self.is_blackholed(broker)
     }
@@ -153,8 +153,8 @@ impl Simulation {
         }
     }
 
-    /// Reschedules the inputs that were postponed for a frozen or blackholed broker. They go before the inputs due
-    /// now, so that each link still delivers in order.
+    /// Reschedules the messages and timers that were postponed while a broker was paused or silently cut off. They go
+    /// before those due now, so that each link still delivers in order.
     fn requeue_deferred(&mut self) {
         let mut entries = std::mem::take(&mut self.stalls.deferred);
         while self.agenda.next_at().is_some_and(|at| at <= self.now) {

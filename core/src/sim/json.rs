@@ -57,7 +57,7 @@ struct StepJson<'a> {
     record: &'a StepRecord,
 }
 
-/// An [`Event`] in the format's key order.
+/// An [`Event`] with its fields in the order that the JSON format uses.
 #[derive(Serialize)]
 struct EventJson<'a> {
     id: EventId,
@@ -69,7 +69,7 @@ struct EventJson<'a> {
     cause: &'a Cause,
 }
 
-/// A [`MessageRecord`] without its `Arc`.
+/// The JSON form of a [`MessageRecord`], which borrows the message instead of holding an `Arc`.
 #[derive(Serialize)]
 struct MessageJson<'a> {
     id: MessageId,
@@ -94,7 +94,7 @@ pub fn to_json(run: &Run) -> String {
     text(&document(run))
 }
 
-/// Serializes the run of a recording, with the differences between the real cluster and the model.
+/// Serializes the replay of a real cluster's recording, with the differences between that cluster and the model.
 pub fn recording_to_json(run: &Run, trace: &Trace, comparisons: &[StepComparison]) -> String {
     text(&RunJson {
         recording: Some(RecordingJson {

@@ -264,7 +264,7 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// Updates `missing_since` from the new leader's log.
+    /// After a leader change, marks the appended records that the new leader lacks as missing, and unmarks the rest.
     fn leader_changed(&mut self, since: Since) {
         let log = self.leader.and_then(|id| self.logs.get(&id));
         let copies = count_copies(
@@ -286,7 +286,8 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// The numbers of the script's records between two offsets of a broker's log.
+    /// The numbers (m1 is 1) of the records at offsets `from..to` in a broker's log. Transaction markers and records
+    /// that were in the log before the run are skipped.
     fn records_between(&self, broker: BrokerId, from: Offset, to: Offset) -> Vec<u64> {
         let batches = self
             .logs
@@ -348,7 +349,7 @@ impl<'a> Judge<'a> {
             let Payload::Records { first } = batch.payload else {
                 continue;
             };
-            // Retention may have deleted the first copy.
+            // Skip a record that retention deleted: this copy may not be its first.
             let Some(send) = self
                 .record(first)
                 .filter(|r| r.deleted.is_none())
@@ -360,7 +361,7 @@ impl<'a> Judge<'a> {
                 continue;
             }
             seen.insert(send);
-            // Calls with different acks come from different producers.
+            // `acks` is a producer setting, so treat produce calls with different `acks` as different producers.
             let acks = self.acks.get(&send).map(|(.., acks)| *acks);
             let latest = latest
                 .entry((acks, batch.producer.map(|stamp| stamp.id)))

@@ -34,7 +34,7 @@ pub enum Worst {
     Reordered,
     /// The consumer skipped a record.
     Skipped,
-    /// The run was cut off, so its outcome is unknown.
+    /// The run was stopped early by a simulator limit, so its outcome is unknown.
     Incomplete,
     /// The partition is unavailable at the end.
     Unavailable,
@@ -80,7 +80,7 @@ impl Cell {
 }
 
 impl Toggles {
-    /// Reads the toggles from settings.
+    /// Reads the four values that the matrix varies from `settings`.
     pub fn of(settings: &Settings) -> Toggles {
         Toggles {
             acks: settings.acks,
@@ -90,7 +90,7 @@ impl Toggles {
         }
     }
 
-    /// Writes the toggles to settings.
+    /// Writes these four values into `settings`.
     pub fn apply(self, settings: &mut Settings) {
         settings.acks = self.acks;
         settings.min_insync_replicas = self.min_insync_replicas;
@@ -126,7 +126,7 @@ pub fn combinations(settings: &Settings) -> Vec<Toggles> {
     all
 }
 
-/// A [`Cell`] with its run's downtime and number of failed records.
+/// An entry of the outcome matrix, with its run's downtime and number of failed records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct MeasuredCell {

@@ -7,22 +7,22 @@ use crate::kafka::settings::{Acks, FetchMode, Settings};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// A message that waits on a link.
+/// A message that is held back on a link, with its id.
 pub type Waiting = (MessageId, Arc<Message>);
 
 /// Controls whether a follower's fetch requests reach the leader, for `pause-fetch` and `fetch`
 /// steps.
 #[derive(Clone, Debug, Default)]
 pub struct Gate {
-    /// Whether requests are held.
+    /// Whether the follower's requests are held back instead of being delivered.
     pub held: bool,
     /// The fetch round trips that remain in the current `fetch` step.
     pub rounds: u32,
     /// Whether the responses in the current `fetch` step are dropped.
     pub lose_responses: bool,
-    /// The request of the round trip in progress.
+    /// The fetch request whose response the current `fetch` step is waiting for.
     pub in_round: Option<MessageId>,
-    /// The held request.
+    /// The follower's request that is being held back, if any.
     pub waiting: Option<Waiting>,
 }
 
@@ -160,7 +160,7 @@ impl Network {
                     && gate.in_round.is_none()
                     && matches!(message.body, Body::FetchRequest(_))
                 {
-                    // If the follower is not paused, a `fetch` step counts its normal round trips.
+                    // The follower is not paused, so let the request through and count it towards the `fetch` step.
                     gate.in_round = Some(id);
                 }
             }

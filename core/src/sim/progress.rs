@@ -1,4 +1,4 @@
-//! Tracks the position in the script and the names that its steps have defined.
+//! Tracks how far the script has run, and the produce calls, producers and transactions that its steps created.
 
 use crate::kafka::ids::{Millis, SendId};
 use crate::kafka::map::Map;
@@ -11,34 +11,34 @@ pub struct ActiveStep {
     pub step: usize,
     /// When the step began.
     pub began: Millis,
-    /// When a `wait` ends, or any other step times out.
+    /// When the step ends if it is a `wait`, or times out if it is any other step.
     pub deadline: Millis,
 }
 
 /// The script's progress.
 #[derive(Clone, Debug, Default)]
 pub struct Progress {
-    /// The next step.
+    /// The index of the next script step to run.
     pub next: usize,
     /// The step in progress.
     pub active: Option<ActiveStep>,
-    /// When the last step was done.
+    /// When the most recent step finished.
     pub done_at: Millis,
-    /// The next record's number.
+    /// The number that the next produced record gets (m1 is 1).
     pub next_record: u64,
     /// The produce calls that the script named with `id=`.
     pub named: Map<String, SendId>,
     /// The index in `Producer::identities` of each named producer.
     pub producers: Map<String, usize>,
-    /// The producer of the open transaction.
+    /// The index in `Producer::identities` of the open transaction's producer, if a transaction is open.
     pub transaction: Option<usize>,
     /// The number of transactions begun so far.
     pub transactions: u32,
 }
 
 impl Progress {
-    /// Opens the transaction that the script's `start` section declares, and returns the producer fields of its
-    /// first record. The script's next commit or abort ends it.
+    /// Opens the transaction that is declared in the script's initial state, and returns the producer id, epoch and
+    /// sequence number of its first record. The script's next commit or abort ends it.
     pub(super) fn open_transaction(&mut self, producer: &mut Producer) -> ProducerStamp {
         let place = self.begin_transaction();
         let identity = producer.identity(place);

@@ -38,7 +38,7 @@ pub struct StepRecord {
     pub done: Option<Millis>,
     /// The event that marks the start of the step.
     pub event: Option<EventId>,
-    /// The outcome of a step.
+    /// The step's outcome.
     pub outcome: StepOutcome,
 }
 
@@ -48,20 +48,20 @@ enum Mode {
     /// All events, messages and steps.
     #[default]
     All,
-    /// Only the events that a verdict needs, without idle polling or message records.
+    /// Only the events needed to decide each record's outcome: no idle polling and no messages.
     Facts,
     /// Nothing: events are only counted.
     Counts,
 }
 
-/// Records a run's events, messages and steps. When replaying to an instant, it only counts them.
+/// Records a run's events, messages and steps. When `Run::at` rebuilds an earlier state, they are only counted.
 #[derive(Clone, Debug, Default)]
 pub struct Recorder {
-    /// The events so far. Empty in counting mode.
+    /// The events so far. Empty if the recorder only counts.
     pub events: Vec<Event>,
-    /// The messages so far. Empty in counting mode.
+    /// The messages so far. Empty if the recorder only counts.
     pub messages: Vec<MessageRecord>,
-    /// The result of each step so far. Empty in counting mode.
+    /// The result of each step so far. Empty if the recorder only counts.
     pub steps: Vec<StepRecord>,
     /// The event that last set each value, such as a broker's HW, keyed by [`Quantity::key`].
     set_by: Map<u64, EventId>,
@@ -70,19 +70,19 @@ pub struct Recorder {
     message_count: u32,
     now: Millis,
     sequence: u32,
-    /// The default cause of the next event. It applies unless that event specifies its own trigger.
+    /// The event to record as the cause of the next event, unless that event names its own cause.
     trigger: Option<EventId>,
     /// The time of the last event other than idle polling and heartbeats.
     pub last_significant: Millis,
-    /// Reusable buffers for the outputs of the next input.
+    /// Reusable buffers for the messages and timers that the cluster produces.
     lists: Lists,
 }
 
-/// Buffers for the messages and timers that one input produces.
+/// Buffers for the messages and timers that the cluster produces while it handles one message, timer or script step.
 pub type Lists = (Vec<Waiting>, Vec<(Millis, Timer, Option<EventId>)>);
 
 impl Recorder {
-    /// Creates a recorder that continues this one's numbering but stores nothing.
+    /// Creates a recorder that continues this one's event and message ids, but stores nothing.
     pub fn counting(&self) -> Recorder {
         Recorder {
             mode: Mode::Counts,
@@ -95,8 +95,8 @@ impl Recorder {
         }
     }
 
-    /// Creates a recorder that stores only the events that a verdict needs, which halves the time
-    /// of a run.
+    /// Creates a recorder that stores only the events needed to decide each record's outcome, which halves the time of
+    /// a run.
     pub fn of_facts() -> Recorder {
         Recorder {
             mode: Mode::Facts,
@@ -128,7 +128,8 @@ impl Recorder {
         self.event_count
     }
 
-    /// Starts recording an input at `now` that was caused by `trigger`.
+    /// Starts recording the handling of a message, timer or script step at `now`. `trigger` is the event that caused
+    /// it.
     pub fn begin(&mut self, now: Millis, trigger: Option<EventId>) {
         if now != self.now {
             self.now = now;
@@ -137,7 +138,7 @@ impl Recorder {
         self.trigger = trigger;
     }
 
-    /// The default trigger of the next event.
+    /// Returns the event that will be recorded as the cause of the next event, unless that one names its own cause.
     pub fn trigger(&self) -> Option<EventId> {
         self.trigger
     }
@@ -192,7 +193,8 @@ impl Recorder {
         id
     }
 
-    /// Whether an event belongs to idle polling and heartbeats.
+    /// Whether an event is background activity, such as an empty fetch or a message's delivery, rather than a change of
+    /// state worth showing.
     fn is_idle(&self, kind: &EventKind) -> bool {
         match kind {
             EventKind::MessageSent { .. } | EventKind::MessageArrived { .. } => true,
@@ -236,7 +238,7 @@ impl Recorder {
         id
     }
 
-    /// Records a message's arrival, which becomes the trigger of the next event.
+    /// Records a message's arrival, and makes it the default cause of the next event.
     pub fn arrived(&mut self, id: MessageId, message: &Message) {
         let idle = message_is_idle(&message.body);
         self.trigger = self.messages.get(id.0 as usize).map(|m| m.sent_event);
@@ -308,7 +310,7 @@ fn is_about_message(kind: &EventKind) -> bool {
     )
 }
 
-/// Whether a message belongs to idle polling and heartbeats.
+/// Whether a message is background traffic, such as a heartbeat or an empty fetch.
 pub fn message_is_idle(body: &Body) -> bool {
     match body {
         Body::FetchRequest(_)

@@ -22,13 +22,13 @@ use crate::kafka::ids::Millis;
 use crate::scenario::trace::Trace;
 use driver::{Observe, Watch};
 
-/// How many start times to try for the brokers' periodic check for lagging followers.
+/// How many timings of the leader's periodic check for lagging followers a replay tries, to find the best fit.
 pub const TICK_PHASES: u64 = 8;
 
 /// Replays a recording of a real cluster, timing the periodic ISR check so that the model fits it best.
 ///
 /// A recording does not show when a broker's `isr-expiration` task ran, yet that decides whether followers leave the
-/// ISR together or one by one. The first phase with the fewest differences is used.
+/// ISR together or one by one. Of the timings tried, the first with the fewest differences is used.
 pub fn report(trace: &Trace) -> Report {
     let period = (trace.settings.replica_lag_time_max.0 / 2).max(1);
     let with_phase = |index: u64| {

@@ -10,7 +10,7 @@ use crate::kafka::event::Event;
 use crate::kafka::ids::{EventId, Millis};
 use crate::scenario::value::{Scenario, StepOutcome};
 
-/// The minimum number of events between checkpoints. [`Run::at`] replays from the nearest one.
+/// The minimum number of events between saved copies of the simulation state. [`Run::at`] replays from the nearest one.
 const CHECKPOINT_EVENTS: u32 = 256;
 
 /// The number of events at which a run is [cut off](Run::cut_off).
@@ -25,7 +25,7 @@ pub const INPUT_LIMIT: u32 = 4_000_000;
 pub struct Instant {
     /// The time since the start of the run.
     pub at: Millis,
-    /// How many events of that millisecond have already happened.
+    /// How many of the events with timestamp `at` have already happened.
     pub position: u32,
 }
 
@@ -34,7 +34,7 @@ pub struct Instant {
 pub struct Run {
     /// The scenario that was run.
     pub scenario: Scenario,
-    /// All events; `events[i].id == i`, ascending by (at, sequence).
+    /// All events in order of occurrence. An event's id is its index.
     pub events: Vec<Event>,
     /// All messages, by id.
     pub messages: Vec<MessageRecord>,
@@ -71,7 +71,7 @@ struct Checkpoint {
 }
 
 impl Checkpoint {
-    /// Saves the current state, unless the run is only partly recorded.
+    /// Saves a copy of the simulation state. Returns `None` if the recorder does not keep all events.
     fn of(simulation: &Simulation, recorder: &Recorder) -> Option<Checkpoint> {
         recorder.keeps_all().then(|| Checkpoint {
             simulation: simulation.clone(),
@@ -139,8 +139,7 @@ fn record(
             cut_off = true;
             break simulation.now;
         }
-        // A checkpoint copies every pending input, so space checkpoints further apart when there
-        // are many.
+        // A checkpoint copies every pending message and timer, so space checkpoints further apart when there are many.
         let deferred = u32::try_from(simulation.stalls.deferred.len()).unwrap_or(u32::MAX);
         let apart = CHECKPOINT_EVENTS.max(simulation.agenda.len()).max(deferred);
         // `Run::at` finds checkpoints by event count, so save one only right after an input that produced events.
@@ -227,8 +226,8 @@ impl Run {
                 break;
             }
         }
-        // Also replay the inputs that produce no events. Include those at `instant.at` only if all events of that
-        // millisecond have already happened.
+        // Also replay the messages and timers that produce no events. Include those due at `instant.at` only if
+        // `instant` is after every event with that timestamp.
         let whole = self
             .events
             .get(wanted)
@@ -244,7 +243,7 @@ impl Run {
         State { simulation }
     }
 
-    /// The number of checkpoints.
+    /// The number of saved copies of the simulation state.
     #[cfg(test)]
     pub(super) fn checkpoints(&self) -> usize {
         self.checkpoints.len()

@@ -37,7 +37,7 @@ pub fn run_status(simulation: &Simulation, recorder: &Recorder) -> RunStatus {
         return RunStatus::Until(producer.deadline.plus(Millis(1)));
     }
     let limit = progress.done_at.max(producer.completed_at).plus(TAIL_LIMIT);
-    // A starting broker either registers or gives up.
+    // Wait for any starting broker, which will eventually either register or give up.
     let starting = |broker: &Broker| broker.process == Process::Registering;
     if simulation.now < limit && simulation.cluster.brokers.iter().any(starting) {
         return RunStatus::Until(limit);

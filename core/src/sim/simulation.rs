@@ -1,5 +1,5 @@
-//! The simulator: a cluster, its links, scheduled inputs and a script. `advance` processes one
-//! input at a time.
+//! The simulator: a cluster, its network links, a queue of scheduled inputs and a script. `advance` processes one input
+//! (a message arrival, timer or script step) at a time.
 
 use super::agenda::{Agenda, Due, Stalls, is_recurring};
 use super::connections::Connections;
@@ -48,7 +48,8 @@ pub struct Simulation {
     pub(crate) isr_order: IsrOrder,
 }
 
-/// Collects the cluster's outputs for one input: records the events, and buffers the messages and timers.
+/// Collects the cluster's output while it handles one message, timer or script step: records the events, and buffers
+/// the new messages and timers.
 pub struct Outputs<'a> {
     /// Where events and messages are recorded.
     pub recorder: &'a mut Recorder,
@@ -57,7 +58,7 @@ pub struct Outputs<'a> {
 }
 
 impl<'a> Outputs<'a> {
-    /// Creates an empty sink.
+    /// Creates an empty collector that records events in `recorder`.
     pub fn new(recorder: &'a mut Recorder) -> Outputs<'a> {
         let (sends, timers) = recorder.take_lists();
         Outputs {
@@ -356,8 +357,8 @@ impl Simulation {
         };
         let settings = &self.cluster.settings;
         let at = match requester {
-            // The disconnection arrives when the lost message would have, after the responses
-            // already in transit.
+            // The producer notices the disconnection when the lost message would have arrived, so after the responses
+            // that are already in transit.
             Node::Producer => self.network.arrival(settings, self.now, message),
             _ => self.now.plus(settings.link_latency.max(Millis(1))),
         };
@@ -484,8 +485,8 @@ impl Simulation {
         }
     }
 
-    /// Releases a follower's held request if the follower is not paused, or if a `fetch` step allows another round
-    /// trip.
+    /// Delivers a follower's held-back request if its fetching is no longer paused, or if the script's `fetch` step
+    /// allows another round trip.
     pub fn pass_rounds(&mut self, follower: BrokerId) {
         let current = self
             .cluster
@@ -499,7 +500,7 @@ impl Simulation {
             return;
         };
         let is_fetch = matches!(message.body, Body::FetchRequest(_));
-        // Never release a request from a replaced fetcher.
+        // Do not deliver a stale request, sent by a fetcher that has since been replaced.
         if current.is_some() && current != Some(*id) {
             return;
         }
@@ -507,7 +508,7 @@ impl Simulation {
             if gate.rounds == 0 || gate.in_round.is_some() {
                 return;
             }
-            // Truncation requests before a fetch do not count as round trips.
+            // Only a Fetch request counts towards the `fetch` step, not the truncation requests before it.
             gate.in_round = is_fetch.then_some(*id);
         }
         let waiting = gate.waiting.take();

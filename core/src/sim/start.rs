@@ -1,4 +1,4 @@
-//! Applies a scenario's start section to the controller and the brokers' disks.
+//! Applies the initial state in a script's `start` section to the controller and the brokers' disks.
 
 use crate::kafka::broker::{Broker, HwCheckpoint, Process, Role};
 use crate::kafka::cluster::Cluster;
@@ -23,10 +23,11 @@ pub(super) fn controller_start(scenario: &Scenario, start: &Start) -> Controller
     }
 }
 
-/// A transaction that is open before the first step: its first offset, and the producer fields of its first record.
+/// A transaction that is open when the run starts: its first offset, and the producer id, epoch and sequence number of
+/// its first record.
 pub(super) type OpenTransaction = (Offset, ProducerStamp);
 
-/// Puts a replica's start state on a broker's disk.
+/// Writes a replica's initial state, as declared in the script, to a broker's disk.
 pub(super) fn load(broker: &mut Broker, replica: &StartReplica, open: Option<OpenTransaction>) {
     let mut batches: Vec<Batch> = replica.batches().collect();
     if let Some((first, stamp)) = open {

@@ -18,7 +18,7 @@ use crate::scenario::value::{AWAIT_LIMIT, Action, StepOutcome, When};
 /// real cluster, a pending ISR proposal was still undecided 0.8 s after the restart.
 const RECONNECT_BACKOFF_MAX: Millis = Millis(1_000);
 
-/// A `fetch` step's timeout per round trip. It exceeds one back-off plus one fetch wait.
+/// The time that a script's `fetch` step allows for each round trip. It exceeds one fetch back-off plus one fetch wait.
 const ROUND_LIMIT: Millis = Millis(10_000);
 
 impl Simulation {
@@ -71,7 +71,7 @@ impl Simulation {
         recorder.step_done(active.step, at, outcome);
     }
 
-    /// Ends the counting of a follower's round trips after a `fetch` or `catch-up` step.
+    /// Returns a follower to its usual fetch behaviour after a `fetch` or `catch-up` step ends.
     fn restore_fetch_gate(&mut self, action: &Action) {
         match action {
             Action::Fetch { broker, .. } => {
@@ -134,7 +134,7 @@ impl Simulation {
             return;
         };
         if let Some(active) = self.progress.active.take() {
-            // An `at` step interrupts the step in progress.
+            // A step scheduled for a fixed time (`at 5s ...`) interrupts the step in progress.
             let action = scenario.steps.get(active.step).map(|s| s.action.clone());
             if let Some(action) = action {
                 self.restore_fetch_gate(&action);
@@ -249,8 +249,8 @@ impl Simulation {
     }
 
     fn set_gate(&mut self, broker: BrokerId, held: bool, recorder: &mut Recorder) -> StepOutcome {
-        // Pausing also holds a request in transit. One already waiting at the leader still gets its
-        // response.
+        // Pausing also holds back a fetch request that is in transit. A request that already waits at the leader still
+        // gets its response.
         let follower = self.cluster.broker(broker).and_then(Broker::follower);
         let in_transit = follower.and_then(|f| f.in_flight).filter(|_| held);
         let withdrawn =
@@ -361,7 +361,7 @@ impl Simulation {
             && !self.cluster.brokers.iter().any(Broker::is_up)
     }
 
-    /// The first offset that a consumer may not read at the acting leader.
+    /// The current leader's HW, which no consumer may read past. `None` if no leader is running in the current epoch.
     pub fn consumer_bound(&self) -> Option<Offset> {
         self.cluster.acting_leader().map(Broker::hw)
     }

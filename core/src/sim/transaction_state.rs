@@ -16,7 +16,8 @@ pub(super) enum Phase {
     MarkerDue {
         at: Millis,
     },
-    /// A leader appended the marker; the request succeeds when its HW reaches `end`.
+    /// A leader appended the transaction marker. The WriteTxnMarkers request succeeds when that leader's HW reaches
+    /// `end`.
     MarkerAppended {
         broker: BrokerId,
         incarnation: u32,

@@ -43,7 +43,8 @@ impl Simulation {
             .or_else(|| self.send_failure(self.progress.transaction?))
     }
 
-    /// The error of a failed send in this producer's transaction, as the release reports it.
+    /// The error of a failed send in this producer's transaction, with the error code that the simulated Kafka release
+    /// uses.
     fn send_failure(&self, identity: usize) -> Option<KafkaError> {
         let error = self.cluster.producer.transaction_failure(identity)?;
         Some(self.cluster.settings.release().error_for(error))
@@ -70,7 +71,8 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Calls commit or abort. If the call fails later, the step's outcome is corrected then.
+    /// Starts committing or aborting the open transaction. The script step counts as done for now; if the call fails
+    /// later, its recorded outcome is updated.
     pub(super) fn end_transaction(&mut self, commit: bool, step: usize) -> StepOutcome {
         if let Some(error) = self.transactions.fatal {
             return StepOutcome::Error(error);

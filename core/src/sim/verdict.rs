@@ -5,13 +5,13 @@ use crate::kafka::event::Outcome;
 use crate::kafka::ids::{BrokerId, BrokerSet, EventId, LeaderEpoch, Millis, Offset, SendId};
 use core::ops::Range;
 
-/// When something happened to a record, and the event in which it happened.
+/// The time and event at which something happened to a record, such as its acknowledgment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Since {
     /// The time.
     pub at: Millis,
-    /// The event that made the fact true.
+    /// The event in which it happened.
     pub event: EventId,
 }
 
@@ -105,7 +105,7 @@ pub enum Unavailable {
     },
 }
 
-/// Where a run stopped at one of the simulator's limits.
+/// The point at which a run was stopped early by one of the simulator's limits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct CutOff {
@@ -125,7 +125,8 @@ pub struct Verdict {
     pub unavailable: Option<Unavailable>,
     /// The events that explain the outcome, from the first fault to the loss or rejection.
     pub chain: Vec<EventId>,
-    /// Offsets that were below a replica's HW in the start section and are missing from the final log.
+    /// The offsets of records that were committed in the script's initial state (below a replica's HW) and are missing
+    /// from the final log.
     pub lost_initial: Vec<Range<Offset>>,
     /// Set if the run did not finish. The other fields then describe only the part that ran.
     pub cut_off: Option<CutOff>,

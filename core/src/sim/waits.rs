@@ -13,7 +13,7 @@ use crate::kafka::message::Node;
 use crate::kafka::producer::{Call, CallState};
 use crate::kafka::settings::{Acks, Isolation};
 
-/// A stage that a record may not have reached yet.
+/// A stage in a record's life: acknowledged, committed or visible.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Fact {
     /// The producer received a success response.
@@ -24,7 +24,7 @@ pub enum Fact {
     Visible,
 }
 
-/// Why a record has not reached a [`Fact`].
+/// The reason that a record is not yet acknowledged, committed or visible.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wait {
     /// The script sends the record later, at this time.
@@ -74,7 +74,7 @@ pub enum Wait {
         /// The HW.
         hw: Offset,
     },
-    /// Like [`Wait::BelowMinIsr`], and `follower` cannot join the ISR until it reaches the leader epoch's start offset.
+    /// The ISR is below min ISR, and `follower` cannot join it until it reaches the leader epoch's start offset.
     BeforeEpochStart {
         /// The committed ISR.
         isr: BrokerSet,
@@ -202,7 +202,8 @@ impl<'a> RecordState<'a> {
         }
     }
 
-    /// Whether only the retry back-off delays the call. A missing leader takes precedence as the reason.
+    /// Whether a produce call is waiting out its retry back-off. Returns false while the producer finds no running
+    /// leader, so that the missing leader is reported as the reason instead.
     fn backs_off(&self, call: &Call) -> bool {
         let cluster = self.state.cluster();
         call.attempt > 0
@@ -210,7 +211,8 @@ impl<'a> RecordState<'a> {
             && cluster.producer_lookup().leader_up
     }
 
-    /// Locates a request: in transit, delayed at the leader, or already answered.
+    /// Returns the reason that a produce request is still unanswered: the request is in transit, it is waiting at the
+    /// leader, or the response is in transit.
     fn in_flight(&self, request: MessageId) -> Wait {
         let Some(message) = self.run.messages.get(request.0 as usize) else {
             return Wait::AnswerOnItsWay;

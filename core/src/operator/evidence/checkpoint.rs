@@ -1,4 +1,4 @@
-//! Checkpoint files (`CheckpointFile`): version, number of entries, entries.
+//! Parses Kafka's checkpoint files (`CheckpointFile`), which hold a version, an entry count and then the entries.
 
 use super::{Mistake, mistake};
 use crate::kafka::ids::{LeaderEpoch, Offset};

@@ -217,8 +217,8 @@ fn fields<'a>(
     for &name in names {
         for (start, _) in line.match_indices(name) {
             let end = start + name.len();
-            // A whole word with a colon after it; `Topic` must not be found in `TopicId`, nor `Replicas` in
-            // `Adding Replicas`.
+            // Match a field name only as a whole word followed by a colon, so that `Topic` is not found in `TopicId`,
+            // nor `Replicas` in `Adding Replicas`.
             let before = line[..start].chars().next_back();
             let whole = before.is_none_or(char::is_whitespace) && line[end..].starts_with(':');
             let inner = ["Adding ", "Removing "]

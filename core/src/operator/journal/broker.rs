@@ -1,4 +1,4 @@
-//! A broker's lines (`Partition`, `ReplicaFetcherThread`, `UnifiedLog`, the state-change logger).
+//! Generates a broker's log lines (Kafka's `Partition`, `ReplicaFetcherThread`, `UnifiedLog` and state-change loggers).
 
 use super::Journal;
 use crate::kafka::cause::{Cause, Quantity, Rule, Value};
@@ -93,8 +93,8 @@ impl Journal {
             );
             self.write(Origin::Broker(broker), Level::Info, STATE, message);
         }
-        // Kafka logs this line before changing role, so "(under-min-isr)" can appear only if the broker was already the
-        // leader.
+        // Kafka logs the leader's state-change line before changing role, so "(under-min-isr)" can appear in it only if
+        // the broker was already the leader.
         let under = was_leader && self.is_under_min(isr);
         let note = if under { "(under-min-isr)" } else { "" };
         let message = match version {

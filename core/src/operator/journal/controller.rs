@@ -24,8 +24,7 @@ struct Change {
     fenced: i8,
     /// Whether controlled shutdown begins.
     shutdown: bool,
-    /// Whether the record has an empty `cordonedLogDirs` list, as after a process's first
-    /// heartbeat.
+    /// Whether the record includes an empty `cordonedLogDirs` list, as it does after a broker's first heartbeat.
     cordoned: bool,
 }
 
@@ -317,7 +316,7 @@ const CORDONED: Change = Change {
     shutdown: false,
     cordoned: true,
 };
-/// The registration changes of a newly started broker.
+/// The two `BrokerRegistrationChangeRecord`s that the controller writes for a newly started broker.
 const STARTUP_CHANGES: [Change; 2] = [CORDONED, UNFENCED];
 
 fn leader(leader: Option<BrokerId>) -> String {

@@ -30,7 +30,7 @@ impl OutageKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Outage {
-    /// How it was unavailable.
+    /// Whether the partition had no leader or was below min ISR.
     pub kind: OutageKind,
     /// The outage's start, end and causes.
     pub wait: Wait,

@@ -46,13 +46,13 @@ pub struct Write {
     pub records: Range<u64>,
     /// The produce call.
     pub send: SendId,
-    /// The result of that call.
+    /// The result that the application received for the produce call.
     pub delivery: Delivery,
     /// How many requests the producer sent.
     pub attempts: u32,
-    /// From the call to its result. `None` if the records were sent with `acks=0`.
+    /// The wait from the produce call to its result. `None` if the records were sent with `acks=0`.
     pub ack: Option<Wait>,
-    /// From the first append until the run's consumer may read the records. `None` if they were never appended.
+    /// The wait from the first append until the consumer may read the records. `None` if they were never appended.
     pub hidden: Option<Wait>,
     /// Whether the records belong to an aborted transaction.
     pub aborted: bool,
@@ -67,7 +67,7 @@ impl Write {
     }
 }
 
-/// Where an unfinished send is.
+/// The current location of a batch whose send has not finished.
 #[derive(Clone, Copy, PartialEq)]
 enum Stage {
     InProducer,
@@ -84,7 +84,7 @@ struct SendProgress {
 }
 
 impl SendProgress {
-    /// Accounts for the time spent in the current stage, up to `now`.
+    /// Extends the send's wait to `now`, and records the reason for each part of the added time.
     fn advance(&mut self, conditions: &Conditions, now: Millis) {
         let wait = &mut self.wait;
         for (service, until) in conditions.service.between(wait.reached(), now) {
@@ -143,7 +143,7 @@ impl SendProgress {
     }
 }
 
-/// Extends `wait` to `end`. Each added interval gets its blocker from `series`, or `fallback` if there is none.
+/// Extends `wait` to `end`. The reason for each added interval comes from `series`, or is `fallback` if it has none.
 fn extend_from(wait: &mut Wait, series: &Series<Option<Blocker>>, end: Millis, fallback: &Blocker) {
     for (blocker, until) in series.between(wait.reached(), end) {
         wait.extend(until, blocker.as_ref().unwrap_or(fallback));
@@ -225,7 +225,7 @@ fn aborted_at(run: &Run, send: SendId) -> Option<Millis> {
     let decision = transactions
         .find(|t| t.identity == identity && !t.committed)?
         .decided_by?;
-    // Runs made only for a verdict omit idle events, so an event's id is not always its index.
+    // A run made by `run_for_verdict` omits idle events, so an event's id is not always its index.
     let index = run.events.partition_point(|event| event.id < decision);
     run.events.get(index).map(|event| event.at)
 }

@@ -87,7 +87,7 @@ pub mod latest {
     }
 }
 
-/// `{}` for a unit variant, so that every event and message has `fields`.
+/// Serializes a unit variant as `{}`, so that every event and message has a `fields` object in the JSON.
 pub mod empty {
     use serde::ser::{SerializeMap, Serializer};
 

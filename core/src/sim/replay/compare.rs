@@ -10,7 +10,7 @@ use crate::sim::simulation::Simulation;
 
 /// Compares a simulation with the real cluster's `known` state after `step`, or at the start if `step` is `None`.
 ///
-/// The step's own result is not part of the state, and is not compared here.
+/// The step's own result, such as an election's error code, is not part of the state and is not compared here.
 pub fn compare_state(
     trace: &Trace,
     step: Option<&TraceStep>,
@@ -26,8 +26,8 @@ pub fn compare_state(
     }
     let mut model_values = BTreeMap::new();
     model_values.extend(named_values(&comparable));
-    // Recordings of scripts store the full state at each observed step. Other recordings store only changes, so
-    // there an empty observation means that nothing changed.
+    // A recording with scheduled step times stores the full state, or nothing if the state was not read after a step.
+    // Other recordings store only changes, so there an empty observation means that nothing changed.
     let observed = trace.schedule.is_empty()
         || step.is_none_or(|step| step.observed != Observation::default());
     let why_unknown = |name: &String| {
@@ -84,7 +84,8 @@ pub fn compare_state(
     }
 }
 
-/// Clears the epoch of each `log` entry whose `recorded` counterpart has none. ZooKeeper recordings never have them.
+/// Clears the leader epoch of each `log` entry whose `recorded` counterpart has none. Recordings of ZooKeeper clusters
+/// never include these epochs.
 pub(super) fn drop_unrecorded_epochs(log: &mut [LogEntry], recorded: &[LogEntry]) {
     for (entry, recorded) in log.iter_mut().zip(recorded) {
         entry.epoch = recorded.epoch.and(entry.epoch);

@@ -1,4 +1,4 @@
-//! Advances the simulation of a replay.
+//! Drives the simulation step by step while a recording of a real cluster is replayed.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use crate::sim::{Recorder, Simulation};
 /// A callback for every state, with all events so far.
 pub(super) type Observe<'a> = dyn FnMut(&Simulation, &[Event]) + 'a;
 
-/// A callback for each state that is compared, with the index of its step.
+/// A callback for each state that is compared with the recording. It gets the step's index, or `None` at the start.
 pub(super) type Watch<'a> = dyn FnMut(Option<u64>, &Simulation, &Recorder) + 'a;
 
 /// A simulation that passes each of its states to a callback.
@@ -32,7 +32,7 @@ impl<'a> Driver<'a> {
         }
     }
 
-    /// Performs the next input or step, and returns whether one was due by `until`.
+    /// Processes the next message, timer or script step. Returns false if none was due by `until`.
     pub fn advance(&mut self, until: Millis) -> bool {
         let advanced = self.simulation.advance(until, &mut self.recorder);
         (self.observe)(&self.simulation, &self.recorder.events);

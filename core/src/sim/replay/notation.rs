@@ -150,7 +150,7 @@ impl Notation for StepResult {
     }
 }
 
-/// Lists the values of a state under the names of [`Observation::names`].
+/// Lists a state's values as `(name, text)` pairs, using the names from [`Observation::names`].
 pub(super) fn named_values(state: &Observation) -> Vec<(String, String)> {
     let mut values = Vec::new();
     macro_rules! add {

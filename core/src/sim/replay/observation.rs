@@ -1,4 +1,4 @@
-//! Reads a simulation's state in the form of a recording.
+//! Converts a simulation's state to the format of a real cluster's recording, so that the two can be compared.
 
 use crate::kafka::broker::Broker;
 use crate::kafka::context::Context;
@@ -113,10 +113,10 @@ pub(super) fn ack(simulation: &Simulation, id: &str) -> Option<Ack> {
     })
 }
 
-/// The most entries listed for one batch. A start section can declare billions of records.
+/// The maximum number of records listed for one batch. A script's initial state can declare billions of records.
 const MAX_BATCH_ENTRIES: u64 = 10_000;
 
-/// Lists batches record by record. The records of a start section are numbered from 1.
+/// Lists batches record by record. Records that were in the log before the run are numbered from 1.
 pub(super) fn batch_entries(batches: &[Batch]) -> Vec<LogEntry> {
     let mut list = Vec::new();
     let mut before = 0;

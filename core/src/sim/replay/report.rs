@@ -25,19 +25,19 @@ pub struct StepReport {
     pub values: Vec<ComparedValue>,
     /// The names of the values that were not compared, each with the reason.
     pub omitted: Vec<(String, Omission)>,
-    /// Whether the recorder read the cluster's state after this step.
+    /// Whether the real cluster's state was read after this step.
     pub observed: bool,
-    /// The model's whole state.
+    /// The simulated cluster's whole state after this step.
     pub model: Observation,
 }
 
-/// A recorded value and the model's, both in the notation of recordings.
+/// One value as recorded on the real cluster and as computed by the model, both formatted as in recordings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ComparedValue {
     /// The value's name, such as `leader`, `hw/2`, `acks/p1` or `result`.
     pub name: String,
-    /// The cluster's value.
+    /// The value on the real cluster.
     pub recorded: String,
     /// The model's value.
     pub model: String,
@@ -47,15 +47,15 @@ pub struct ComparedValue {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Omission {
-    /// The next step followed too soon for the recorder to read the state.
+    /// The next step followed too soon for the real cluster's state to be read.
     StepNotObserved,
     /// The value differed between repeated recordings, never settled, or could not be read.
     Unknown,
-    /// The broker's checkpoint file was not being updated.
+    /// The HW could not be recorded, because the broker's checkpoint file was not being updated.
     HwNotRecorded,
     /// There was no leader to ask for the `read_committed` end offset.
     NoLeaderToAsk,
-    /// The value counts the fetches after which a follower stopped. Replay does not compare such counts.
+    /// The value is the number of fetches that a follower made before it stopped. Replay does not compare such counts.
     FetchCount,
     /// The value is a record in the controller's log. Replay compares only the state after each step.
     PartitionRecord,
@@ -66,7 +66,7 @@ pub enum Omission {
 pub struct Difference {
     /// The value's name, such as `leader`, `hw/2`, `acks/p1` or `result`.
     pub name: String,
-    /// The cluster's value.
+    /// The value on the real cluster.
     pub recorded: String,
     /// The model's value.
     pub model: String,
@@ -83,7 +83,7 @@ pub struct StepComparison {
     pub compared: usize,
     /// The values that differ.
     pub differences: Vec<Difference>,
-    /// The model's whole state.
+    /// The simulated cluster's whole state after this step.
     #[serde(skip)]
     pub model: Observation,
 }

@@ -15,7 +15,8 @@ pub(super) fn replay(
     observe: &mut Observe<'_>,
     watch: &mut Watch<'_>,
 ) -> Vec<StepReport> {
-    // A first run finds when each step begins and how it ends; a commit can fail after later steps have begun.
+    // Run the whole script first, to learn when each step begins and what its final outcome is. A transaction's commit
+    // can still fail after later steps have begun.
     let run = run(scenario);
     let mut driver = Driver::new(scenario, observe);
     let mut known = Known::at_start(trace);

@@ -16,7 +16,7 @@ use crate::scenario::value::{AWAIT_LIMIT, Action, Scenario};
 /// A send that failed with REQUEST_TIMED_OUT.
 struct Timeout<'a> {
     id: &'a String,
-    /// The time of the timeout on the recorder's clock.
+    /// When the send timed out, in the recording's time rather than the simulation's.
     at: Millis,
 }
 

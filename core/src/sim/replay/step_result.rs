@@ -13,7 +13,8 @@ use crate::scenario::value::StepOutcome;
 use crate::sim::cluster_steps::NO_BROKER_RUNNING;
 use crate::sim::{Simulation, StepRecord};
 
-/// A step's result in the model. `Err` describes an outcome that recordings cannot contain, so it never matches.
+/// The result of a step in the simulation. `Err` describes an outcome that no recording can contain, so it always
+/// counts as a difference.
 type ModelResult = Result<StepResult, &'static str>;
 
 /// Compares a recorded result with that of the model's `step`, which caused `events`.
