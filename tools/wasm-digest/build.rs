@@ -1,9 +1,9 @@
-//! Lists the golden runs: every scenario of the library and every recorded trace of the repository becomes a case.
+//! Generates the list of cases for the native/wasm comparison: one per scenario file and one per cluster recording.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
-/// Folders from the root of the repository, the end of their files' names, and the variant that runs them.
+/// The input directories, each as a path from the repository root, a file extension and an `Input` variant.
 const FOLDERS: [(&str, &str, &str); 2] = [
     ("scenarios", ".hw", "Scenario"),
     ("core/cases/cluster-traces", ".json", "Trace"),
@@ -25,7 +25,7 @@ fn main() -> io::Result<()> {
     fs::write(out.join("files.rs"), format!("&[\n{cases}]\n"))
 }
 
-/// The files of a folder, sorted by name, with their names without the ending.
+/// Lists the files in `folder` whose names end in `ending`, as sorted pairs of name (without the ending) and path.
 fn files(folder: &Path, ending: &str) -> Vec<(String, PathBuf)> {
     let mut found: Vec<(String, PathBuf)> = fs::read_dir(folder)
         .into_iter()

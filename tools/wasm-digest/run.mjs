@@ -1,5 +1,5 @@
-// Evaluates every case of the wasm build of the golden runs: one line "index digest" or "index trap message"; and every chunk
-// of random runs: "random index digest".
+// Prints the digests that the wasm build computes: "index digest" or "index trap message" for each case, and
+// "random index digest" for each chunk of random runs.
 // A case that traps leaves the memory of its module in an unknown state, so each case gets a fresh instance.
 import { readFile } from "node:fs/promises";
 

@@ -305,7 +305,7 @@ impl Checker<'_> {
         {
             self.fault(Place::Step(index, "id"), id, Expected::UnusedName);
         }
-        // A retry's argument list omits its record count, so `form` has not checked the count's range.
+        // The `form` check did not range-check a retry's record count, because a retry has no such argument.
         if !(1..=MAX_RECORDS).contains(&call.records) {
             let expected = Expected::Number {
                 min: 1,

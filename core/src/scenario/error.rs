@@ -60,7 +60,7 @@ pub enum Expected {
     Racks,
     /// The name of a rack, or `none`.
     Rack,
-    /// Two different ends of a link.
+    /// Two different nodes, as the ends of a network link.
     TwoNodes,
     /// One of the cluster's brokers, which are listed.
     BrokerOf(Vec<BrokerId>),
@@ -86,7 +86,7 @@ pub enum Expected {
     EarlierCall(Vec<String>),
     /// A name that no earlier produce call has.
     UnusedName,
-    /// This record count, because a retry must have as many records as the original produce call.
+    /// Exactly the given number of records: a retry must have as many as the original produce call.
     SameRecords(u64),
     /// At most one occurrence of an item, such as the title, a setting or an argument.
     Once,
@@ -94,9 +94,9 @@ pub enum Expected {
     BeforeSteps,
     /// `broker` lines come after `start`.
     AfterStart,
-    /// A time no earlier than this, the time of the previous step.
+    /// A time no earlier than the given one, which is the previous step's time.
     NotBefore(Millis),
-    /// An offset no greater than this.
+    /// An offset no greater than the given one.
     OffsetUpTo(u64),
     /// A quantity within a limit.
     AtMost {
@@ -105,13 +105,13 @@ pub enum Expected {
         /// The maximum.
         max: u64,
     },
-    /// A member of the ISR as leader.
+    /// A leader that is a member of the ISR.
     LeaderInIsr,
     /// ELR members that are not in the ISR.
     NotInIsr,
     /// An epoch that is not above the leader epoch.
     EpochUpTo(u32),
-    /// The `down` flag, which `clean` requires.
+    /// The `down` flag on a `broker` line that has the `clean` flag.
     Down,
     /// UTF-8.
     Utf8,

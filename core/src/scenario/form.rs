@@ -38,7 +38,7 @@ pub(crate) enum Kind {
     Bool,
     /// A flag without a value.
     Flag,
-    /// `preferred`, `unclean`, or a broker id.
+    /// The argument of an election: `preferred`, `unclean`, or the id of the broker to elect.
     Winner,
     /// `epoch:records` ranges.
     Ranges,

@@ -7,7 +7,7 @@ use super::form::{Kind, Syntax};
 use super::verbs::{self, Verb};
 use super::{lists, names, normalize, time};
 
-/// Text whose characters remember their columns in the input.
+/// A word of the input, with the original column of each character.
 #[derive(Clone, Default)]
 pub(super) struct Word {
     pub text: String,
@@ -122,7 +122,7 @@ fn spell_statement(mut words: Vec<Word>, in_steps: bool) -> Vec<Word> {
     words
 }
 
-/// The position of the action in a step, or `None` for any other line.
+/// Returns the index of the verb in a step line, or `None` if the line is not a step.
 pub(super) fn verb_index(words: &[Word]) -> Option<usize> {
     let time = if words.first()?.text == "repeat" {
         2

@@ -23,7 +23,7 @@ pub(super) fn position(words: &[Word]) -> Option<usize> {
         .position(|word| takes_broker && word.text == "leader")
 }
 
-/// A no-op step with the same timing as the step in `words`.
+/// Returns the text of a step that does nothing and has the same timing as the step in `words`.
 pub(super) fn placeholder(words: &[Word]) -> String {
     let when = words.iter().take(informal::verb_index(words).unwrap_or(0));
     when.map(|word| format!("{} ", word.text))
@@ -31,7 +31,7 @@ pub(super) fn placeholder(words: &[Word]) -> String {
         + "check"
 }
 
-/// The id of the leader, as the controller sees it, when the last step runs.
+/// Simulates `scenario` and returns the leader's id, as the controller sees it when the last step begins.
 pub(super) fn resolve(words: &[Word], scenario: &Scenario) -> Option<String> {
     // While a broker is down, `restart leader` could mean the former leader or the new one.
     let mut brokers = scenario.settings.brokers.iter();

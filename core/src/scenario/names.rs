@@ -329,12 +329,13 @@ fn suggest_brokers(expected: &Expected, value: &str) -> Option<String> {
     })
 }
 
-/// The order in which [`set_all`] applies a setting. Two names for the same thing have the same rank.
+/// Returns a setting's position in the order in which [`set_all`] applies settings. Names that set the same value share
+/// a position.
 fn rank(name: &str) -> Option<usize> {
     let position = |name| ALL.iter().position(|setting| setting.name == name);
     if is_client(name) {
-        // `client` must be applied after `kafka.version` and before the producer's settings, so it takes the position
-        // of `replication.factor`. The two do not collide, because `replication.factor` uses the rank of `replicas`.
+        // `client` must be applied after `kafka.version` and before the producer's settings. The position of
+        // `replication.factor` in `ALL` is between them, and is free because that setting is ranked as `replicas`.
         return position("replication.factor");
     }
     match find(name)?.name {

@@ -316,7 +316,7 @@ impl Parser {
         self.add_steps(&StepLine::read(first, rest, end)?, first)
     }
 
-    /// Stops parsing, with an error at `token`, if `steps` more would exceed the limit.
+    /// Stops parsing with an error at `token` if adding `steps` steps would exceed the script's step limit.
     fn require_room(&mut self, steps: usize, token: &Token<'_>) -> Line<()> {
         self.full = steps > MAX_STEPS - self.parsed.scenario.steps.len();
         if self.full {

@@ -25,7 +25,7 @@ pub(super) fn repeat_count(text: &str, mark: Mark) -> Result<usize, ScriptError>
     Ok(text.parse().unwrap_or(usize::MAX))
 }
 
-/// Returns one copy of the arguments for each broker in a list such as that of `kill 1,2`.
+/// Expands a step that lists several brokers, such as `kill 1,2`, into one set of arguments per broker.
 pub(super) fn per_broker<'a>(
     verb: &Verb,
     arguments: &[Token<'a>],
@@ -51,7 +51,7 @@ pub(super) fn per_broker<'a>(
     Ok(brokers.into_iter().map(arguments_for).collect())
 }
 
-/// Whether the start section and the steps so far leave a broker down.
+/// Whether broker `id` is down after the scenario's initial state and the steps parsed so far.
 pub(super) fn leaves_down(scenario: &Scenario, id: BrokerId) -> bool {
     let by_steps = scenario
         .steps

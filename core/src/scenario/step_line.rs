@@ -18,8 +18,8 @@ pub(super) struct StepLine {
     pub when: When,
     /// One action, or one for each listed broker.
     pub actions: Vec<Action>,
-    /// Whether the verb is `restart`. Then `actions` holds the starts, and the parser adds a stop for each running
-    /// broker.
+    /// Whether the verb is `restart`. If so, `actions` holds only the `start` actions, and the parser adds a `stop` for
+    /// each broker that is running.
     pub restarts: bool,
     /// The source position of the time (`when`), the verb (`do`) and each argument, for error messages.
     pub marks: Vec<(&'static str, Mark)>,

@@ -39,7 +39,7 @@ pub struct Trace {
     pub steps: Vec<TraceStep>,
     /// Brokers whose HW is unknown throughout.
     pub hw_not_recorded: Vec<BrokerId>,
-    /// When each step is due, for a recording of a script run with the Java clients. Empty for a recording made with
+    /// The scripted time of each step, if the recording was made with Kafka's Java clients. Empty if it was made with
     /// raw protocol requests.
     pub schedule: Vec<When>,
 }
@@ -64,7 +64,7 @@ pub struct TraceStep {
     pub varies: Vec<String>,
     /// The response, if the step is a request.
     pub result: Option<StepResult>,
-    /// The number of fetches that were made, if the follower stopped before the step was complete.
+    /// For a `follower_fetch` step, the number of fetches made if the follower stopped before the requested number.
     pub rounds_possible: Option<u32>,
 }
 
@@ -137,7 +137,7 @@ pub struct PartitionRecord {
 }
 
 impl Trace {
-    /// Converts the recording to a scenario. Without a schedule, each step waits for the cluster to settle.
+    /// Converts the recording to a scenario. If `schedule` is empty, each step waits for the cluster to settle.
     pub fn scenario(&self) -> Scenario {
         let actions = self.steps.iter().flat_map(|step| &step.actions);
         let step = |(index, action): (usize, &Action)| Step {
@@ -152,7 +152,7 @@ impl Trace {
         }
     }
 
-    /// Returns, for each recorded step, the index of its last step in [`Trace::scenario`].
+    /// Returns, for each recorded step, the index of the last step that it becomes in [`Trace::scenario`].
     pub fn last_scenario_steps(&self) -> Vec<Option<usize>> {
         let mut count = 0usize;
         let mut ends = Vec::new();
@@ -163,7 +163,7 @@ impl Trace {
         ends
     }
 
-    /// Builds the start section, unless the recording begins with a healthy, empty cluster.
+    /// Builds the scenario's initial state, or returns `None` if the recording begins with a healthy, empty cluster.
     fn start_section(&self) -> Option<Start> {
         let seen = &self.start;
         let settings = &self.settings;

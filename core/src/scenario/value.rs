@@ -60,7 +60,7 @@ pub struct Start {
     pub recovery: Recovery,
     /// The state of each replica. An unlisted replica is running with an empty log.
     pub replicas: Vec<StartReplica>,
-    /// The first offset of a transaction that is open.
+    /// The first offset of the transaction that is open at the start, if there is one.
     pub open_transaction: Option<Offset>,
 }
 
@@ -125,7 +125,7 @@ pub enum When {
     At(Millis),
     /// This long after the previous step completed.
     After(Millis),
-    /// Once the previous step has completed and the cluster has not changed for the duration `Settings::settle`.
+    /// After the previous step has completed and the cluster has been unchanged for the `Settings::settle` duration.
     Settled,
 }
 
@@ -155,7 +155,7 @@ pub struct Produce {
     pub producer: Option<String>,
     /// Overrides the batch's first sequence number.
     pub sequence: Option<u32>,
-    /// The call whose batch is sent again, unchanged.
+    /// The id of an earlier produce call whose batch this call resends unchanged.
     pub retry_of: Option<String>,
     /// The request is lost before it reaches the broker.
     pub lose_request: bool,
@@ -170,8 +170,8 @@ pub struct Produce {
 pub enum Action {
     /// A producer sends one batch.
     Produce(Produce),
-    /// Lets a paused follower make `rounds` fetch round trips. For an unpaused follower, waits for
-    /// that many.
+    /// Lets a paused follower fetch `rounds` times. If the follower is not paused, waits until it has fetched that
+    /// often.
     Fetch {
         /// The follower.
         broker: BrokerId,
@@ -191,9 +191,8 @@ pub enum Action {
         /// The delay before each fetch. 0 restores full speed.
         delay: Millis,
     },
-    /// Limits the records that a follower appends per fetch response. As with
-    /// `replica.fetch.max.bytes`, the first batch is always accepted. Records from the start
-    /// section count as batches of one.
+    /// Limits the records that a follower appends per fetch response. As with `replica.fetch.max.bytes`, the first
+    /// batch is always accepted. Each record of the scenario's initial logs counts as its own batch.
     LimitFetch {
         /// The follower.
         broker: BrokerId,
@@ -303,7 +302,7 @@ pub enum Action {
     Fence(BrokerId),
     /// Lets the broker's heartbeats unfence it again.
     Unfence(BrokerId),
-    /// Metadata to a broker is held.
+    /// Holds back the controller's metadata updates to a broker.
     HoldMetadata(BrokerId),
     /// Delivers held metadata changes to a broker as one batch, so that it skips any intermediate
     /// roles.

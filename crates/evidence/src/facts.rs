@@ -1,4 +1,5 @@
-//! Derives facts from a history: lost records, truncations, diverged logs, errors after an append, an emptied ELR.
+//! Derives facts from a sequence of cluster states: lost records, truncations, diverged logs, errors after an append,
+//! and an emptied ELR.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,83 +11,84 @@ use highwater_core::scenario::value::{Action, ElectionKind};
 
 use crate::history::History;
 
-/// A follower's log became shorter although its disk lost nothing.
+/// A truncation of a follower's log that was not caused by a power loss.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Truncation {
     /// The follower.
     pub broker: BrokerId,
-    /// Its LEO before.
+    /// The LEO before the truncation.
     pub from: Offset,
-    /// Its LEO after.
+    /// The LEO after the truncation.
     pub to: Offset,
-    /// The HW that it had before; none where it is unknown.
+    /// The follower's HW before the truncation, if known.
     pub hw: Option<Offset>,
-    /// The records that were cut.
+    /// The numbers of the removed records.
     pub records: BTreeSet<u64>,
-    /// It led the partition afterwards.
+    /// Whether the follower later became the leader.
     pub led_later: bool,
 }
 
-/// A replica holds another record than before at an offset.
+/// An offset at which a replica's record was replaced by a different one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Replaced {
     /// The replica.
     pub broker: BrokerId,
-    /// Where.
+    /// The offset of the replaced record.
     pub offset: Offset,
-    /// The record before.
+    /// The number of the old record.
     pub was: u64,
-    /// The record after.
+    /// The number of the new record.
     pub is: u64,
 }
 
-/// A batch that the leader had appended, and whose producer was answered with an error.
+/// An `acks=all` batch that the leader appended, but for which the producer received an error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RefusedAfterAppend {
-    /// The first record.
+    /// The number of the batch's first record (3 for the record named `m3`).
     pub first: u64,
-    /// The answer.
+    /// The error that the producer received.
     pub error: KafkaError,
-    /// The record is in the leader's log at the end.
+    /// Whether the batch's first record is still in the leader's log in the final state.
     pub kept: bool,
-    /// The ISR was below min.insync.replicas when the answer was seen, or had been since the call.
+    /// Whether the ISR was below `min.insync.replicas` at any point between the request and the error response.
     pub isr_fell: bool,
 }
 
-/// The ELR was emptied by a change of configuration while nobody led.
+/// A config change that emptied the ELR while the partition had no leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Emptied {
-    /// Who was in it.
+    /// The ELR members before the change.
     pub members: BTreeSet<BrokerId>,
-    /// Members that came back after that, and were not elected.
+    /// The former ELR members that were running after the change but were not elected.
     pub returned_unelected: BTreeSet<BrokerId>,
-    /// Somebody was elected uncleanly in the end.
+    /// Whether the next leader was chosen by a requested unclean election.
     pub ended_uncleanly: bool,
 }
 
-/// All facts of a history.
+/// The outcomes derived from one recording or its simulation. Records are identified by number (3 for `m3`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Facts {
-    /// Records whose producer was answered with success.
+    /// The records that were acknowledged to the producer.
     pub acknowledged: BTreeSet<u64>,
-    /// Of those, who was sent with acks=all.
+    /// The acknowledged records that were sent with `acks=all`.
     pub by_all: BTreeSet<u64>,
-    /// Acknowledged records that are not in the log that counts at the end.
+    /// The acknowledged records that the final leader lacks or, if there is no leader, that every electable replica
+    /// lacks.
     pub lost: BTreeSet<u64>,
-    /// Logs that were cut.
+    /// The log truncations, except those caused by a power loss.
     pub truncations: Vec<Truncation>,
-    /// Records that took the place of others between two states.
+    /// The offsets at which a replica's record changed from one state to the next.
     pub replaced: Vec<Replaced>,
-    /// An offset at which two in-sync, running replicas hold different records at the end.
+    /// The first offset at which running ISR members hold different records in the final state, with each one's record.
     pub different: Option<(Offset, BTreeMap<BrokerId, u64>)>,
-    /// Refusals after an append.
+    /// The batches that were appended but failed with an error.
     pub refused_after_append: Vec<RefusedAfterAppend>,
-    /// An ELR that was emptied.
+    /// The first config change that emptied the ELR while there was no leader, if any.
     pub emptied: Option<Emptied>,
 }
 
 impl Facts {
-    /// The facts of a history; `min_isr` is min.insync.replicas at its start.
+    /// Derives the facts from `history`. `min_isr` is the initial `min.insync.replicas`.
     pub fn of(history: &History, min_isr: u32) -> Facts {
         let mut facts = Facts::default();
         let Some(last) = history.moments.last().map(|moment| &moment.state) else {
@@ -112,7 +114,7 @@ impl Facts {
         facts
     }
 
-    /// Whether all that was lost had been acknowledged with acks=all.
+    /// Whether every lost record had been acknowledged with `acks=all`.
     pub fn lost_by_all(&self) -> bool {
         self.lost.is_subset(&self.by_all)
     }
@@ -122,8 +124,8 @@ fn records(log: &[LogEntry]) -> BTreeSet<u64> {
     log.iter().filter_map(|entry| entry.record).collect()
 }
 
-/// What a consumer could still get: the leader's log; without a leader, the logs of all who may be elected, or of all
-/// replicas where the recording does not say who may.
+/// Returns the records that a consumer could still read: those in the leader's log. Without a leader, uses the logs of
+/// the ISR and ELR members, or of all replicas if neither set was recorded.
 fn kept(state: &Observation) -> BTreeSet<u64> {
     if let Some(leader) = state.leader.flatten() {
         return state

@@ -7,7 +7,7 @@ use anyhow::{Context, Result, anyhow};
 use highwater_core::scenario::trace::{self, Trace};
 use serde::de::DeserializeOwned;
 
-/// The folder of the cases, from the repository root.
+/// The directory of the test case files, relative to the repository root.
 pub const CASES: &str = "core/cases";
 
 fn read(path: &Path) -> Result<String> {

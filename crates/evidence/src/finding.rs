@@ -1,4 +1,5 @@
-//! The findings of the evidence page, each a rule that must hold in its recordings and in the model's replay of them.
+//! Claims about Kafka's behaviour ("findings") that the site's evidence page publishes. Each must hold both in its
+//! cluster recordings and in the simulator's replay of them.
 //!
 //! Versions, records and brokers in the text come from the recordings. A refuted finding fails the build; one without
 //! recordings is omitted.
@@ -15,41 +16,41 @@ use highwater_i18n::{Arg, Key, Text, keys};
 use crate::facts::{Facts, RefusedAfterAppend};
 use crate::history::Replay;
 
-/// A finding.
+/// A claim about Kafka's behaviour, with the recordings and the check that confirm it.
 #[derive(Clone, Copy, Debug)]
 pub struct Finding {
-    /// Its anchor on the page.
+    /// The finding's HTML anchor on the evidence page.
     pub name: &'static str,
-    /// Its heading.
+    /// The translation key of the finding's heading.
     pub title: Key,
     body: Key,
-    /// Its recordings: that name, or that name with a point and more after it.
+    /// The ids of the supporting recordings. An id also matches with a dotted suffix, such as `.elr`.
     pub recordings: &'static [&'static str],
     confirm: fn(&[Recording<'_>]) -> Result<Slots>,
 }
 
-/// What is filled into the words of a finding.
+/// The values for the placeholders in a finding's text, by placeholder name.
 pub type Slots = Vec<(&'static str, String)>;
 
-/// A recording of a finding with what it tells.
+/// A recording that supports a finding, with the facts derived from it.
 pub struct Recording<'a> {
-    /// The recording, and the model's run.
+    /// The recording and the simulator's replay of it.
     pub replay: &'a Replay,
-    /// The facts, which are the same of both.
+    /// The derived facts, such as lost records. The recording and the replay agree on them.
     pub facts: Facts,
 }
 
-/// A finding that holds.
+/// A finding that its recordings confirm.
 pub struct Confirmed<'a> {
-    /// Which.
+    /// The finding's definition.
     pub finding: Finding,
-    /// What is filled into its words.
+    /// The values for the placeholders in the finding's text.
     pub slots: Slots,
-    /// Its recordings, the oldest version first.
+    /// The supporting recordings, oldest Kafka version first.
     pub recordings: Vec<Recording<'a>>,
 }
 
-/// The findings, in the order of the page.
+/// All findings, in their order on the evidence page.
 pub const FINDINGS: &[Finding] = &[
     Finding {
         name: "TruncateToHw",
@@ -98,10 +99,10 @@ pub const FINDINGS: &[Finding] = &[
     },
 ];
 
-/// All findings whose recordings are there.
+/// Checks every finding against its recordings in `all`, and skips those that have none.
 ///
 /// # Errors
-/// What a recording, or the model's run of it, does not show although the finding says so.
+/// Fails if a recording, or the simulator's replay of it, contradicts a finding.
 pub fn confirm_all(all: &[Replay]) -> Result<Vec<Confirmed<'_>>> {
     FINDINGS
         .iter()
@@ -110,7 +111,7 @@ pub fn confirm_all(all: &[Replay]) -> Result<Vec<Confirmed<'_>>> {
 }
 
 impl Confirmed<'_> {
-    /// The finding's text, filled in from its recordings.
+    /// Returns the finding's text, with its placeholders filled in from the recordings.
     pub fn describe(&self, text: &Text) -> String {
         let arguments: Vec<_> = (0..)
             .zip(keys::SLOTS)
@@ -146,10 +147,10 @@ fn confirm(finding: Finding, all: &[Replay]) -> Result<Option<Confirmed<'_>>> {
     }))
 }
 
-/// What a recording tells, when the model's run tells the same.
+/// Derives facts, such as lost records and truncations, from a recording.
 ///
 /// # Errors
-/// What is different.
+/// Fails if the simulator's replay yields different facts.
 pub fn facts(replay: &Replay) -> Result<Facts> {
     let min_isr = replay.trace.settings.min_insync_replicas;
     let recorded = Facts::of(&replay.recorded, min_isr);
@@ -164,7 +165,7 @@ pub fn facts(replay: &Replay) -> Result<Facts> {
 }
 
 impl Finding {
-    /// Whether it is about that recording.
+    /// Whether the recording with this `id` is one of the finding's recordings.
     pub fn is_about(&self, id: &str) -> bool {
         self.recordings.iter().any(|name| {
             id.strip_prefix(name)
@@ -173,7 +174,7 @@ impl Finding {
     }
 }
 
-/// The numbers of a release, for comparing.
+/// Splits a release such as `3.7.2` into its numbers, so that releases can be ordered.
 pub fn version(release: &str) -> Vec<u32> {
     release
         .split('.')
@@ -185,7 +186,8 @@ fn ensure(holds: bool, what: impl FnOnce() -> String) -> Result<()> {
     if holds { Ok(()) } else { Err(anyhow!(what())) }
 }
 
-/// The recordings of old versions that show it, and those of newer ones that do not: no version in between.
+/// Splits the recordings into those whose facts satisfy `shows` and the rest. Fails unless both groups are non-empty
+/// and every Kafka version in the first is older than every version in the second.
 fn split<'r, 'a>(
     recordings: &'r [Recording<'a>],
     shows: impl Fn(&Facts) -> bool,
@@ -224,7 +226,7 @@ fn last_release(recordings: &[&Recording<'_>]) -> String {
         .unwrap_or_default()
 }
 
-/// `m2`, `m3, m4`.
+/// Formats record numbers as a list of names, such as `m3, m4`.
 pub fn record_names(records: &BTreeSet<u64>) -> String {
     let names: Vec<String> = records.iter().map(|record| format!("m{record}")).collect();
     names.join(", ")
@@ -286,8 +288,8 @@ fn divergence(recordings: &[Recording<'_>]) -> Result<Slots> {
         ensure(power > 0, || format!("{}: no power loss", replay.trace.id))?;
     }
     for Recording { replay, facts } in &new {
-        // Where the election took place (the ZooKeeper controller and KRaft since 4.0 heed the setting), the log that came
-        // back was made to agree.
+        // Lost records show that the unclean election took place (the ZooKeeper controller and KRaft since 4.0 honour
+        // the setting). The returning replica must then have replaced its divergent records with the leader's.
         let elected = !facts.lost.is_empty();
         ensure(!elected || !facts.replaced.is_empty(), || {
             format!("{}: no record took the place of another", replay.trace.id)
@@ -312,7 +314,7 @@ fn divergence(recordings: &[Recording<'_>]) -> Result<Slots> {
     ])
 }
 
-/// Two of three in sync are asked for, and nobody outside is elected.
+/// Fails unless the recording has `min.insync.replicas=2` and unclean election disabled.
 fn safe_settings(replay: &Replay) -> Result<()> {
     let settings = &replay.trace.settings;
     ensure(
@@ -484,7 +486,7 @@ fn count(replay: &Replay, wanted: impl Fn(&Action) -> bool) -> usize {
     actions(replay).filter(|action| wanted(action)).count()
 }
 
-/// Every killed member that was in the ELR was in it no more when it had come back, and there was one.
+/// Whether every killed broker that was in the ELR left it on restart. False if there was no such broker.
 fn left_elr_on_return(replay: &Replay) -> bool {
     let killed = killed(replay);
     let mut left = Vec::new();

@@ -7,44 +7,44 @@ use highwater_core::scenario::trace::{Known, Observation, Trace};
 use highwater_core::scenario::value::{Action, Produce};
 use highwater_core::sim::replay::{self, Report};
 
-/// A state, and what was done before it.
+/// A cluster state and the actions that led to it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Moment {
-    /// What was done; nothing before the first step.
+    /// The actions of the preceding step. Empty for the initial state.
     pub actions: Vec<Action>,
-    /// The whole state that had settled. What the recording does not know is not in it, in the model's either.
+    /// The settled state. Values that the recording lacks are omitted, even if the state comes from the simulator.
     pub state: Observation,
 }
 
 /// The records of one produce call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sent {
-    /// The number of its first record.
+    /// The number of the call's first record. Records are numbered from 1 across the whole recording.
     pub first: u64,
-    /// How many there are.
+    /// The number of records in the call.
     pub records: u64,
-    /// What it was sent with.
+    /// The call's `acks` value.
     pub acks: Acks,
 }
 
-/// A recording, or the model's run of it.
+/// The sequence of cluster states in a recording, or in the simulator's replay of it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct History {
-    /// The start, and the state after each step.
+    /// The initial state, then the state after each step.
     pub moments: Vec<Moment>,
-    /// The produce calls by name.
+    /// The produce calls, by id.
     pub sent: BTreeMap<String, Sent>,
 }
 
-/// A recording with both histories.
+/// A recording, with the real cluster's states and the simulator's states for the same steps.
 pub struct Replay {
     /// The recording.
     pub trace: Trace,
-    /// As the cluster showed it.
+    /// The states of the real cluster.
     pub recorded: History,
-    /// As the model has it, in the same values.
+    /// The simulator's states, limited to the values that the recording has.
     pub model: History,
-    /// The comparison of the two.
+    /// The step-by-step comparison of the simulator with the recording.
     pub report: Report,
 }
 
@@ -87,7 +87,7 @@ impl Replay {
     }
 }
 
-/// The state without the values that the recording does not know.
+/// Returns `state` without the values that are unknown at this step of the recording.
 fn without_unknown(state: &Observation, known: &Known) -> Observation {
     let mut state = state.clone();
     let unknown = |name: &str| known.unknown.contains(name);
@@ -118,7 +118,7 @@ fn without_unknown(state: &Observation, known: &Known) -> Observation {
     state
 }
 
-/// A value that can become unknown.
+/// Clears an `Option` of any type, so that fields of different types can be cleared in one loop.
 trait Forget {
     fn forget(&mut self);
 }
@@ -129,7 +129,8 @@ impl<T> Forget for Option<T> {
     }
 }
 
-/// The model's state in the values that the recording has: the same names, and logs without epochs where it has none.
+/// Limits the simulator's state to the values that the recording has. Log entries lose their epochs if the recorded log
+/// has none.
 fn as_recorded(model: &Observation, known: &Known) -> Observation {
     let mut state = without_unknown(model, known);
     let told = &known.state;
@@ -168,8 +169,8 @@ fn as_recorded(model: &Observation, known: &Known) -> Observation {
     state
 }
 
-/// The produce calls of a recording by name. Records are numbered through the whole of it, also those of a call that could
-/// not be sent; a retry sends the same ones again.
+/// Returns a recording's produce calls by id. Records are numbered consecutively across all calls, including calls that
+/// could not be sent. A retry reuses the numbers of the original call.
 fn sent(trace: &Trace) -> BTreeMap<String, Sent> {
     let mut next = 1;
     let mut calls: BTreeMap<String, Sent> = BTreeMap::new();

@@ -1,4 +1,5 @@
-//! The data of the evidence page: test results, and findings derived from recordings. Used at build time only.
+//! Data for the site's evidence page: test results, and claims about Kafka that are checked against cluster recordings.
+//! Used at build time only.
 
 pub mod facts;
 pub mod files;

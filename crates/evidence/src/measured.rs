@@ -8,66 +8,66 @@ use serde::{Deserialize, Serialize};
 
 use crate::files;
 
-/// The file, from the root of the repository.
+/// The path of the results file, relative to the repository root.
 pub const FILE: &str = "evidence/checked.json";
 
-/// Names of the sources that are told apart on the page.
+/// The names of the test suites that the evidence page reports separately.
 pub mod source {
-    /// Kafka's own unit tests.
+    /// Cases transcribed from Kafka's own unit tests.
     pub const UNIT_CASES: &str = "kafka-unit-cases.json";
-    /// What users asked and reported in public.
+    /// Cases based on public questions and incident reports.
     pub const USER_CASES: &str = "user-cases.json";
-    /// The table of the exhaustive searches.
+    /// The expected results of the model checker's exhaustive searches.
     pub const SEARCHES: &str = "checker-golden.json";
     /// Recordings of real clusters.
     pub const RECORDINGS: &str = "cluster-traces/*.json";
-    /// What tools and logs said during the recordings.
+    /// The output of Kafka's tools and logs, captured during the cluster recordings.
     pub const OPERATOR: &str = "operator-output/*.json";
-    /// Random runs.
+    /// Simulations of randomly generated scenarios.
     pub const RANDOM: &str = "random runs";
-    /// The same bytes natively and in wasm.
+    /// The check that the native and wasm builds produce identical output.
     pub const WASM: &str = "wasm and native";
 }
 
-/// What was measured.
+/// The results of one full test run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Measured {
-    /// The commit whose sources were measured.
+    /// The commit that was tested.
     pub commit: String,
-    /// A digest of every file in the folder of cases.
+    /// A hash of all files in `core/cases`.
     pub cases: String,
-    /// Source by source.
+    /// The results of each test suite.
     pub checked: Vec<Checked>,
 }
 
-/// One source.
+/// The results of one test suite.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Checked {
-    /// Its name.
+    /// The suite's name, such as `user-cases.json`.
     pub source: String,
-    /// How many cases it has.
+    /// The number of cases in the suite.
     pub count: u64,
-    /// Of those, how many hold.
+    /// The number of cases that passed.
     pub passed: u64,
-    /// How many do not.
+    /// The number of cases that failed.
     pub failed: u64,
-    /// How many were not run.
+    /// The number of cases that were not run.
     pub skipped: u64,
-    /// How many single values were compared.
+    /// The number of individual values compared with their expected values.
     #[serde(default)]
     pub values: u64,
-    /// What was not compared, by reason.
+    /// The number of values that were not compared, by reason.
     #[serde(default)]
     pub not_compared: BTreeMap<String, u64>,
-    /// The versions of Kafka that the expectations are of.
+    /// The Kafka versions that the expected values apply to.
     #[serde(default)]
     pub kafka: Vec<String>,
     /// Cases that were not run, each with the reason.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub skipped_cases: BTreeMap<String, String>,
-    /// More figures by name: events of random runs, violations that were allowed, states of a search.
+    /// Other counts by name, such as events simulated, permitted property violations, or states searched.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub figures: BTreeMap<String, u64>,
 }
@@ -99,7 +99,7 @@ impl Measured {
         Ok(())
     }
 
-    /// The results of one source.
+    /// Returns the results of the test suite named `source`.
     pub fn of(&self, source: &str) -> Option<&Checked> {
         self.checked.iter().find(|one| one.source == source)
     }

@@ -1,67 +1,67 @@
-//! The provenance fields of the case files.
+//! Reads the fields of the test case files that say where each case comes from.
 
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
-/// A case that was typed from one of Kafka's tests.
+/// A test case transcribed from one of Kafka's unit tests.
 #[derive(Deserialize)]
 pub struct UnitCase {
-    /// Its name.
+    /// The case's id.
     pub id: String,
-    /// Class and method.
+    /// The Kafka class and method that the case comes from, such as `PartitionTest.testX`.
     pub source: String,
 }
 
-/// What users asked or reported.
+/// A test case based on a public question or incident report.
 #[derive(Deserialize)]
 pub struct UserCase {
-    /// Its name.
+    /// The case's id, such as `UC-02`.
     pub id: String,
-    /// In our words.
+    /// A one-line paraphrase of the question or report.
     pub title: String,
-    /// Where it was asked.
+    /// The issues, web pages and files where the question or report appeared.
     pub sources: Vec<String>,
-    /// Its script, if it has one.
+    /// The case's simulation script, if it has one. Only its presence is read.
     pub sim: Option<serde::de::IgnoredAny>,
 }
 
-/// The user cases of a file.
+/// The contents of `user-cases.json`.
 #[derive(Deserialize)]
 pub struct UserCases {
-    /// All of them.
+    /// The cases, in file order.
     pub cases: Vec<UserCase>,
 }
 
-/// One exhaustive search.
+/// One exhaustive search by the model checker, with its expected results.
 #[derive(Deserialize)]
 pub struct Search {
-    /// Its name.
+    /// The search's id.
     pub id: String,
-    /// What is searched.
+    /// The cluster configuration that the search explores.
     pub settings: Searched,
-    /// How often which fault may happen; a number or `unbounded`.
+    /// The maximum number of occurrences of each fault: a number or `unbounded`.
     pub faults: BTreeMap<String, serde_json::Value>,
-    /// For each property the length of the shortest way to its violation; none = it holds.
+    /// The length of the shortest counterexample for each property, or `None` if the property holds.
     pub expect: BTreeMap<String, Option<u64>>,
 }
 
-/// The settings of a search that are told.
+/// The settings of a model checker search that the evidence page shows.
 #[derive(Deserialize)]
 pub struct Searched {
-    /// Replicas.
+    /// The replication factor.
     pub rf: u64,
-    /// Records that are produced.
+    /// The number of records produced.
     pub records: u64,
-    /// acks.
+    /// The producer's `acks` setting.
     pub acks: String,
-    /// min.insync.replicas.
+    /// The topic's `min.insync.replicas`.
     pub min_isr: u64,
-    /// ELR.
+    /// Whether eligible leader replicas (ELR) are enabled.
     pub elr: bool,
-    /// Unclean election.
+    /// Whether unclean leader election is enabled.
     pub unclean: bool,
-    /// How logs are made to agree.
+    /// The followers' truncation rule: `hw`, `kip101`, or any other value for KIP-279.
     pub truncation: String,
 }
 
@@ -107,13 +107,13 @@ impl std::fmt::Display for Searched {
     }
 }
 
-/// The class of a unit case: what stands before the first point of its source, as in `PartitionTest.testX`.
+/// Returns the Kafka class that a case's `source` starts with, such as `PartitionTest` for `PartitionTest.testX`.
 pub fn class(source: &str) -> &str {
     let end = source.find(|c: char| !c.is_ascii_alphanumeric());
     end.map_or(source, |end| &source[..end])
 }
 
-/// How many cases are of each class, the most first.
+/// Counts the cases per Kafka class, largest count first.
 pub fn classes(cases: &[UnitCase]) -> Vec<(&str, usize)> {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for case in cases {
@@ -124,7 +124,7 @@ pub fn classes(cases: &[UnitCase]) -> Vec<(&str, usize)> {
     list
 }
 
-/// A source of a user case: its words, and its address where it has one (an issue, or a web page).
+/// Returns the URL of a citation that starts with `https://` or with a GitHub issue such as `apache/kafka#1146`.
 pub fn address(source: &str) -> Option<String> {
     let first = source.split_whitespace().next()?;
     if first.starts_with("https://") {

@@ -1,4 +1,4 @@
-//! Every finding holds in its recordings and in the model's runs of them, and the facts are the same of both.
+//! Checks that every claim on the evidence page holds in its recordings and in the simulator's replays of them.
 #![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 use std::path::{Path, PathBuf};
@@ -36,7 +36,7 @@ fn every_recording_tells_the_same_as_its_run() {
         cut += facts.truncations.len();
         refused += facts.refused_after_append.len();
     }
-    // The rules find something, and not everywhere.
+    // Each kind of fact must occur in some recordings, but not in all.
     for found in [lost, cut, refused] {
         assert!(found > 5 && found < all.len(), "{lost} {cut} {refused}");
     }
@@ -116,7 +116,7 @@ fn changed(id: &str, change: impl Fn(&mut History)) -> (Facts, Facts) {
 #[test]
 fn the_rules_look_at_what_they_name() {
     let (was, is) = changed("history-truncate-to-hw.kafka-0.10.2.2", |history| {
-        // Nobody confirmed m2: nothing is lost.
+        // If m2 was never acknowledged, it does not count as lost.
         for moment in &mut history.moments {
             moment.state.acks.insert("p2".to_owned(), Ack::Pending);
         }

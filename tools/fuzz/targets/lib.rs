@@ -3,14 +3,14 @@
 use highwater_core::scenario::{Scenario, ScriptError, check, from_json, parse, print, to_json};
 use highwater_core::sim::{EVENT_LIMIT, run_watched};
 
-/// A run of what was read takes at most so many events: enough for a failover.
+/// The event limit for simulating a parsed scenario. It is enough for a failover.
 pub const MOST_EVENTS: u32 = 300;
 
-/// One in so many scenarios that were read is run: the readers are what is looked for here, and a run takes as long as
-/// a hundred of them. Random runs (`cargo xtask fuzz --runs`) look for what goes wrong in runs.
+/// Only one in this many parsed scenarios is simulated, because these targets test the parsers and a simulation costs
+/// about a hundred parses. `cargo xtask fuzz --runs` tests the simulator itself.
 const RUN_ONE_IN: u32 = 16;
 
-/// Whether every error stands inside the text.
+/// Asserts that rejected input has at least one error, and that every error points at a line of `text`.
 pub fn refused(text: &str, errors: &[ScriptError]) {
     let lines = text.split('\n').count();
     assert!(!errors.is_empty(), "refused without a reason");
@@ -25,7 +25,7 @@ pub fn refused(text: &str, errors: &[ScriptError]) {
     }
 }
 
-/// A scenario that was read is valid, is the same in either form, and can be run.
+/// Asserts that a parsed scenario is valid and round-trips through text and JSON. Also simulates a sample of scenarios.
 pub fn read(scenario: &Scenario) {
     assert_eq!(
         check::check(scenario),

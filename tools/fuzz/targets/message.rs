@@ -8,7 +8,7 @@ use highwater_lab::session::Session;
 use libfuzzer_sys::fuzz_target;
 
 thread_local! {
-    /// A widget with a short run, cloned for each request.
+    /// The state of an embedded widget with a short simulation. Each fuzzed request gets its own clone.
     static SESSION: Session = Session::of_widget("?scenario=state-a&start=5ms").0;
 }
 
@@ -26,7 +26,7 @@ fuzz_target!(|bytes: &[u8]| {
             continue;
         }
         for request in requests {
-            // Changing a setting starts a run, which the scenario target covers.
+            // Skip setting changes: they start a new simulation, which the `scenario` fuzz target already covers.
             if matches!(request, Request::Set(..)) {
                 continue;
             }

@@ -10,7 +10,7 @@ fuzz_target!(|bytes: &[u8]| {
         Ok(parsed) => {
             assert_eq!(parsed.step_lines.len(), parsed.scenario.steps.len());
             read(&parsed.scenario);
-            // The canonical text has each step on the line that is told.
+            // The printed script must contain every step exactly as `print_step` formats it.
             let text = print(&parsed.scenario);
             for step in &parsed.scenario.steps {
                 assert!(text.contains(&print_step(step)), "{text}");

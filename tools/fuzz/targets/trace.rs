@@ -7,7 +7,8 @@ use highwater_core::sim::replay;
 use highwater_fuzz::{read, refused};
 use libfuzzer_sys::fuzz_target;
 
-/// A longer recording is read and run, but not replayed: that has no bound but the script's own end.
+/// The maximum number of steps in a recording that is replayed. Replay has no event limit, so longer recordings are
+/// only parsed and checked as scenarios.
 const MOST_STEPS: usize = 4;
 
 fuzz_target!(|text: &str| {
@@ -18,7 +19,7 @@ fuzz_target!(|text: &str| {
             assert_eq!(trace.last_scenario_steps().len(), trace.steps.len());
             if scenario.steps.len() <= MOST_STEPS {
                 let compared = replay::replay_with(&trace, Millis(0));
-                // One for the start as well.
+                // There is one comparison per step, plus one for the initial state.
                 assert_eq!(compared.len(), trace.steps.len() + 1);
             }
         }

@@ -1,4 +1,4 @@
-//! Trials of random scenarios, with panics caught and failures shrunk.
+//! Simulates random scenarios, catches panics, and shrinks each failing scenario to a small example.
 
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -6,49 +6,49 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use highwater_core::check::{Property, random, same_again, shrink, trial};
 use highwater_core::scenario::{Scenario, print};
 
-/// How many smaller scenarios are tried to explain a failure.
+/// The maximum number of candidates to try when shrinking a failing scenario.
 const SHRINK_BUDGET: usize = 600;
 
-/// A random run takes at most so many events: what goes on and on, as a consumer that finds no leader, or brokers whose
-/// session is shorter than their heartbeat, says all that it has to say by then.
+/// The event limit for one random run. Some runs repeat forever, such as a consumer that finds no leader or a broker
+/// whose session timeout is shorter than its heartbeat interval. They show nothing new after this many events.
 pub const MOST_EVENTS: u32 = 6_000;
 
-/// Every so many seeds are run a second time, to be the same.
+/// Seeds that are multiples of this number are run twice, to check that the simulation is deterministic.
 const TWICE: u64 = 8;
 
 /// A seed whose run fails.
 #[derive(Clone, Debug)]
 pub struct Failed {
-    /// The seed of [`random::scenario`].
+    /// The seed that was passed to [`random::scenario`].
     pub seed: u64,
-    /// What is wrong.
+    /// The failure message.
     pub why: String,
-    /// The text of a small scenario that fails as well.
+    /// The script of a shrunk scenario that fails in the same way.
     pub text: String,
 }
 
-/// After so many failures a thread gives up.
+/// A worker thread stops after this many failures.
 const MOST_FAILURES: usize = 100;
 
-/// What came of many runs.
+/// The combined results of many random runs.
 #[derive(Clone, Debug, Default)]
 pub struct Tally {
-    /// Runs that were made.
+    /// The number of runs.
     pub runs: u64,
-    /// Their events.
+    /// The total number of simulated events.
     pub events: u64,
-    /// Runs that ended at a limit.
+    /// The number of runs that a limit stopped early.
     pub cut_off: u64,
-    /// How often each property was violated where settings and faults allow it.
+    /// The number of violations of each property that were expected, given the scenario's settings and faults.
     pub findings: BTreeMap<Property, u64>,
-    /// How many failed.
+    /// The number of runs that failed.
     pub failures: u64,
-    /// Of those, the first of each kind.
+    /// The failure with the lowest seed for each kind of failure message.
     pub failed: Vec<Failed>,
 }
 
 impl Tally {
-    /// Adds what came of other runs.
+    /// Merges the results of other runs into this tally.
     pub fn add(&mut self, other: Tally) {
         self.runs += other.runs;
         self.events += other.events;
@@ -60,7 +60,7 @@ impl Tally {
     }
 }
 
-/// What is wrong with a scenario's run, a panic included; its events, cut-offs and findings are added to `tally`.
+/// Runs a scenario and returns the failure or panic message, if any. A passing run's counts are added to `tally`.
 fn attempt(scenario: &Scenario, twice: bool, tally: Option<&mut Tally>) -> Option<String> {
     let tried = catch_unwind(AssertUnwindSafe(|| {
         let passed = trial(scenario, MOST_EVENTS)?;
@@ -92,7 +92,7 @@ fn attempt(scenario: &Scenario, twice: bool, tally: Option<&mut Tally>) -> Optio
     }
 }
 
-/// The kind of a failure: its words without the numbers, so that a smaller scenario fails for the same reason.
+/// Reduces a failure message to a prefix without digits, so that the same failure still matches after shrinking.
 fn kind(why: &str) -> String {
     why.chars()
         .take_while(|c| *c != '{')
@@ -116,7 +116,7 @@ pub fn run_seed(seed: u64, tally: &mut Tally) {
     });
 }
 
-/// Keeps the first failure of each kind, with the text of a small scenario that fails the same way.
+/// Keeps the lowest-seed failure of each kind, and shrinks its scenario to a small one that fails in the same way.
 fn explain(failed: Vec<Failed>) -> Vec<Failed> {
     let mut kinds = BTreeMap::new();
     for failure in failed {
@@ -142,7 +142,8 @@ fn explain(failed: Vec<Failed>) -> Vec<Failed> {
     kinds.into_iter().map(smaller).collect()
 }
 
-/// Runs the seeds `first..first + runs` on so many threads; `progress` is told now and then how many are done.
+/// Runs the seeds `first..first + runs` on `threads` threads. Calls `progress` periodically with the approximate number
+/// of completed runs.
 pub fn run_seeds(first: u64, runs: u64, threads: u64, progress: &(dyn Fn(u64) + Sync)) -> Tally {
     let threads = threads.max(1);
     let mut total = Tally::default();

@@ -12,7 +12,7 @@ use highwater_core::check::{Property, observe, random, shrink, trial};
 use highwater_core::scenario::{Scenario, print};
 use random_runs::{MOST_EVENTS, run_seeds};
 
-/// How many smaller scenarios are tried for one that was found.
+/// The maximum number of candidates to try when shrinking the scenario that the `find` command found.
 const FIND_BUDGET: usize = 1_000;
 
 fn main() -> ExitCode {
@@ -40,7 +40,7 @@ fn main() -> ExitCode {
 }
 
 fn find(property: Property, first: u64) -> ExitCode {
-    // A state that the script makes up may violate anything at once, which tells nothing.
+    // Skip scenarios with a custom initial state: it can violate any property before the first step.
     let violates = |scenario: &Scenario| {
         if scenario.start.is_some() {
             return false;
@@ -80,7 +80,7 @@ fn one(seed: u64) -> ExitCode {
 }
 
 fn many(runs: u64, seed: u64, threads: u64) -> ExitCode {
-    // Panics are caught and told with their scenario; the usual report would only stand in between.
+    // Silence the default panic message. Panics are caught and reported together with their scenario.
     std::panic::set_hook(Box::new(|_| {}));
     let began = Instant::now();
     let total = run_seeds(seed, runs, threads, &|done| {

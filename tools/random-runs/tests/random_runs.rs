@@ -21,7 +21,7 @@ fn random_runs_keep_what_any_run_must() {
         .collect();
     assert!(told.is_empty(), "{}", told.join("\n"));
     assert_eq!(total.runs, RUNS);
-    // What is allowed to break does break: the runs reach everything that the properties speak of.
+    // Properties that Kafka does not always guarantee must be violated in some run, or the scenarios are too weak.
     let found: PropertySet = total.findings.keys().copied().collect();
     let never = PropertySet::all().minus(found);
     let by_construction: PropertySet = [
@@ -35,7 +35,7 @@ fn random_runs_keep_what_any_run_must() {
     leave(&total);
 }
 
-/// Leaves what was run as data, in the form of the conformance run (`docs/checked-cases.md`).
+/// Writes the results in the JSON format of the conformance report (`docs/checked-cases.md`).
 fn leave(total: &Tally) {
     let mut figures = format!("\"events\": {}", total.events);
     for (property, runs) in &total.findings {

@@ -14,7 +14,7 @@ use crate::recording::Observed;
 const SOURCES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/java");
 const CACHE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../target/recorder");
 
-/// Favours startup time and size. The driver passes its own options on to the nodes.
+/// JVM options that favour fast startup and low memory use. The Java driver passes them on to the Kafka processes.
 const JVM_OPTIONS: &[&str] = &[
     "-Xmx320m",
     "-XX:+UseSerialGC",
@@ -25,7 +25,7 @@ const JVM_OPTIONS: &[&str] = &[
 const ARCHIVE: &str = "classes.jsa";
 const CLASS_LIST: &str = "classes.lst";
 
-/// One Kafka release with the driver compiled against it.
+/// One Kafka release, with the recorder's Java driver compiled against it.
 pub struct Runtime {
     cache: PathBuf,
     jars: String,
@@ -57,7 +57,7 @@ impl Runtime {
         })
     }
 
-    /// Performs a plan on a new cluster. Its logs stay in the cache until the next run.
+    /// Runs the plan's steps on a new Kafka cluster. The cluster's logs stay in the cache directory until the next run.
     pub fn run(&self, plan: &Plan, describe: Option<&Path>) -> Result<Observed> {
         let lock = File::create(self.cache.join("lock"))?;
         if lock.try_lock().is_err() {
@@ -110,7 +110,8 @@ impl Runtime {
         let nodes = fs::read_dir(directory)?.flatten().map(|entry| entry.path());
         for process in nodes.chain([directory.to_owned()]) {
             let list = fs::read_to_string(process.join(CLASS_LIST)).unwrap_or_default();
-            // A killed process may leave half a line, and ids are valid only within one list.
+            // Drop the last line, which a killed JVM may have left incomplete, and the class ids, which differ between
+            // JVMs.
             let lines = list
                 .lines()
                 .rev()
@@ -149,7 +150,7 @@ fn resolve_jars(release: &str, cache: &Path) -> Result<String> {
     {
         return Ok(jars);
     }
-    // An archive of classes is valid only for the jars that it was made from.
+    // Delete the JVM's class data sharing archive, which is valid only for the jars that it was built from.
     let _ = fs::remove_file(cache.join(ARCHIVE));
     println!("Getting Kafka {release} through Maven");
     execute(

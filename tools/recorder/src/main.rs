@@ -44,7 +44,7 @@ fn main() -> ExitCode {
     }
 }
 
-/// Returns whether the model agrees with the cluster.
+/// Records the script on a real cluster, and returns whether the simulator agrees with the recording.
 fn record(args: Args) -> Result<bool> {
     let bytes =
         fs::read(&args.file).with_context(|| format!("cannot read {}", args.file.display()))?;

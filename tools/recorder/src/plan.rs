@@ -14,11 +14,12 @@ use serde_json::Value;
 
 use crate::support::is_transactional;
 
-/// Longer than a fetch back-off, a parked fetch and a checkpoint together.
+/// The minimum time without changes after which the cluster counts as settled. It exceeds a fetch back-off, a fetch's
+/// maximum wait and a HW checkpoint interval combined.
 const SETTLE: Millis = Millis(2_500);
-/// The high watermark is read from its checkpoint file.
+/// The maximum HW checkpoint interval. It is short because the recorder reads the HW from the checkpoint file.
 const CHECKPOINT_INTERVAL: Millis = Millis(200);
-/// Time for the records of one call to join the same batch.
+/// The producer's `linger.ms`, long enough for all records of one produce step to join the same batch.
 const LINGER: Millis = Millis(50);
 
 const SERVER: &[&str] = &[
@@ -68,7 +69,7 @@ pub struct Plan {
     topic: Config,
     consumer: Config,
     producers: BTreeMap<String, Config>,
-    /// The delay added to every frame.
+    /// The delay that the recorder's proxy adds to every Kafka request and response.
     latency: u64,
     settle: u64,
     steps: Vec<PlannedStep>,
@@ -80,19 +81,19 @@ struct PlannedStep {
     /// The step in the JSON form of the scenario language.
     action: Value,
     producer: Option<String>,
-    /// How long the step may take.
+    /// The step's timeout, in milliseconds.
     limit: u64,
-    /// The least time from its end to the next step.
+    /// The minimum pause between the end of this step and the start of the next, in milliseconds.
     pause: u64,
-    /// Sends that the script expects to complete during the pause; a slow machine gets extra time for them.
+    /// The ids of the sends that should complete in the pause after this step. A slow machine gets extra time for them.
     awaited: Vec<String>,
-    /// Whether the pause lasts until the cluster is quiet.
+    /// Whether the pause after this step lasts until the cluster state stops changing.
     settles: bool,
-    /// Whether the pause is long enough to read a stable state at its end.
+    /// Whether the pause after this step is long enough to read a stable cluster state at its end.
     observes: bool,
 }
 
-/// Makes a scenario observable: names every send, allows time to settle, and ends with a check.
+/// Prepares a scenario for recording: gives every send an id, allows time to settle, and appends a `check` step.
 pub fn prepare(mut scenario: Scenario) -> Scenario {
     let settings = &mut scenario.settings;
     settings.settle = settings.settle.max(SETTLE);
@@ -128,7 +129,8 @@ pub fn prepare(mut scenario: Scenario) -> Scenario {
 }
 
 impl Plan {
-    /// Plans a prepared scenario. The model supplies the pauses between steps, and nothing that is recorded.
+    /// Builds the plan for a scenario returned by [`prepare`]. The simulator determines only the timing of the steps;
+    /// every recorded value comes from the real cluster.
     pub fn new(scenario: &Scenario) -> Result<Plan> {
         let settings = &scenario.settings;
         let run = sim::run(scenario);
@@ -190,7 +192,7 @@ impl Plan {
                     )
                 })
                 .collect(),
-            // Loopback itself stands for the first millisecond.
+            // Subtract 1 ms, which the loopback connection is assumed to take by itself.
             latency: settings.link_latency.0.saturating_sub(1),
             settle: settings.settle.0,
             steps: (0..scenario.steps.len())

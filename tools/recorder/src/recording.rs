@@ -13,7 +13,7 @@ pub struct Observed {
     steps: Vec<Value>,
 }
 
-/// The recording's file, with one line per script line and step so that diffs are readable.
+/// Formats a recording as JSON, with each script line and each step on its own line so that diffs are readable.
 pub fn to_json(id: &str, release: &str, scenario: &Scenario, observed: &Observed) -> String {
     let list = |items: &[Value]| {
         let lines: Vec<String> = items.iter().map(|item| format!("  {item}")).collect();
@@ -36,7 +36,7 @@ pub fn to_json(id: &str, release: &str, scenario: &Scenario, observed: &Observed
     )
 }
 
-/// Prints every difference and returns whether there are none.
+/// Prints every difference between the simulator and the recording, and returns whether they agree.
 pub fn report(trace: &Trace) -> bool {
     let steps = trace.scenario().steps;
     let report = replay::report(trace);

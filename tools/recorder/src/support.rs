@@ -18,7 +18,7 @@ const MODEL_ONLY: &[&str] = &[
     "replica.fetch.min.bytes",
 ];
 
-/// The number of records that fit into one of the driver's batches.
+/// The number of records that fit into one batch of the recorder's Java producer.
 const MAX_BATCH: u64 = 200;
 
 /// The Maven version of a release: `4.1` is `4.1.0`.

@@ -1,4 +1,4 @@
-//! One digest per chunk of random runs, for comparing the native and wasm builds.
+//! Hashes the output of random scenarios in fixed-size chunks, for comparing the native and wasm builds.
 
 use core::fmt::{self, Write};
 
@@ -9,18 +9,18 @@ use highwater_core::sim::{Run, json, message_is_idle, run_watched};
 /// The number of runs in one digest.
 pub const CHUNK: u64 = 100;
 
-/// Each takes at most so many events, most of which are idle polling.
+/// The event limit for one random run. Most events are idle polling, such as empty fetches and heartbeats.
 const MOST_EVENTS: u32 = 2_000;
 
-/// The digest of a chunk: every run's script, every event and message with its time, and with all that it tells when it
-/// is more than idle polling, and the whole state at the end. Of the first run everything, in the form that `--json` prints.
+/// Hashes one chunk of random runs: each run's script, events, messages and final state. Idle polling contributes only
+/// its timestamps. The chunk's first run also contributes its full `--json` output.
 pub fn digest_of_chunk(chunk: u64) -> u64 {
     let mut digest = Digest::default();
     let first = 1 + chunk * CHUNK;
     for seed in first..first + CHUNK {
         let scenario = random::scenario(seed);
         let run = run_watched(&scenario, MOST_EVENTS, &mut |_, _| {});
-        // Nothing that is written into a digest fails.
+        // Writing to a `Digest` never fails.
         let _ = digest.write_str(&print(&scenario));
         let _ = tell(&run, &mut digest);
         if seed == first {
@@ -49,7 +49,7 @@ fn tell(run: &Run, digest: &mut Digest) -> fmt::Result {
     write!(digest, "{} {} {:?}", run.end, run.cut_off, run.last())
 }
 
-/// FNV-1a over what is written.
+/// An FNV-1a hash of the text written to it.
 struct Digest(u64);
 
 impl Default for Digest {
@@ -65,7 +65,7 @@ impl Write for Digest {
     }
 }
 
-/// The digest of one chunk.
+/// Returns the digest of one chunk of random runs. Exported to the JavaScript runner.
 #[allow(unsafe_code, reason = "an exported name; the function itself is safe")]
 #[unsafe(no_mangle)]
 pub extern "C" fn random_digest(chunk: u32) -> u64 {

@@ -11,7 +11,7 @@ use super::TraceStep;
 /// A record in a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct LogEntry {
-    /// The record's number, as in `m3`, or `None` for a transaction marker.
+    /// The record's number (3 for the record named `m3`), or `None` for a transaction marker.
     pub record: Option<u64>,
     /// The leader epoch of the append, if it was recorded.
     pub epoch: Option<LeaderEpoch>,
@@ -172,7 +172,7 @@ impl Known {
         }
     }
 
-    /// Applies a step's observation. A HW that was not recorded stays unknown.
+    /// Merges a step's observation into the state. The HWs of the brokers in `hw_not_recorded` stay unknown.
     pub fn after(&mut self, trace: &super::Trace, step: &TraceStep) {
         self.state.merge(&step.observed);
         for name in step.observed.names() {

@@ -158,7 +158,7 @@ fn read_settings(root: &Item<'_>, kafka: &Item<'_>, start: &Observation) -> Read
     Ok(settings)
 }
 
-/// Makes the weakest `acks` of the sends the scenario's setting, and removes it from those sends.
+/// Sets the scenario's `acks` to the weakest value that any send uses, and removes that value from those sends.
 ///
 /// A recording gives `acks` with every send, so changing the setting would otherwise have no effect.
 fn acks_as_setting(settings: &mut Settings, steps: &mut [TraceStep]) {

@@ -1,4 +1,4 @@
-//! Reads a recording made by `cargo xtask record`: a script, and what was observed after its steps.
+//! Reads a recording made by `cargo xtask record`: a script and the cluster state observed after each step.
 
 use super::values::{error_name, observation};
 use super::{StepResult, Trace, TraceStep};
@@ -25,7 +25,7 @@ pub(super) fn read_scripted(root: &Item<'_>) -> Read<Trace> {
             .map(|state| observation(&state))
             .transpose()?
             .unwrap_or_default();
-        // Observations are whole states here, so a value that is left out is unknown.
+        // In this format each observation lists the whole state, so a missing value is unknown rather than unchanged.
         let present: std::collections::BTreeSet<String> = observed.names().into_iter().collect();
         let mut varies = steps
             .last()

@@ -1,4 +1,4 @@
-//! The steps of a recording as actions.
+//! Converts the steps of a recording to scenario actions.
 
 use crate::kafka::ids::{BrokerId, LeaderEpoch, Millis, Offset};
 use crate::kafka::settings::{Acks, Isolation};
@@ -301,7 +301,7 @@ fn config_changes(item: &Item<'_>) -> Read<Vec<Action>> {
     Ok(changes)
 }
 
-/// A number, or none for -1.
+/// Reads an optional number. Returns `None` if it is absent or -1, Kafka's value for unknown.
 fn known(item: Option<Item<'_>>) -> Read<Option<u64>> {
     match item {
         Some(item) if item.value.as_i64() == Some(-1) => Ok(None),

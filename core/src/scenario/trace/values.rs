@@ -176,7 +176,7 @@ fn epochs(item: &Item<'_>) -> Read<Vec<(LeaderEpoch, Offset)>> {
     item.list()?.iter().map(entry).collect()
 }
 
-/// Records as `m1@0`, `m1`, `marker@0` or `marker`.
+/// Reads a list of log entries. Each is a record name such as `m1`, or `marker`, with an optional `@epoch`.
 pub(super) fn entries(item: &Item<'_>) -> Read<Vec<LogEntry>> {
     item.list()?.iter().map(entry).collect()
 }
