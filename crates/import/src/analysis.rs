@@ -47,7 +47,7 @@ pub fn analyze(
     };
     reading
         .problems
-        .retain(|(_, problem)| !matches!(problem, Problem::TopicError(topic) if !keep(topic)));
+        .retain(|(_, problem)| !matches!(problem, Problem::TopicError(topic) | Problem::UndescribedTopic(topic) if !keep(topic)));
     let partitions = read
         .chain(examples)
         .filter(|(_, partition)| keep(&partition.topic));

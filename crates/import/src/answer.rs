@@ -43,7 +43,7 @@ pub enum Reason {
     AllIgnored,
     /// The answer depends on this setting.
     UnknownSetting(String),
-    /// The quorum needs this voter, which is in no ISR and may be down.
+    /// The quorum needs this voter, which is out of sync and may be down.
     VoterInDoubt(u32),
     /// A partition that could not be simulated, and how many of its replicas stay in sync.
     NotSimulated(String, usize),

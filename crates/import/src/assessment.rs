@@ -6,6 +6,7 @@ use crate::answer::{Assessment, Reason};
 use crate::finding::{Effect, Finding, Impact, Status};
 use crate::impacts::impacts;
 use crate::keys::{ACKS, CONTROLLED_SHUTDOWN, MIN_ISR, VOTERS};
+use crate::problem::Problem;
 use crate::report::Report;
 use crate::scenario::Outage;
 use crate::simulator::Simulator;
@@ -18,11 +19,10 @@ impl Assessment {
     }
 
     fn add_input(&mut self, report: &Report) {
-        if report
-            .problems
-            .iter()
-            .any(|(_, problem)| problem.is_damage())
-        {
+        if has_problem(report, |problem| *problem == Problem::NoQuorumLeader) {
+            self.add(Reason::Hazard(Problem::NoQuorumLeader));
+        }
+        if has_problem(report, Problem::is_damage) {
             self.add(Reason::Damaged);
         }
         if report
@@ -57,7 +57,10 @@ impl Assessment {
 
     fn add_quorum(&mut self, report: &Report, stopped: &[u32]) {
         let voters = &report.cluster.voters;
-        if voters.is_empty() && report.cluster.combined_nodes && stopped.len() > 1 {
+        let is_fragile = has_problem(report, |problem| {
+            matches!(problem, Problem::FragileQuorum(_))
+        });
+        if voters.is_empty() && report.cluster.combined_nodes && (stopped.len() > 1 || is_fragile) {
             self.add_unknown([VOTERS]);
         }
         if !voters.iter().any(|id| stopped.contains(id)) {
@@ -73,14 +76,23 @@ impl Assessment {
         let is_down = |id: &u32| {
             stopped.contains(id) || partitions().any(|partition| partition.offline.contains(id))
         };
+        // With several states of a partition, one ISR that has the voter may be out of date.
+        let is_repeated = has_problem(report, |problem| {
+            matches!(problem, Problem::RepeatedPartition(_))
+        });
+        let is_in_doubt = |id: &u32| {
+            let hosted = || partitions().filter(|partition| partition.replicas.contains(id));
+            let in_sync = hosted()
+                .filter(|partition| partition.isr.contains(id))
+                .count();
+            report.cluster.lagging_voters.contains(id)
+                || (in_sync < hosted().count() && (in_sync == 0 || is_repeated))
+        };
         let (in_doubt, running): (Vec<u32>, Vec<u32>) = voters
             .iter()
             .copied()
             .filter(|id| !is_down(id))
-            .partition(|id| {
-                partitions().any(|partition| partition.replicas.contains(id))
-                    && !partitions().any(|partition| partition.isr.contains(id))
-            });
+            .partition(is_in_doubt);
         let majority = voters.len() / 2 + 1;
         if running.len() + in_doubt.len() < majority {
             self.add(Reason::QuorumLost);
@@ -88,6 +100,13 @@ impl Assessment {
             self.add(Reason::VoterInDoubt(in_doubt[0]));
         }
     }
+}
+
+fn has_problem(report: &Report, is_wanted: impl Fn(&Problem) -> bool) -> bool {
+    report
+        .problems
+        .iter()
+        .any(|(_, problem)| is_wanted(problem))
 }
 
 /// What happens if some brokers are stopped together.

@@ -7,7 +7,7 @@ use crate::finding::Finding;
 use crate::keys::{CONTROLLED_SHUTDOWN, VOTERS};
 use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::Reading;
+use crate::reading::{DeploymentId, Pool, Reading};
 use crate::scenario::Outage;
 
 /// The nodes of the cluster, and how they stop.
@@ -17,6 +17,8 @@ pub struct Cluster {
     pub nodes: Vec<u32>,
     /// The voters of the controller quorum; empty if the input does not name them.
     pub voters: Vec<u32>,
+    /// The voters that have fallen behind the quorum's leader.
+    pub lagging_voters: Vec<u32>,
     /// Whether a node is known to be both broker and controller.
     pub combined_nodes: bool,
     /// Whether controlled shutdown is disabled.
@@ -56,16 +58,15 @@ impl Cluster {
         let factor = examples
             .filter_map(|example| config.replication_factor(&example.topic))
             .max();
-        if let Some(((at, count), factor)) = reading.broker_count.zip(factor)
-            && count < factor
-        {
-            reading.warn(at, Problem::TooFewBrokers(count, factor));
+        for (id, pools) in std::mem::take(&mut reading.deployments) {
+            check_deployment(&id, &Vec::from_iter(pools.into_values()), factor, reading);
         }
 
         reading.brokers.extend(&ids);
         Cluster {
             nodes: reading.brokers.iter().copied().collect(),
             voters: ids,
+            lagging_voters: reading.lagging_voters.iter().copied().collect(),
             combined_nodes,
             stops_abruptly: disabled.is_some(),
             filtered: reading.filtered,
@@ -79,5 +80,36 @@ impl Cluster {
         } else {
             outage
         }
+    }
+}
+
+/// Warns if a deployment has fewer brokers than `factor`, or a quorum that cannot spare a broker.
+fn check_deployment(
+    id: &DeploymentId,
+    pools: &[Pool],
+    factor: Option<usize>,
+    reading: &mut Reading,
+) {
+    let total = |has_role: fn(&Pool) -> bool| {
+        let pools = || pools.iter().filter(|pool| has_role(pool));
+        let count = pools()
+            .map(|pool| pool.count)
+            .fold(0, usize::saturating_add);
+        pools().map(|pool| pool.at).min().map(|at| (at, count))
+    };
+    if let Some(((at, count), factor)) = total(|pool| pool.is_broker).zip(factor)
+        && count < factor
+    {
+        // Like a `server.properties`, a Compose file with one broker may be one host's part of a cluster.
+        let problem = match (id, count) {
+            (DeploymentId::Compose(_), 1) => Problem::OtherBrokersAssumed(factor),
+            _ => Problem::TooFewBrokers(count, factor),
+        };
+        reading.warn(at, problem);
+    }
+    if let Some((at, 1..)) = total(|pool| pool.is_broker && pool.is_controller)
+        && let Some((_, voters @ ..3)) = total(|pool| pool.is_controller)
+    {
+        reading.warn(at, Problem::FragileQuorum(voters));
     }
 }

@@ -1,5 +1,7 @@
 //! A partition's state as a tool printed it.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 /// The state of one partition. Brokers are listed in the order of the input.
@@ -69,6 +71,13 @@ impl Partition {
         } else {
             Role::Lagging
         }
+    }
+
+    /// Whether the leader, the replicas and the members of the ISR are the same.
+    pub(crate) fn has_same_state(&self, other: &Partition) -> bool {
+        self.leader == other.leader
+            && self.replicas == other.replicas
+            && BTreeSet::from_iter(&self.isr) == BTreeSet::from_iter(&other.isr)
     }
 
     /// Whether Kafka can be in this state.

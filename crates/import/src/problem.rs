@@ -2,6 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::keys::ACKS;
+
 /// Something in the input that was skipped, is doubtful or is dangerous. It never quotes a line, which may hold secrets.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Problem {
@@ -13,6 +15,10 @@ pub enum Problem {
     Unresolved(String),
     /// The line seems to be about this setting, but was not understood.
     NotUnderstood(String),
+    /// A block comment or a multi-line string mentions this setting.
+    InComment(String),
+    /// A producer does not seem to set `acks`, and the value in the input may belong to another.
+    ProducerWithoutAcks,
     /// Kafka or its container image ignores a key that resembles this setting.
     IgnoredKey(String),
     /// This setting has another value on an earlier line of the same file.
@@ -27,6 +33,10 @@ pub enum Problem {
     UnreadPartition,
     /// The state of this partition contradicts itself.
     Inconsistent(String),
+    /// This partition was described before, with another state.
+    RepeatedPartition(String),
+    /// `kafka-configs.sh` lists this topic, but the partitions in the input do not include it.
+    UndescribedTopic(String),
     /// A topic, the number of its partitions in the input, and the number it has.
     MissingPartitions(String, usize, usize),
     /// The number of topics in the input, and the number that kcat announced.
@@ -47,10 +57,16 @@ pub enum Problem {
     InvalidCheckpoint,
     /// A checkpoint file that cannot be matched to one partition.
     UnusedCheckpoint,
-    /// The brokers' logs are deleted with their pods.
+    /// The brokers' logs are deleted with their pods or containers.
     EphemeralStorage,
     /// The number of brokers, and a replication factor that exceeds it.
     TooFewBrokers(usize, usize),
+    /// A Compose file has one broker, and a topic needs this many.
+    OtherBrokersAssumed(usize),
+    /// A component's topic, named as in its settings, has one replica.
+    SingleReplica(String),
+    /// The controller quorum has no leader.
+    NoQuorumLeader,
     /// The controller quorum runs on brokers, and this many voters cannot spare one.
     FragileQuorum(usize),
     /// `controlled.shutdown.enable=false`.
@@ -69,6 +85,7 @@ impl Problem {
                 | Problem::Inconsistent(_)
                 | Problem::MissingPartitions(..)
                 | Problem::MissingTopics(..)
+                | Problem::UndescribedTopic(_)
                 | Problem::MissingHeader
                 | Problem::Truncated
                 | Problem::CommandFailed
@@ -82,7 +99,10 @@ impl Problem {
     pub(crate) fn is_hazard(&self) -> bool {
         matches!(
             self,
-            Problem::EphemeralStorage | Problem::TooFewBrokers(..) | Problem::FragileQuorum(_)
+            Problem::EphemeralStorage
+                | Problem::TooFewBrokers(..)
+                | Problem::FragileQuorum(_)
+                | Problem::SingleReplica(_)
         )
     }
 
@@ -91,7 +111,9 @@ impl Problem {
         match self {
             Problem::Unresolved(name)
             | Problem::NotUnderstood(name)
+            | Problem::InComment(name)
             | Problem::InvalidSetting(name, _) => Some(name),
+            Problem::ProducerWithoutAcks => Some(ACKS),
             _ => None,
         }
     }

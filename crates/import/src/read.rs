@@ -7,7 +7,9 @@ mod blocks;
 mod checkpoint;
 mod client;
 mod command;
+mod comment;
 mod completeness;
+mod compose;
 mod context;
 mod deployment;
 mod describe;
@@ -20,6 +22,7 @@ mod kcat;
 mod line;
 mod mention;
 mod pair;
+mod producer;
 mod properties;
 mod quorum;
 mod release;
@@ -60,6 +63,7 @@ pub fn read(sources: &[Source]) -> Result<Reading, Limit> {
     reading.partitions.sort_by_key(|(at, _)| *at);
     reading.entries.sort_by_key(|entry| entry.at);
     pair::apply_sections(&mut reading);
+    producer::check(&mut reading);
     completeness::check_counts(&mut reading);
     Ok(reading)
 }
@@ -73,22 +77,25 @@ fn read_source(index: usize, source: &Source, reading: &mut Reading) {
     let mut lines = line::split(&text, reading.new_section(), locate, reading);
     completeness::check_end(&lines, source.text.ends_with(['\n', '\r']), reading);
     for reader in [
+        completeness::read_filters,
         completeness::read,
+        quorum::read,
         checkpoint::read,
         isr_log::read,
         kcat::read,
         describe::read,
         table::read,
-        quorum::read,
         release::read,
         blocks::read,
         client::read_libraries,
+        producer::read,
     ] {
         reader(&mut lines, reading);
     }
     let mut context = Context::default();
     context.layer.profile = client::profile_of_file(&source.name);
     hcl::read(&mut lines, &context, reading);
+    comment::read(&mut lines, reading);
     document::read_yaml(&mut lines, &context, reading);
     properties::read(&lines, &context, reading);
 }

@@ -56,6 +56,30 @@ pub struct Topic {
     pub configs: TopicConfigs,
     /// The topic's header, and the number of partitions that it announces.
     pub partition_count: Option<(Location, usize)>,
+    /// Where `kafka-configs.sh` shows that the topic exists.
+    pub listed: Option<Location>,
+}
+
+/// Identifies one cluster among the deployments in the input.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum DeploymentId {
+    /// Strimzi's node pools, by namespace and cluster label.
+    NodePools(String, String),
+    /// The StatefulSets of a namespace.
+    StatefulSets(String),
+    /// A Compose file.
+    Compose(Location),
+    /// A `Kafka` resource, a chart's values or a managed cluster.
+    Single(Location),
+}
+
+/// Nodes with the same roles.
+#[derive(Clone, Copy)]
+pub struct Pool {
+    pub at: Location,
+    pub count: usize,
+    pub is_broker: bool,
+    pub is_controller: bool,
 }
 
 /// Spring's and Quarkus's profiles.
@@ -98,8 +122,10 @@ pub struct Reading {
     /// The containers that run a broker and have all of its settings in their environment.
     pub containers: BTreeMap<Section, Location>,
     pub brokers: BTreeSet<u32>,
-    /// The number of brokers that a deployment asks for.
-    pub broker_count: Option<(Location, usize)>,
+    /// The nodes that each deployment asks for, by the name of their pool.
+    pub deployments: BTreeMap<DeploymentId, BTreeMap<String, Pool>>,
+    /// The voters that have fallen behind the quorum's leader.
+    pub lagging_voters: BTreeSet<u32>,
     pub combined_nodes: bool,
     pub filtered: Option<Location>,
     pub has_client: bool,
@@ -107,6 +133,10 @@ pub struct Reading {
     pub has_standard_client: bool,
     /// Whether a client's default `acks` depends on a version that the input does not show.
     pub has_ambiguous_client: bool,
+    /// Whether the input names kafka-python's major version.
+    pub has_python_version: bool,
+    /// The producers in code that seem to leave `acks` at a default which may not be `all`.
+    pub default_producers: Vec<Location>,
     /// Whether the brokers report an ELR, even an empty one.
     pub is_recent: bool,
     /// The first limit that was exceeded. Nothing more is stored after that.
@@ -156,9 +186,31 @@ impl Reading {
         Scope::Topic(name)
     }
 
+    /// Records a topic whose configs `kafka-configs.sh` lists.
+    pub fn add_listed_topic(&mut self, at: Location, name: &str) -> Scope {
+        let scope = self.add_topic(Some(name), TopicConfigs::Overrides);
+        if let Some(topic) = self.topics.get_mut(name) {
+            topic.listed.get_or_insert(at);
+        }
+        scope
+    }
+
+    /// Of two pools with the same name, the smaller counts.
+    pub fn add_pool(&mut self, deployment: DeploymentId, name: &str, pool: Pool) {
+        self.combined_nodes |= pool.is_broker && pool.is_controller && pool.count > 0;
+        let pools = self.deployments.entry(deployment).or_default();
+        if pools.get(name).is_none_or(|known| pool.count < known.count) {
+            pools.insert(name.to_owned(), pool);
+        }
+    }
+
     pub fn add_header(&mut self, at: Location, topic: &str, partitions: usize) {
         self.add_topic(Some(topic), TopicConfigs::Hidden);
-        if let Some(topic) = self.topics.get_mut(topic) {
+        if let Some(topic) = self.topics.get_mut(topic)
+            && topic
+                .partition_count
+                .is_none_or(|(_, known)| known <= partitions)
+        {
             topic.partition_count = Some((at, partitions));
         }
     }
@@ -180,7 +232,8 @@ impl Reading {
         }
     }
 
-    /// A later state replaces an earlier one, but log lines are history and never replace a tool's output.
+    /// Keeps each state that a tool printed, since any may be the current one. Log lines are history: a later one
+    /// replaces an earlier one, and never a tool's output.
     pub fn add_partition(&mut self, format: Format, at: Location, mut partition: Partition) {
         self.formats.insert(format);
         self.replicas += partition.replicas.len();
@@ -194,22 +247,28 @@ impl Reading {
             .iter()
             .for_each(|id| self.add_broker(*id));
         let key = (partition.topic.clone(), partition.number);
-        match self.index.get(&key).filter(|_| !partition.topic.is_empty()) {
-            Some(&index) => {
-                let (_, known) = &self.partitions[index];
+        if let Some(&index) = self.index.get(&key).filter(|_| !partition.topic.is_empty()) {
+            let (known_at, known) = &mut self.partitions[index];
+            if known.from_log {
                 if partition.from_log {
-                    if !known.from_log {
-                        return;
-                    }
                     partition.replicas = union(&known.replicas, &partition.replicas);
                 }
-                self.partitions[index] = (at, partition);
+                (*known_at, *known) = (at, partition);
+                return;
+            } else if partition.from_log {
+                return;
+            } else if known.has_same_state(&partition) {
+                // Not every tool shows these.
+                known.offline = union(&known.offline, &partition.offline);
+                known.elr = union(&known.elr, &partition.elr);
+                known.last_known_elr = union(&known.last_known_elr, &partition.last_known_elr);
+                known.reassigning |= partition.reassigning;
+                return;
             }
-            None => {
-                self.index.insert(key, self.partitions.len());
-                self.partitions.push((at, partition));
-            }
+            self.warn(at, Problem::RepeatedPartition(partition.name()));
         }
+        self.index.insert(key, self.partitions.len());
+        self.partitions.push((at, partition));
     }
 
     pub fn add_setting(

@@ -6,7 +6,8 @@ use super::properties::pairs;
 use super::release;
 use crate::entry::{Layer, Scope};
 use crate::keys::{self, Owner};
-use crate::reading::{Format, Reading, TopicConfigs};
+use crate::location::Location;
+use crate::reading::{Format, Reading};
 
 /// A heading is near the start of its line, after a logger's prefix.
 const MAX_HEADING_WORDS: usize = 200;
@@ -22,8 +23,8 @@ struct Block {
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     let mut current: Option<Block> = None;
     for line in lines.iter_mut().filter(|line| !line.is_comment()) {
-        current =
-            heading(line.text, reading).or_else(|| current.filter(|block| block.contains(line)));
+        current = heading(line.text, line.at, reading)
+            .or_else(|| current.filter(|block| block.contains(line)));
         let Some(block) = &current else { continue };
         if block.format == Format::Configs {
             reading.formats.insert(block.format);
@@ -73,7 +74,7 @@ impl Block {
     }
 }
 
-fn heading(line: &str, reading: &mut Reading) -> Option<Block> {
+fn heading(line: &str, at: Location, reading: &mut Reading) -> Option<Block> {
     if !line.contains("onfig") {
         return None;
     }
@@ -96,9 +97,7 @@ fn heading(line: &str, reading: &mut Reading) -> Option<Block> {
     }
     let mut words = line.split_once("onfigs for ")?.1.split([' ', ':']);
     let scope = match words.next()? {
-        "topic" | "topics" => {
-            reading.add_topic(Some(topic_name(words.next()?)?), TopicConfigs::Overrides)
-        }
+        "topic" | "topics" => reading.add_listed_topic(at, topic_name(words.next()?)?),
         "broker" | "brokers" | "default" => words
             .next()
             .and_then(|word| id(word.trim_matches('\'')))

@@ -51,6 +51,8 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
         // kcat's log lines name its library.
         if let Some(&(_, client)) = library.filter(|_| !line.text.contains("rdkafka#")) {
             reading.has_client = true;
+            reading.has_python_version |=
+                matches!(client, Client::KafkaPython | Client::KafkaPython2);
             if previous.replace((line.section, client)) != Some((line.section, client)) {
                 let layer = Layer {
                     section: line.section,

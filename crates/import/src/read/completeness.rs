@@ -1,6 +1,6 @@
 //! Finds signs that a tool's output is filtered, cut off or followed by an error.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::line::Line;
 use crate::problem::Problem;
@@ -33,26 +33,68 @@ const ERROR_PHRASES: [&str; 9] = [
     "Broken pipe",
     "closed by remote host",
 ];
-/// The options and pipes with which `kafka-topics.sh --describe` lists only part of a cluster.
-const FILTERS: [&str; 6] = [
-    "--topic",
-    "-partitions",
-    "--exclude-internal",
-    "grep ",
-    "| head",
-    "| tail",
-];
+/// Text with which `kafka-topics.sh --describe` lists only some topics.
+const FILTERS: [&str; 3] = ["--topic", "--exclude-internal", "grep "];
+/// The programs that keep every line of a pipe. Any other may be a filter.
+const PASS_THROUGH: [&str; 7] = ["tee", "cat", "less", "more", "pbcopy", "xclip", "highwater"];
+
+/// Finds the `--describe` commands that list only part of a cluster.
+pub fn read_filters(lines: &mut [Line], reading: &mut Reading) {
+    // A filter by state prints no headers. If it prints no partitions either, none of the input is its output.
+    let mut state_filter = None;
+    let mut lines = lines.iter().peekable();
+    while let Some(line) = lines.next() {
+        if is_partition(line.text) {
+            reading.filtered = state_filter.or(reading.filtered);
+        }
+        if !line.text.contains("kafka-topics") {
+            continue;
+        }
+        let mut command = line.text.trim().to_owned();
+        while let Some(next) = lines.next_if(|next| continues(&command, next.text.trim())) {
+            command.truncate(command.trim_end_matches(['\\', '`', '^']).len());
+            command.push(' ');
+            command += next.text.trim();
+        }
+        if command.contains("--describe") {
+            let is_by_state = command
+                .split_whitespace()
+                .any(|word| word.starts_with("--") && word.ends_with("-partitions"));
+            state_filter = is_by_state.then_some(line.at);
+            if !is_by_state && has_filter(&command) {
+                reading.filtered = Some(line.at);
+            }
+        }
+    }
+}
+
+/// Whether a line continues a command in a Unix shell, PowerShell or `cmd`.
+fn continues(command: &str, next: &str) -> bool {
+    let is_open = ["\\", "|", " `", " ^"]
+        .iter()
+        .any(|end| command.ends_with(end));
+    (is_open || next.starts_with("--") || next.starts_with('|')) && !is_partition(next)
+}
+
+fn has_filter(command: &str) -> bool {
+    let (_, arguments) = command.split_once("kafka-topics").unwrap_or_default();
+    let keeps_lines = |stage: &str| {
+        let path = stage.trim_start_matches('&').split_whitespace().next();
+        path.and_then(|path| path.rsplit('/').next())
+            .is_some_and(|program| PASS_THROUGH.contains(&program))
+    };
+    FILTERS.iter().any(|filter| command.contains(filter))
+        || !arguments
+            .replace("||", ";")
+            .split('|')
+            .skip(1)
+            .all(keeps_lines)
+}
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
     let mut follows_partition = false;
     for line in lines {
         let text = line.text.trim();
-        if text.contains("kafka-topics")
-            && text.contains("--describe")
-            && FILTERS.iter().any(|filter| text.contains(filter))
-        {
-            reading.filtered = Some(line.at);
-        }
         if is_error(line) {
             reading.warn(line.at, Problem::CommandFailed);
             line.text = "";
@@ -106,24 +148,30 @@ pub fn check_end(lines: &[Line], has_line_end: bool, reading: &mut Reading) {
     }
 }
 
-/// Compares the partitions that were read with the headers of their topics.
+/// Compares the partitions that were read with the headers of their topics, and with the topics that have configs.
 pub fn check_counts(reading: &mut Reading) {
-    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut numbers: BTreeMap<&str, BTreeSet<u32>> = BTreeMap::new();
     for (_, partition) in reading
         .partitions
         .iter()
         .filter(|(_, partition)| !partition.from_log)
     {
-        *counts.entry(&partition.topic).or_default() += 1;
+        numbers
+            .entry(&partition.topic)
+            .or_default()
+            .insert(partition.number);
     }
     let mut problems = Vec::new();
     let mut headless = std::mem::take(&mut reading.expected_headers);
     for (name, topic) in &reading.topics {
+        let found = numbers.get(&**name).map_or(0, BTreeSet::len);
         let Some((at, total)) = topic.partition_count else {
+            if let Some(at) = topic.listed.filter(|_| found == 0 && !numbers.is_empty()) {
+                problems.push((at, Problem::UndescribedTopic(name.to_string())));
+            }
             continue;
         };
         headless.remove(&**name);
-        let found = counts.get(&**name).copied().unwrap_or_default();
         if found < total {
             problems.push((
                 at,

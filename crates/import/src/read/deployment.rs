@@ -1,5 +1,6 @@
 //! Parts of a document that deploy brokers: containers, operators' resources, Helm values and managed clusters.
 
+use super::compose;
 use super::context::Context;
 use super::image::Image;
 use super::release::{self, leading_version};
@@ -8,7 +9,7 @@ use crate::entry::Scope;
 use crate::keys::{MIN_ISR, VERSION};
 use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::Reading;
+use crate::reading::{DeploymentId, Pool, Reading};
 
 /// Keys that only the values of a Kafka chart have.
 const CHART_KEYS: [&str; 5] = [
@@ -18,6 +19,16 @@ const CHART_KEYS: [&str; 5] = [
     "offsetsTopicReplicationFactor",
     "kraft",
 ];
+
+struct Roles {
+    is_broker: bool,
+    is_controller: bool,
+}
+
+const BROKER: Roles = Roles {
+    is_broker: true,
+    is_controller: false,
+};
 
 pub struct Deployment<'a> {
     pub locate: &'a dyn Fn(&Node) -> Location,
@@ -38,6 +49,7 @@ impl Deployment<'_> {
             Some("StatefulSet" | "Deployment") => self.workload(node),
             _ => {}
         }
+        self.compose_file(node);
         let image = broker_image(node);
         if let Some((image, tag, source)) = image {
             image.read_tag(tag, (self.locate)(source), self.reading);
@@ -85,10 +97,10 @@ impl Deployment<'_> {
         }
         let annotations = node.get("metadata/annotations");
         if !annotations.is_some_and(|annotations| annotations.has_any(&["strimzi.io/node-pools"])) {
-            self.add_brokers(
-                node.get("spec/kafka/replicas")
-                    .or(node.get("spec/replicas")),
-            );
+            let count = node
+                .get("spec/kafka/replicas")
+                .or(node.get("spec/replicas"));
+            self.add_pool(self.single(node), "", count, BROKER);
             self.storage(node.get("spec/kafka/storage"));
         }
     }
@@ -100,10 +112,23 @@ impl Deployment<'_> {
                 .iter()
                 .any(|role| role.scalar() == Some(name))
         };
-        if has_role("broker") {
-            self.reading.combined_nodes |= has_role("controller");
-            self.add_brokers(node.get("spec/replicas"));
-        }
+        let roles = Roles {
+            is_broker: has_role("broker"),
+            is_controller: has_role("controller"),
+        };
+        self.reading.combined_nodes |= roles.is_broker && roles.is_controller;
+        let labels = node
+            .get("metadata/labels")
+            .map(Node::entries)
+            .unwrap_or_default();
+        let cluster = labels
+            .iter()
+            .find(|(key, _)| &**key == "strimzi.io/cluster");
+        let cluster = cluster
+            .and_then(|(_, name)| name.scalar())
+            .unwrap_or_default();
+        let id = DeploymentId::NodePools(namespace(node), cluster.to_owned());
+        self.add_pool(id, &self.name(node), node.get("spec/replicas"), roles);
         self.storage(node.get("spec/storage"));
     }
 
@@ -135,19 +160,46 @@ impl Deployment<'_> {
                 .filter(|_| !persists),
         );
         if node.text("kind") == Some("StatefulSet") {
-            self.add_brokers(node.get("spec/replicas"));
+            let id = DeploymentId::StatefulSets(namespace(node));
+            self.add_pool(id, &self.name(node), node.get("spec/replicas"), BROKER);
+        }
+    }
+
+    fn compose_file(&mut self, file: &Node) {
+        let id = DeploymentId::Compose((self.locate)(file));
+        for (name, service) in file.get("services").map(Node::entries).unwrap_or_default() {
+            let image = broker_image(service).map(|(image, ..)| image);
+            if let Some(image) = image {
+                self.ephemeral(compose::data_on_tmpfs(file, service, image));
+            }
+            if let Some(count) = compose::broker_count(service, image.is_some()) {
+                let pool = Pool {
+                    at: (self.locate)(service),
+                    count,
+                    is_broker: true,
+                    is_controller: false,
+                };
+                self.reading.add_pool(id.clone(), name, pool);
+            }
         }
     }
 
     /// The values of Bitnami's and Confluent's charts.
     fn chart(&mut self, node: &Node) {
-        self.add_brokers(node.get("brokers").or(node.get("replicaCount")));
-        if let Some(controllers) = node.get("controller/replicaCount") {
-            self.add_brokers(
-                Some(controllers)
-                    .filter(|_| node.text("controller/controllerOnly") != Some("true")),
+        let count = node.get("brokers").or(node.get("replicaCount"));
+        self.add_pool(self.single(node), "", count, BROKER);
+        if let Some(count) = node.get("controller/replicaCount") {
+            let roles = Roles {
+                is_broker: node.text("controller/controllerOnly") != Some("true"),
+                is_controller: true,
+            };
+            self.add_pool(self.single(node), "controller", Some(count), roles);
+            self.add_pool(
+                self.single(node),
+                "broker",
+                node.get("broker/replicaCount"),
+                BROKER,
             );
-            self.add_brokers(node.get("broker/replicaCount"));
         }
         for path in [
             "persistence/enabled",
@@ -168,7 +220,7 @@ impl Deployment<'_> {
             .or(node.get("NumberOfBrokerNodes"))
         {
             self.reading.formats.insert(self.context.format);
-            self.add_brokers(Some(count));
+            self.add_pool(self.single(node), "", Some(count), BROKER);
             self.release(node.get("kafka_version").or(node.get("KafkaVersion")));
         }
         for (_, cluster) in node
@@ -198,13 +250,25 @@ impl Deployment<'_> {
         }
     }
 
-    fn add_brokers(&mut self, node: Option<&Node>) {
-        if let Some((node, count)) = node.zip(node.and_then(|node| node.scalar()?.parse().ok())) {
-            let (_, total) = self
-                .reading
-                .broker_count
-                .get_or_insert(((self.locate)(node), 0));
-            *total = total.saturating_add(count);
+    fn single(&self, node: &Node) -> DeploymentId {
+        DeploymentId::Single((self.locate)(node))
+    }
+
+    /// A resource's name. One without a name differs from all others.
+    fn name(&self, node: &Node) -> String {
+        node.text("metadata/name")
+            .map_or_else(|| self.context.layer.section.to_string(), str::to_owned)
+    }
+
+    fn add_pool(&mut self, id: DeploymentId, name: &str, count: Option<&Node>, roles: Roles) {
+        if let Some((node, count)) = count.zip(count.and_then(|node| node.scalar()?.parse().ok())) {
+            let pool = Pool {
+                at: (self.locate)(node),
+                count,
+                is_broker: roles.is_broker,
+                is_controller: roles.is_controller,
+            };
+            self.reading.add_pool(id, name, pool);
         }
     }
 
@@ -214,6 +278,13 @@ impl Deployment<'_> {
                 .warn((self.locate)(node), Problem::EphemeralStorage);
         }
     }
+}
+
+fn namespace(resource: &Node) -> String {
+    resource
+        .text("metadata/namespace")
+        .unwrap_or_default()
+        .to_owned()
 }
 
 /// The image that a container or chart runs as a broker, its tag, and the node that has the tag.

@@ -66,6 +66,21 @@ impl Image {
         }
     }
 
+    /// The directories that may hold the logs if no variable names them.
+    pub fn data_directories(self) -> &'static [&'static str] {
+        match self {
+            Image::Apache => &[
+                "/var/lib/kafka/data",
+                "/tmp/kafka-logs",
+                "/tmp/kraft-combined-logs",
+                "/kafka",
+            ],
+            Image::Bitnami => &["/bitnami/kafka/data"],
+            Image::Confluent | Image::Strimzi => &["/var/lib/kafka/data"],
+            Image::Debezium => &["/kafka/data"],
+        }
+    }
+
     /// Records the Kafka release that a tag names.
     pub fn read_tag(self, tag: &str, at: Location, reading: &mut Reading) {
         // `${TAG:-7.6.1}`

@@ -26,6 +26,17 @@ impl Line<'_> {
     }
 }
 
+/// The start of the comment at the end of a line.
+pub fn trailing_comment(text: &str) -> Option<usize> {
+    let spaced = [" #", "\t#", " //", "\t//"]
+        .into_iter()
+        .filter_map(|mark| text.find(mark));
+    let attached = [")#", ")//", ";//", ",//"]
+        .into_iter()
+        .filter_map(|mark| Some(text.find(mark)? + 1));
+    spaced.chain(attached).min()
+}
+
 pub fn mark_used(lines: &mut [Line]) {
     for line in lines {
         line.text = "";
@@ -98,9 +109,11 @@ fn without_prefix(mut line: &str) -> &str {
         line = quoted.strip_prefix(' ').unwrap_or(quoted);
     }
     let is_service = |name: &str| {
-        name.trim_end()
-            .chars()
-            .all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
+        name.starts_with(|c: char| c.is_ascii_alphanumeric())
+            && name
+                .trim_end()
+                .chars()
+                .all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
     };
     match line.split_once(" |") {
         Some((service, rest)) if is_service(service) && !rest.contains(" | ") => rest,

@@ -53,6 +53,26 @@ const OTHER_COMPONENTS: [&str; 18] = [
     "dfs",
 ];
 
+/// The topics that Connect, MirrorMaker and Schema Registry create, as named before `.replication.factor`.
+const COMPONENT_TOPICS: [&str; 8] = [
+    "config.storage",
+    "offset.storage",
+    "status.storage",
+    "deadletterqueue.topic",
+    "checkpoints.topic",
+    "heartbeats.topic",
+    "offset.syncs.topic",
+    "kafkastore.topic",
+];
+
+/// The component's topic whose replication factor a dotted key sets.
+pub fn component_topic(key: &str) -> Option<&'static str> {
+    let prefix = key.strip_suffix(".replication.factor")?;
+    COMPONENT_TOPICS
+        .into_iter()
+        .find(|topic| prefix.ends_with(topic))
+}
+
 /// The settings that a text seems to be about.
 pub fn settings(text: &str) -> Vec<&'static str> {
     let words = format!(".{}.", keys::dotted(text));

@@ -44,6 +44,19 @@ pub fn read(
         read_created_topics(value, at, context, reading);
     }
 
+    if let Some(topic) = mention::component_topic(path) {
+        reading.formats.insert(context.format);
+        match value.parse::<i32>() {
+            // -1 chooses the brokers' default.
+            Ok(-1 | 3..) => {}
+            Ok(1) => reading.warn(at, Problem::SingleReplica(topic.to_owned())),
+            // Whether two replicas are enough depends on a min ISR that this file does not show.
+            Ok(_) => reading.warn(at, Problem::NotUnderstood(REPLICATION_FACTOR.to_owned())),
+            Err(_) => reading.warn(at, Problem::Unresolved(REPLICATION_FACTOR.to_owned())),
+        }
+        return None;
+    }
+
     let image = context.image.filter(|_| is_variable);
     let Some((name, owner)) = find(path, &own_key, &layer) else {
         let name = mention::in_key(key)?.to_owned();

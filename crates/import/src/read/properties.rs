@@ -1,7 +1,7 @@
 //! The lines that no other reader has used: `.properties`, environment variables, shell commands and code.
 
 use super::context::Context;
-use super::line::Line;
+use super::line::{Line, trailing_comment};
 use super::pair;
 use super::{client, command, mention};
 use crate::keys::{self, ACKS};
@@ -28,10 +28,7 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
         let mut context = outer.clone();
         context.format = Format::Properties;
         context.layer.section = line.section;
-        let comment = [" #", "\t#", " //"]
-            .iter()
-            .filter_map(|mark| text.find(mark))
-            .min();
+        let comment = trailing_comment(&text);
         let text = text[..comment.unwrap_or(text.len())].trim_end();
 
         if let Some((key, value)) =

@@ -103,10 +103,21 @@ pub fn premises(text: &Text, report: &Report) -> String {
         typical.map(|row| format!("{}={}", row.name.trim_start_matches("default."), row.value)),
     )
     .join(", ");
-    let producer = rows().find(|row| row.name == ACKS && row.origin == Origin::Default);
+    let producer = rows()
+        .filter(|row| row.name == ACKS)
+        .find_map(|row| match row.origin {
+            Origin::Default => Some(say!(text, ImportDefaultProducer, value = row.value)),
+            Origin::Inferred(at) => Some(say!(
+                text,
+                ImportLoggedProducer,
+                place = location(text, report, at),
+                value = row.value
+            )),
+            _ => None,
+        });
     let premises = [
         (!typical.is_empty()).then(|| say!(text, ImportTypicalTopic, names = typical)),
-        producer.map(|row| say!(text, ImportDefaultProducer, value = row.value)),
+        producer,
         (!report.has_partitions()).then(|| say!(text, ImportOnlySettings)),
     ];
     text.sentences(premises.into_iter().flatten())

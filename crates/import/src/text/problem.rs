@@ -66,6 +66,15 @@ pub fn problem(text: &Text, problem: &Problem) -> String {
         Problem::NotUnderstood(name) => say!(text, ImportNotUnderstood, name = *name),
         Problem::IgnoredKey(name) => say!(text, ImportIgnoredKey, name = *name),
         Problem::TopicError(name) => say!(text, ImportTopicError, name = *name),
+        Problem::InComment(name) => say!(text, ImportInComment, name = *name),
+        Problem::RepeatedPartition(name) => say!(text, ImportRepeatedPartition, name = *name),
+        Problem::UndescribedTopic(name) => say!(text, ImportUndescribedTopic, name = *name),
+        Problem::SingleReplica(name) => say!(text, ImportSingleReplica, name = *name),
+        Problem::OtherBrokersAssumed(factor) => {
+            say!(text, ImportOtherBrokersAssumed, total = *factor)
+        }
+        Problem::ProducerWithoutAcks => say!(text, ImportProducerWithoutAcks),
+        Problem::NoQuorumLeader => say!(text, ImportNoQuorumLeader),
         Problem::UnreadPartition => say!(text, ImportUnreadPartition),
         Problem::MissingHeader => say!(text, ImportMissingHeader),
         Problem::Truncated => say!(text, ImportTruncated),

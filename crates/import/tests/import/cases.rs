@@ -2,7 +2,11 @@
 
 use std::fs;
 
+use highwater_i18n::Text;
+use highwater_import::text::premises;
 use highwater_import::{Edit, Report, Source, Target, import_ignoring, stop_together};
+
+use crate::support::import;
 
 fn read(name: &str) -> String {
     fs::read_to_string(format!("{}/tests/cases/{name}", env!("CARGO_MANIFEST_DIR"))).expect(name)
@@ -109,4 +113,13 @@ fn an_input_that_yields_nothing_is_never_safe() {
             None
         );
     }
+}
+
+#[test]
+fn a_producer_inferred_from_a_log_is_a_stated_premise() {
+    let premises = premises(&Text::english(), &import(&read("client-log-version.txt")));
+    assert!(
+        premises.contains("client release in the log (line 9): acks=all"),
+        "{premises}"
+    );
 }

@@ -1,0 +1,64 @@
+//! The services of a Compose file: how many brokers they run, and where those keep their logs.
+
+use std::path::Path;
+
+use super::image::Image;
+use super::tree::Node;
+
+/// The number of brokers that a service runs, if it runs any.
+pub fn broker_count(service: &Node, has_broker_image: bool) -> Option<usize> {
+    let has_id = ["NODE_ID", "BROKER_ID"]
+        .iter()
+        .any(|name| variable(service, name).is_some());
+    let is_configured = has_broker_image && service.has_any(&["environment", "env_file"]);
+    let is_controller = variable(service, "PROCESS_ROLES") == Some("controller");
+    let replicas = service.text("deploy/replicas").or(service.text("scale"));
+    ((has_id || is_configured) && !is_controller)
+        .then(|| replicas.and_then(|count| count.parse().ok()).unwrap_or(1))
+}
+
+/// The mount that keeps a broker's logs in memory.
+pub fn data_on_tmpfs<'a>(file: &Node, service: &'a Node, image: Image) -> Option<&'a Node> {
+    let directories = match variable(service, "LOG_DIRS") {
+        Some(list) => Vec::from_iter(list.split(',').map(str::trim)),
+        None => image.data_directories().to_vec(),
+    };
+    let holds_data = |target: &str| {
+        directories.iter().any(|directory| {
+            Path::new(directory).starts_with(target)
+                || directory.contains('$')
+                || target.contains('$')
+        })
+    };
+    let is_tmpfs =
+        |volume: &str| file.text(&format!("volumes/{volume}/driver_opts/type")) == Some("tmpfs");
+    let mounts = service.items("tmpfs").iter().chain(service.get("tmpfs"));
+    let mounts = mounts.filter_map(|mount| Some((mount, mount.scalar()?.split(':').next()?)));
+    let volumes = service.items("volumes").iter().filter_map(|volume| {
+        let (source, target) = match volume.scalar() {
+            Some(text) => text.split(':').next().zip(text.split(':').nth(1))?,
+            None => (
+                volume.text("source").unwrap_or_default(),
+                volume.text("target")?,
+            ),
+        };
+        (volume.text("type") == Some("tmpfs") || is_tmpfs(source)).then_some((volume, target))
+    });
+    mounts
+        .chain(volumes)
+        .find(|(_, target)| holds_data(target))
+        .map(|(mount, _)| mount)
+}
+
+/// The value of `KAFKA_name` or `KAFKA_CFG_name`.
+fn variable<'a>(service: &'a Node, name: &str) -> Option<&'a str> {
+    let entries = service.get("environment")?.entries().iter();
+    let entries = entries.filter_map(|(key, value)| Some((&**key, value.scalar()?)));
+    let items = service
+        .items("environment")
+        .iter()
+        .filter_map(|item| item.scalar()?.split_once('='));
+    entries.chain(items).find_map(|(key, value)| {
+        (key.strip_prefix("KAFKA_")?.trim_start_matches("CFG_") == name).then_some(value)
+    })
+}

@@ -1,0 +1,81 @@
+//! Finds producers in code that another producer's `acks` would hide.
+
+use super::line::{Line, trailing_comment};
+use super::mention;
+use crate::entry::Scope;
+use crate::keys::ACKS;
+use crate::problem::Problem;
+use crate::reading::Reading;
+
+/// Creates a producer in kafka-python, whose default depends on its version, and in aiokafka.
+const PYTHON: &str = "KafkaProducer(";
+/// Text that creates a producer or a config whose default may not be `acks=all`.
+const CONSTRUCTORS: [&str; 3] = [PYTHON, "kafka.Writer{", "sarama.NewConfig("];
+
+pub fn read(lines: &mut [Line], reading: &mut Reading) {
+    for section in lines.chunk_by(|a, b| a.section == b.section) {
+        let code = section.iter().filter(|line| !line.is_comment());
+        if !code.clone().any(|line| count_producers(line.text) > 0) {
+            continue;
+        }
+        // Each producer, and whether `acks` follows it before the next one.
+        let mut producers: Vec<(&Line, bool)> = Vec::new();
+        let mut has_acks = false;
+        for line in code {
+            let text = &line.text[..trailing_comment(line.text).unwrap_or(line.text.len())];
+            // A second one on a line is enough to leave the first without `acks`.
+            producers.extend(std::iter::repeat_n(
+                (line, false),
+                count_producers(text).min(2),
+            ));
+            if sets_acks(text) {
+                has_acks = true;
+                if let Some((_, is_set)) = producers.last_mut() {
+                    *is_set = true;
+                }
+            }
+        }
+        // The config of an only producer may precede it. Without any `acks`, the Go libraries' defaults apply.
+        let hidden = producers.iter().find(|(line, is_set)| {
+            if has_acks {
+                !is_set && producers.len() > 1
+            } else {
+                line.text.contains(PYTHON)
+            }
+        });
+        reading
+            .default_producers
+            .extend(hidden.map(|(line, _)| line.at));
+    }
+}
+
+fn count_producers(code: &str) -> usize {
+    if code.contains("new KafkaProducer") {
+        return 0;
+    }
+    let has_no_config =
+        code.contains("sarama.New") && code.contains("Producer(") && code.contains(", nil)");
+    let counts = CONSTRUCTORS.iter().map(|mark| code.matches(mark).count());
+    counts.sum::<usize>() + usize::from(has_no_config)
+}
+
+/// Whether a line of code, rather than of a config file pasted next to it, is about `acks`.
+fn sets_acks(text: &str) -> bool {
+    let is_code = text.contains(['"', '\'', '(', ','])
+        || text.contains("RequiredAcks")
+        || (text.starts_with([' ', '\t']) && text.contains('='));
+    is_code && mention::settings(text).contains(&ACKS)
+}
+
+/// Warns about the producers without `acks` if a value from elsewhere would be applied to them.
+pub fn check(reading: &mut Reading) {
+    let has_other_value = reading.entries.iter().any(|entry| {
+        entry.name == ACKS
+            && !(reading.has_python_version && entry.layer.scope == Scope::ClientDefault)
+    });
+    if has_other_value {
+        for at in std::mem::take(&mut reading.default_producers) {
+            reading.warn(at, Problem::ProducerWithoutAcks);
+        }
+    }
+}
