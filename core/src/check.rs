@@ -105,7 +105,11 @@ pub use invariant::broken_invariant;
 pub use observer::{Observer, Violation, observe};
 pub use predicate::violated;
 pub use property::{Property, PropertySet};
-pub use question::{Bounds, Budget, Fault, NoBudget, Question, Unaskable};
+pub use question::{Bounds, Budget, Fault, InvalidQuestion, NoBudget, Question};
 pub use search::{Answer, Checker, Found, Progress};
 pub use shrink::shrink;
 pub use trial::{Trial, same_again, trial};
+
+/// The former name of [`InvalidQuestion`].
+#[deprecated(note = "renamed to `InvalidQuestion`")]
+pub type Unaskable = InvalidQuestion;

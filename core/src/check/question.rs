@@ -202,16 +202,16 @@ pub struct Question {
 
 /// The error for a [`Question`] outside the checker's limits.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unaskable {
+pub struct InvalidQuestion {
     /// The invalid value.
     pub found: String,
     /// A description of the valid values.
     pub expected: &'static str,
 }
 
-impl std::error::Error for Unaskable {}
+impl std::error::Error for InvalidQuestion {}
 
-impl core::fmt::Display for Unaskable {
+impl core::fmt::Display for InvalidQuestion {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         write!(f, "{}; expected {}", self.found, self.expected)
     }
@@ -240,8 +240,8 @@ impl Question {
     ///
     /// Fails unless it has 1 to 5 replicas, 1 to 8 records, 1 to 15 epochs, a KRaft controller and
     /// at least one property. Unbounded retries also require idempotence.
-    pub fn validate(&self) -> Result<(), Unaskable> {
-        let wrong = |found: String, expected| Err(Unaskable { found, expected });
+    pub fn validate(&self) -> Result<(), InvalidQuestion> {
+        let wrong = |found: String, expected| Err(InvalidQuestion { found, expected });
         let replicas = self.settings.replicas.len();
         let mut distinct = self.settings.replicas.clone();
         distinct.sort_unstable();

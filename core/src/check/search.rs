@@ -5,7 +5,7 @@ use super::event::Choice;
 use super::expand::{BoundsHit, Expansion, Successors};
 use super::judge::violated;
 use super::property::{Property, PropertySet};
-use super::question::{Question, Unaskable};
+use super::question::{InvalidQuestion, Question};
 use super::state::{MAX_HISTORY, NO_POSITION, State, Words};
 use super::store::{ChunkedVec, Fingerprints, Queue};
 use super::symmetry::Symmetry;
@@ -99,7 +99,7 @@ impl Checker {
     /// # Errors
     ///
     /// See [`Question::validate`].
-    pub fn new(question: Question) -> Result<Checker, Unaskable> {
+    pub fn new(question: Question) -> Result<Checker, InvalidQuestion> {
         question.validate()?;
         let mut world = World::new(&question);
         let (brokers, controller) = world.start();

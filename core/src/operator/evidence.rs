@@ -14,7 +14,7 @@ pub use described::{
 
 /// An error in pasted text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mistake {
+pub struct ReadError {
     /// The line, from 1.
     pub line: usize,
     /// The invalid text.
@@ -23,11 +23,15 @@ pub struct Mistake {
     pub expected: &'static str,
 }
 
-impl std::error::Error for Mistake {}
+/// The former name of [`ReadError`].
+#[deprecated(note = "renamed to `ReadError`")]
+pub type Mistake = ReadError;
 
-impl core::fmt::Display for Mistake {
+impl std::error::Error for ReadError {}
+
+impl core::fmt::Display for ReadError {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        let Mistake {
+        let ReadError {
             line,
             found,
             expected,
@@ -39,8 +43,8 @@ impl core::fmt::Display for Mistake {
 /// The maximum number of characters quoted in an error.
 const QUOTED: usize = 60;
 
-fn mistake(line: usize, found: &str, expected: &'static str) -> Mistake {
-    Mistake {
+fn mistake(line: usize, found: &str, expected: &'static str) -> ReadError {
+    ReadError {
         line,
         found: found.chars().take(QUOTED).collect(),
         expected,

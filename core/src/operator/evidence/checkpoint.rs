@@ -1,6 +1,6 @@
 //! Parses Kafka's checkpoint files (`CheckpointFile`), which hold a version, an entry count and then the entries.
 
-use super::{Mistake, mistake};
+use super::{ReadError, mistake};
 use crate::kafka::ids::{LeaderEpoch, Offset};
 
 /// An entry of a file such as `replication-offset-checkpoint`.
@@ -23,7 +23,7 @@ const MOST: usize = 100_000;
 ///
 /// A version other than 0, a wrong entry count, a malformed entry, or entries that do not increase
 /// (Kafka would drop the earlier ones when loading).
-pub fn read_epochs(text: &str) -> Result<Vec<(LeaderEpoch, Offset)>, Mistake> {
+pub fn read_epochs(text: &str) -> Result<Vec<(LeaderEpoch, Offset)>, ReadError> {
     let mut last: Option<(LeaderEpoch, Offset)> = None;
     entries(text, |number, line| {
         let expected = "an epoch and its start offset, such as `5 120`";
@@ -53,7 +53,7 @@ pub fn read_epochs(text: &str) -> Result<Vec<(LeaderEpoch, Offset)>, Mistake> {
 /// # Errors
 ///
 /// The first malformed line.
-pub fn read_offsets(text: &str) -> Result<Vec<OffsetEntry>, Mistake> {
+pub fn read_offsets(text: &str) -> Result<Vec<OffsetEntry>, ReadError> {
     entries(text, |number, line| {
         let expected = "a topic, a partition and an offset, such as `orders 0 118`";
         let words: Vec<&str> = line.split_whitespace().collect();
@@ -73,8 +73,8 @@ pub fn read_offsets(text: &str) -> Result<Vec<OffsetEntry>, Mistake> {
 
 fn entries<T>(
     text: &str,
-    mut read: impl FnMut(usize, &str) -> Result<T, Mistake>,
-) -> Result<Vec<T>, Mistake> {
+    mut read: impl FnMut(usize, &str) -> Result<T, ReadError>,
+) -> Result<Vec<T>, ReadError> {
     // Pasted text may have indentation and blank lines.
     let mut lines = text
         .lines()

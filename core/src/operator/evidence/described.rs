@@ -1,7 +1,7 @@
 //! Parses `kafka-topics.sh --describe` lines of any version. The `Name: value` fields are separated by tabs, or by
 //! spaces when copied from a web page.
 
-use super::{Mistake, mistake};
+use super::{ReadError, mistake};
 use crate::kafka::ids::{BrokerId, BrokerSet};
 
 /// A topic line of `--describe` output.
@@ -88,7 +88,7 @@ pub enum Contradiction {
 /// # Errors
 ///
 /// The first unrecognised line or invalid field.
-pub fn read_describe(text: &str) -> Result<(Vec<TopicLine>, Vec<PartitionLine>), Mistake> {
+pub fn read_describe(text: &str) -> Result<(Vec<TopicLine>, Vec<PartitionLine>), ReadError> {
     let (mut topics, mut partitions) = (Vec::new(), Vec::new());
     for (place, line) in text.lines().enumerate() {
         if line.trim().is_empty() {
@@ -106,8 +106,8 @@ pub fn read_describe(text: &str) -> Result<(Vec<TopicLine>, Vec<PartitionLine>),
     Ok((topics, partitions))
 }
 
-fn at(mistake: Mistake, place: usize) -> Mistake {
-    Mistake {
+fn at(mistake: ReadError, place: usize) -> ReadError {
+    ReadError {
         line: place + 1,
         ..mistake
     }
@@ -123,7 +123,7 @@ const NUMBER: &str = "a number";
 /// # Errors
 ///
 /// A missing or invalid field.
-pub fn read_topic(line: &str) -> Result<TopicLine, Mistake> {
+pub fn read_topic(line: &str) -> Result<TopicLine, ReadError> {
     let names = [
         "Topic",
         "TopicId",
@@ -156,7 +156,7 @@ pub fn read_topic(line: &str) -> Result<TopicLine, Mistake> {
 /// # Errors
 ///
 /// A missing or invalid field.
-pub fn read_partition(line: &str) -> Result<PartitionLine, Mistake> {
+pub fn read_partition(line: &str) -> Result<PartitionLine, ReadError> {
     let names = [
         "Topic",
         "Partition",
@@ -212,7 +212,7 @@ fn fields<'a>(
     line: &'a str,
     names: &[&'static str],
     expected: &'static str,
-) -> Result<Vec<Field<'a>>, Mistake> {
+) -> Result<Vec<Field<'a>>, ReadError> {
     let mut starts: Vec<(usize, usize, &'static str)> = Vec::new();
     for &name in names {
         for (start, _) in line.match_indices(name) {
@@ -247,12 +247,12 @@ fn fields<'a>(
         .collect())
 }
 
-fn brokers(text: &str) -> Result<Vec<BrokerId>, Mistake> {
+fn brokers(text: &str) -> Result<Vec<BrokerId>, ReadError> {
     let ids = text.split(',').map(str::trim).filter(|id| !id.is_empty());
     ids.map(broker).collect()
 }
 
-fn broker(id: &str) -> Result<BrokerId, Mistake> {
+fn broker(id: &str) -> Result<BrokerId, ReadError> {
     id.parse()
         .map(BrokerId)
         .map_err(|_| mistake(1, id, BROKERS))

@@ -67,7 +67,7 @@ fn checkpoint_files_are_read() {
 }
 
 /// What is said of a text that cannot be read.
-fn told<T>(result: Result<T, Mistake>) -> Option<String> {
+fn told<T>(result: Result<T, ReadError>) -> Option<String> {
     result.err().map(|mistake| mistake.to_string())
 }
 
