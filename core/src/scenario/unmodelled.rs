@@ -33,17 +33,18 @@ const SETTINGS: &[(Option<&str>, &str)] = &[
     (
         None,
         "advertised.* allow.auto.create.topics auto.create.topics.enable batch.* bootstrap.servers broker.id \
-         buffer.memory cleanup.policy client.dns.lookup client.id compression.* connections.max.* delete.* \
-         fetch.max.bytes follower.replication.* group.* heartbeat.interval.ms initial.broker.* inter.broker.* \
-         interceptor.classes key.deserializer key.serializer leader.imbalance.per.* leader.replication.* linger.ms \
-         listener.* listeners local.retention.* log.* max.block.ms max.compaction.lag.ms max.connections* \
-         max.message.bytes max.partition.fetch.bytes max.poll.* max.request.size message.format.version \
-         message.max.bytes message.timestamp.* metadata.log.* metadata.max.* metadata.recovery.* metadata.version \
-         min.cleanable.dirty.ratio min.compaction.lag.ms node.id num.* partition.assignment.strategy partitioner* \
-         partitions producer.id.expiration.* queue.buffering.* queued.* quota.* receive.buffer.bytes remote.* \
-         replica.fetch.response.max.bytes replica.socket.* retention.* sasl.* security.* segment.* send.buffer.bytes \
-         session.timeout.ms socket.* ssl.* transaction.max.timeout.ms transaction.partition.* transactional.id.* \
-         value.deserializer value.serializer zookeeper.connection.timeout.ms",
+         buffer.memory cleanup.policy client.dns.lookup client.id compression.* connections.max.* \
+         default.replication.factor delete.* fetch.max.bytes follower.replication.* group.* heartbeat.interval.ms \
+         initial.broker.* inter.broker.* interceptor.classes key.deserializer key.serializer leader.imbalance.per.* \
+         leader.replication.* linger.ms listener.* listeners local.retention.* log.* max.block.ms \
+         max.compaction.lag.ms max.connections* max.message.bytes max.partition.fetch.bytes max.poll.* \
+         max.request.size message.format.version message.max.bytes message.timestamp.* metadata.log.* metadata.max.* \
+         metadata.recovery.* metadata.version min.cleanable.dirty.ratio min.compaction.lag.ms node.id num.* \
+         partition.assignment.strategy partitioner* partitions producer.id.expiration.* queue.buffering.* queued.* \
+         quota.* receive.buffer.bytes remote.* replica.fetch.response.max.bytes replica.socket.* retention.* sasl.* \
+         security.* segment.* send.buffer.bytes session.timeout.ms socket.* ssl.* transaction.max.timeout.ms \
+         transaction.partition.* transactional.id.* value.deserializer value.serializer \
+         zookeeper.connection.timeout.ms",
     ),
 ];
 

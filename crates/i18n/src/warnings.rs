@@ -35,13 +35,25 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
     let scenario = &run.scenario;
     let version = scenario.settings.release_name();
     let invalid = invalid_configs(scenario).into_iter().map(|config| {
-        say!(
-            text,
-            WarningInvalidConfig,
-            exception = config.exception,
-            setting = config.setting,
-            requires = config.requires
-        )
+        let (exception, setting, requires) = (config.exception, config.setting, config.requires);
+        // Other client libraries may accept what the Java producer rejects.
+        if exception == "ConfigException" {
+            say!(
+                text,
+                WarningInvalidClientConfig,
+                exception = exception,
+                setting = setting,
+                requires = requires
+            )
+        } else {
+            say!(
+                text,
+                WarningInvalidConfig,
+                exception = exception,
+                setting = setting,
+                requires = requires
+            )
+        }
     });
     let missing = missing_features(scenario).into_iter().map(|missing| {
         say!(

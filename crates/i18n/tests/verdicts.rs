@@ -65,6 +65,91 @@ fn a_crash_is_an_outage_and_a_clean_handover_is_not() {
 }
 
 #[test]
+fn replacing_a_leader_that_was_cut_off_is_not_a_clean_handover() {
+    for (step, phrases) in [
+        (
+            "isolate 1",
+            "Leader 1 lost contact … until 10.1 s (broker.session.timeout.ms) … cut off from brokers 2 and 3",
+        ),
+        ("cut-controller 1", "Leader 1 lost contact"),
+    ] {
+        let script = format!("then produce / then {step} / after 20s check");
+        assert_verdict(&script, Severity::Warning, phrases);
+        let verdict = words(&Text::english(), &summarize(&run(&script)));
+        assert!(
+            !verdict.contains("handover") && !verdict.contains("no outage"),
+            "{verdict}"
+        );
+    }
+}
+
+#[test]
+fn a_stall_is_explained_across_retries() {
+    for (steps, phrases) in [
+        (
+            "then pause-fetch 3 / then produce",
+            "m2 waited 42.9 s for its ack. Broker 3, the slowest … (replica.lag.time.max.ms)",
+        ),
+        (
+            "then kill-controller / then kill 3 / then produce / after 60s start-controller",
+            "for its ack. The leader waited for broker 3, which could not be removed from the ISR while the controller was down",
+        ),
+        (
+            "then kill-controller / then pause-fetch 3 / then produce",
+            "could not be removed from the ISR",
+        ),
+    ] {
+        assert_verdict(
+            &format!("set defaults=kafka / then produce / {steps}"),
+            Severity::Warning,
+            phrases,
+        );
+    }
+}
+
+#[test]
+fn the_session_timeout_is_blamed_only_if_it_decided_the_outage() {
+    let script = |wait| {
+        format!("set defaults=kafka rf=1 / then produce / then kill 1 / after {wait} start 1")
+    };
+    assert_verdict(
+        &script("12s"),
+        Severity::Warning,
+        "s. The controller waited for broker 1, because no other replica",
+    );
+    assert_verdict(
+        &script("1s"),
+        Severity::Warning,
+        "broker.session.timeout.ms",
+    );
+}
+
+#[test]
+fn a_stall_that_ends_below_min_isr_comes_first() {
+    let script =
+        read("scenarios/stalled-follower").replacen("\nset ", "\nset min.insync.replicas=3 ", 1);
+    assert_verdict(
+        &script,
+        Severity::Warning,
+        "waited 13.9 s for its ack … blocked for 3.2 s",
+    );
+}
+
+#[test]
+fn a_silent_loss_has_its_own_cause() {
+    assert_verdict(
+        "set acks=0 / then produce / at 1s stop 1 / at 1.1s produce",
+        Severity::Warning,
+        "silently lost: m2. No leader appended m2, sent at 1.1 s, and",
+    );
+    assert_verdict(
+        "set acks=0 / then pause-fetch 2 / then pause-fetch 3 / after 1s produce / after 10ms kill 1",
+        Severity::Warning,
+        "m1 reached a leader, but the next leader did not have it",
+    );
+}
+
+#[test]
 fn reported_incidents_get_their_answer() {
     for (name, phrases) in [
         (
@@ -235,7 +320,7 @@ fn built_in_scenarios_answer_their_titles() {
         (
             "rolling-restart-traffic",
             Good,
-            "no outage … clean handover … at most 6 ms",
+            "no outage … 2 clean handovers … at most 6 ms",
         ),
         ("silent-outage", Warning, "was silent … request.timeout.ms"),
         (

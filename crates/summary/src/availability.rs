@@ -1,11 +1,11 @@
 //! Findings about outages, and about conditions that persist at the end of a run.
 
-use highwater_core::kafka::event::EventKind;
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::event::{Election, Event, EventKind};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::impact::{Blocker, Hold, Outage, OutageKind};
 
-use crate::cause::explain;
+use crate::cause::{Cause, explain, session_setting, was_refused_registration};
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::{Finding, OutageScope};
 
@@ -27,9 +27,75 @@ pub fn final_outage(facts: Facts<'_>) -> Option<Vec<Finding>> {
     Some(findings)
 }
 
-/// Whether an outage is only the brief gap while brokers learn of a planned leader change.
-pub fn is_handover(outage: &Outage) -> bool {
+/// Whether an outage is only the brief gap while brokers learn of a leader change.
+fn is_brief(outage: &Outage) -> bool {
     matches!(&outage.wait.holds[..], [hold] if matches!(hold.by, Blocker::LeaderChange(_)) && hold.length() < NOTICEABLE)
+}
+
+/// The events of the millisecond in which an outage began.
+fn first_events<'a>(facts: Facts<'a>, outage: &Outage) -> &'a [Event] {
+    let events = &facts.run.events;
+    let later = &events[events.partition_point(|event| event.at < outage.wait.start)..];
+    &later[..later.partition_point(|event| event.at == outage.wait.start)]
+}
+
+/// The leader whose expired session began this outage.
+fn expired_leader(facts: Facts<'_>, outage: &Outage) -> Option<BrokerId> {
+    let leader = facts
+        .partition_at(outage.wait.start.since(Millis(1)))
+        .leader?;
+    let expired = EventKind::BrokerFenced {
+        broker: leader,
+        session_expired: true,
+    };
+    first_events(facts, outage)
+        .iter()
+        .any(|event| event.kind == expired)
+        .then_some(leader)
+}
+
+/// Whether an outage is a planned leader change, and so neither a failover nor an unclean election.
+pub fn is_handover(facts: Facts<'_>, outage: &Outage) -> bool {
+    let is_unclean = |event: &Event| {
+        matches!(
+            event.kind,
+            EventKind::PartitionChanged {
+                election: Election::Unclean,
+                ..
+            }
+        )
+    };
+    is_brief(outage)
+        && expired_leader(facts, outage).is_none()
+        && !first_events(facts, outage).iter().any(is_unclean)
+}
+
+/// Reports a leader that the controller replaced while clients could still reach it. That is not an outage, because
+/// the leader kept responding.
+pub fn lost_contact(facts: Facts<'_>) -> Option<Vec<Finding>> {
+    let mut brief = facts
+        .impact
+        .outages
+        .iter()
+        .filter(|outage| is_brief(outage));
+    let (broker, at) =
+        brief.find_map(|outage| Some((expired_leader(facts, outage)?, outage.wait.start)))?;
+    let (network, node) = (facts.state_at(at).simulation.network, Node::Broker(broker));
+    let followers = facts
+        .partition_at(at.since(Millis(1)))
+        .isr
+        .iter()
+        .filter(|id| *id != broker);
+    let cut_off: BrokerSet = followers
+        .filter(|id| network.is_cut(Node::Broker(*id), node))
+        .collect();
+    let mut findings = vec![Finding::LeaderLostContact {
+        broker,
+        at,
+        setting: session_setting(facts),
+    }];
+    findings.extend((!cut_off.is_empty()).then_some(Finding::CutOffFromFollowers(cut_off)));
+    Some(findings)
 }
 
 pub fn past_outages(facts: Facts<'_>) -> Option<Vec<Finding>> {
@@ -37,13 +103,13 @@ pub fn past_outages(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let counts = |outage: &&Outage| {
         outage.stops_writes
             && outage.wait.end.is_some()
-            && !is_handover(outage)
+            && !is_brief(outage)
             && (recovered || outage.kind == OutageKind::NoLeader)
     };
     let outages: Vec<&Outage> = facts.impact.outages.iter().filter(counts).collect();
-    let holds: Vec<&Hold> = outages
+    let holds: Vec<Hold> = outages
         .iter()
-        .flat_map(|outage| &outage.wait.holds)
+        .flat_map(|outage| deciding_holds(facts, outage))
         .collect();
     let time = Millis(holds.iter().map(|hold| hold.length().0).sum());
     if time < NOTICEABLE {
@@ -68,8 +134,28 @@ pub fn past_outages(facts: Facts<'_>) -> Option<Vec<Finding>> {
         time,
         count: gaps.count() + 1,
     }];
-    findings.extend(main_causes(facts, holds, time));
+    findings.extend(main_causes(facts, holds.iter().collect(), time));
     Some(findings)
+}
+
+/// The intervals of an outage, by the cause that decided their length. If no other replica could replace a dead leader,
+/// a shorter session timeout would not have helped, so the wait for its session counts as a wait for a candidate.
+fn deciding_holds(facts: Facts<'_>, outage: &Outage) -> Vec<Hold> {
+    let mut holds: Vec<Hold> = Vec::new();
+    for hold in &outage.wait.holds {
+        let irreplaceable = holds.pop_if(|previous| {
+            matches!(
+                (&previous.by, &hold.by),
+                (Blocker::LeaderDown(_), Blocker::NoEligibleLeader(_))
+            ) && hold.length() >= NOTICEABLE
+                && !was_refused_registration(facts, previous)
+                && matches!(explain(facts, hold), Some(Cause::NoCandidate { .. }))
+        });
+        let mut hold = hold.clone();
+        hold.start = irreplaceable.map_or(hold.start, |previous| previous.start);
+        holds.push(hold);
+    }
+    holds
 }
 
 fn served_writes(facts: Facts<'_>, outage: &Outage) -> bool {

@@ -48,6 +48,8 @@ pub enum Cause {
         brokers: BrokerSet,
         setting: &'static str,
     },
+    /// The HW waited for these ISR members, which could not be removed while the controller was down.
+    RemovalNeededController(BrokerSet),
     /// A transaction held the LSO at `offset`.
     Transaction {
         number: u32,
@@ -107,7 +109,7 @@ fn uses_zookeeper(facts: Facts<'_>) -> bool {
     facts.settings().rules.controller == ControllerKind::ZooKeeper
 }
 
-fn session_setting(facts: Facts<'_>) -> &'static str {
+pub(crate) fn session_setting(facts: Facts<'_>) -> &'static str {
     if uses_zookeeper(facts) {
         "zookeeper.session.timeout.ms"
     } else {
@@ -119,18 +121,47 @@ fn session_setting(facts: Facts<'_>) -> &'static str {
 /// restarted broker, which cannot register until its old session expires.
 fn waited_for_session(facts: Facts<'_>, hold: &Hold) -> bool {
     let brokers = hold.by.brokers();
-    hold.end.is_some()
-        && facts
-            .events_during(hold)
-            .iter()
-            .any(|event| match event.kind {
-                EventKind::BrokerFenced {
-                    broker,
-                    session_expired: true,
-                } => brokers.contains(broker) && event.cause.rule != Rule::Script,
-                EventKind::RegistrationRefused { broker, .. } => brokers.contains(broker),
-                _ => false,
-            })
+    let expired = facts.events_during(hold).iter().any(|event| {
+        event.cause.rule != Rule::Script
+            && matches!(event.kind, EventKind::BrokerFenced { broker, session_expired: true } if brokers.contains(broker))
+    });
+    hold.end.is_some() && (expired || was_refused_registration(facts, hold))
+}
+
+/// Whether a blocking broker restarted during this interval, and had to wait for its old session to expire.
+pub(crate) fn was_refused_registration(facts: Facts<'_>, hold: &Hold) -> bool {
+    let brokers = hold.by.brokers();
+    let mut events = facts.events_during(hold).iter();
+    events.any(|event| matches!(event.kind, EventKind::RegistrationRefused { broker, .. } if brokers.contains(broker)))
+}
+
+/// Whether the controller was down when the leader asked it to remove one of `brokers` from the ISR, or while one of
+/// them was down.
+fn removal_needed_controller(facts: Facts<'_>, hold: &Hold, brokers: &BrokerSet) -> bool {
+    let (mut controller_down, mut proposed, mut down) = (false, false, BrokerSet::new());
+    let events = facts.run.events.iter();
+    for event in events.take_while(|event| hold.end.is_none_or(|end| event.at <= end)) {
+        match &event.kind {
+            EventKind::ControllerStopped => (controller_down, proposed) = (true, false),
+            EventKind::ControllerStarted => controller_down = false,
+            EventKind::BrokerStopped { broker, .. } if brokers.contains(*broker) => {
+                down.insert(*broker);
+            }
+            EventKind::BrokerStarted { broker, .. } => {
+                down.remove(*broker);
+            }
+            EventKind::IsrProposed {
+                change: IsrChange::Shrink,
+                members,
+                ..
+            } => proposed |= brokers.minus(members) != *brokers,
+            _ => {}
+        }
+        if event.at >= hold.start && controller_down && (proposed || !down.is_empty()) {
+            return true;
+        }
+    }
+    false
 }
 
 fn no_candidate(facts: Facts<'_>, hold: &Hold, awaited: &BrokerSet) -> Cause {
@@ -181,6 +212,10 @@ fn followers(facts: Facts<'_>, hold: &Hold, brokers: BrokerSet) -> Cause {
     let all_outside_isr = |at| brokers.minus(&facts.partition_at(at).isr) == brokers;
     if all_outside_isr(hold.start) {
         return Cause::JoiningFollowers(brokers);
+    }
+    // ZooKeeper releases write ISR changes without the controller.
+    if !uses_zookeeper(facts) && removal_needed_controller(facts, hold, &brokers) {
+        return Cause::RemovalNeededController(brokers);
     }
     let lag_setting = facts
         .events_during(hold)

@@ -8,7 +8,7 @@ use highwater_core::sim::impact::{Blocker, Delivery, Write};
 use crate::cause::explain;
 use crate::facts::{Facts, NOTICEABLE, is_missing};
 use crate::finding::{Finding, Records};
-use crate::stalls::is_write_outage;
+use crate::stalls::{is_write_outage, main_span};
 
 /// Whether the record was never appended, and its last attempt was rejected by a broker that was not the leader.
 fn was_misdirected(record: &RecordVerdict) -> bool {
@@ -110,12 +110,13 @@ fn error(
     ) {
         return Some(findings);
     }
-    let hold = wait.main_hold().filter(|hold| {
+    let is_relevant = wait.main_hold().is_some_and(|hold| {
         (hold.length() >= NOTICEABLE || matches!(hold.by, Blocker::BelowMinIsr { .. }))
             && !is_write_outage(facts, hold)
     });
+    let span = main_span(wait).filter(|_| is_relevant);
     findings.extend(
-        hold.and_then(|hold| explain(facts, hold))
+        span.and_then(|span| explain(facts, &span))
             .map(Finding::from),
     );
     Some(findings)

@@ -210,9 +210,25 @@ pub fn lossless_election(facts: Facts<'_>) -> Option<Finding> {
 }
 
 pub fn unconfirmed_losses(facts: Facts<'_>) -> Option<Vec<Finding>> {
-    let records =
-        facts.records(&|r| facts.is_unconfirmed(r) && is_missing(r) && r.lost.is_none())?;
-    Some(vec![Finding::UnconfirmedMissing(records)])
+    let vanished = |r: &RecordVerdict| facts.is_unconfirmed(r) && is_missing(r) && r.lost.is_none();
+    let never_appended = |r: &RecordVerdict| vanished(r) && r.appended.is_empty();
+    let mut findings = vec![Finding::UnconfirmedMissing(facts.records(&vanished)?)];
+    let first = facts.verdict.records.iter().find(|r| never_appended(r));
+    findings.extend(
+        facts
+            .records(&never_appended)
+            .zip(first)
+            .map(|(records, first)| Finding::UnconfirmedNotAppended {
+                records,
+                at: first.sent.at,
+            }),
+    );
+    findings.extend(
+        facts
+            .records(&|r| vanished(r) && !r.appended.is_empty())
+            .map(Finding::UnconfirmedNotReplicated),
+    );
+    Some(findings)
 }
 
 /// Problems that lose nothing, but that a reader of the log can observe.

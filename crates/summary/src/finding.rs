@@ -62,6 +62,10 @@ pub enum Finding {
     UnconfirmedInLog,
     /// These records were sent with `acks=0` and are not in the log.
     UnconfirmedMissing(Records),
+    /// These `acks=0` records, the first of them sent at this time, were never appended.
+    UnconfirmedNotAppended { records: Records, at: Millis },
+    /// These `acks=0` records were appended, but the next leader did not have them.
+    UnconfirmedNotReplicated(Records),
     /// Acknowledged records were lost.
     Lost(Records),
     /// Records that were readable, but never acknowledged, were lost.
@@ -125,6 +129,14 @@ pub enum Finding {
         time: Millis,
         count: usize,
     },
+    /// The controller replaced this leader when its session expired, although clients could still reach it.
+    LeaderLostContact {
+        broker: BrokerId,
+        at: Millis,
+        setting: &'static str,
+    },
+    /// The replaced leader could not reach these in-sync followers either, so its HW could not advance.
+    CutOffFromFollowers(BrokerSet),
     /// The ISR fell below the minimum, but no write used `acks=all`.
     MinIsrUnenforced,
     /// The longest wait for an acknowledgment that no outage explains.
@@ -175,8 +187,14 @@ pub enum Finding {
     ReassignmentCancelled(Vec<BrokerId>),
     /// Leadership moved, but only by clean handovers.
     NoOutage,
-    /// The longest planned leader change.
-    Handover { broker: BrokerId, time: Millis },
+    /// The only planned leader change, with its start and duration.
+    Handover {
+        broker: BrokerId,
+        at: Millis,
+        time: Millis,
+    },
+    /// Several planned leader changes, and the duration of the longest.
+    Handovers { count: usize, time: Millis },
     /// An `acks=all` write was acknowledged with `copies` copies, without waiting for these replicas.
     AckedWithout { brokers: BrokerSet, copies: usize },
     /// In a run without problems, the longest waits for an acknowledgment and for an appended record to become
@@ -201,6 +219,7 @@ impl Finding {
             | NoLeaderSince(_)
             | BelowMinIsrSince(_)
             | Outage { .. }
+            | LeaderLostContact { .. }
             | MinIsrUnenforced
             | StillHidden(_)
             | ReassignmentStuck(_)

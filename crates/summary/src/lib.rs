@@ -50,11 +50,30 @@ impl Summary {
         problems.extend(durability::anomalies(facts));
         problems.extend(availability::final_outage(facts));
         problems.extend(delivery::unknown_outcomes(facts));
-        problems.extend(availability::past_outages(facts));
+        let (outages, mut stalls) = (availability::past_outages(facts), stalls::stalls(facts));
+        // A stall that ends in an outage below min ISR is the larger part of what the producer experienced.
+        if let Some(
+            [
+                Finding::Outage {
+                    scope: OutageScope::AcksAll,
+                    time: outage,
+                    ..
+                },
+                ..,
+            ],
+        ) = outages.as_deref()
+        {
+            problems.extend(stalls.extract_if(
+                ..,
+                |stall| matches!(stall[0], Finding::SlowAck { time, .. } if time > *outage),
+            ));
+        }
+        problems.extend(outages);
         problems.extend(delivery::failures(facts));
         let standing = availability::standing_problems(facts);
         problems.extend(standing.iter().map(|finding| vec![finding.clone()]));
-        problems.extend(stalls::stalls(facts));
+        problems.extend(stalls);
+        problems.extend(availability::lost_contact(facts));
         problems.extend(availability::unenforced_min_isr(facts));
 
         let uneventful = problems.is_empty();
@@ -64,7 +83,10 @@ impl Summary {
         }
         if uneventful
             && !impact.outages.is_empty()
-            && impact.outages.iter().all(availability::is_handover)
+            && impact
+                .outages
+                .iter()
+                .all(|outage| availability::is_handover(facts, outage))
         {
             title.push(Finding::NoOutage);
         }

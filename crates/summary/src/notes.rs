@@ -62,19 +62,22 @@ fn finished_reassignment(facts: Facts<'_>) -> Option<Finding> {
 }
 
 fn handover(facts: Facts<'_>) -> Option<Finding> {
-    let handovers = facts
-        .impact
-        .outages
-        .iter()
-        .filter(|outage| is_handover(outage));
-    let wait = &handovers
-        .rev()
-        .max_by_key(|outage| outage.wait.length())?
-        .wait;
-    let broker = wait.held_by()?.brokers().iter().next()?;
-    Some(Finding::Handover {
-        broker,
-        time: wait.length(),
+    let outages = facts.impact.outages.iter();
+    let waits: Vec<_> = outages
+        .filter(|outage| is_handover(facts, outage))
+        .map(|outage| &outage.wait)
+        .collect();
+    let time = waits.iter().map(|wait| wait.length()).max()?;
+    Some(match waits[..] {
+        [only] => Finding::Handover {
+            broker: only.held_by()?.brokers().iter().next()?,
+            at: only.start,
+            time,
+        },
+        _ => Finding::Handovers {
+            count: waits.len(),
+            time,
+        },
     })
 }
 

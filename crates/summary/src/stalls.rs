@@ -19,52 +19,74 @@ pub fn stalls(facts: Facts<'_>) -> Vec<Vec<Finding>> {
             .as_ref()
             .filter(|_| write.delivery == Delivery::Acknowledged)
     });
-    if let Some(Stall { record, wait, hold }) = ack {
-        let statement = Finding::SlowAck {
-            record,
-            time: wait.length(),
-        };
-        problems.push(with_cause(statement, wait, hold, explain(facts, hold)));
+    if let Some(stall @ &Stall { record, time, .. }) = ack.as_ref() {
+        problems.push(stall.findings(
+            Finding::SlowAck { record, time },
+            explain(facts, &stall.hold),
+        ));
     }
     // With acks=all one stall delays both the producer and the consumer. Report it once.
-    let is_new = |stall: &Stall<'_>| {
-        ack.is_none_or(|ack| {
-            ack.hold.by != stall.hold.by
-                || stall.wait.length().since(ack.wait.length()) >= NOTICEABLE
+    let is_new = |stall: &Stall| {
+        ack.as_ref().is_none_or(|ack| {
+            ack.hold.by != stall.hold.by || stall.time.since(ack.time) >= NOTICEABLE
         })
     };
-    if let Some(Stall { record, wait, hold }) =
+    if let Some(stall @ Stall { record, time, .. }) =
         longest(facts, |write| write.hidden.as_ref()).filter(is_new)
     {
-        let statement = Finding::Hidden {
-            record,
-            time: wait.length(),
-        };
-        problems.push(with_cause(statement, wait, hold, why_hidden(facts, hold)));
+        problems.push(stall.findings(
+            Finding::Hidden { record, time },
+            why_hidden(facts, &stall.hold),
+        ));
     }
     problems
 }
 
-#[derive(Clone, Copy)]
-struct Stall<'a> {
+struct Stall {
     record: u64,
-    wait: &'a Wait,
-    hold: &'a Hold,
+    /// The length of the whole wait.
+    time: Millis,
+    /// The wait's [`main_span`].
+    hold: Hold,
+    /// The time within that span for which its blocker applied.
+    blocked: Millis,
 }
 
-fn longest(facts: Facts<'_>, wait_of: fn(&Write) -> Option<&Wait>) -> Option<Stall<'_>> {
-    let stalls = facts.impact.writes.iter().rev().filter_map(|write| {
-        let wait = wait_of(write).filter(|wait| wait.duration() >= Some(MIN_STALL))?;
-        let hold = wait
-            .main_hold()
-            .filter(|hold| !is_write_outage(facts, hold))?;
+impl Stall {
+    fn new(write: &Write, wait: &Wait) -> Option<Stall> {
+        let hold = main_span(wait)?;
+        let same = wait.holds.iter().filter(|other| other.by == hold.by);
+        let blocked = Millis(same.map(|other| other.length().0).sum());
         Some(Stall {
             record: write.records.start,
-            wait,
+            time: wait.duration()?,
             hold,
+            blocked,
         })
+    }
+
+    fn findings(&self, statement: Finding, cause: Option<Cause>) -> Vec<Finding> {
+        let part = Some(self.blocked).filter(|part| part.0 * 100 / self.time.0 < 90);
+        let mut findings = vec![statement];
+        findings.extend(cause.map(|cause| Finding::Because { cause, part }));
+        findings
+    }
+}
+
+/// From the first to the last interval with the wait's main blocker. Retries split a wait into many intervals.
+pub fn main_span(wait: &Wait) -> Option<Hold> {
+    let mut span = wait.main_hold()?.clone();
+    let same = || wait.holds.iter().filter(|hold| hold.by == span.by);
+    (span.start, span.end) = (same().next()?.start, same().next_back()?.end);
+    Some(span)
+}
+
+fn longest(facts: Facts<'_>, wait_of: fn(&Write) -> Option<&Wait>) -> Option<Stall> {
+    let stalls = facts.impact.writes.iter().rev().filter_map(|write| {
+        let wait = wait_of(write).filter(|wait| wait.duration() >= Some(MIN_STALL))?;
+        Stall::new(write, wait).filter(|stall| !is_write_outage(facts, &stall.hold))
     });
-    stalls.max_by_key(|stall| stall.wait.length())
+    stalls.max_by_key(|stall| stall.time)
 }
 
 /// Whether this interval of a wait has the same blocker as a write outage that the summary already reports.
@@ -77,13 +99,6 @@ pub fn is_write_outage(facts: Facts<'_>, hold: &Hold) -> bool {
     outages
         .flat_map(|outage| &outage.wait.holds)
         .any(|other| other.by == hold.by)
-}
-
-fn with_cause(statement: Finding, wait: &Wait, hold: &Hold, cause: Option<Cause>) -> Vec<Finding> {
-    let part = Some(hold.length()).filter(|part| part.0 * 100 / wait.length().0 < 90);
-    let mut findings = vec![statement];
-    findings.extend(cause.map(|cause| Finding::Because { cause, part }));
-    findings
 }
 
 fn why_hidden(facts: Facts<'_>, hold: &Hold) -> Option<Cause> {

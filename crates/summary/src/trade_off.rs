@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::{Delivery, Wait, Write};
 use highwater_core::sim::{Impact, RecordVerdict, Verdict};
 
-use crate::facts::is_missing;
+use crate::facts::{NOTICEABLE, is_missing};
 
 /// A cost of a run. Less is always better.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,6 +51,8 @@ pub struct Change {
 
 /// The metrics that differ, most serious first. Durations within 10 % of each other count as equal.
 pub fn changes(a: (&Verdict, &Impact), b: (&Verdict, &Impact)) -> Vec<Change> {
+    let has_outage = a.1.downtime().is_none_or(|time| time >= NOTICEABLE)
+        || b.1.downtime().is_none_or(|time| time >= NOTICEABLE);
     let pairs = measure(a).into_iter().zip(measure(b));
     pairs
         .filter_map(|((metric, a), (_, b))| {
@@ -61,6 +63,12 @@ pub fn changes(a: (&Verdict, &Impact), b: (&Verdict, &Impact)) -> Vec<Change> {
             })
         })
         .filter(|change| match (change.a, change.b) {
+            // Hidden time starts at the append, so it omits the outage, which delays consumers far longer.
+            (Amount::Time(a), Amount::Time(b))
+                if has_outage && change.metric == Metric::HiddenTime && a.max(b) < NOTICEABLE =>
+            {
+                false
+            }
             (Amount::Time(a), Amount::Time(b)) => a.0.abs_diff(b.0) > a.max(b).0 / 10,
             (a, b) => a != b,
         })

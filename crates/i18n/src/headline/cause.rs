@@ -50,6 +50,11 @@ pub fn clause(text: &Text, cause: &Cause) -> String {
         Cause::JoiningFollowers(brokers) => {
             say!(text, CauseJoining, brokers = broker_list(brokers))
         }
+        Cause::RemovalNeededController(brokers) => say!(
+            text,
+            CauseRemovalNeededController,
+            brokers = broker_list(brokers)
+        ),
         Cause::FollowersRemoved { brokers, setting } => say!(
             text,
             CauseRemoved,

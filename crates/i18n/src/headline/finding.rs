@@ -27,6 +27,15 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             n = records.len(),
             records = names(records)
         ),
+        Finding::UnconfirmedNotAppended { records, at } => say!(
+            text,
+            NoPromiseNotAppended,
+            records = names(records),
+            at = duration(*at)
+        ),
+        Finding::UnconfirmedNotReplicated(records) => {
+            say!(text, NoPromiseNotReplicated, records = names(records))
+        }
         Finding::Lost(records) => say!(text, Lost, n = records.len(), records = names(records)),
         Finding::LostVisible(records) => say!(
             text,
@@ -113,6 +122,20 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
                 OutageScope::Leadership => say!(text, OutageLeadership, time = time),
             }
         }
+        Finding::LeaderLostContact {
+            broker,
+            at,
+            setting,
+        } => say!(
+            text,
+            LeaderLostContact,
+            broker = *broker,
+            at = duration(*at),
+            setting = *setting
+        ),
+        Finding::CutOffFromFollowers(brokers) => {
+            say!(text, LeaderCutOff, brokers = broker_list(brokers))
+        }
         Finding::MinIsrUnenforced => say!(text, MinIsrUnenforced),
         Finding::SlowAck { record, time } => say!(
             text,
@@ -188,9 +211,13 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             say!(text, MoveCancelled, replicas = assignment(replicas))
         }
         Finding::NoOutage => say!(text, VerdictNoOutage),
-        Finding::Handover { broker, time } => say!(
+        Finding::Handovers { count, time } => {
+            say!(text, CleanHandovers, n = *count, time = duration(*time))
+        }
+        Finding::Handover { broker, at, time } => say!(
             text,
             CleanHandover,
+            at = duration(*at),
             broker = *broker,
             time = duration(*time)
         ),
