@@ -104,15 +104,22 @@ pub fn send_at(timeline: &Timeline, at: Millis) -> Option<&SendLatency> {
 pub fn values_at(timeline: &Timeline, at: Millis, text: &Text) -> String {
     let mut parts = Vec::new();
     if let Some(send) = send_at(timeline, at) {
-        let [ack, readable] = [send.ack, send.readable]
-            .map(|value| value.map_or_else(|why| series::missing(text, why), duration));
+        let missing = |why| series::missing(text, why);
+        let mut values = vec![
+            send.ack.map_or_else(missing, |wait| {
+                say!(text, ChartAckValue, wait = duration(wait))
+            }),
+            send.readable.map_or_else(missing, |wait| {
+                say!(text, ChartReadValue, wait = duration(wait))
+            }),
+        ];
+        values.dedup();
         let records = record_range(send.records.first, send.records.count);
         parts.push(say!(
             text,
-            ChartSendValues,
-            records = records,
-            ack = ack,
-            readable = readable
+            TimelineDetail,
+            a = records,
+            b = values.join(", ")
         ));
         parts.extend(
             send.lost

@@ -5,6 +5,7 @@
 mod consumer;
 mod producer;
 mod replicas;
+mod stalls;
 mod story;
 #[cfg(test)]
 mod tests;
@@ -180,6 +181,8 @@ pub enum SpanKind {
     Follower(bool),
     /// The broker is impaired.
     Fault(Fault),
+    /// The leader's HW waits for this follower, for long enough to count as a stall.
+    HoldsHw,
     /// The follower's HW is this many records behind the leader's, possibly none.
     HwLag(u64),
     /// The follower's LEO is this many records behind the leader's, possibly none.
@@ -291,6 +294,7 @@ impl Timeline {
         consumer::add(&mut timeline, &known, &acks);
         replicas::add(&mut timeline, &known);
         timeline.add_outages(&known);
+        stalls::add(&mut timeline, &known);
         if until.is_none() {
             story::number_causes(&mut timeline, &known);
         }

@@ -23,6 +23,7 @@ const PLOTS: [(i32, u64); 2] = [(88, 4), (54, 3)];
 const COMPACT_PLOTS: i32 = 108;
 const SYMBOL_STRIP: i32 = 9;
 const INCIDENT_ROW: i32 = LINE + 5;
+const LINE_SHIFT: i32 = 2;
 const SWATCH: i32 = 20;
 const MAX_PEAK_LABELS: usize = 4;
 
@@ -195,12 +196,7 @@ impl Canvas<'_> {
             self.bands("chart-band", incident, top, bottom - top);
         }
 
-        let maximum = peers
-            .iter()
-            .map(|peer| peer.maximum())
-            .max()
-            .unwrap_or(0)
-            .max(1);
+        let maximum = peers.iter().map(|peer| peer.maximum()).max().unwrap_or(1);
         let y = move |value: u64| {
             bottom - (value as f64 / maximum as f64 * f64::from(height)).round() as i32
         };
@@ -220,8 +216,12 @@ impl Canvas<'_> {
         }
         self.time_axis(bottom);
         let mut strip = top + SYMBOL_STRIP / 2;
+        let mut lines = 0;
         for series in &chart.series {
-            self.series(series, &y, strip);
+            // Followers often have the same lag. A small shift keeps each of their lines visible.
+            let shift = lines % 3 * LINE_SHIFT;
+            self.series(series, &|value| y(value) - shift, strip);
+            lines += i32::from(series.form == Form::Line && !series.name.is_empty());
             if matches!(series.form, Form::Symbol(_)) {
                 strip += SYMBOL_STRIP;
             }

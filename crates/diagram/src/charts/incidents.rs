@@ -7,7 +7,7 @@ use highwater_core::sim::Run;
 use highwater_i18n::{Text, say};
 
 use crate::steps::labels::{duration, incident, of_broker};
-use crate::timeline::{Fault, Lane, Mark, SpanKind};
+use crate::timeline::{Fault, Lane, Mark, MarkKind, SpanKind};
 use crate::view::Source;
 
 /// An incident that recurs more often than this gets one label for all its occurrences.
@@ -21,34 +21,59 @@ pub struct Incident {
     pub intervals: Vec<(Millis, Millis)>,
 }
 
+/// All occurrences of one kind of incident.
+struct Group {
+    broker: Option<BrokerId>,
+    name: String,
+    class: &'static str,
+    /// The start and end of each. A point in time, or an interval that never ends, has no duration.
+    occurrences: Vec<((Millis, Millis), Option<Millis>)>,
+}
+
+impl Group {
+    fn incidents(&self, text: &Text) -> impl Iterator<Item = Incident> {
+        let count = self.occurrences.len();
+        let n = if count > MAX_SEPARATE { count } else { 1 };
+        self.occurrences.chunks(n).map(move |occurrences| {
+            let total = occurrences
+                .iter()
+                .try_fold(Millis(0), |sum, (_, length)| Some(sum.plus((*length)?)));
+            let label = match total.map(duration) {
+                None => self.name.clone(),
+                Some(wait) if n == 1 => say!(text, TimelineFor, state = self.name, wait = wait),
+                Some(wait) => say!(text, ChartRepeated, state = self.name, n = n, wait = wait),
+            };
+            Incident {
+                label: self
+                    .broker
+                    .map(|broker| of_broker(text, broker, &label))
+                    .unwrap_or(label),
+                class: self.class,
+                intervals: occurrences.iter().map(|(interval, _)| *interval).collect(),
+            }
+        })
+    }
+}
+
 /// The incidents of a run within a time range.
 pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text) -> Vec<Incident> {
-    // Each incident with the durations of its intervals: `None` for a point in time or an unfinished interval.
-    let mut found: Vec<(Incident, Vec<Option<Millis>>)> = Vec::new();
-    let mut add =
-        |label: String, class: &'static str, interval: (Millis, Millis), length: Option<Millis>| {
-            if let Some(index) = found.iter().position(|(other, _)| other.label == label) {
-                found[index].0.intervals.push(interval);
-                found[index].1.push(length);
-            } else {
-                found.push((
-                    Incident {
-                        label,
-                        class,
-                        intervals: vec![interval],
-                    },
-                    vec![length],
-                ));
-            }
-        };
-    for mark in source
-        .timeline
-        .marks
-        .iter()
-        .filter(|mark| (from..=to).contains(&mark.at))
+    let mut groups: Vec<Group> = Vec::new();
+    let mut add = |broker, name, class, occurrence| match groups
+        .iter_mut()
+        .find(|group| group.broker == broker && group.name == name)
     {
-        if let Some(label) = turning_point(text, source.run, mark) {
-            add(label, "chart-instant", (mark.at, mark.at), None);
+        Some(group) => group.occurrences.push(occurrence),
+        None => groups.push(Group {
+            broker,
+            name,
+            class,
+            occurrences: vec![occurrence],
+        }),
+    };
+    let marks = source.timeline.marks.iter();
+    for mark in marks.filter(|mark| (from..=to).contains(&mark.at)) {
+        if let Some(name) = turning_point(text, source.run, mark) {
+            add(None, name, "chart-instant", ((mark.at, mark.at), None));
         }
     }
     let spans = source.timeline.spans.iter();
@@ -56,55 +81,36 @@ pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text)
         let Some(name) = incident(text, span.kind) else {
             continue;
         };
-        let (label, class) = match (span.lane, span.kind) {
-            (Lane::Broker(broker), SpanKind::Fault(Fault::Down)) => {
-                let name = if crashed(source.run, broker, span.start) {
-                    say!(text, ChartCrashed)
-                } else {
-                    name
-                };
-                (of_broker(text, broker, &name), "chart-down")
+        let (broker, name, class) = match (span.lane, span.kind) {
+            (Lane::Broker(id), SpanKind::Fault(Fault::Down))
+                if crashed(source.run, id, span.start) =>
+            {
+                (Some(id), say!(text, ChartCrashed), "chart-down")
             }
-            (Lane::Broker(broker), _) => (of_broker(text, broker, &name), "chart-stall"),
-            _ => (name, "chart-outage"),
+            (Lane::Broker(id), SpanKind::Fault(Fault::Down)) => (Some(id), name, "chart-down"),
+            (Lane::Broker(id), _) => (Some(id), name, "chart-stall"),
+            _ => (None, name, "chart-outage"),
         };
+        let length = span.end.map(|end| end.since(span.start));
         add(
-            label,
+            broker,
+            name,
             class,
-            (span.start, span.end.unwrap_or(to)),
-            span.end.map(|end| end.since(span.start)),
+            ((span.start, span.end.unwrap_or(to)), length),
         );
     }
-
-    let mut labelled = Vec::new();
-    for (all, lengths) in found {
-        let n = if lengths.len() > MAX_SEPARATE {
-            lengths.len()
-        } else {
-            1
-        };
-        for (intervals, lengths) in all.intervals.chunks(n).zip(lengths.chunks(n)) {
-            let total = lengths.iter().try_fold(Millis(0), |sum, length| {
-                length.map(|length| sum.plus(length))
-            });
-            let label = match total.map(duration) {
-                None => all.label.clone(),
-                Some(wait) if n == 1 => say!(text, TimelineFor, state = all.label, wait = wait),
-                Some(wait) => say!(text, ChartRepeated, state = all.label, n = n, wait = wait),
-            };
-            labelled.push(Incident {
-                label,
-                class: all.class,
-                intervals: intervals.to_vec(),
-            });
-        }
-    }
-    labelled
+    groups
+        .iter()
+        .flat_map(|group| group.incidents(text))
+        .collect()
 }
 
-/// Returns a label if `mark` is the start of a broker shutdown or the removal of a slow follower from the ISR. Both
-/// affect the plotted values, but neither counts as a fault, so they would otherwise have no label.
+/// The label for a mark that has no interval but explains the plots: the start of a shutdown, the removal of a slow
+/// follower from the ISR, or a duplicate.
 fn turning_point(text: &Text, run: &Run, mark: &Mark) -> Option<String> {
+    if mark.kind == MarkKind::Duplicated {
+        return Some(say!(text, ChartDuplicate));
+    }
     match &run.events.get(mark.event?.0 as usize)?.kind {
         EventKind::Step { step } => match run.scenario.steps.get(*step as usize)?.action {
             Action::Stop(broker) => Some(say!(text, TimelineShutsDown, broker = broker)),

@@ -9,6 +9,8 @@ use crate::view::Panel;
 
 /// The number of `chart-broker-N` colours.
 const COLOURS: usize = 6;
+/// A healthy follower is one record behind after every write, which must not fill the chart.
+const MIN_LAG_AXIS: u64 = 4;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chart {
@@ -28,6 +30,17 @@ pub struct Series {
     /// The series' name in the legend, or empty if the legend omits the series.
     pub name: String,
     pub points: Vec<Point>,
+}
+
+impl Series {
+    /// Whether this line has the value of `point` at some time during it.
+    fn has_value(&self, point: Point) -> bool {
+        let later = &self.points[self.points.partition_point(|own| own.to <= point.from)..];
+        later
+            .iter()
+            .take_while(|own| own.from < point.to)
+            .any(|own| own.value == point.value)
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -109,9 +122,15 @@ impl Chart {
             .filter(|series| matches!(series.form, Form::Symbol(_)))
     }
 
+    /// The top of the y axis.
     pub fn maximum(&self) -> u64 {
         let points = self.series.iter().flat_map(|series| &series.points);
-        points.map(|point| point.value).max().unwrap_or(0)
+        let least = if self.panel == Panel::Lag {
+            MIN_LAG_AXIS
+        } else {
+            1
+        };
+        points.map(|point| point.value).fold(least, u64::max)
     }
 
     fn add_latencies(
@@ -172,6 +191,7 @@ impl Chart {
             name,
             points,
         };
+        let mut lag_peaks = Vec::new();
         for (index, &broker) in timeline.brokers.iter().enumerate() {
             let (mut hw, mut leo) = (Vec::new(), Vec::new());
             let spans = timeline
@@ -195,12 +215,7 @@ impl Chart {
             if hw.is_empty() {
                 continue;
             }
-            self.peaks.extend(peaks(&hw).map(|peak| {
-                (
-                    peak,
-                    of_broker(text, broker, &say!(text, SomeRecords, n = peak.value)),
-                )
-            }));
+            lag_peaks.extend(peaks(&hw).map(|peak| (broker, peak)));
             let colour = format!("chart-broker-{}", index % COLOURS + 1);
             self.series
                 .push(line(format!("chart-thin {colour}"), String::new(), leo));
@@ -208,6 +223,24 @@ impl Chart {
                 colour,
                 say!(text, TimelineBroker, broker = broker),
                 hw,
+            ));
+        }
+        for &(broker, peak) in &lag_peaks {
+            // Naming one broker would suggest that the other has no lag.
+            let is_shared = self
+                .series
+                .iter()
+                .filter(|series| !series.name.is_empty() && series.has_value(peak))
+                .count()
+                > 1;
+            let value = say!(text, SomeRecords, n = peak.value);
+            self.peaks.push((
+                peak,
+                if is_shared {
+                    value
+                } else {
+                    of_broker(text, broker, &value)
+                },
             ));
         }
         self.series.push(line(

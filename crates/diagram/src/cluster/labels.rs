@@ -536,9 +536,11 @@ pub fn legend(
 
 /// A replica's log in words, without the parts that are hidden.
 pub fn describe_log(text: &Text, replica: &Replica, parts: Parts) -> String {
-    let name = |cell: &Cell| match (cell.payload, cell.count()) {
-        (Some(Payload::Before), _) | (_, 2..) => Arg::SomeRecords(cell.count()).write(text),
-        _ => cell_name(cell),
+    let is_unnamed =
+        |cell: &Cell| matches!(cell.payload, Some(Payload::Before)) || cell.count() > 1;
+    let name = |cells: &[&Cell]| match cells {
+        [only] if !is_unnamed(only) => cell_name(only),
+        _ => Arg::SomeRecords(cells.iter().map(|cell| cell.count()).sum()).write(text),
     };
     let mut groups: Vec<(&[CellState], String)> = if parts.hw {
         vec![
@@ -556,10 +558,13 @@ pub fn describe_log(text: &Text, replica: &Replica, parts: Parts) -> String {
     markers.extend(parts.leo.then(|| format!("LEO {}", replica.leo)));
     let mut clauses = Vec::from_iter((!markers.is_empty()).then(|| markers.join(", ")));
     for (states, meaning) in groups {
-        let names: Vec<_> = replica
+        let cells: Vec<_> = replica
             .cells
             .iter()
             .filter(|cell| states.contains(&cell.state))
+            .collect();
+        let names: Vec<_> = cells
+            .chunk_by(|a, b| is_unnamed(a) && is_unnamed(b))
             .map(name)
             .collect();
         if !names.is_empty() {

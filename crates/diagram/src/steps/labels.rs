@@ -51,6 +51,7 @@ pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
     Some(match kind {
         SpanKind::NoLeader => say!(text, TimelineNoLeader),
         SpanKind::BelowMinIsr => say!(text, TimelineBelowMinIsr),
+        SpanKind::HoldsHw => say!(text, TimelineHoldsHw),
         SpanKind::Fault(Fault::Down) => say!(text, TimelineDown),
         SpanKind::Fault(Fault::Frozen) => say!(text, TimelineFrozen),
         SpanKind::Fault(Fault::Isolated) => say!(text, TimelineIsolated),

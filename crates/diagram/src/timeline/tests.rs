@@ -118,6 +118,13 @@ fn lags_and_faults_match_the_simulators_states() {
                         )
                     })
                     .collect();
+                if found.contains(&SpanKind::HoldsHw) {
+                    assert!(
+                        leader.is_some_and(|leader| leader.id != broker.id),
+                        "seed {seed} at {at}"
+                    );
+                    expected.push(SpanKind::HoldsHw);
+                }
                 let same = found.len() == expected.len()
                     && expected.iter().all(|kind| found.contains(kind));
                 assert!(
@@ -312,6 +319,10 @@ fn charts_show_that_acks_1_spares_only_the_producer() {
     .1;
     let [all, one] = [0, 1].map(|side| charts.describe(side).replace('\u{a0}', " "));
     assert!(all.contains("ISR shrinks to {1, 2}"), "{all}");
+    assert!(
+        all.contains("Broker 3: holds the HW back for 10.7 s"),
+        "{all}"
+    );
     assert!(all.contains("Producer acks: peak 10.7 s"), "{all}");
     assert!(one.contains("Producer acks: peak 2 ms"), "{one}");
     assert!(one.contains("Consumer visibility: peak 10.7 s"), "{one}");
@@ -330,4 +341,38 @@ fn charts_name_incidents_and_the_records_that_have_no_value() {
     ] {
         assert!(summary.contains(fact), "{summary}");
     }
+}
+
+#[test]
+fn charts_show_a_duplicate_and_do_not_give_a_shared_lag_to_one_broker() {
+    let run = run(include_str!("../../../../scenarios/input-lost-response.hw"));
+    let summary = views(&[&run], None).1.describe(0).replace('\u{a0}', " ");
+    assert!(summary.contains("appended again"), "{summary}");
+    assert!(
+        summary.contains("Follower HW lag: peak 1 record"),
+        "{summary}"
+    );
+}
+
+#[test]
+fn chart_values_give_a_reason_in_place_of_a_missing_latency() {
+    let timeline = timeline(&run(FOUR_TOGGLES), None);
+    let values = |at| {
+        crate::charts::values_at(&timeline, Millis(at), &Text::english()).replace('\u{a0}', " ")
+    };
+    assert!(
+        values(0).starts_with("m1: ack 4 ms, readable 3 ms"),
+        "{}",
+        values(0)
+    );
+    assert!(
+        values(25).starts_with("m3: rejected, never readable"),
+        "{}",
+        values(25)
+    );
+}
+
+#[test]
+fn a_replaced_leader_stops_leading() {
+    assert_says(&lines(&run("at 1s elect 2"), None), 1_001, "stops leading");
 }

@@ -127,7 +127,10 @@ impl Labeller<'_> {
         let leader = match (after.leader, election) {
             _ if after.leader == before.leader => String::new(),
             (None, _) => say!(text, TimelineNobodyElected),
-            (Some(broker), Election::Unclean | Election::LastKnownLeader) => {
+            (Some(broker), Election::LastKnownLeader) => {
+                say!(text, TimelineLastLeaderElection, broker = broker)
+            }
+            (Some(broker), Election::Unclean) => {
                 say!(text, TimelineUncleanElection, broker = broker)
             }
             (Some(broker), Election::FromElr) => say!(text, TimelineElrElection, broker = broker),
