@@ -133,13 +133,15 @@ impl Question {
             }
     }
 
-    /// Returns the choices that were wrongly picked or, in `Mode::Many`, wrongly omitted. For an ordering question,
-    /// returns only the first misplaced choice.
+    /// Returns the choices that were wrongly picked and then, in `Mode::Many`, those wrongly omitted. For an ordering
+    /// question, returns only the first misplaced choice.
     pub fn mistakes(&self, picks: &[usize]) -> Vec<usize> {
         match self.mode {
-            Mode::Many => (0..self.choices.len())
-                .filter(|index| picks.contains(index) != self.solution.contains(index))
-                .collect(),
+            Mode::Many => {
+                let extra = picks.iter().filter(|pick| !self.solution.contains(pick));
+                let omitted = self.solution.iter().filter(|right| !picks.contains(right));
+                extra.chain(omitted).copied().collect()
+            }
             Mode::One | Mode::Order => {
                 let wrong = picks
                     .iter()
@@ -221,6 +223,7 @@ mod tests {
     fn only_an_order_depends_on_the_order_of_picks() {
         assert!(question(Mode::Many, &[0, 2]).is_correct(&[2, 0]));
         assert_eq!(question(Mode::Many, &[0, 2]).mistakes(&[0, 1]), [1, 2]);
+        assert_eq!(question(Mode::Many, &[0, 1]).mistakes(&[2]), [2, 0, 1]);
         assert_eq!(question(Mode::Order, &[0, 2, 1]).mistakes(&[0, 1, 2]), [1]);
     }
 
