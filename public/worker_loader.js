@@ -1,9 +1,16 @@
 // Starts the worker from the files that its URL names, and runs one job for each port that it receives.
 const files = new URLSearchParams(location.search);
-importScripts(files.get("js") ?? "");
+const [js, wasm] = ["js", "wasm"].map((name) => files.get(name) ?? "");
+// A failure may be a cached one from a deployment in progress, so the second attempt bypasses the cache.
+const retry = `?retry=${Date.now()}`;
+try {
+  importScripts(js);
+} catch {
+  importScripts(js + retry);
+}
 // @ts-expect-error The imported script declares this global, with the exports of src/bin/worker.rs.
 const bindings = wasm_bindgen;
-const loaded = bindings({ module_or_path: files.get("wasm") });
+const loaded = bindings({ module_or_path: wasm }).catch(() => bindings({ module_or_path: wasm + retry }));
 
 /**
  * Sends the next update for each `true` on the port, and frees the job on `false`.

@@ -71,6 +71,18 @@ for (const file of [/worker_loader/, /worker-.*js/, /worker-.*wasm/]) {
   });
 }
 
+for (const file of [/worker-.*js/, /worker-.*wasm/]) {
+  test(`a reload recovers from a cached 404 for ${file.source}`, async ({ page, site }) => {
+    site.missing = file;
+    await page.goto(`${site.url}/check/en/?replication.factor=2`);
+    await expect(page.getByRole("alert")).toContainText("could not be loaded", PROMPTLY);
+    await expect(page.getByText("Checking…").filter({ visible: true })).toHaveCount(0);
+    site.missing = /^$/;
+    await button(page, "Reload the page").click();
+    await expect(page.getByText("Safe within these bounds").first()).toBeVisible();
+  });
+}
+
 test("the app recovers from a cached 404 for its module", async ({ page, site }) => {
   site.missing = /wasm$/;
   await page.goto(`${site.url}/embed.html?scenario=state-e&v=1`);

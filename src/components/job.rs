@@ -15,7 +15,8 @@ use crate::i18n::use_text;
 pub struct Job {
     /// Whether more updates are expected.
     pub running: RwSignal<bool>,
-    failed: RwSignal<bool>,
+    /// Whether the worker could not be loaded, or stopped responding.
+    pub failed: RwSignal<bool>,
     retry: Trigger,
 }
 

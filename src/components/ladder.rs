@@ -52,7 +52,7 @@ pub fn Ladder(
         Some(view! { <p class="ladder-advice"><span>{advice}</span>{apply_button}</p> })
     };
     view! {
-        <div class="ladder">
+        <div class="ladder" class:ladder-failed=job.failed>
             <JobError job />
             <p class="ladder-answer" role="status" tabindex="-1" node_ref=answer>
                 {move || words::headline(text, &report.read())}
