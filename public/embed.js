@@ -19,9 +19,10 @@
       // Never painted: it has no box. It tells which ground the browser puts under a page that paints none.
       "slot{background:Canvas}" +
       ".on{display:none}" +
-      // These override the `min-height` with which a snippet reserves the default height.
+      // These override the styles with which a snippet reserves the default height.
+      ":host{contain:none!important}" +
       ":host([height]:not([height=auto])){min-height:0!important}" +
-      "@media print{:host{min-height:0!important}iframe{display:none}.on{display:contents}}",
+      "@media print{:host{min-height:0!important;overflow:visible!important}iframe{display:none}.on{display:contents}}",
   );
 
   /** What an element stands in, also when that is a component of the page with a tree of its own. */

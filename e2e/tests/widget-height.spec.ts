@@ -73,3 +73,31 @@ test("playback changes neither the height nor the page's position @mobile", asyn
   }
   expect(positions.size).toBe(1);
 });
+
+test("a tall picture keeps the reserved height before and after the script arrives", async ({ page, site }) => {
+  const picture = `data:image/svg+xml,<svg xmlns='http://www.w3.org/2000/svg' width='700' height='1800'/>`;
+  const style = "display:block;min-height:640px;contain:size;overflow:auto";
+  const element = `<highwater-lab scenario="state-e" style="${style}"><img src="${picture}" alt="A run"></highwater-lab>`;
+  await page.goto(site.put("/", post(element, COLUMN)));
+  await expect(page.locator("highwater-lab")).toHaveJSProperty("offsetHeight", 640);
+  await page.addScriptTag({ url: /src="(.*?)"/.exec(site.script)?.[1] });
+  await fits(page);
+  await expect(page.locator("highwater-lab")).toHaveJSProperty("offsetHeight", 640);
+  await widget(page).getByRole("button", { name: "Show all" }).click();
+  await expect.poll(() => page.locator("highwater-lab").evaluate((lab) => lab.clientHeight)).toBeGreaterThan(800);
+});
+
+test("a long run stays short after Show all, and A/B charts can show B @mobile", async ({ page, site }) => {
+  await site.visit(site.lab(`b.acks="1"`, "?scenario=stalled-follower&v=1"), COLUMN);
+  await fits(page);
+  const inside = widget(page);
+  await expect(inside.getByText("B: acks=1")).toBeHidden();
+  await inside.getByRole("radio", { name: "B", exact: true }).check();
+  await expect(inside.getByText("B: acks=1")).toBeInViewport();
+  await inside.getByRole("radio", { name: "Steps" }).check();
+  await inside.getByRole("button", { name: "Show all" }).click();
+  await expect(inside.getByRole("button", { name: "Show less" })).toBeVisible();
+  await fits(page);
+  expect(await height(page)).toBeLessThan(1500);
+  expect((await inside.getByRole("group", { name: "Timelines", exact: true }).boundingBox())?.height).toBeLessThan(500);
+});

@@ -3,6 +3,7 @@
 mod charts;
 mod explanation;
 mod row;
+mod run_choice;
 pub mod scroll;
 mod step_editor;
 mod steps;
@@ -14,7 +15,7 @@ use highwater_diagram::steps::KEY;
 use highwater_diagram::timeline::Timeline;
 use highwater_diagram::view::{Panel, Style};
 use highwater_i18n::say;
-use highwater_lab::session::{Session, query};
+use highwater_lab::session::{Command, Session, query};
 use leptos::prelude::*;
 
 use super::segmented::Segmented;
@@ -59,12 +60,12 @@ pub fn Timelines(
         (Style::Steps, say!(text, TimelineSteps)),
         (Style::Charts, say!(text, TimelineCharts)),
     ];
-    let choose = Callback::new(move |style| lab.update(|session| session.style = Some(style)));
+    let choose = Callback::new(move |style| lab.dispatch(Command::SetStyle(style)));
     view! {
         <div class="timelines">
             <div class="timelines-bar">
                 <Segmented label=say!(text, TimelineStyle) options=Signal::stored(styles) value=style.into() on_change=choose />
-                <Show when=move || style.get() == Style::Steps fallback=move || say!(text, ChartHint)><StepsKey models panels /></Show>
+                <Show when=move || style.get() == Style::Steps fallback=move || view! { <p class="tl-hint">{say!(text, ChartHint)}</p> }><StepsKey models panels /></Show>
             </div>
             {move || match style.get() {
                 Style::Steps => view! { <StepsView models options editor /> }.into_any(),

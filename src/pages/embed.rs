@@ -23,6 +23,9 @@ use crate::store::use_lab;
 use errors::Errors;
 pub use state::Widget;
 
+/// With more records than this, "Show all" leaves their table folded.
+const MAX_LISTED_RECORDS: usize = 20;
+
 /// Shows a widget.
 #[component]
 pub fn EmbedPage(
@@ -56,6 +59,7 @@ fn Content(widget: Widget) -> impl IntoView {
     let compact = Signal::derive(move || !widget.expanded.get());
     let at_question = lab.select(|session| session.until() == Some(session.playhead()));
     let note = Signal::derive(move || at_question.get().then(|| say!(text, LessonWaiting)));
+    let has_few_records = move || lab.run.read().verdict.records.len() <= MAX_LISTED_RECORDS;
     let asking = lab.select(|session| session.question().is_some());
     view! {
         {move || asking.get().then(Settings)}
@@ -69,7 +73,7 @@ fn Content(widget: Widget) -> impl IntoView {
         </div>
         <Playback note />
         <Show when=move || widget.expanded.get() && !asking.get()>
-            <details class="widget-details" open>
+            <details class="widget-details" open=has_few_records>
                 <summary>{say!(text, WidgetDetails)}</summary>
                 <RecordsTable />
                 <CauseChain />

@@ -27,7 +27,7 @@ use crate::components::embed_dialog::EmbedDialog;
 use crate::components::playback::Playback;
 use crate::components::verdict::Verdict;
 use crate::components::walk_through::WalkThrough;
-use crate::i18n::Localized;
+use crate::i18n::{Localized, use_language};
 use crate::store::Lab;
 use comparison::{CompareDialog, Difference};
 use first_visit::FirstVisit;
@@ -43,9 +43,13 @@ use workspace::Workspace;
 #[component]
 pub fn LabPage() -> impl IntoView {
     let lab = Lab::new(Session::from_address(&address::query()));
-    let page = Page::new(lab);
+    let (page, language) = (Page::new(lab), use_language());
     provide_context(lab);
     provide_context(page);
+    Effect::new(move || {
+        let verdict = lab.run.read().headline(language.text()).title;
+        document().set_title(&format!("{verdict} · {} · Highwater", page.name.get()));
+    });
     address::synchronize(page);
     files::load_recordings(page);
     files::accept_drop_and_paste(page);

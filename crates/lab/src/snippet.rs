@@ -231,9 +231,19 @@ impl Embed {
     /// The `style` attribute that reserves the widget's height until `embed.js` has loaded.
     fn reserving_style(&self) -> String {
         let height = self.height();
+        // A taller picture scrolls, or else the element would shrink when the widget replaces it.
+        let (jsx, css) = match self.picture_file() {
+            Some(_) => (
+                r#", contain: "size", overflow: "auto""#,
+                ";contain:size;overflow:auto",
+            ),
+            None => ("", ""),
+        };
         match self.form.platform {
-            Platform::Mdx => format!(r#"style={{{{display: "block", minHeight: "{height}px"}}}}"#),
-            _ => format!(r#"style="display:block;min-height:{height}px""#),
+            Platform::Mdx => {
+                format!(r#"style={{{{display: "block", minHeight: "{height}px"{jsx}}}}}"#)
+            }
+            _ => format!(r#"style="display:block;min-height:{height}px{css}""#),
         }
     }
 

@@ -13,6 +13,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::Models;
+use super::run_choice::RunChoice;
 use crate::browser::observe::use_width;
 use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
@@ -31,8 +32,10 @@ pub fn ChartsView(models: Models, options: Memo<Options>, compact: Signal<bool>)
         Arc::new(charts)
     });
     let pointer = RwSignal::new(None);
+    let shows_b = RwSignal::new(false);
     view! {
-        <div class="timelines-scroll tl-charts" role="group" aria-label=say!(text, TabTimelines)>
+        <Show when=move || compact.get() && models.read().len() == 2><RunChoice shows_b /></Show>
+        <div class="timelines-scroll tl-charts" class:tl-shows-b=shows_b role="group" aria-label=say!(text, TabTimelines)>
             <For each={move || 0..models.read().len()} key=|side| *side let:side>
                 <RunCharts side charts models pointer />
             </For>

@@ -55,9 +55,7 @@ fn GapRow(table: Table, gap: Gap, to: Millis) -> impl IntoView {
     let toggle = move |_| {
         // The row is about to be replaced, together with this button.
         table.close();
-        table
-            .lab
-            .update(|session| session.expand_pause(from..to, !open));
+        table.lab.dispatch(Command::ExpandPause(from..to, !open));
     };
     view! {
         <div class="tl-gap" role="row">

@@ -9,9 +9,9 @@ use highwater_i18n::say;
 use leptos::prelude::*;
 
 use super::row::RowView;
+use super::run_choice::RunChoice;
 use super::table::{ROW_HEIGHT, Table};
 use super::{Models, StepEditor};
-use crate::components::segmented::Segmented;
 use crate::i18n::use_text;
 
 #[component]
@@ -110,11 +110,7 @@ fn SectionView(table: Table, sides: usize, editor: Option<StepEditor>) -> impl I
     });
     let height = |rows: usize| format!("{}px", rows * ROW_HEIGHT);
     let shows_b = RwSignal::new(false);
-    let run_choice = (sides > 1).then(|| {
-        let options = Signal::stored(vec![(false, "A".to_owned()), (true, "B".to_owned())]);
-        let on_change = Callback::new(move |is_b| shows_b.set(is_b));
-        view! { <Segmented label=say!(text, TimelineRun) options value=shows_b.into() on_change /> }
-    });
+    let run_choice = (sides > 1).then(|| view! { <RunChoice shows_b /> });
     view! {
         <div class="tl-section" class:tl-pair={sides > 1} class:tl-shows-b=shows_b role="table" aria-label=say!(text, TimelineSteps)>
             <div class="tl-head" role="row">

@@ -1,4 +1,4 @@
-//! Keeps the address bar, the browser's history and the document title in step with the session.
+//! Keeps the address bar and the browser's history in step with the session.
 
 use gloo_timers::callback::Timeout;
 use highwater_lab::link::{self, LONGEST};
@@ -35,17 +35,6 @@ pub fn link(page: Page) -> String {
             .peek(|session| session.link(Some(page.text().locale().tag())))
 }
 
-pub fn synchronize(page: Page) {
-    let (lab, language) = (page.lab, use_language());
-    Effect::new(move || {
-        let text = language.text();
-        let name = page.name.get();
-        let verdict = lab.run.read().headline(text).title;
-        document().set_title(&format!("{verdict} · {name} · Highwater"));
-    });
-    track_history(page);
-}
-
 /// A change of this value adds a history entry. Other changes replace the current entry.
 /// `None` while a recording loads, so that its arrival does not count as an edit.
 fn entry(session: &Session) -> Option<(u64, bool)> {
@@ -55,7 +44,7 @@ fn entry(session: &Session) -> Option<(u64, bool)> {
         .then(|| (session.revision(), session.messages))
 }
 
-fn track_history(page: Page) {
+pub fn synchronize(page: Page) {
     let (lab, language) = (page.lab, use_language());
     let current_entry = StoredValue::new(lab.peek(entry));
     let current_query = StoredValue::new(query());

@@ -93,6 +93,8 @@ impl Session {
                 }
                 self.remake_clock();
             }
+            Command::ExpandPause(range, expanded) => self.expand_pause(range, expanded),
+            Command::SetStyle(style) => self.style = Some(style),
             Command::ShowMatrix(shown) => {
                 self.matrix = shown.then(|| Matrix::new(&self.scenario));
             }
@@ -124,7 +126,7 @@ impl Session {
     }
 
     /// Expands or collapses the idle period that starts within `range`.
-    pub fn expand_pause(&mut self, range: std::ops::Range<Millis>, expanded: bool) {
+    fn expand_pause(&mut self, range: std::ops::Range<Millis>, expanded: bool) {
         let first = self
             .clock
             .folds()

@@ -1,9 +1,12 @@
 //! User actions.
 
+use std::ops::Range;
+
 use highwater_core::clients::Client;
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::value::Action;
 use highwater_core::sim::Instant;
+use highwater_diagram::view::Style;
 
 /// A user action.
 #[derive(Clone, Debug, PartialEq)]
@@ -123,4 +126,8 @@ pub enum Command {
     Select(Option<u64>),
     /// Expands or collapses the idle period that starts at this time.
     ToggleFold(Millis),
+    /// Expands (`true`) or collapses the idle period between two rows of the Steps view.
+    ExpandPause(Range<Millis>, bool),
+    /// Shows the timelines as Steps or as Charts.
+    SetStyle(Style),
 }

@@ -75,7 +75,7 @@ fn pictures_go_where_the_platform_publishes_them() {
         let (source, place) = (source.replace("NAME", name), place.replace("NAME", name));
         let code = embed.code("A loss");
         assert!(
-            code.contains(&format!(r#"title="{}""#, embed.title)),
+            code.contains(&format!(r#"title="{}""#, embed.title)) && code.contains("overflow"),
             "{code}"
         );
         assert!(
