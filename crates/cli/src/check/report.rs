@@ -44,7 +44,7 @@ impl Report {
         for violation in &self.violations {
             let found = &violation.counterexample;
             out.push_str(&format!(
-                "\n{}: {} Violated by {} events; it takes {} faults at least.\n",
+                "\n{}: {} Events in the counterexample: {}. Fewest faults needed: {}.\n",
                 found.property.name(),
                 found.property.meaning(),
                 found.events.len(),
