@@ -10,11 +10,11 @@ use super::message::{FetchRequest, MetadataImage, Node};
 /// The state of a broker's process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Process {
-    /// Not running.
+    /// The broker's process is not running.
     Down,
-    /// Running, not registered yet.
+    /// The broker is running but has not registered with the controller yet.
     Registering,
-    /// Running and registered.
+    /// The broker is running and registered with the controller.
     Running,
     /// In controlled shutdown: still serving until the controller allows it to stop.
     ShuttingDown,
@@ -38,11 +38,11 @@ pub struct ParkedFetch {
     pub request: MessageId,
     /// The follower or consumer that sent the fetch.
     pub from: Node,
-    /// The request's parameters.
+    /// The fetch request's parameters.
     pub fetch: FetchRequest,
-    /// When the wait began.
+    /// When the fetch began waiting for data.
     pub since: Millis,
-    /// When the wait expires.
+    /// When the fetch reaches its maximum wait time.
     pub until: Millis,
 }
 
@@ -51,7 +51,7 @@ pub struct ParkedFetch {
 /// is needed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct HwCheckpoint {
-    /// The file's content at `changed_at`.
+    /// The HW stored in the checkpoint file as of the time `changed_at`.
     written: Offset,
     /// When the HW last changed.
     changed_at: Millis,
@@ -88,7 +88,7 @@ pub struct Broker {
     /// The maximum number of records appended per fetch response, set by a script to slow the
     /// follower.
     pub fetch_limit: Option<u64>,
-    /// Registration attempts since the process start.
+    /// The number of attempts to register with the controller since the broker's process started.
     pub registration_attempts: u32,
     /// The registration request in flight.
     pub registration_in_flight: Option<MessageId>,

@@ -8,11 +8,11 @@ use super::settings::Acks;
 /// The progress of a produce call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum CallState {
-    /// Queued until a leader is known, an in-flight slot is free and any back-off has ended.
+    /// The batch is queued until a leader is known, another request may be in flight, and any retry back-off has ended.
     Waiting,
-    /// Sent and awaiting a response.
+    /// The batch was sent in this request, which awaits a response.
     InFlight(MessageId),
-    /// Completed, successfully or not.
+    /// The produce call has completed, successfully or not.
     Done(Outcome),
 }
 
@@ -21,36 +21,37 @@ pub enum CallState {
 pub struct Call {
     /// The id of the produce call.
     pub send: SendId,
-    /// When the call was made.
+    /// When the batch was passed to the producer.
     pub called_at: Millis,
     /// The batch to send. The leader assigns its base offset and epoch.
     pub batch: Batch,
     /// The producer's `acks` setting.
     pub acks: Acks,
-    /// The request's timeout.
+    /// The produce request's timeout.
     pub timeout: Millis,
     /// The broker to send to, if the scenario names one. Otherwise the producer looks up the leader.
     pub to: Option<BrokerId>,
     /// Whether the scenario gave the batch an explicit sequence number, which the producer then never changes.
     pub own_sequence: bool,
-    /// The number of attempts sent so far.
+    /// The number of times that the batch has been sent so far.
     pub attempt: u32,
-    /// The remaining retries.
+    /// The number of retries that the producer has left for this batch.
     pub retries_left: u32,
-    /// The earliest time for the next attempt.
+    /// The earliest time at which the batch may be sent again.
     pub not_before: Millis,
-    /// The call's progress.
+    /// Whether the batch is queued, in flight or complete.
     pub state: CallState,
     /// The index of the sending producer in `Producer::identities`. `None` if the producer is not idempotent.
     pub(crate) identity: Option<usize>,
-    /// Whether the call has its own queue and connection, instead of sharing them with the producer's other calls.
+    /// Whether this produce call has its own queue and connection, instead of sharing them with the producer's other
+    /// calls.
     pub(crate) standalone: bool,
     /// Whether the batch's sequence number has been assigned.
     pub(crate) sequenced: bool,
     /// Whether the batch's sequence number changed after the last attempt was sent.
     pub(crate) renumbered: bool,
     pub(crate) expires_at: Millis,
-    /// The leader epoch in the client's metadata at the last attempt.
+    /// The leader epoch in the producer's metadata when the batch was last sent.
     pub(crate) leader_epoch: LeaderEpoch,
     /// The id of the last request sent for this call, and the connection that carried it.
     pub(crate) request: Option<(MessageId, ConnectionId)>,
@@ -73,11 +74,11 @@ pub struct CallSpec {
     /// The id of the batch's first record. Records are numbered from 1 as they are produced, independently of log
     /// offsets.
     pub first_record: u64,
-    /// The number of records.
+    /// The number of records in the batch.
     pub count: u64,
     /// The producer's `acks` setting.
     pub acks: Acks,
-    /// The request's timeout.
+    /// The produce request's timeout.
     pub timeout: Millis,
     /// The broker to send to, if the scenario names one. Otherwise the producer looks up the leader.
     pub to: Option<BrokerId>,
@@ -101,7 +102,7 @@ pub(super) struct ClientKey {
 }
 
 impl Call {
-    /// Whether the call has not completed yet.
+    /// Whether this produce call is still queued or in flight.
     pub fn is_open(&self) -> bool {
         !matches!(self.state, CallState::Done(_))
     }

@@ -10,12 +10,12 @@ use super::settings::Acks;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Cause {
-    /// The rule that was applied.
+    /// The protocol rule or external action that caused the event.
     #[cfg_attr(feature = "json", serde(flatten))]
     pub rule: Rule,
     /// The triggering event, if there is one.
     pub trigger: Option<EventId>,
-    /// The values that the rule read, in insertion order.
+    /// The values, such as offsets and epochs, that the protocol rule read, in the order in which they were added.
     pub numbers: Vec<Number>,
 }
 
@@ -23,10 +23,10 @@ pub struct Cause {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Number {
-    /// The quantity that was read.
+    /// Identifies the value, for example as a replica's LEO.
     #[cfg_attr(feature = "json", serde(flatten))]
     pub quantity: Quantity,
-    /// The value when the rule read it.
+    /// The value at the time that the protocol rule read it.
     pub value: Value,
     /// The event that set the value. `None` for a setting or an initial value.
     pub set_by: Option<EventId>,
@@ -66,7 +66,7 @@ impl Cause {
         self
     }
 
-    /// Returns the value of `quantity`, if the rule read it.
+    /// Returns the value that this cause records for `quantity`, if any.
     pub fn value(&self, quantity: Quantity) -> Option<&Value> {
         self.numbers
             .iter()
@@ -179,7 +179,7 @@ pub enum Quantity {
     ControllerIsr,
     /// The controller's ELR.
     Elr,
-    /// The controller's last known ELR.
+    /// The controller's last known ELR, which holds the last known leader (KIP-966).
     LastKnownElr,
     /// The partition's leader according to the controller.
     Leader,
@@ -196,10 +196,10 @@ pub enum Quantity {
     /// Whether a broker is in controlled shutdown.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     InControlledShutdown(BrokerId),
-    /// The controller's last contact with a broker.
+    /// The time of a broker's last heartbeat or registration at the controller.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     LastContact(BrokerId),
-    /// The effective min ISR.
+    /// The effective `min.insync.replicas`, after any cap at the replication factor.
     MinIsr,
     /// `unclean.leader.election.enable`.
     UncleanElection,
@@ -215,19 +215,19 @@ pub enum Quantity {
     LagTimeMax,
     /// `broker.session.timeout.ms`.
     SessionTimeout,
-    /// The time-out of a request.
+    /// The timeout of a client's request.
     RequestTimeout,
     /// `delivery.timeout.ms`.
     DeliveryTimeout,
-    /// How long a fetch may wait.
+    /// The maximum time that a fetch request may wait for data.
     FetchMaxWait,
     /// How long a request waited, or how long the controller had no contact with a broker.
     Waited,
-    /// The wait before the next attempt.
+    /// The back-off before a producer or a follower retries.
     Backoff,
-    /// An offset that a request asked for.
+    /// The offset that a fetch request asked for.
     FetchOffset,
-    /// An offset that the HW must reach.
+    /// The offset that the HW must reach to complete an `acks=all` produce request.
     RequiredOffset,
     /// The leader's HW in a fetch response.
     ResponseHw,
@@ -241,11 +241,11 @@ pub enum Quantity {
     DivergingEnd,
     /// The end offset of an epoch in the follower's own log.
     OwnEpochEnd,
-    /// A sequence number of a batch.
+    /// The producer sequence number of a batch's first record.
     Sequence,
-    /// The sequence number that was expected.
+    /// The sequence number that the leader expected in a producer's next batch.
     ExpectedSequence,
-    /// The number of records.
+    /// The number of records in a batch.
     Records,
     /// The attempt number of a produce call.
     Attempt,
@@ -303,7 +303,7 @@ macro_rules! rules {
         pub enum Rule { $($(#[$doc])* $variant,)* }
 
         impl Rule {
-            /// Every rule.
+            /// Every `Rule` variant.
             pub const ALL: &'static [Rule] = &[$(Rule::$variant,)*];
 
             /// The rule's source: a Kafka class and method, a tool or a config.
@@ -331,7 +331,7 @@ rules! {
     Start: "start", None;
     /// A message arrives after the link's latency.
     Link: "link", None;
-    /// A link is cut, or the receiver is down.
+    /// A message is lost because its network link is cut or its receiver is down.
     LinkBroken: "link", None;
     /// With `acks=0` no response is sent.
     AcksNone: "ReplicaManager.appendRecords", None;
@@ -341,7 +341,7 @@ rules! {
     AcksAll: "ReplicaManager.delayedProduceRequestRequired", None;
     /// The producer sends to the leader it knows.
     ProducerSend: "Sender.sendProduceRequest", None;
-    /// The producer handles a response.
+    /// The producer handles a produce response.
     ProducerAnswer: "Sender.completeBatch", None;
     /// The producer sends a batch again.
     ProducerRetry: "Sender.canRetry", None;
@@ -365,7 +365,7 @@ rules! {
     ProducerSequenceRestart: "TransactionManager.canRetry", Some(98);
     /// Before Kafka 2.1 a batch expires after waiting request.timeout.ms to be sent.
     ProducerBatchExpiry: "ProducerBatch.maybeExpire", None;
-    /// A transactional record needs an open transaction that has not failed.
+    /// A transactional operation fails because there is no open transaction, or the transaction has already failed.
     TransactionUnusable: "TransactionManager.maybeAddPartition", Some(98);
     /// After a failed send a transaction can only be aborted.
     TransactionSendFailed: "TransactionManager.maybeFailWithError", Some(98);
@@ -399,7 +399,7 @@ rules! {
     LeaderHw: "Partition.maybeIncrementLeaderHW", None;
     /// The HW does not advance while the ISR is below min ISR.
     HwFreeze: "Partition.maybeIncrementLeaderHW", Some(966);
-    /// A waiting produce request is rechecked against the HW.
+    /// The leader checks whether the HW has passed a waiting `acks=all` produce request.
     DelayedProduceCheck: "Partition.checkEnoughReplicasReachOffset", None;
     /// A waiting produce request times out.
     DelayedProduceExpired: "DelayedProduce.onExpiration", None;
@@ -407,7 +407,7 @@ rules! {
     DelayedProduceNotLeader: "Partition.checkEnoughReplicasReachOffset", None;
     /// The ISR fell below min ISR after the append.
     NotEnoughAfterAppend: "Partition.checkEnoughReplicasReachOffset", None;
-    /// A fetch reads from the log.
+    /// A broker reads its log to serve a fetch request.
     FetchRead: "Partition.readRecords", None;
     /// A fetch with a mismatched leader epoch is rejected.
     FetchEpochCheck: "Partition.checkCurrentLeaderEpoch", Some(320);
@@ -417,18 +417,18 @@ rules! {
     FetchOutOfRange: "LocalLog.read", None;
     /// A fetch's last epoch shows that the follower's log diverges from the leader's.
     FetchDiverging: "Partition.readRecords", Some(595);
-    /// A fetch without enough data waits.
+    /// A fetch request waits at the broker because too little data is available.
     DelayedFetch: "DelayedFetch.tryComplete", None;
     /// A waiting fetch reaches its maximum wait time.
     DelayedFetchExpired: "DelayedFetch.onExpiration", None;
-    /// The leader records a follower's position.
+    /// The leader records a follower's fetch offset as that follower's LEO.
     FollowerState: "Replica.updateFetchStateOrThrow", None;
     /// A follower's fetch offset has reached the leader's LEO from the time of its previous fetch. The follower counts
     /// as caught up at that earlier time.
     PreviousFetch: "Replica.updateFetchStateOrThrow", None;
     /// A fetch with a stale broker epoch is rejected.
     FetchBrokerEpoch: "Replica.updateFetchStateOrThrow", Some(903);
-    /// Members that are not caught up leave the ISR.
+    /// The leader removes followers that are not caught up from the ISR.
     IsrShrink: "Partition.maybeShrinkIsr", None;
     /// A replica joins the ISR.
     IsrExpand: "Partition.maybeExpandIsr", None;
@@ -438,13 +438,13 @@ rules! {
     AlterPartitionAnswer: "Partition.handleAlterPartitionUpdate", Some(497);
     /// The leader handles an AlterPartition error.
     AlterPartitionError: "Partition.handleAlterPartitionError", Some(497);
-    /// The leader writes the ISR itself (ZooKeeper).
+    /// The leader writes an ISR change directly to ZooKeeper (before KIP-497).
     ZooKeeperIsr: "Partition.maybeShrinkIsr", None;
     /// A metadata update makes a broker the leader.
     MakeLeader: "Partition.makeLeader", None;
     /// A metadata update makes a broker a follower.
     MakeFollower: "Partition.makeFollower", None;
-    /// Metadata is applied.
+    /// A broker applies metadata from the controller.
     ApplyMetadata: "ReplicaManager.applyDelta", None;
     /// A follower starts to fetch.
     FetcherStart: "AbstractFetcherThread.partitionFetchState", None;
@@ -458,14 +458,14 @@ rules! {
     TruncateToHw: "AbstractFetcherThread.truncateToHighWatermark", None;
     /// A follower resets its fetch offset after OFFSET_OUT_OF_RANGE.
     FollowerOutOfRange: "AbstractFetcherThread.fetchOffsetAndTruncate", None;
-    /// A follower backs off.
+    /// A follower waits before retrying a failed fetch.
     FetchBackoff: "AbstractFetcherThread.processFetchRequest", None;
     /// After truncating its log, a follower waits before fetching, because the back-off from an earlier failed fetch is
     /// still set.
     TruncationDelay: "AbstractFetcherThread.updateFetchOffsetAndMaybeMarkTruncationComplete", None;
     /// A follower stops fetching until the leader epoch changes.
     PartitionFenced: "AbstractFetcherThread.onPartitionFenced", None;
-    /// An outdated response is ignored.
+    /// A node ignores a response that is outdated by the time it arrives.
     StaleResponse: "AbstractFetcherThread.processFetchRequest", None;
     /// A follower stops appending at a batch with a newer leader epoch than its own.
     HigherEpochBatch: "UnifiedLog.hasHigherPartitionLeaderEpoch", None;
@@ -473,11 +473,11 @@ rules! {
     LogLoad: "LogLoader.load", None;
     /// A starting broker restores its HW from the checkpoint file.
     HwCheckpoint: "ReplicaManager.checkpointHighWatermarks", None;
-    /// Records that were not flushed are gone.
+    /// A power loss discards the records that were not flushed to disk.
     PowerLoss: "log.flush.interval.messages", None;
-    /// Retention moves the leader's log start.
+    /// Retention deletes old records and advances the leader's log start offset.
     Retention: "UnifiedLog.deleteOldSegments", None;
-    /// A follower adopts its leader's log start.
+    /// A follower adopts its leader's log start offset.
     FollowerLogStart: "ReplicaFetcherThread.processPartitionData", None;
     /// A broker deletes a replica that is no longer assigned to it.
     StopReplica: "ReplicaManager.stopPartitions", None;
@@ -489,7 +489,7 @@ rules! {
     UnknownProducer: "ProducerAppendInfo.checkSequence", Some(360);
     /// A starting broker could not register in time.
     RegistrationTimeout: "initial.broker.registration.timeout.ms", Some(631);
-    /// A broker registers.
+    /// A broker registers with the controller.
     Registration: "ClusterControlManager.registerBroker", Some(631);
     /// A registration is rejected because the broker's previous session is still valid.
     DuplicateRegistration: "ClusterControlManager.registerBroker", Some(631);
@@ -507,17 +507,17 @@ rules! {
     ShutdownNow: "BrokerHeartbeatManager.calculateNextBrokerState", Some(631);
     /// The controller validates a proposed ISR.
     AlterPartitionValidation: "ReplicationControlManager.validateAlterPartitionData", Some(497);
-    /// A proposed ISR member is not eligible.
+    /// The controller rejects a proposed ISR because one of its members is not eligible.
     IneligibleReplica: "ReplicationControlManager.validateAlterPartitionData", Some(841);
     /// A leader is chosen from the ISR.
     ElectFromIsr: "PartitionChangeBuilder.electAnyLeader", None;
     /// A leader is chosen from the ELR.
     ElectFromElr: "PartitionChangeBuilder.electAnyLeader", Some(966);
-    /// The last known leader is chosen.
+    /// The controller elects the last known leader because the ISR and ELR are both empty.
     ElectLastKnownLeader: "PartitionChangeBuilder.canElectLastKnownLeader", Some(966);
     /// An unclean election chooses the first live replica, even though it is outside the ISR.
     ElectUnclean: "PartitionChangeBuilder.electAnyLeader", None;
-    /// The preferred leader is chosen.
+    /// The controller elects the preferred leader, which is the first replica in the assignment.
     ElectPreferred: "PartitionChangeBuilder.electPreferredLeader", None;
     /// No replica is eligible to lead.
     ElectNobody: "PartitionChangeBuilder.electLeader", None;
@@ -529,9 +529,9 @@ rules! {
     UncleanTimer: "ReplicationControlManager.maybeElectUncleanLeaders", None;
     /// The controller's periodic check for a preferred leader election.
     RebalanceTimer: "ReplicationControlManager.maybeBalancePartitionLeaders", None;
-    /// An ElectLeaders call.
+    /// An operator requests a leader election (ElectLeaders).
     ElectLeaders: "ReplicationControlManager.electLeader", None;
-    /// A config change.
+    /// An operator changes a topic config.
     AlterConfig: "ConfigurationControlManager.incrementalAlterConfigs", None;
     /// The consumer reads the records that are visible to it.
     ConsumerRead: "Fetcher.collectFetch", None;
@@ -539,7 +539,7 @@ rules! {
     ConsumerHw: "Partition.readRecords", None;
     /// A `read_committed` consumer reads only below the LSO.
     ConsumerLso: "UnifiedLog.lastStableOffset", Some(98);
-    /// The consumer's position is outside the log.
+    /// The consumer applies `auto.offset.reset` because its position is outside the log.
     ConsumerReset: "SubscriptionState.maybeSeekUnvalidated", None;
     /// The leader selects the replica that a consumer reads from.
     PreferredReadReplica: "ReplicaManager.findPreferredReadReplica", Some(392);

@@ -24,9 +24,9 @@ pub enum ElectionType {
 /// The result of an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ElectionResult {
-    /// The winner, or `None` if no replica is eligible.
+    /// The elected leader, or `None` if no replica is eligible.
     pub leader: Option<BrokerId>,
-    /// How the winner was chosen.
+    /// How the leader was chosen: from the ISR, from the ELR, uncleanly and so on.
     pub how: Election,
 }
 
@@ -41,7 +41,7 @@ impl ElectionResult {
 /// A partition change record, and how its leader was chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BuiltChange {
-    /// The change record.
+    /// The `PartitionChangeRecord` to write to the metadata log.
     pub change: PartitionChange,
     /// How the new leader was chosen, or `Election::None` if the leader did not change.
     pub election: Election,
@@ -101,25 +101,25 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         self
     }
 
-    /// Sets the target ISR.
+    /// Sets the ISR that the partition should have after the change.
     pub fn target_isr(mut self, isr: BrokerSet) -> Self {
         self.target_isr = isr;
         self
     }
 
-    /// Sets the target assignment.
+    /// Sets the replica assignment that the partition should have after the change.
     pub fn target_replicas(mut self, replicas: Vec<BrokerId>) -> Self {
         self.target_replicas = replicas;
         self
     }
 
-    /// Sets the replicas that are to be added.
+    /// Sets the replicas that a reassignment is adding.
     pub fn target_adding(mut self, adding: Vec<BrokerId>) -> Self {
         self.target_adding = adding;
         self
     }
 
-    /// Sets the replicas that are to be removed.
+    /// Sets the replicas that a reassignment is removing.
     pub fn target_removing(mut self, removing: Vec<BrokerId>) -> Self {
         self.target_removing = removing;
         self
@@ -131,7 +131,7 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         self
     }
 
-    /// Names the brokers that shut down uncleanly: they leave the ELR.
+    /// Sets the brokers that shut down uncleanly, which the change removes from the ELR.
     pub fn unclean_shutdown(mut self, brokers: BrokerSet) -> Self {
         self.unclean_shutdown = brokers;
         self
@@ -185,7 +185,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         }
     }
 
-    /// Builds the change, with the steps in Kafka's order. Returns `None` if nothing changes.
+    /// Builds the partition change, running the same steps as Kafka in the same order. Returns `None` if nothing
+    /// changes.
     pub fn build(mut self) -> Option<BuiltChange> {
         let mut change = PartitionChange::default();
         self.complete_reassignment();

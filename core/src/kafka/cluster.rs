@@ -22,7 +22,7 @@ pub enum Input<'a> {
         id: MessageId,
         /// The message.
         message: &'a Message,
-        /// For [`Body::Disconnected`]: whether a response was sent and then lost.
+        /// Whether the broker had sent a response that was then lost. Applies only to [`Body::Disconnected`].
         response_lost: bool,
     },
     /// A timer is due.
@@ -32,7 +32,7 @@ pub enum Input<'a> {
 /// The cluster: controller, brokers, producers and consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cluster {
-    /// The settings of the run.
+    /// The simulation's settings.
     pub settings: Settings,
     /// The active controller.
     pub controller: Controller,
@@ -131,7 +131,7 @@ impl Cluster {
         )
     }
 
-    /// Runs `act` on a broker, if it exists.
+    /// Calls `act` with the given broker, if that broker exists.
     pub fn with_broker(
         &mut self,
         now: Millis,

@@ -46,9 +46,9 @@ pub struct Consumer {
     pub preferred: Option<(BrokerId, Millis)>,
     /// Whether the next fetch must go to the leader because a follower lacked the offset.
     pub asks_leader: bool,
-    /// The request in flight.
+    /// The id of the consumer's request that awaits a response.
     pub in_flight: Option<MessageId>,
-    /// Incremented to invalidate pending fetch timers.
+    /// A counter that is incremented to cancel pending fetch timers. A timer set with an older value is ignored.
     pub generation: u32,
     /// The leader epoch of the last consumed record, used to detect log truncation.
     pub position_epoch: Option<LeaderEpoch>,

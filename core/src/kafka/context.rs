@@ -7,7 +7,7 @@ use super::settings::Settings;
 /// The settings and the current time.
 #[derive(Clone, Copy, Debug)]
 pub struct Context<'a> {
-    /// The settings of the run.
+    /// The simulation's settings.
     pub settings: &'a Settings,
     /// The current time, in milliseconds since the start of the run.
     pub now: Millis,

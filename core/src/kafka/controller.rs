@@ -59,7 +59,8 @@ pub struct Registration {
     pub controlled_shutdown_offset: Option<MetadataOffset>,
     /// The metadata offset in the broker's last heartbeat.
     pub metadata_offset: MetadataOffset,
-    /// The offset of the registration record. The broker must reach it to be unfenced.
+    /// The metadata offset of the broker's registration record. The broker must apply metadata up to here before it can
+    /// be unfenced.
     pub registered_at: MetadataOffset,
     /// The time of the broker's last heartbeat or registration.
     pub last_contact: Millis,
@@ -69,7 +70,7 @@ pub struct Registration {
 }
 
 impl Registration {
-    /// Neither fenced nor shutting down (`ClusterControlManager.isActive`).
+    /// Whether the broker is neither fenced nor shutting down (`ClusterControlManager.isActive`).
     pub fn is_active(&self) -> bool {
         !self.fenced && !self.in_controlled_shutdown
     }
@@ -89,7 +90,7 @@ pub struct ControllerStart {
 pub struct Controller {
     /// Whether the controller's process is running.
     pub running: bool,
-    /// The partition state.
+    /// The partition's replicas, leader, ISR and epochs.
     pub partition: PartitionState,
     /// The registered brokers.
     pub brokers: Map<BrokerId, Registration>,
@@ -355,7 +356,7 @@ impl Controller {
         Some(result)
     }
 
-    /// Creates a builder for a partition change in which `excluded` cannot be elected.
+    /// Creates a partition change builder that will not elect the brokers in `excluded`.
     fn builder<'a>(
         &'a self,
         rules: &'a Rules,

@@ -7,7 +7,7 @@ use super::map::Map;
 /// (`Partition.checkEnoughReplicasReachOffset`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct EnoughReplicas {
-    /// The HW has passed the batch.
+    /// Whether the HW has reached the end of the appended batch.
     pub enough: bool,
     /// The error that the check found, if any. An error ends the wait for replication even if `enough` is false.
     pub error: Option<KafkaError>,
@@ -81,7 +81,7 @@ impl<P: Ord> DelayedProduce<P> {
         self.partitions.values().all(|status| !status.acks_pending)
     }
 
-    /// Every partition with its status.
+    /// The replication status of each partition in the produce request.
     pub fn statuses(&self) -> &Map<P, PartitionStatus> {
         &self.partitions
     }

@@ -12,12 +12,12 @@ macro_rules! errors {
             /// Every error the model knows.
             pub const ALL: &'static [KafkaError] = &[$(KafkaError::$variant,)*];
 
-            /// The code on the wire.
+            /// The error's numeric code in the Kafka protocol.
             pub fn code(self) -> i16 {
                 match self { $(KafkaError::$variant => $code,)* }
             }
 
-            /// The name, as in Kafka's documentation.
+            /// The error's name in Kafka's documentation, such as `NOT_ENOUGH_REPLICAS`.
             pub fn name(self) -> &'static str {
                 match self { $(KafkaError::$variant => $name,)* }
             }
@@ -53,11 +53,11 @@ errors! {
     NotController = 41 "NOT_CONTROLLER";
     /// The request is malformed or conflicts with the current state.
     InvalidRequest = 42 "INVALID_REQUEST";
-    /// The sequence number does not follow the last one.
+    /// The batch's sequence number does not follow the producer's last one.
     OutOfOrderSequenceNumber = 45 "OUT_OF_ORDER_SEQUENCE_NUMBER";
     /// The sequence number was seen already (not returned by current brokers).
     DuplicateSequenceNumber = 46 "DUPLICATE_SEQUENCE_NUMBER";
-    /// The producer epoch is older than the known one.
+    /// The request's producer epoch is older than the one that the broker knows.
     InvalidProducerEpoch = 47 "INVALID_PRODUCER_EPOCH";
     /// The operation is not allowed in the transaction's current state.
     InvalidTxnState = 48 "INVALID_TXN_STATE";
@@ -71,7 +71,7 @@ errors! {
     FencedLeaderEpoch = 74 "FENCED_LEADER_EPOCH";
     /// The leader epoch of the request is newer than the broker's.
     UnknownLeaderEpoch = 75 "UNKNOWN_LEADER_EPOCH";
-    /// The broker epoch is not the registered one.
+    /// The request's broker epoch differs from the one registered with the controller.
     StaleBrokerEpoch = 77 "STALE_BROKER_EPOCH";
     /// A new leader's HW has not yet reached the start offset of its leader epoch.
     OffsetNotAvailable = 78 "OFFSET_NOT_AVAILABLE";
@@ -81,13 +81,13 @@ errors! {
     EligibleLeadersNotAvailable = 83 "ELIGIBLE_LEADERS_NOT_AVAILABLE";
     /// The election would change nothing.
     ElectionNotNeeded = 84 "ELECTION_NOT_NEEDED";
-    /// The coordinator has raised the producer epoch.
+    /// The producer was fenced because the transaction coordinator has raised its epoch.
     ProducerFenced = 90 "PRODUCER_FENCED";
     /// The partition epoch of the request is older than the controller's.
     InvalidUpdateVersion = 95 "INVALID_UPDATE_VERSION";
     /// The topic id is not known.
     UnknownTopicId = 100 "UNKNOWN_TOPIC_ID";
-    /// The broker's previous session is still valid.
+    /// A broker tried to register while its previous session is still valid.
     DuplicateBrokerRegistration = 101 "DUPLICATE_BROKER_REGISTRATION";
     /// The broker is not registered.
     BrokerIdNotRegistered = 102 "BROKER_ID_NOT_REGISTERED";
@@ -95,7 +95,7 @@ errors! {
     IneligibleReplica = 107 "INELIGIBLE_REPLICA";
     /// The ISR change was committed, and it elected a different leader.
     NewLeaderElected = 108 "NEW_LEADER_ELECTED";
-    /// The assignment is invalid, or reverting it would need an unclean election.
+    /// The replica assignment is invalid, or cancelling the reassignment would need an unclean election.
     InvalidReplicaAssignment = 39 "INVALID_REPLICA_ASSIGNMENT";
     /// There is no reassignment to cancel.
     NoReassignmentInProgress = 85 "NO_REASSIGNMENT_IN_PROGRESS";

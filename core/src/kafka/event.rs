@@ -11,7 +11,7 @@ use super::partition::PartitionState;
 use super::record::{Batch, Payload};
 use super::settings::{Acks, Isolation};
 
-/// An event of a run.
+/// An event in a simulation run, with its time and cause.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
     /// The event's index in the run.
@@ -54,7 +54,7 @@ impl Event {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Stop {
-    /// Controlled shutdown (SIGTERM), clean-shutdown file written.
+    /// A controlled shutdown (SIGTERM), which writes the clean-shutdown file.
     Clean,
     /// SIGKILL. The whole log survives in the page cache.
     Kill,
@@ -69,11 +69,11 @@ pub enum Stop {
 pub enum Incident {
     /// The process is paused, as in a long garbage collection.
     Frozen,
-    /// The process runs again.
+    /// The broker's process resumes after a pause.
     Thawed,
     /// No packet reaches or leaves the broker, and no connection closes.
     Blackholed,
-    /// The network works again.
+    /// The broker's network works again after dropping all packets.
     Reconnected,
     /// The disk was replaced with an empty one.
     DiskWiped,
@@ -88,9 +88,9 @@ pub enum Incident {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum IsrChange {
-    /// Members that are not caught up leave.
+    /// Followers that are not caught up leave the ISR.
     Shrink,
-    /// One replica joins.
+    /// One replica joins the ISR.
     Expand,
 }
 
@@ -110,7 +110,7 @@ pub enum ChangeReason {
     Registered {
         /// The broker.
         broker: BrokerId,
-        /// Whether its shutdown was clean.
+        /// Whether the broker's previous shutdown was clean.
         clean: bool,
     },
     /// The broker was unfenced.
@@ -163,9 +163,9 @@ pub enum Election {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Loss {
-    /// The script dropped the message.
+    /// The scenario script dropped the message.
     Dropped,
-    /// The link is cut.
+    /// The network link between the sender and the receiver is cut.
     LinkCut,
     /// The receiver's process is not running.
     ReceiverDown,
@@ -181,11 +181,11 @@ pub enum Stale {
     LeaderEpoch,
     /// The fetch offset has changed since the request.
     FetchOffset,
-    /// The leader's partition state has changed since the proposal.
+    /// The leader's partition state has changed since it proposed the ISR change.
     PartitionState,
-    /// The metadata is no newer than the broker's.
+    /// The received metadata is no newer than the metadata that the broker has already applied.
     Metadata,
-    /// The process has restarted since the request.
+    /// The broker's process has restarted since it sent the request.
     Incarnation,
     /// The produce attempt has already completed or been abandoned.
     Attempt,
@@ -202,7 +202,7 @@ pub enum EventKind {
         /// The step's index in the script.
         step: u32,
     },
-    /// The process ended.
+    /// A broker's process ended.
     BrokerStopped {
         /// The broker.
         broker: BrokerId,
@@ -213,13 +213,13 @@ pub enum EventKind {
         /// The HW in the broker's checkpoint file.
         checkpointed_hw: Offset,
     },
-    /// The process restarted and loaded its log.
+    /// A broker's process restarted and loaded its log.
     BrokerStarted {
         /// The broker.
         broker: BrokerId,
-        /// LEO after loading.
+        /// The broker's LEO after loading its log.
         leo: Offset,
-        /// HW after loading.
+        /// The broker's HW after loading its log.
         hw: Offset,
         /// The number of leader epoch entries dropped because they start at or after the LEO.
         forgotten_epochs: u32,
@@ -240,7 +240,7 @@ pub enum EventKind {
     Incident {
         /// The broker.
         broker: BrokerId,
-        /// The change.
+        /// The change to the broker's process, network or disk.
         what: Incident,
     },
     /// The controller's process ended.
@@ -263,15 +263,15 @@ pub enum EventKind {
     ConfigSet {
         /// The config's name in Kafka.
         name: &'static str,
-        /// The new value.
+        /// The config's new value.
         value: Value,
-        /// The controller's response.
+        /// Whether the controller accepted the config change, or its error.
         #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::result"))]
         result: Result<(), KafkaError>,
     },
     /// An ElectLeaders call completed.
     ElectionAnswered {
-        /// The controller's response.
+        /// Whether the election succeeded, or the controller's error.
         #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::result"))]
         result: Result<(), KafkaError>,
     },
@@ -294,7 +294,7 @@ pub enum EventKind {
         /// Why the message was lost.
         why: Loss,
     },
-    /// A message is held back by the script.
+    /// The scenario script is holding a message back from delivery.
     MessageHeld {
         /// The message id.
         message: MessageId,
@@ -317,7 +317,7 @@ pub enum EventKind {
         /// The id of the batch's first record. Records are numbered from 1 as they are produced, independently of log
         /// offsets.
         first_record: u64,
-        /// The number of records.
+        /// The number of records in the batch.
         count: u64,
         /// The producer's `acks` setting.
         acks: Acks,
@@ -331,7 +331,7 @@ pub enum EventKind {
         /// The receiving broker.
         to: BrokerId,
     },
-    /// The producer got the outcome of an attempt.
+    /// The producer learned the outcome of one attempt to send a batch.
     ProduceAnswered {
         /// The id of the produce call.
         send: SendId,
@@ -339,7 +339,7 @@ pub enum EventKind {
         attempt: u32,
         /// The outcome that the producer saw.
         outcome: Outcome,
-        /// Whether another attempt follows.
+        /// Whether the producer will send the batch again.
         retry: bool,
     },
     /// The producer gave up after `delivery.timeout.ms`.
@@ -351,7 +351,7 @@ pub enum EventKind {
     /// A produce request is queued: the broker will not read it until an earlier request on the same connection
     /// completes.
     ProduceQueued {
-        /// The receiver.
+        /// The broker that the produce request was sent to.
         broker: BrokerId,
         /// The id of the produce call.
         send: SendId,
@@ -374,18 +374,18 @@ pub enum EventKind {
         batch: Batch,
         /// The produce call that sent the batch. Set only when the leader appends, not when a follower replicates.
         send: Option<SendId>,
-        /// LEO afterwards.
+        /// The replica's LEO after the append.
         leo: Offset,
     },
     /// A log was truncated.
     Truncated {
         /// The broker that hosts the replica.
         broker: BrokerId,
-        /// LEO before.
+        /// The LEO before the truncation.
         from: Offset,
-        /// LEO afterwards.
+        /// The LEO after the truncation.
         to: Offset,
-        /// HW afterwards (it never exceeds LEO).
+        /// The HW after the truncation. It never exceeds the LEO.
         hw: Offset,
     },
     /// The HW of a replica changed (a follower's may go down).
@@ -396,7 +396,7 @@ pub enum EventKind {
         from: Offset,
         /// The new HW.
         to: Offset,
-        /// Whether this broker leads.
+        /// Whether this broker is the partition's leader.
         leads: bool,
     },
     /// The leader tried to advance its HW and could not.
@@ -421,7 +421,7 @@ pub enum EventKind {
     EpochAssigned {
         /// The broker that hosts the replica.
         broker: BrokerId,
-        /// The epoch.
+        /// The leader epoch of the new cache entry.
         epoch: LeaderEpoch,
         /// The epoch's first offset.
         start: Offset,
@@ -437,7 +437,7 @@ pub enum EventKind {
         /// The error in the response.
         error: KafkaError,
     },
-    /// A retried batch was recognised; nothing was appended.
+    /// The leader recognised a retried batch as a duplicate and did not append it.
     DuplicateRecognised {
         /// The leader.
         broker: BrokerId,
@@ -454,7 +454,7 @@ pub enum EventKind {
         broker: BrokerId,
         /// The id of the produce call.
         send: SendId,
-        /// The offset that the HW must reach.
+        /// The offset that the HW must reach before the produce request completes.
         required: Offset,
         /// When the request times out.
         until: Millis,
@@ -465,7 +465,7 @@ pub enum EventKind {
         broker: BrokerId,
         /// The id of the produce call.
         send: SendId,
-        /// The base offset or the error.
+        /// The batch's base offset, or the error that failed the produce request.
         #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::result"))]
         result: Result<Offset, KafkaError>,
         /// Whether the request timed out.
@@ -479,7 +479,7 @@ pub enum EventKind {
         by: Node,
         /// The requested offset.
         offset: Offset,
-        /// When the wait expires.
+        /// When the fetch reaches its maximum wait time.
         until: Millis,
     },
     /// A broker responded to a fetch.
@@ -494,12 +494,12 @@ pub enum EventKind {
         end: Offset,
         /// The HW in the response.
         hw: Offset,
-        /// The error, if any.
+        /// The error in the fetch response, if any.
         error: Option<KafkaError>,
         /// Whether the response reports a diverging epoch.
         diverging: bool,
     },
-    /// The leader recorded a follower's position.
+    /// The leader recorded a follower's fetch offset as that follower's LEO.
     FollowerStateUpdated {
         /// The leader.
         leader: BrokerId,
@@ -516,16 +516,16 @@ pub enum EventKind {
         leader: BrokerId,
         /// The proposed ISR.
         isr: BrokerSet,
-        /// Shrink or expand.
+        /// Whether the proposed change shrinks or expands the ISR.
         change: IsrChange,
-        /// The replicas to remove or add.
+        /// The replicas to remove from or add to the ISR.
         members: BrokerSet,
     },
     /// The leader received the result of its ISR proposal.
     IsrAnswered {
         /// The leader.
         leader: BrokerId,
-        /// The committed ISR from now on, or the error.
+        /// The newly committed ISR, or the error that rejected the proposed change.
         #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::result"))]
         result: Result<BrokerSet, KafkaError>,
     },
@@ -579,9 +579,9 @@ pub enum EventKind {
     Diverged {
         /// The follower.
         broker: BrokerId,
-        /// The epoch in the leader's response.
+        /// The leader epoch that the leader returned for the follower's divergence check.
         epoch: Option<LeaderEpoch>,
-        /// That epoch's end offset in the leader's log.
+        /// The offset at which the returned leader epoch ends in the leader's log.
         end: Option<Offset>,
         /// The offset that the follower truncates to.
         cut: Offset,
@@ -607,9 +607,9 @@ pub enum EventKind {
     // --- controller ---
     /// The controller changed the partition's state.
     PartitionChanged {
-        /// The previous state.
+        /// The partition's state before the change.
         before: Box<PartitionState>,
-        /// The new state.
+        /// The partition's state after the change.
         after: Box<PartitionState>,
         /// The reason for the change.
         reason: ChangeReason,
@@ -618,7 +618,7 @@ pub enum EventKind {
     },
     /// The controller rejected an ISR proposal.
     AlterPartitionRefused {
-        /// The sender.
+        /// The broker that proposed the ISR change.
         broker: BrokerId,
         /// The error in the response.
         error: KafkaError,
@@ -644,7 +644,8 @@ pub enum EventKind {
     BrokerFenced {
         /// The broker.
         broker: BrokerId,
-        /// True if the session expired; false if the broker shut down or registered again.
+        /// Whether the broker was fenced because its session expired, rather than because it shut down or registered
+        /// again.
         session_expired: bool,
     },
     /// A broker was unfenced.
@@ -672,23 +673,23 @@ pub enum EventKind {
     },
     /// The consumer received an error or reset its position.
     ConsumerFailed {
-        /// The error.
+        /// The error that the consumer received.
         error: KafkaError,
         /// The offset from which the consumer continues.
         position: Offset,
     },
     /// The consumer's position changed because it detected log truncation or restarted from a committed offset.
     ConsumerMoved {
-        /// The old position.
+        /// The consumer's old position.
         from: Offset,
-        /// The new position.
+        /// The consumer's new position.
         to: Offset,
     },
     /// The consumer threw an exception because its position is invalid and `auto.offset.reset` is `none`.
     ConsumerStopped {
         /// The consumer's position.
         position: Offset,
-        /// `LogTruncationException` if true, otherwise `OffsetOutOfRangeException`.
+        /// Whether the exception is `LogTruncationException` rather than `OffsetOutOfRangeException`.
         truncated: bool,
     },
     /// The leader redirected the consumer to a read replica (KIP-392).
@@ -697,7 +698,7 @@ pub enum EventKind {
         broker: BrokerId,
         /// The leader.
         by: BrokerId,
-        /// When the consumer returns to the leader.
+        /// When the redirection expires and the consumer returns to the leader.
         until: Millis,
     },
     /// A scenario script made a one-off read request (Fetch, ListOffsets or OffsetsForLeaderEpoch) and got a result.
@@ -713,7 +714,7 @@ pub enum EventKind {
     TransactionEndFailed {
         /// The transaction's number. Transactions are numbered in the order in which they begin.
         transaction: u32,
-        /// Whether the call was a commit.
+        /// Whether the failed call was a commit rather than an abort.
         commit: bool,
         /// The error that the call failed with.
         error: KafkaError,
@@ -722,7 +723,7 @@ pub enum EventKind {
     TransactionChanged {
         /// The transaction's number. Transactions are numbered in the order in which they begin.
         transaction: u32,
-        /// Began, committed or aborted.
+        /// Whether the transaction began, committed or aborted.
         state: TransactionState,
     },
 }
@@ -731,13 +732,13 @@ pub enum EventKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum LinkState {
-    /// Messages flow.
+    /// The link delivers messages normally.
     Open,
-    /// Nothing passes, connections break.
+    /// The link delivers nothing, and its connections break.
     Cut,
-    /// Messages wait until they are released.
+    /// The link holds messages back until the scenario script releases them.
     Held,
-    /// Messages have this latency.
+    /// The link delivers messages with this latency.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::latency"))]
     Slow(Millis),
     /// A follower's fetch requests are held before they reach the leader.
@@ -752,9 +753,9 @@ pub enum LinkState {
 pub enum HwHold {
     /// The committed ISR is smaller than the effective min ISR (since 3.7).
     BelowMinIsr {
-        /// ISR size.
+        /// The size of the committed ISR.
         isr: u32,
-        /// Effective min ISR.
+        /// The effective `min.insync.replicas`.
         min: u32,
     },
     /// The HW is waiting for these replicas to fetch.
@@ -766,10 +767,10 @@ pub enum HwHold {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Outcome {
-    /// Acknowledged, with the batch's base offset.
+    /// The batch was acknowledged at this base offset.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::offset"))]
     Ok(Offset),
-    /// Failed with an error.
+    /// The produce attempt failed with this error.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::error"))]
     Refused(KafkaError),
     /// The producer timed out without a response.
@@ -790,7 +791,7 @@ pub enum Outcome {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum QueryAnswer {
-    /// The response to a single fetch with no wait time.
+    /// The response to a single fetch request that did not wait for data.
     Fetch {
         /// The error in the response, if any.
         error: Option<KafkaError>,

@@ -17,13 +17,13 @@ use super::sink::{Sink, Timer};
 pub struct FetchRead {
     /// The batches that the fetcher may see.
     pub batches: Vec<Batch>,
-    /// Set if the fetcher's log diverges from this one.
+    /// The diverging epoch to report, if the requester's log diverges from this broker's log.
     pub diverging: Option<DivergingEpoch>,
     /// The HW when the log was read, before the fetch could advance it.
     pub hw: Offset,
     /// The LSO when the log was read, before the fetch could advance it.
     pub lso: Offset,
-    /// Log start.
+    /// The log start offset.
     pub log_start: Offset,
     /// The LEO when the log was read.
     pub leo: Offset,
@@ -109,7 +109,7 @@ impl Broker {
             && state().is_some_and(|state| state.last_sent_hw < self.log.hw())
     }
 
-    /// Reads for a fetch without changing anything (`Partition.readRecords`, rules 2.2).
+    /// Reads the log for a fetch request without changing any state (`Partition.readRecords`, rules 2.2).
     ///
     /// # Errors
     /// The error of the first check that fails, in Kafka's order.

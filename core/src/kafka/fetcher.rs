@@ -13,8 +13,9 @@ use super::settings::Isolation;
 use super::sink::{Sink, Timer};
 
 impl Broker {
-    /// Chooses a new fetcher's phase (`AbstractFetcherThread.partitionFetchState`). The fetcher skips the initial
-    /// truncation if the release reports divergence in fetch responses and the log has a leader epoch.
+    /// Chooses whether a new fetcher starts by truncating or by fetching (`AbstractFetcherThread.partitionFetchState`).
+    /// It skips the initial truncation if the release reports divergence in fetch responses and the log has a leader
+    /// epoch.
     pub(super) fn first_phase(&self, leader: Option<BrokerId>, rules: &Rules) -> Phase {
         match (leader, rules.truncation) {
             (None, _) => Phase::Idle,
@@ -96,7 +97,7 @@ impl Broker {
         self.ask_leader(context, sink);
     }
 
-    /// Sends the leader the request for the current [`Phase`].
+    /// Sends the leader a Fetch, OffsetsForLeaderEpoch or ListOffsets request, depending on the follower's [`Phase`].
     pub fn ask_leader<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         let (id, broker_epoch) = (self.id, self.epoch);
         let settings = context.settings;

@@ -12,7 +12,7 @@ pub enum Phase {
     Truncating,
     /// Fetching normally.
     Fetching,
-    /// Asks the leader for its offsets after OFFSET_OUT_OF_RANGE.
+    /// The follower is asking the leader for its start and end offsets after OFFSET_OUT_OF_RANGE.
     OutOfRange,
     /// Stopped by an error, such as an outdated leader epoch, until the leader epoch changes (`onPartitionFenced`).
     Failed,
@@ -29,11 +29,11 @@ pub struct Follower {
     pub partition_epoch: PartitionEpoch,
     /// The state of the follower's fetcher.
     pub phase: Phase,
-    /// The request in flight.
+    /// The id of the follower's request that awaits the leader's response.
     pub in_flight: Option<MessageId>,
-    /// The number of fetcher restarts. Timers from an earlier generation are ignored.
+    /// The number of fetcher restarts. Timers set before the latest restart are ignored.
     pub generation: u32,
-    /// When the current back-off ends.
+    /// When the follower's back-off before its next fetch ends.
     pub backoff_until: Option<Millis>,
     /// The leader's HW from the last diverging-epoch fetch response, which the follower ignored. Later empty responses
     /// omit the partition, so the follower's HW stays stale until the leader's HW changes (KIP-227,
@@ -48,7 +48,7 @@ pub struct Follower {
 }
 
 impl Follower {
-    /// Creates an idle follower.
+    /// Creates the state of a follower that is not fetching yet.
     pub fn new(partition: &PartitionState, generation: u32) -> Follower {
         Follower {
             leader: partition.leader,

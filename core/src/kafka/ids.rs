@@ -29,11 +29,11 @@ number! {
     Offset(u64)
 }
 number! {
-    /// The partition's leader epoch: +1 whenever a change record sets the leader field.
+    /// The partition's leader epoch. It increases by 1 with each `PartitionChangeRecord` that sets the leader.
     LeaderEpoch(u32)
 }
 number! {
-    /// The partition's version at the controller: +1 for every change record.
+    /// The version of the partition's state at the controller. It increases by 1 with each `PartitionChangeRecord`.
     PartitionEpoch(u32)
 }
 number! {

@@ -312,8 +312,8 @@ impl Broker {
         }
     }
 
-    /// Drops, keeps or resends the proposal, depending on the error
-    /// (`Partition.handleAlterPartitionError`, rules 3.4).
+    /// Drops, keeps or resends the proposed ISR change, depending on the error (`Partition.handleAlterPartitionError`,
+    /// rules 3.4).
     fn alter_partition_failed<S: Sink>(
         &mut self,
         error: KafkaError,
@@ -357,7 +357,7 @@ impl Broker {
     }
 }
 
-/// Calls `make` only if the sink records events; otherwise returns a placeholder.
+/// Builds an event's cause by calling `make`, or returns a placeholder if the sink does not record events.
 fn cause_if_recorded<S: Sink>(sink: &S, make: impl FnOnce() -> Cause) -> Cause {
     if sink.records_events() {
         make()

@@ -39,13 +39,14 @@ pub struct FollowerState {
 /// An ISR proposal in flight (`PendingExpandIsr`, `PendingShrinkIsr`).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PendingIsr {
-    /// Shrink or expand.
+    /// Whether the proposed change shrinks or expands the ISR.
     pub change: IsrChange,
     /// The proposed ISR.
     pub isr: BrokerSet,
     /// The id of the AlterPartition request, or `None` while it waits to be sent or resent.
     pub request: Option<MessageId>,
-    /// Whether the proposal failed with an error that is not retried. It then stays pending until new metadata arrives.
+    /// Whether the proposed ISR change failed with an error that is not retried. It then stays pending until new
+    /// metadata arrives.
     pub stuck: bool,
 }
 
@@ -60,11 +61,11 @@ pub struct ParkedProduce {
     pub attempt: u32,
     /// The batch's base offset.
     pub base: Offset,
-    /// The offset that the HW must reach.
+    /// The offset that the HW must reach before the produce request completes.
     pub required: Offset,
     /// When the request times out.
     pub until: Millis,
-    /// The completion status.
+    /// Whether the produce request still waits for replication, and the error to return if it completes now.
     pub status: PartitionStatus,
 }
 
@@ -88,9 +89,9 @@ pub struct Leader {
     pub replicas: Vec<BrokerId>,
     /// The ISR that the controller agreed to.
     pub committed_isr: BrokerSet,
-    /// The proposal in flight.
+    /// The ISR change that the leader has proposed but not yet seen committed.
     pub pending: Option<PendingIsr>,
-    /// The recovery state to send in the next AlterPartition.
+    /// The leader recovery state (KIP-704) to send in the next AlterPartition request.
     pub recovery: Recovery,
     /// The state of each follower.
     pub followers: Map<BrokerId, FollowerState>,

@@ -25,7 +25,7 @@ pub struct Log {
 /// The result of a leader's append.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Appended {
-    /// The batch is in the log.
+    /// The batch was appended to the log.
     Batch(Batch),
     /// Nothing was appended, because the log already has this batch.
     Duplicate {
@@ -104,7 +104,7 @@ impl Log {
         &self.epochs
     }
 
-    /// The producers and their transactions.
+    /// The state of each idempotent producer that has written to this log, including its transactions.
     pub fn producers(&self) -> &ProducerStates {
         &self.producers
     }
@@ -203,7 +203,7 @@ impl Log {
         true
     }
 
-    /// Drops everything and begins again at `start` (`UnifiedLog.truncateFullyAndStartAt`).
+    /// Deletes all records and restarts the log at offset `start` (`UnifiedLog.truncateFullyAndStartAt`).
     pub fn truncate_fully(&mut self, start: Offset) {
         *self = Log::new(start);
     }

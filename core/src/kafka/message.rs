@@ -42,9 +42,9 @@ pub struct Message {
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 #[cfg_attr(feature = "json", serde(tag = "kind", content = "fields"))]
 pub enum Body {
-    /// Producer to broker.
+    /// A Produce request, from a producer to a broker.
     ProduceRequest(ProduceRequest),
-    /// Broker to producer.
+    /// A Produce response, from a broker to a producer.
     ProduceResponse(ProduceResponse),
     /// Follower or consumer to broker.
     FetchRequest(FetchRequest),
@@ -94,7 +94,7 @@ impl Body {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct ProduceRequest {
-    /// The produce call.
+    /// The id of the produce call that this request belongs to.
     pub send: SendId,
     /// The attempt number, starting at 1.
     pub attempt: u32,
@@ -110,7 +110,7 @@ pub struct ProduceRequest {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct ProduceResponse {
-    /// The produce call.
+    /// The id of the produce call that this response belongs to.
     pub send: SendId,
     /// The attempt number, starting at 1.
     pub attempt: u32,
@@ -127,9 +127,9 @@ pub struct FetchRequest {
     pub replica: Option<BrokerId>,
     /// The follower's broker epoch (`replicaEpoch`).
     pub broker_epoch: Option<BrokerEpoch>,
-    /// `maxWaitMs`.
+    /// The longest time that the broker may wait for data (`maxWaitMs`).
     pub max_wait: Millis,
-    /// `minBytes`.
+    /// The number of bytes that the broker waits for before responding (`minBytes`).
     pub min_bytes: u64,
     /// `partitionMaxBytes`; the first batch is returned even when larger.
     pub max_bytes: u64,
@@ -137,7 +137,7 @@ pub struct FetchRequest {
     pub isolation: Isolation,
     /// `currentLeaderEpoch`. `None` skips the epoch check.
     pub current_leader_epoch: Option<LeaderEpoch>,
-    /// `fetchOffset`.
+    /// The offset to read from (`fetchOffset`).
     pub fetch_offset: Offset,
     /// `lastFetchedEpoch`; sent by followers since 2.8.
     pub last_fetched_epoch: Option<LeaderEpoch>,
@@ -166,7 +166,7 @@ pub struct FetchResponse {
     /// `divergingEpoch`: the largest epoch not above `lastFetchedEpoch`, and its exclusive end
     /// offset.
     pub diverging: Option<DivergingEpoch>,
-    /// The batches.
+    /// The fetched record batches.
     pub batches: Vec<Batch>,
     /// The first offsets of the aborted transactions in `batches`, for `read_committed`.
     pub aborted: Vec<Offset>,
@@ -177,7 +177,7 @@ pub struct FetchResponse {
     pub parked: Millis,
 }
 
-/// An epoch and where it ends.
+/// A leader epoch and the offset at which it ends in a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct DivergingEpoch {
@@ -195,7 +195,7 @@ pub struct OffsetsForLeaderEpochRequest {
     pub replica: Option<BrokerId>,
     /// `currentLeaderEpoch`. `None` skips the epoch check.
     pub current_leader_epoch: Option<LeaderEpoch>,
-    /// The epoch whose end is asked for.
+    /// The leader epoch whose end offset is requested.
     pub epoch: LeaderEpoch,
 }
 
@@ -205,7 +205,7 @@ pub struct OffsetsForLeaderEpochRequest {
 pub struct OffsetsForLeaderEpochResponse {
     /// The error, if any.
     pub error: Option<KafkaError>,
-    /// The epoch that was asked for.
+    /// The leader epoch whose end offset was requested.
     pub asked: LeaderEpoch,
     /// The leader epoch that the request carried.
     pub request_leader_epoch: Option<LeaderEpoch>,
@@ -234,9 +234,9 @@ pub struct ListOffsetsResponse {
     pub error: Option<KafkaError>,
     /// The leader epoch that the request carried.
     pub request_leader_epoch: Option<LeaderEpoch>,
-    /// The log start.
+    /// The log start offset.
     pub earliest: Offset,
-    /// LEO for a follower; HW or LSO for a client.
+    /// The latest offset: the LEO for a follower, or the HW or LSO for a client.
     pub latest: Offset,
 }
 
@@ -244,18 +244,18 @@ pub struct ListOffsetsResponse {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct AlterPartitionRequest {
-    /// The sender.
+    /// The leader that proposes the ISR change.
     pub broker: BrokerId,
     /// The sender's broker epoch.
     pub broker_epoch: BrokerEpoch,
     /// The sender's leader epoch.
     pub leader_epoch: LeaderEpoch,
-    /// The partition epoch that the proposal is based on.
+    /// The partition epoch that the proposed ISR change is based on.
     pub partition_epoch: PartitionEpoch,
     /// The proposed ISR, with the broker epoch of each member's last fetch. `None` (-1) skips the
     /// epoch check.
     pub isr: Vec<(BrokerId, Option<BrokerEpoch>)>,
-    /// The leader's recovery state.
+    /// The leader recovery state (KIP-704).
     pub recovery: Recovery,
 }
 
@@ -267,13 +267,13 @@ pub struct AlterPartitionResponse {
     pub error: Option<KafkaError>,
     /// The leader after the request was handled.
     pub leader: Option<BrokerId>,
-    /// The resulting leader epoch.
+    /// The leader epoch after the controller handled the request.
     pub leader_epoch: LeaderEpoch,
-    /// The resulting partition epoch.
+    /// The partition epoch after the controller handled the request.
     pub partition_epoch: PartitionEpoch,
-    /// The resulting ISR.
+    /// The ISR after the controller handled the request.
     pub isr: BrokerSet,
-    /// The resulting recovery state.
+    /// The leader recovery state (KIP-704) after the controller handled the request.
     pub recovery: Recovery,
 }
 
@@ -308,9 +308,9 @@ pub struct HeartbeatRequest {
     pub broker_epoch: BrokerEpoch,
     /// The metadata offset that the broker has applied.
     pub metadata_offset: MetadataOffset,
-    /// `wantFence`.
+    /// Whether the broker asks to be fenced (`wantFence`).
     pub want_fence: bool,
-    /// `wantShutDown`.
+    /// Whether the broker asks for a controlled shutdown (`wantShutDown`).
     pub want_shut_down: bool,
 }
 
@@ -320,9 +320,9 @@ pub struct HeartbeatRequest {
 pub struct HeartbeatResponse {
     /// The error, if any.
     pub error: Option<KafkaError>,
-    /// `isFenced`.
+    /// Whether the broker is fenced (`isFenced`).
     pub is_fenced: bool,
-    /// `shouldShutDown`.
+    /// Whether the broker may now complete its controlled shutdown (`shouldShutDown`).
     pub should_shut_down: bool,
 }
 
@@ -332,7 +332,7 @@ pub struct HeartbeatResponse {
 pub struct MetadataImage {
     /// The position in the controller's metadata log.
     pub offset: MetadataOffset,
-    /// The partition.
+    /// The partition's replicas, leader, ISR and epochs.
     pub partition: PartitionState,
     /// The registered brokers, ascending by id.
     pub brokers: Vec<BrokerImage>,

@@ -13,13 +13,13 @@ use super::map::Map;
 /// No transition reads them, so they are derived from events rather than stored in the broker.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct IsrMetrics {
-    /// Committed removals.
+    /// The number of ISR shrinks that a leader proposed and that were committed.
     pub shrinks: u64,
-    /// Committed additions.
+    /// The number of ISR expansions that a leader proposed and that were committed.
     pub expands: u64,
-    /// Failed AlterPartition requests.
+    /// The number of failed AlterPartition requests.
     pub failures: u64,
-    /// Each leader's latest proposal.
+    /// Whether each leader's latest proposed ISR change was a shrink or an expansion.
     proposed: Map<BrokerId, IsrChange>,
 }
 

@@ -12,12 +12,13 @@ use super::settings::Isolation;
 use super::sink::Sink;
 
 impl Broker {
-    /// Looks up the end offset of an epoch (`Partition.lastOffsetForLeaderEpoch`). With
-    /// `only_leader` false, a follower can do the lookup too.
+    /// Looks up the end offset of a leader epoch (`Partition.lastOffsetForLeaderEpoch`). With `only_leader` false, a
+    /// follower can do the lookup too.
     ///
     /// # Errors
     ///
-    /// Epoch errors, then NOT_LEADER_OR_FOLLOWER.
+    /// - FENCED_LEADER_EPOCH or UNKNOWN_LEADER_EPOCH: `current` is older or newer than this broker's leader epoch.
+    /// - NOT_LEADER_OR_FOLLOWER: this broker is neither leader nor follower, or is a follower and `only_leader` is set.
     pub fn epoch_end(
         &self,
         asked: impl Into<Option<LeaderEpoch>>,

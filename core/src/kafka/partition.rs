@@ -2,12 +2,12 @@
 
 use super::ids::{BrokerId, BrokerSet, LeaderEpoch, PartitionEpoch};
 
-/// `leaderRecoveryState` (KIP-704).
+/// The leader recovery state (KIP-704): whether the leader is still recovering from an unclean election.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 #[cfg_attr(feature = "json", serde(rename_all = "UPPERCASE"))]
 pub enum Recovery {
-    /// No recovery is pending.
+    /// The leader is not recovering from an unclean election.
     #[default]
     Recovered,
     /// Set by an unclean election until the new leader's next AlterPartition.
@@ -42,7 +42,7 @@ pub struct PartitionState {
     pub leader_epoch: LeaderEpoch,
     /// The partition epoch.
     pub partition_epoch: PartitionEpoch,
-    /// The recovery state.
+    /// The leader recovery state (KIP-704).
     pub recovery: Recovery,
     /// Replicas being added by a reassignment.
     pub adding: Vec<BrokerId>,

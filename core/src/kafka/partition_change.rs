@@ -8,19 +8,19 @@ use super::partition::{PartitionState, Recovery};
 pub struct PartitionChange {
     /// The new leader. Setting this field bumps the leader epoch, even if the leader is the same.
     pub leader: Option<Option<BrokerId>>,
-    /// The ISR.
+    /// The new ISR, if it changes.
     pub isr: Option<BrokerSet>,
-    /// The ELR.
+    /// The new ELR, if it changes.
     pub elr: Option<BrokerSet>,
-    /// The last known ELR.
+    /// The new last known ELR, if it changes.
     pub last_known_elr: Option<Vec<BrokerId>>,
-    /// The assignment.
+    /// The new replica assignment, if it changes.
     pub replicas: Option<Vec<BrokerId>>,
-    /// Replicas being added.
+    /// The replicas that a reassignment is adding, if that list changes.
     pub adding: Option<Vec<BrokerId>>,
-    /// Replicas being removed.
+    /// The replicas that a reassignment is removing, if that list changes.
     pub removing: Option<Vec<BrokerId>>,
-    /// The recovery state.
+    /// The new leader recovery state (KIP-704), if it changes.
     pub recovery: Option<Recovery>,
 }
 

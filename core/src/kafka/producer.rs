@@ -46,13 +46,13 @@ pub struct Producer {
     pub calls: Vec<Call>,
     /// The id, epoch and next sequence number of each idempotent producer. Index 0 is the default producer.
     pub identities: Vec<Identity>,
-    /// The cached leader.
+    /// The partition's leader according to the producers' cached metadata.
     pub known_leader: Option<BrokerId>,
     pub(crate) reachability: Reachability,
     /// The time by which all produce calls so far will have expired. The simulator waits until then for incomplete
     /// calls.
     pub(crate) deadline: Millis,
-    /// When a call last completed.
+    /// The last time that any produce call completed.
     pub(crate) completed_at: Millis,
     /// The log start offset of the broker that sent the latest produce error.
     pub(crate) log_start: Offset,
@@ -63,7 +63,7 @@ pub struct Producer {
     connections_opened: u32,
     /// When the producer next looks up the leader for a batch that it could not send.
     next_poll: Millis,
-    /// All calls before this index are complete.
+    /// The index in `calls` before which every produce call is complete.
     open_from: usize,
 }
 
@@ -358,7 +358,7 @@ impl Producer {
         self.note_outcome(index, outcome);
     }
 
-    /// Completes a call and reports its outcome.
+    /// Completes a produce call and emits an event with its outcome.
     pub(crate) fn finish<S: Sink>(
         &mut self,
         index: usize,
@@ -391,7 +391,7 @@ impl Producer {
         });
     }
 
-    /// Whether any call is incomplete.
+    /// Whether any produce call is still queued or in flight.
     pub fn is_busy(&self) -> bool {
         self.open_from < self.calls.len()
     }

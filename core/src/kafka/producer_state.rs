@@ -26,7 +26,7 @@ pub struct SequencedBatch {
 /// The log's state for one producer.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ProducerEntry {
-    /// The producer.
+    /// The producer id.
     pub id: ProducerId,
     /// The producer epoch of the last batch or transaction marker.
     pub epoch: u32,
@@ -39,7 +39,7 @@ pub struct ProducerEntry {
 /// A transaction that ended with a marker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct EndedTransaction {
-    /// The producer.
+    /// The id of the producer that ran the transaction.
     pub producer: ProducerId,
     /// The offset of the transaction's first record.
     pub first: Offset,

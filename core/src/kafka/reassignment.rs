@@ -16,7 +16,7 @@ pub enum Completion {
 /// The assignment and ISR after a reassignment completes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CompletedReassignment {
-    /// The new assignment, in order.
+    /// The new replica assignment, in order.
     pub replicas: Vec<BrokerId>,
     /// The ISR without the removed replicas.
     pub isr: BrokerSet,

@@ -16,7 +16,7 @@ pub struct ProducerStamp {
     pub transactional: bool,
 }
 
-/// How many sequence numbers there are: 2147483647 is followed by 0 (`DefaultRecordBatch.incrementSequence`).
+/// The number of distinct sequence numbers: 2147483647 is followed by 0 (`DefaultRecordBatch.incrementSequence`).
 const SEQUENCES: u64 = 1 << 31;
 
 impl ProducerStamp {
@@ -24,7 +24,7 @@ impl ProducerStamp {
     pub fn advanced(self, records: u64) -> ProducerStamp {
         let sequence = (u64::from(self.first_sequence) + records % SEQUENCES) % SEQUENCES;
         ProducerStamp {
-            // Below 2^31, so it always fits.
+            // The sequence number is below 2^31, so it always fits in a `u32`.
             first_sequence: u32::try_from(sequence).unwrap_or(0),
             ..self
         }
@@ -43,7 +43,7 @@ pub enum Payload {
     },
     /// A transaction's control record (one offset, never delivered to an application).
     Marker {
-        /// COMMIT (true) or ABORT.
+        /// Whether the marker commits the transaction rather than aborting it.
         commit: bool,
     },
     /// Records that were already in the log when the run began. Only their offsets and leader epoch are known.
@@ -62,7 +62,7 @@ pub struct Batch {
     pub epoch: LeaderEpoch,
     /// The producer id, epoch and sequence number, if the batch is idempotent or transactional.
     pub producer: Option<ProducerStamp>,
-    /// The content of a batch.
+    /// The batch's content: application records, a transaction marker, or records that predate the simulation.
     pub payload: Payload,
 }
 

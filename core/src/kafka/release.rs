@@ -58,7 +58,7 @@ impl fmt::Display for Version {
 /// A Kafka release: a major and minor version, plus the patch number if that affects behaviour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Release {
-    /// The release line.
+    /// The major and minor version, such as 3.9.
     pub version: Version,
     /// The patch number, such as the 2 in 3.3.2. `None` if that patch behaves like the version's default patch.
     pub patch: Option<u32>,

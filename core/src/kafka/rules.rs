@@ -34,7 +34,7 @@ pub enum ControllerKind {
 /// When the last known leader is remembered and may be elected (rules 5.1, 5.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum LastKnownLeader {
-    /// The last leader is not remembered.
+    /// The controller does not record the partition's last known leader.
     Off,
     /// 4.0 and 4.1: the controller records the last leader when the ISR becomes empty.
     ByEmptyIsr,
@@ -72,7 +72,7 @@ pub struct Rules {
     pub controller: ControllerKind,
     /// Whether the release supports ELR (since 4.0). `Settings::elr` decides whether it is enabled.
     pub elr_available: bool,
-    /// When the last known leader is remembered.
+    /// When the controller records the partition's last known leader (KIP-966).
     pub last_known_leader: LastKnownLeader,
     /// KAFKA-19522 (4.1): a fenced last known leader is not elected. False reproduces the bug in
     /// 4.0.
@@ -107,13 +107,13 @@ pub struct Rules {
     pub producer_epoch_bump: bool,
     /// KIP-207 (2.2): `ListOffsets(latest)` answers OFFSET_NOT_AVAILABLE while HW < leader epoch start.
     pub offset_not_available: bool,
-    /// Batches carry a producer id and sequence numbers.
+    /// Whether the release supports idempotent producers, whose batches carry a producer id and sequence numbers.
     pub idempotence: bool,
-    /// Transactions exist.
+    /// Whether the release supports transactions.
     pub transactions: bool,
     /// A follower at the leader's LEO stays in the ISR even if it stops fetching.
     pub idle_follower_stays: bool,
-    /// Followers serve consumers.
+    /// Whether consumers can fetch from followers (KIP-392).
     pub follower_reads: bool,
     /// The leader chooses a consumer's preferred read replica only from the ISR.
     pub read_replica_in_isr: bool,
@@ -121,21 +121,22 @@ pub struct Rules {
     pub producer_outlives_retention: bool,
     /// The controller reads `auto.leader.rebalance.enable`.
     pub leader_rebalance: bool,
-    /// An unclean election marks the partition RECOVERING.
+    /// Whether an unclean election sets the leader recovery state to RECOVERING (KIP-704).
     pub leader_recovery: bool,
-    /// Registration is retried once per heartbeat interval, not with exponential back-off.
+    /// Whether a broker retries a failed registration once per heartbeat interval, instead of with exponential
+    /// back-off.
     pub steady_registration_retry: bool,
     /// The producer has `delivery.timeout.ms`.
     pub delivery_timeout: bool,
-    /// The consumer validates its position after a leader change.
+    /// Whether the consumer checks its position for log truncation after a leader change (KIP-320).
     pub consumer_validates_position: bool,
-    /// A client timeout is REQUEST_TIMED_OUT, not NETWORK_EXCEPTION.
+    /// Whether a client reports its own request timeout as REQUEST_TIMED_OUT rather than NETWORK_EXCEPTION.
     pub client_timeout_error: bool,
     /// Client back-off doubles up to `retry.backoff.max.ms`.
     pub exponential_backoff: bool,
-    /// Error responses name the new leader.
+    /// Whether a broker's error response tells the client the new leader (KIP-951).
     pub leader_hint: bool,
-    /// The leader verifies that a transaction is open.
+    /// Whether the leader verifies that a transaction is open before appending its records (KIP-890).
     pub transaction_verification: bool,
     /// Every transaction bumps the producer epoch.
     pub transaction_v2: bool,

@@ -53,18 +53,18 @@ pub enum Isolation {
 /// A consumer's `auto.offset.reset`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum OffsetReset {
-    /// Continue at the end of the visible log.
+    /// The consumer resets to the latest offset that it may read.
     Latest,
-    /// Continue at the log start.
+    /// The consumer resets to the log start offset.
     Earliest,
-    /// Throw an exception.
+    /// The consumer throws an exception instead of resetting its position.
     None,
 }
 
 /// Whether followers fetch continuously or only on a scenario script's `fetch` command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum FetchMode {
-    /// Running followers fetch all the time, except those paused.
+    /// Every running follower fetches continuously, unless the scenario script has paused it.
     Auto,
     /// A follower's fetch request reaches the leader only during a `fetch` step of the script.
     Manual,
@@ -73,7 +73,8 @@ pub enum FetchMode {
 /// Whether leaders propose ISR changes automatically or only on a scenario script's `propose-isr` command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum IsrMode {
-    /// The `isr-expiration` task shrinks the ISR, an accepted fetch expands it.
+    /// Leaders change the ISR as in Kafka: the periodic `isr-expiration` task shrinks it, and follower fetches expand
+    /// it.
     Auto,
     /// Leaders send AlterPartition only in a `propose-isr` step.
     Manual,
@@ -111,7 +112,7 @@ pub struct Settings {
     pub unknown_line: Option<(u32, u32)>,
     /// Whether omitted settings take Highwater's defaults or those of the chosen Kafka release.
     pub defaults: Defaults,
-    /// The release's rules, with any overrides from the script.
+    /// The version-dependent behaviour of the Kafka release, with any overrides from the scenario script.
     pub rules: Rules,
     /// All brokers of the cluster, ascending; contains every replica.
     pub brokers: Vec<BrokerId>,
@@ -170,9 +171,9 @@ pub struct Settings {
     pub auto_leader_rebalance: bool,
     /// `leader.imbalance.check.interval.seconds`, in ms.
     pub leader_imbalance_check_interval: Millis,
-    /// The default one-way latency of a link.
+    /// The default one-way network latency between two nodes.
     pub link_latency: Millis,
-    /// The delay between a controller write and a broker applying it.
+    /// The delay between the controller writing metadata and a broker applying it.
     pub metadata_latency: Millis,
     /// The consumer's `isolation.level`.
     pub isolation: Isolation,
@@ -284,7 +285,7 @@ impl Settings {
         }
     }
 
-    /// The chosen release.
+    /// Returns the Kafka release that these settings simulate.
     pub fn release(&self) -> Release {
         Release {
             version: self.version,
@@ -340,7 +341,8 @@ impl Settings {
         }
     }
 
-    /// Returns the default settings for the chosen Kafka release and [`Settings::defaults`].
+    /// Returns the default settings for the chosen Kafka release. The [`Settings::defaults`] field selects whether they
+    /// are Highwater's defaults or Kafka's.
     pub fn baseline(&self) -> Settings {
         let release = self.release();
         if self.defaults == Defaults::Lab {
@@ -378,7 +380,8 @@ impl Settings {
             && self.idempotence_by_default == other.idempotence_by_default
     }
 
-    /// The most requests in flight that the release allows an idempotent producer.
+    /// Returns the highest `max.in.flight.requests.per.connection` that the Kafka release allows an idempotent
+    /// producer.
     pub fn idempotent_in_flight_limit(&self) -> u32 {
         if self.release().has(Feature::IdempotentPipelining) {
             5
@@ -405,7 +408,7 @@ impl Settings {
             && !disabled_by_conflict
     }
 
-    /// `min(min.insync.replicas, RF)` since 3.7, the raw value before (rules 1.3).
+    /// Returns `min.insync.replicas`, capped at the replication factor since Kafka 3.7 (rules 1.3).
     pub fn effective_min_isr(&self, min_insync_replicas: u32) -> u32 {
         if self.rules.min_isr_capped_at_rf {
             min_insync_replicas.min(u32::try_from(self.replicas.len()).unwrap_or(u32::MAX))

@@ -6,7 +6,7 @@ use super::event::EventKind;
 use super::ids::{BrokerId, EventId, MessageId, Millis, SendId};
 use super::message::{Body, Message, MetadataImage, Node};
 
-/// A timer that a transition can schedule.
+/// A timer that a broker, the controller or a client can schedule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// A waiting produce request times out.
@@ -27,7 +27,7 @@ pub enum Timer {
     IsrTick {
         /// The broker.
         broker: BrokerId,
-        /// The broker's incarnation when the timer was set. A restart invalidates the timer.
+        /// The broker's restart count when the timer was set. A later restart invalidates the timer.
         incarnation: u32,
     },
     /// A follower sends its next request.
@@ -41,31 +41,31 @@ pub enum Timer {
     Heartbeat {
         /// The broker.
         broker: BrokerId,
-        /// The broker's incarnation when the timer was set. A restart invalidates the timer.
+        /// The broker's restart count when the timer was set. A later restart invalidates the timer.
         incarnation: u32,
     },
     /// A broker retries its registration.
     Register {
         /// The broker.
         broker: BrokerId,
-        /// The broker's incarnation when the timer was set. A restart invalidates the timer.
+        /// The broker's restart count when the timer was set. A later restart invalidates the timer.
         incarnation: u32,
     },
     /// A starting broker stops trying to register.
     RegistrationTimeout {
         /// The broker.
         broker: BrokerId,
-        /// The broker's incarnation when the timer was set. A restart invalidates the timer.
+        /// The broker's restart count when the timer was set. A later restart invalidates the timer.
         incarnation: u32,
     },
     /// A broker retries its AlterPartition request.
     AlterPartition {
         /// The broker.
         broker: BrokerId,
-        /// The broker's incarnation when the timer was set. A restart invalidates the timer.
+        /// The broker's restart count when the timer was set. A later restart invalidates the timer.
         incarnation: u32,
     },
-    /// The controller looks for expired sessions.
+    /// The controller checks for expired broker sessions.
     SessionCheck,
     /// The controller's periodic check for an unclean election.
     UncleanElection,
@@ -101,9 +101,9 @@ pub enum Timer {
     },
 }
 
-/// Receives the messages, timers and events that transitions produce.
+/// Receives the messages, timers and events that the state machines produce.
 pub trait Sink {
-    /// Whether events are recorded at all.
+    /// Whether this sink records events. The model checker's sink does not.
     fn records_events(&self) -> bool {
         false
     }

@@ -9,8 +9,8 @@ use super::message::DivergingEpoch;
 pub struct Truncate {
     /// The offset to truncate to, which becomes the LEO.
     pub to: Offset,
-    /// False if the follower's log lacks the epoch in the leader's response. The follower then truncates to the end of
-    /// an earlier epoch and asks the leader again.
+    /// Whether this truncation is final. It is not if the follower's log lacks the epoch in the leader's response: the
+    /// follower then truncates to the end of an earlier epoch and asks the leader again.
     pub completed: bool,
 }
 

@@ -61,7 +61,7 @@ impl Consumer {
         ))
     }
 
-    /// Records the leader epoch. A new epoch requires the position to be validated
+    /// Records the partition's leader epoch. After a new epoch, the consumer must check its position for log truncation
     /// (`maybeValidatePosition`).
     pub(super) fn note_leader_epoch(&mut self, epoch: LeaderEpoch, context: &Context<'_>) {
         if self.leader_epoch.replace(epoch) != Some(epoch) {

@@ -198,6 +198,6 @@ impl Controller {
 /// The reason for rejecting an ISR proposal.
 struct Refusal {
     error: KafkaError,
-    /// The ineligible member, and its broker epoch in the request.
+    /// The proposed ISR member that is not eligible, and the broker epoch that the request gave for it.
     member: Option<(BrokerId, Option<BrokerEpoch>)>,
 }

@@ -12,7 +12,7 @@ use crate::kafka::sink::Sink;
 /// broker then registers after an unclean shutdown, the controller writes the same change twice. Observed on 4.4.0.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ElrIndex {
-    /// The number of stale entries for each broker.
+    /// The number of stale entries for each broker in Kafka's index of ELR members.
     pub left_over: Map<BrokerId, u32>,
 }
 

@@ -10,9 +10,9 @@ use crate::kafka::rules::Rules;
 /// The reason, rule and triggering event to report for a partition change.
 #[derive(Clone, Copy)]
 pub(super) struct ChangeCause {
-    /// The reason to report in the event.
+    /// The reason to report in the `PartitionChanged` event.
     pub reason: ChangeReason,
-    /// The rule to report if no election took place.
+    /// The protocol rule to report as the change's cause if no leader election took place.
     pub rule: Rule,
     /// The triggering event. `None` means the message or timer being handled.
     pub trigger: Option<EventId>,

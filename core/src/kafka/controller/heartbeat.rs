@@ -12,7 +12,7 @@ use crate::kafka::sink::Sink;
 pub enum BrokerState {
     /// The broker cannot lead or join the ISR.
     Fenced,
-    /// The broker is active.
+    /// The broker may lead and join the ISR.
     Unfenced,
     /// The broker is handing over its leaderships before it stops.
     ControlledShutdown,

@@ -18,11 +18,11 @@ pub enum ConfigLevel {
 /// `min.insync.replicas` at the cluster and broker levels.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MinIsrLevels {
-    /// The value in the active controller's properties file. Defaults to 1.
+    /// The `min.insync.replicas` in the active controller's properties file. Defaults to 1.
     pub controller_static: Option<u32>,
-    /// The cluster-wide dynamic value.
+    /// The cluster-wide dynamic default for `min.insync.replicas`.
     pub cluster: Option<u32>,
-    /// The brokers' dynamic values.
+    /// Each broker's dynamic `min.insync.replicas`, if set.
     pub brokers: BTreeMap<BrokerId, u32>,
     /// Whether ELR is on.
     pub elr_enabled: bool,
@@ -39,7 +39,7 @@ impl MinIsrLevels {
         self.elr_enabled = true;
     }
 
-    /// Sets a value, or removes it if `value` is `None`.
+    /// Sets `min.insync.replicas` at `level`, or removes it if `value` is `None`.
     ///
     /// # Errors
     ///

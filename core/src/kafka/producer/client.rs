@@ -75,7 +75,7 @@ impl Client {
         })
     }
 
-    /// The connection of that id, if it is still open.
+    /// Returns the connection with the given id, if it is still open.
     pub fn connection(&mut self, id: ConnectionId) -> Option<&mut Connection> {
         self.connections
             .values_mut()

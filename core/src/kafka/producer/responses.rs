@@ -108,7 +108,7 @@ impl Producer {
         }
     }
 
-    /// Closes the connection of an attempt that got no response within `request.timeout.ms`.
+    /// Closes the connection of a produce request that got no response within `request.timeout.ms`.
     pub fn request_timed_out<S: Sink>(
         &mut self,
         context: &Context<'_>,

@@ -97,8 +97,8 @@ impl Producer {
         first.is_some_and(|first| first.send != call.send)
     }
 
-    /// Whether the call's batch still carries its producer's current id, or has no producer id. A batch with a replaced
-    /// id is not retried.
+    /// Whether the batch has no producer id, or still carries its producer's current one. A batch whose producer has
+    /// since received a new id is not retried.
     pub(super) fn has_current_id(&self, call: &Call) -> bool {
         call.identity
             .zip(call.batch.producer)
