@@ -11,7 +11,7 @@ use crate::kafka::ids::{MessageId, Millis};
 use crate::kafka::message::Body;
 use crate::kafka::topic::ElectionKind;
 
-/// An upper bound on the heartbeats in one controlled shutdown.
+/// The maximum number of heartbeats that the search exchanges to complete one controlled shutdown.
 const MAX_HEARTBEATS: usize = 8;
 
 impl World {

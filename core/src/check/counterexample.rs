@@ -21,7 +21,7 @@ pub struct Snapshot {
     pub partition: PartitionState,
     /// The fenced brokers, which the controller may not elect.
     pub fenced: BrokerSet,
-    /// The numbers of the acknowledged records.
+    /// The records that were acknowledged to the producer, identified by their numbers (from 1).
     pub acked: Vec<u8>,
     /// The longest log prefix that was ever readable by consumers, as record numbers (m1 is 1).
     pub visible: Vec<u8>,
@@ -39,7 +39,7 @@ pub struct Counterexample {
 }
 
 impl Counterexample {
-    /// The number of events that are faults.
+    /// The number of events in the counterexample that are faults, such as crashes.
     pub fn faults(&self) -> u8 {
         let faults = self.events.iter().filter(|event| event.is_fault()).count();
         u8::try_from(faults).unwrap_or(u8::MAX)

@@ -14,7 +14,7 @@ use crate::sim::{Instant, Run};
 /// The first difference between a counterexample and the run of its exported scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// The number of events before the difference appears.
+    /// The number of counterexample events after which the simulated run first differs from the search.
     pub events: usize,
     /// A description of the difference.
     pub what: String,

@@ -5,7 +5,7 @@ use core::fmt;
 use super::question::Fault;
 use crate::kafka::ids::BrokerId;
 
-/// An action of the search. Brokers are identified by their index in the replica list.
+/// An action that the model checker can explore. Brokers are identified by their index in the replica list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Act {
     Produce,
@@ -120,7 +120,7 @@ impl Choice {
 pub enum Asked {
     /// OffsetsForLeaderEpoch, to find where the follower's last epoch ends.
     EpochEnd,
-    /// A fetch.
+    /// A Fetch request.
     Fetch,
     /// ListOffsets, which the follower sends after an OFFSET_OUT_OF_RANGE error.
     Offsets,
@@ -131,16 +131,16 @@ pub enum Asked {
 pub enum CheckEvent {
     /// A record is produced to a broker that believes it leads.
     Produce {
-        /// The broker.
+        /// The broker that receives the record.
         broker: BrokerId,
-        /// The record's number, from 1.
+        /// The record's number. Records are numbered from 1 in the order in which they are produced.
         record: u8,
     },
     /// The producer retries a record.
     Retry {
-        /// The broker.
+        /// The broker that receives the retry.
         broker: BrokerId,
-        /// The record's number.
+        /// The number of the record that is sent again.
         record: u8,
     },
     /// A follower fetches.
@@ -149,7 +149,7 @@ pub enum CheckEvent {
         broker: BrokerId,
         /// The broker that it fetches from.
         leader: BrokerId,
-        /// Whether the response is lost.
+        /// Whether the fetch response is lost.
         lost: bool,
         /// The requests that the follower sends, in order.
         asked: Vec<Asked>,
@@ -160,12 +160,12 @@ pub enum CheckEvent {
         leader: BrokerId,
         /// The replica to add or remove.
         replica: BrokerId,
-        /// True for an addition, false for a removal.
+        /// True if the replica is to be added to the ISR, false if it is to be removed.
         joins: bool,
-        /// Whether the response is lost.
+        /// Whether the controller's AlterPartition response is lost.
         lost: bool,
     },
-    /// A broker reads metadata.
+    /// A broker applies partition metadata that the controller has published.
     Learn {
         /// The broker.
         broker: BrokerId,
@@ -174,14 +174,14 @@ pub enum CheckEvent {
         /// The leader epoch in the metadata that the broker reads. The first epoch is 0.
         epoch: u8,
     },
-    /// A process ends.
+    /// A broker's process ends.
     Stop {
         /// The broker.
         broker: BrokerId,
-        /// How the process ends.
+        /// Whether the broker shuts down cleanly, crashes or loses power.
         how: StopKind,
     },
-    /// A process starts, registers and is unfenced.
+    /// A stopped broker starts, registers with the controller and is unfenced.
     Restart {
         /// The broker.
         broker: BrokerId,
@@ -198,7 +198,7 @@ pub enum CheckEvent {
     },
     /// Leadership moves to a broker without a failure.
     Move {
-        /// The broker.
+        /// The broker that becomes leader.
         broker: BrokerId,
     },
     /// A broker restarts without the controller noticing.
@@ -211,7 +211,7 @@ pub enum CheckEvent {
 }
 
 impl CheckEvent {
-    /// Whether the event counts against the fault budget.
+    /// Whether the event is a fault, and so counts towards the search's limit on faults.
     pub fn is_fault(&self) -> bool {
         match self {
             CheckEvent::Retry { .. }
@@ -228,12 +228,12 @@ impl CheckEvent {
     }
 }
 
-/// How a process ends.
+/// How a broker's process ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StopKind {
     /// Controlled shutdown.
     Clean,
-    /// Killed; the page cache survives.
+    /// The process is killed. Its unflushed records survive in the page cache.
     Crash,
     /// A power loss that leaves this many records in the log.
     PowerLoss(u8),

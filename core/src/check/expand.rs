@@ -8,20 +8,20 @@ use super::world::{Effect, World};
 /// Records which of the search's limits kept it from exploring an event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct BoundsHit {
-    /// The record limit prevented a write.
+    /// Whether the search skipped a write because it had reached its bound on the number of records.
     pub records: bool,
-    /// The epoch limit prevented a new leader epoch.
+    /// Whether the search skipped an event because it would exceed the bound on the number of leader epochs.
     pub epochs: bool,
-    /// A broker had more unapplied partition changes than a search state can store.
+    /// Whether the search dropped a state because a broker had more unapplied partition changes than a state can store.
     pub history: bool,
 }
 
-/// Builds successors of one state at a time.
+/// Generates the states that can follow a search state, one for each possible event.
 pub(super) struct Expansion<'a> {
     pub world: &'a mut World,
     pub state: &'a State,
     pub hit: &'a mut BoundsHit,
-    /// Each successor with the event that leads to it.
+    /// The successor states generated so far, each with the event that leads to it.
     pub found: &'a mut Successors,
 }
 
@@ -65,7 +65,7 @@ impl Successors {
 }
 
 impl Expansion<'_> {
-    /// Finds every successor.
+    /// Generates every state that can follow the current one by a single event.
     pub fn run(&mut self) {
         for index in 0..self.world.ids.len() {
             let broker = self.state.brokers[index];

@@ -18,7 +18,7 @@ use crate::sim::run;
 const LAG_TIME: Millis = Millis(1_000);
 /// The latency of every link of an exported scenario.
 const LATENCY: Millis = Millis(1);
-/// How long a produce request may wait: longer than any exported scenario lasts.
+/// The produce request timeout in an exported scenario. It is longer than any such scenario lasts.
 const PRODUCE_TIMEOUT: Millis = Millis(86_400_000);
 
 impl Counterexample {

@@ -25,13 +25,13 @@ pub struct Faults {
     pub leads_and_is_remembered: bool,
     /// The leader epoch that the run began with.
     pub first_epoch: LeaderEpoch,
-    /// The leader epoch has changed.
+    /// Whether the leader epoch has changed since the run began.
     pub leader_moved: bool,
-    /// A process ended, cleanly or not.
+    /// Whether any broker's process has ended, cleanly or not.
     pub stopped: bool,
     /// The number of unclean shutdowns: kills, power losses, and registrations that do not report a clean shutdown.
     pub unclean_shutdowns: u32,
-    /// A log lost records that were not flushed.
+    /// Whether any broker has lost unflushed records from its log.
     pub tail_lost: bool,
     /// A broker lost records and restarted without the controller noticing (`checker-golden.json` row R21).
     pub lost_unnoticed: bool,
@@ -41,23 +41,23 @@ pub struct Faults {
     /// A broker restarted without the controller noticing. If it was the leader, it forgot any pending ISR proposal,
     /// which the controller may have accepted.
     pub bounced: bool,
-    /// The script forced a registration to claim a clean shutdown.
+    /// Whether the script forced a restarting broker to report a clean shutdown when it registered.
     pub false_proof: bool,
     /// A replica outside the ISR and ELR was elected, automatically or by an operator.
     pub unclean_election: bool,
-    /// The last known leader was elected.
+    /// Whether the controller fell back to electing the last known leader (KIP-966).
     pub last_known_leader_elected: bool,
-    /// The script forced an ISR change.
+    /// Whether the script forced an ISR change, instead of leaving it to the leader.
     pub isr_forced: bool,
-    /// `min.insync.replicas` was changed.
+    /// Whether the script set `min.insync.replicas` during the run, or a reassignment changed its effective value.
     pub min_isr_changed: bool,
     /// Metadata may reach the leader after the AlterPartition response for the same partition epoch. Applying that
     /// metadata discards any newer ISR proposal (`Partition.makeLeader`, `updateAssignmentAndIsr`), so the leader's ISR
     /// can briefly be smaller than the controller's.
     pub metadata_late: bool,
-    /// The smallest effective min ISR that was ever in force.
+    /// The smallest effective `min.insync.replicas` at any time in the run.
     pub least_min_isr: u32,
-    /// The producer sent some batch more than once.
+    /// Whether the producer sent any batch more than once.
     pub sent_again: bool,
     /// A `produce` step of the script used a separate producer or its own `acks`, so the default producer's idempotence
     /// may not cover its records.

@@ -23,13 +23,13 @@ pub struct Ghosts {
     /// The longest log prefix that was ever below a leader's HW, and so visible to consumers. A deposed leader counts
     /// until it learns that it was replaced, because consumers can still read from it.
     pub visible: Log,
-    /// Two different records were visible at the same offset.
+    /// Whether consumers could ever read two different records at the same offset.
     pub conflict: bool,
-    /// A record was visible at two offsets.
+    /// Whether consumers could ever read the same record at two offsets.
     pub duplicate: bool,
-    /// Two brokers led in one leader epoch.
+    /// Whether two brokers were ever leader in the same leader epoch.
     pub two_leaders: bool,
-    /// A running broker's leader epoch decreased.
+    /// Whether a running broker's leader epoch ever decreased.
     pub epoch_went_back: bool,
     /// The numbers of the records in `visible`, for detecting a record that appears twice.
     seen: Intervals,

@@ -179,7 +179,7 @@ impl<V: Copy + Default> Table<V> {
         }
     }
 
-    /// Inserts a key, which must not be present.
+    /// Inserts a key and its value. The key must not be in the table yet.
     pub fn insert(&mut self, key: u64, value: V) {
         if self.used * 3 >= self.slots.len() * 2 {
             let size = self.slots.len() * 2;

@@ -1,10 +1,10 @@
-//! Evaluates the properties on a search state.
+//! Evaluates the safety properties on one state of the model checker's search.
 
 use super::property::{Property, PropertySet};
 use super::state::{CONFLICT, DUPLICATE, EPOCH_DECREASED, State, TWO_LEADERS};
 use super::world::World;
 
-/// The properties, out of `asked`, that the state violates.
+/// Returns those properties in `asked` that `state` violates.
 pub(super) fn violated(world: &World, state: &State, asked: PropertySet) -> PropertySet {
     let mut found = PropertySet::EMPTY;
     let brokers = &state.brokers[..world.ids.len()];

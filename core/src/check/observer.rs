@@ -19,7 +19,7 @@ pub struct Violation {
     pub at: Millis,
     /// The last event before the violation was detected, or `None` for the initial state.
     pub event: Option<EventId>,
-    /// Whether the settings and faults permit the violation. If not, the model has a bug.
+    /// Whether Kafka can violate the property with this run's settings and faults. If not, the simulator has a bug.
     pub allowed: bool,
 }
 
@@ -93,7 +93,7 @@ impl Observer {
         &self.violations
     }
 
-    /// The properties that must hold after what happened so far.
+    /// Returns the properties that Kafka still guarantees, given the settings and the faults so far.
     pub fn must_hold(&self, cluster: &Cluster) -> PropertySet {
         must_hold(&cluster.settings, &self.faults, &self.ghosts)
     }

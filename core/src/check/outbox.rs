@@ -52,7 +52,7 @@ impl Sink for Outbox {
         id
     }
 
-    /// Does nothing: applying metadata is a separate search event.
+    /// Ignores a metadata update for a broker, because the search delivers metadata in a separate event.
     fn metadata(&mut self, _broker: BrokerId, _make: impl FnOnce() -> MetadataImage) {}
 
     fn timer(&mut self, _at: Millis, _timer: Timer) {}

@@ -38,7 +38,7 @@ const PHASES: [Phase; 5] = [
 /// the HW that the follower ignored in a diverging fetch response.
 const PASSED_OVER: u8 = 3;
 
-/// Narrows an offset to a byte. The bounds on records and retries keep logs short enough.
+/// Converts an offset to a `u8`. It fits, because the search's bounds on records and retries keep logs short.
 pub(super) fn offset_byte(offset: Offset) -> u8 {
     u8::try_from(offset.0).unwrap_or(u8::MAX)
 }

@@ -1,4 +1,4 @@
-//! The input of a search: settings, fault budget, bounds and properties.
+//! The input of the model checker's search: the settings, the allowed faults, the bounds and the properties to check.
 
 use super::property::PropertySet;
 use crate::kafka::settings::Settings;
@@ -14,7 +14,7 @@ pub enum Fault {
     CleanShutdown,
     /// The controller ends the session of a live broker.
     Fence,
-    /// A follower restarts without the controller noticing.
+    /// A follower restarts so that the controller never notices that it was down.
     Bounce,
     /// Like `Bounce`, but the follower also loses an unflushed suffix of its log.
     BouncePowerLoss,
@@ -29,7 +29,7 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// Every kind.
+    /// Every kind of fault.
     pub const ALL: [Fault; 10] = [
         Fault::Crash,
         Fault::PowerLoss,
@@ -83,7 +83,7 @@ impl Fault {
 pub enum NoBudget {
     /// An unknown fault name. See [`Fault::name`].
     Kind(String),
-    /// A fault name and its invalid count, which must be 0 to [`Budget::MOST`] or `unbounded`.
+    /// A fault's name and the invalid count given for it. A count must be 0 to [`Budget::MOST`], or `unbounded`.
     Times(String, String),
 }
 
@@ -92,11 +92,11 @@ pub enum NoBudget {
 pub struct Budget(u64);
 
 impl Budget {
-    /// The largest finite count.
+    /// The largest number of times that a fault can be allowed, short of allowing it without limit.
     pub const MOST: u8 = 14;
     const UNBOUNDED: u64 = 15;
 
-    /// No fault at all.
+    /// A budget that allows no faults.
     pub const NONE: Budget = Budget(0);
 
     /// Parses a list such as `crash=1,power=2,fence=unbounded`. A name without a count means 1, and
@@ -135,7 +135,7 @@ impl Budget {
         (left != Budget::UNBOUNDED).then_some(left as u8)
     }
 
-    /// Whether a fault may happen (again).
+    /// Whether the budget allows at least one more occurrence of `fault`.
     pub(super) fn allows(self, fault: Fault) -> bool {
         self.left(fault) > 0
     }
@@ -175,9 +175,9 @@ pub struct Bounds {
 }
 
 impl Bounds {
-    /// The largest valid value of `records`.
+    /// The largest allowed bound on the number of records.
     pub const MOST_RECORDS: u8 = 8;
-    /// The largest valid value of `epochs`.
+    /// The largest allowed bound on the number of leader epochs.
     pub const MOST_EPOCHS: u8 = 15;
 }
 
@@ -218,8 +218,8 @@ impl core::fmt::Display for InvalidQuestion {
 }
 
 impl Question {
-    /// Creates a question with the defaults: one record, three epochs, no faults and every
-    /// property.
+    /// Creates a search input with the defaults: at most one record and three leader epochs, no faults, and all
+    /// properties checked.
     pub fn of(settings: Settings) -> Question {
         Question {
             settings,

@@ -22,7 +22,7 @@ impl Random {
         Random(seed)
     }
 
-    /// The next number.
+    /// Returns the next pseudorandom number.
     pub fn next_number(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut z = self.0;
@@ -67,7 +67,7 @@ struct Draft {
     settings: Settings,
     /// The name and record count of each `produce` step that was given a name with `id=`.
     named: Vec<(String, u64)>,
-    /// Records sent so far.
+    /// The number of records that the steps generated so far produce.
     sent: u64,
     /// An upper bound on every replica's LEO.
     longest: u64,

@@ -14,7 +14,7 @@ use crate::kafka::record::{Batch, Payload};
 /// An upper bound on the round trips in one fetch event. Truncation needs at most one per epoch.
 const MAX_EXCHANGES: usize = 40;
 
-/// The event kind in a memoization key.
+/// The kind of a search event, as part of the key under which the event's result is cached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Produce = 1,
@@ -34,7 +34,7 @@ pub(super) enum Kind {
     Move,
 }
 
-/// Packs a memoization key from an event kind, two state ids or values, and an argument.
+/// Packs the cache key for an event's result from its kind, two state ids or values, and an argument.
 pub(super) fn key(kind: Kind, first: u32, second: u32, argument: u8) -> u64 {
     (kind as u64) << 58
         | u64::from(first & 0x3FF_FFFF) << 32

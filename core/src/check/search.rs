@@ -25,7 +25,7 @@ pub struct Found {
 /// The progress of the search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// Distinct states.
+    /// The number of distinct states found so far.
     pub states: u64,
     /// The number of successor states generated, including duplicates.
     pub generated: u64,
@@ -33,11 +33,11 @@ pub struct Progress {
     pub expanded: u64,
     /// The depth that the search has reached, in events from the initial state.
     pub depth: u32,
-    /// States that wait to be expanded.
+    /// The number of states whose successors have not been generated yet.
     pub queue: u64,
     /// The largest number of states at any one depth of the search.
     pub widest: u64,
-    /// Bytes in use.
+    /// The search's current memory use in bytes.
     pub bytes: u64,
     /// Peak memory use in bytes.
     pub peak_bytes: u64,
@@ -57,7 +57,7 @@ pub enum Answer {
     Holds {
         /// The greatest distance from the initial state to a reachable state, in events.
         diameter: u32,
-        /// The limits that kept the search from exploring at least one event.
+        /// The search bounds (such as the number of records) that kept at least one event from being explored.
         hit: BoundsHit,
     },
     /// No violation was found, but the search is incomplete or did not check this property.
@@ -80,7 +80,7 @@ pub struct Checker {
     parents: ChunkedVec<u32>,
     events: ChunkedVec<u16>,
     level: Queue,
-    /// The number of the next state to be expanded.
+    /// The index of the next state whose successors will be generated.
     cursor: u32,
     next_level: Queue,
     next_count: u64,
@@ -151,7 +151,7 @@ impl Checker {
         Ok(checker)
     }
 
-    /// Expands up to `most` states and returns the progress.
+    /// Generates the successors of up to `most` queued states, and returns the search's progress.
     pub fn advance(&mut self, most: u64) -> Progress {
         let mut left = most;
         while left > 0 && !self.progress.done {
@@ -165,7 +165,7 @@ impl Checker {
         self.progress
     }
 
-    /// Runs to the end.
+    /// Runs the search to completion.
     pub fn run(&mut self) -> Progress {
         while !self.progress.done {
             self.advance(100_000);
@@ -178,7 +178,7 @@ impl Checker {
         self.progress
     }
 
-    /// The question being checked.
+    /// Returns the search's input: its settings, allowed faults, bounds and properties.
     pub fn question(&self) -> &Question {
         &self.question
     }
@@ -206,12 +206,12 @@ impl Checker {
         }
     }
 
-    /// Whether every state that can be reached was expanded.
+    /// Whether the search has explored every reachable state.
     pub fn exhausted(&self) -> bool {
         self.level.is_empty() && self.next_level.is_empty() && !self.hit.history
     }
 
-    /// The limits that kept the search from exploring at least one event.
+    /// Returns the search bounds (such as the number of records) that kept at least one event from being explored.
     pub fn bounds_hit(&self) -> BoundsHit {
         self.hit
     }

@@ -76,7 +76,7 @@ fn drop_settings(best: &mut Scenario, attempt: &mut impl FnMut(&Scenario, &mut S
     }
 }
 
-/// Makes times, counts and options of single steps smaller.
+/// Tries simplifying each step: smaller times and counts, and fewer options.
 fn simplify_steps(best: &mut Scenario, attempt: &mut impl FnMut(&Scenario, &mut Scenario) -> bool) {
     for index in 0..best.steps.len() {
         let Some(step) = best.steps.get(index).cloned() else {

@@ -12,13 +12,13 @@ pub(super) const MAX_HISTORY: usize = 20;
 /// The value in `State::positions` for a stopped broker, which applies no metadata.
 pub(super) const NO_POSITION: u8 = u8::MAX;
 
-/// Two different records were visible at the same offset.
+/// The flag that is set once consumers could read two different records at the same offset.
 pub(super) const CONFLICT: u8 = 1;
-/// A record was visible to consumers at two offsets.
+/// The flag that is set once consumers could read the same record at two offsets.
 pub(super) const DUPLICATE: u8 = 2;
-/// Two brokers led in the same leader epoch.
+/// The flag that is set once two brokers were leader in the same leader epoch.
 pub(super) const TWO_LEADERS: u8 = 4;
-/// A running broker's leader epoch decreased.
+/// The flag that is set once a running broker's leader epoch decreased.
 pub(super) const EPOCH_DECREASED: u8 = 8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,9 +29,9 @@ pub(super) struct State {
     pub visible: u32,
     /// The acknowledged records. Bit n - 1 represents record n.
     pub acked: u32,
-    /// The remaining budget for each fault.
+    /// How many more times each kind of fault may happen.
     pub faults: Budget,
-    /// The remaining total number of faults, or 255 for no limit.
+    /// How many more faults of any kind may happen, or 255 for no limit.
     pub faults_left: u8,
     /// The number that the next produced record gets.
     pub next: u8,

@@ -28,7 +28,7 @@ impl Fingerprints {
         }
     }
 
-    /// Adds a fingerprint. Returns false if it was already present.
+    /// Adds a state's hash to the set. Returns false if it was already present.
     pub fn insert(&mut self, fingerprint: u64) -> bool {
         let fingerprint = fingerprint.max(1);
         let shard = &mut self.shards[(fingerprint >> 58) as usize];
@@ -44,7 +44,7 @@ impl Fingerprints {
         true
     }
 
-    /// Reads a fingerprint's first slot, to prefetch it into the CPU cache.
+    /// Reads the table slot where the lookup of `fingerprint` begins, to load it into the CPU cache.
     pub fn prefetch(&self, fingerprint: u64) -> u64 {
         let fingerprint = fingerprint.max(1);
         let shard = &self.shards[(fingerprint >> 58) as usize];

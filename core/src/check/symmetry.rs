@@ -41,7 +41,7 @@ impl Symmetry {
         }
     }
 
-    /// The canonical form shared by all permutations of `state`.
+    /// Returns the one representative of all the states that differ from `state` only by a permutation of brokers.
     pub fn canonical(&mut self, world: &mut World, state: &State) -> State {
         let mut places = [(0_u64, 0_u8); MAX_REPLICAS];
         let order = &mut places[..self.replicas];

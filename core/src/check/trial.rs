@@ -1,4 +1,4 @@
-//! Runs one scenario with all the checks that apply to every run.
+//! Runs one scenario and checks the simulator's consistency: its invariants, guaranteed properties and event order.
 
 use super::guard::Guard;
 use super::observer::Violation;
@@ -12,9 +12,9 @@ use crate::sim::{Run, Simulation, run_watched};
 /// A run that passed the checks of [`trial`].
 #[derive(Debug)]
 pub struct Trial {
-    /// The run.
+    /// The run that was checked.
     pub run: Run,
-    /// The violations that the settings and faults permit.
+    /// The property violations that Kafka itself allows with the run's settings and faults.
     pub findings: Vec<Violation>,
 }
 
@@ -82,7 +82,7 @@ struct Candidate {
     end_of_millisecond: Cluster,
 }
 
-/// The simulation step at which the first sample is taken.
+/// The number of simulator inputs after which the cluster state is first saved, to check that `Run::at` reproduces it.
 const FIRST_SAMPLE: u64 = 3;
 
 #[derive(Default)]
@@ -90,7 +90,7 @@ struct Watcher {
     guard: Guard,
     seen: usize,
     looks: u64,
-    /// The simulation step of the next sample, once the first is taken.
+    /// The number of simulator inputs after which the cluster state is next saved. `None` until it is first saved.
     next_sample: Option<u64>,
     candidate: Option<Candidate>,
     samples: Vec<Sample>,
@@ -104,8 +104,8 @@ impl Watcher {
         self.looks += 1;
     }
 
-    /// Saves the cluster state at simulation steps 3, 9, 27 and so on. If such a step has no events, the next step that
-    /// has any is used.
+    /// Saves the cluster state after the simulator's 3rd, 9th, 27th input and so on. If that input produces no events,
+    /// the next one that does is used.
     fn sample(&mut self, simulation: &Simulation, events: &[Event]) {
         let grown = events.len() > self.seen;
         if let Some(candidate) = &mut self.candidate {

@@ -35,7 +35,7 @@ pub(super) struct View {
     pub prefix: u64,
     /// Whether leader epochs never go back along the log.
     pub ascending: bool,
-    /// The record numbers in the log, as a bit mask.
+    /// A bit mask of the records that the log contains, by record number.
     pub records: u32,
     pub committed: u8,
     pub maximal: u8,
@@ -112,7 +112,7 @@ pub(super) struct Effect {
 impl Effect {
     const NOTHING: u32 = u32::MAX;
 
-    /// The event has no effect, or cannot happen.
+    /// Returns the result for an event that changes nothing or cannot happen.
     pub fn none() -> Effect {
         Effect {
             first: Effect::NOTHING,
@@ -136,7 +136,8 @@ pub(super) struct Decision {
     pub wrote: bool,
 }
 
-/// The interned states and memoized transitions of a search.
+/// The data that all states of a search share: each distinct broker and controller state, and the cached results of
+/// events.
 #[derive(Clone, Debug)]
 pub(super) struct World {
     pub settings: Settings,

@@ -13,7 +13,7 @@ use crate::sim::Simulation;
 pub enum Described {
     /// The topic line and the partition line, with tab-separated fields.
     Lines(Vec<String>),
-    /// No broker is available.
+    /// The tool fails because no broker is available to connect to.
     NoBroker,
     /// The tool times out because no available broker can reach the controller, which it needs to
     /// list reassignments. Observed on 4.4.

@@ -15,7 +15,7 @@ pub use described::{
 /// An error in pasted text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReadError {
-    /// The line, from 1.
+    /// The number of the line with the error, starting at 1.
     pub line: usize,
     /// The invalid text.
     pub found: String,

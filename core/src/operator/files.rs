@@ -100,7 +100,7 @@ pub fn offsets(topic: &Topic, offset: Offset) -> String {
     format!("0\n1\n{} 0 {offset}\n", topic.name)
 }
 
-/// `OffsetCheckpointFile` without an entry.
+/// Formats an `OffsetCheckpointFile` that has no entries.
 fn empty_checkpoint() -> String {
     "0\n0\n".to_owned()
 }

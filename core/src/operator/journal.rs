@@ -60,7 +60,7 @@ pub struct Journal {
 }
 
 impl Journal {
-    /// Creates a journal from the initial state of a run.
+    /// Creates a log line generator for a run that starts in the state `simulation`.
     pub fn of_start(topic: &Topic, simulation: &Simulation) -> Journal {
         let cluster = &simulation.cluster;
         let state = |log: &Log| BrokerState {
@@ -99,7 +99,7 @@ impl Journal {
         journal
     }
 
-    /// Generates the lines for the next events of the run.
+    /// Generates the log lines for the next events of the run.
     pub fn take(&mut self, events: &[Event]) {
         for (place, event) in events.iter().enumerate() {
             self.at = event.at;
@@ -115,12 +115,12 @@ impl Journal {
         }
     }
 
-    /// The lines so far, in the order in which they were written.
+    /// Returns the log lines generated so far, in the order in which they were written.
     pub fn lines(&self) -> &[Line] {
         &self.lines
     }
 
-    /// The lines so far.
+    /// Consumes the generator and returns its log lines.
     pub fn into_lines(self) -> Vec<Line> {
         self.lines
     }

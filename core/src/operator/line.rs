@@ -57,7 +57,7 @@ pub struct Line {
     pub level: Level,
     /// The message text.
     pub message: String,
-    /// The logger's name, at the end of the line.
+    /// The name of the log4j logger, which is printed at the end of the line.
     pub logger: &'static str,
     /// The exception printed on the next line, if any.
     pub exception: Option<String>,

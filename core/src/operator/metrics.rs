@@ -18,9 +18,9 @@ use counted::Counts;
 pub struct Metric {
     /// The process that reports the metric.
     pub origin: Origin,
-    /// The MBean, with its attribute after a colon as JMX tools write it: `kafka.server:type=…,name=…:Value`.
+    /// The JMX MBean's name, then a colon and the name of the MBean attribute: `kafka.server:type=…,name=…:Value`.
     pub name: String,
-    /// The value. A meter reports its count since the process started, rather than a rate.
+    /// The metric's value. For a rate metric (a meter), this is the total count since the process started.
     pub value: u64,
 }
 
@@ -29,7 +29,7 @@ pub struct Metric {
 pub struct Moved {
     /// The process that reports the metric.
     pub origin: Origin,
-    /// The MBean and the attribute.
+    /// The metric's JMX name, in the same form as [`Metric::name`].
     pub name: String,
     /// The earlier value, or `None` if the metric did not exist.
     pub before: Option<u64>,
@@ -99,7 +99,7 @@ pub fn moved(before: &[Metric], after: &[Metric]) -> Vec<Moved> {
         .collect()
 }
 
-/// Collects metrics, attributing each to the current `origin`.
+/// A list of metrics being built. Each added metric is assigned to the process in `origin`.
 struct List {
     origin: Origin,
     metrics: Vec<Metric>,

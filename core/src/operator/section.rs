@@ -12,7 +12,7 @@ use super::topic::Topic;
 pub struct Section {
     /// The process that the section belongs to, or `None` for a command's output.
     pub origin: Option<Origin>,
-    /// The command, or the path of the file, or `metrics`.
+    /// The section's heading: the command that was run, the file's path, or the word `metrics`.
     pub name: String,
     /// The section's content.
     pub text: String,

@@ -22,7 +22,7 @@ pub const MAX_TITLE: usize = 500;
 /// The part of a scenario that an error refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Place {
-    /// The title.
+    /// The scenario's title.
     Title,
     /// An argument of the `start` line.
     Start(&'static str),
@@ -46,7 +46,7 @@ pub struct Fault {
 
 struct Checker<'a> {
     settings: &'a Settings,
-    /// The brokers that may be named as replicas.
+    /// The brokers that the script may refer to as replicas of the partition.
     replicas: Vec<BrokerId>,
     faults: Vec<Fault>,
 }
@@ -305,7 +305,7 @@ impl Checker<'_> {
         {
             self.fault(Place::Step(index, "id"), id, Expected::UnusedName);
         }
-        // The `form` check did not range-check a retry's record count, because a retry has no such argument.
+        // Check the record count here, because a retry has no count argument for `form` to range-check.
         if !(1..=MAX_RECORDS).contains(&call.records) {
             let expected = Expected::Number {
                 min: 1,

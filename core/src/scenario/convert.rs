@@ -362,7 +362,7 @@ pub(crate) fn action_of(word: &str, form: &Form) -> Result<Action, Expected> {
     })
 }
 
-/// The arguments of the `start` line.
+/// Converts the partition's initial state to the arguments of a script's `start` line.
 pub(crate) fn form_of_start(start: &Start) -> Form {
     let set = |brokers: Vec<BrokerId>| (!brokers.is_empty()).then_some(Value::Brokers(brokers));
     let epoch = |epoch: u32| (epoch != 0).then_some(u64::from(epoch));
@@ -396,7 +396,7 @@ pub(crate) fn start_of(form: &Form) -> Start {
     }
 }
 
-/// The arguments of a `broker` line.
+/// Converts a replica's initial state to the arguments of a script's `broker` line.
 pub(crate) fn form_of_replica(replica: &StartReplica) -> Form {
     let log: Vec<(u32, u64)> = replica.log.iter().map(|(e, n)| (e.0, *n)).collect();
     let offset = |offset: Offset| (offset.0 != 0).then_some(offset.0);

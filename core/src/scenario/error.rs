@@ -14,11 +14,11 @@ use super::unmodelled::{self, Unmodelled};
 pub enum Expected {
     /// A line that begins with `title`, `set`, `start`, `broker`, `at`, `after`, `then` or `repeat`.
     Statement,
-    /// An action verb.
+    /// The keyword of an action, such as `kill` or `produce`.
     Action,
     /// The name of a setting.
     SettingName,
-    /// `name=value`.
+    /// A pair in the form `name=value`.
     NameAndValue,
     /// One of these words.
     OneOf(&'static [&'static str]),
@@ -28,17 +28,17 @@ pub enum Expected {
     Argument(&'static str),
     /// An integer in an inclusive range.
     Number {
-        /// The minimum.
+        /// The smallest valid number.
         min: u64,
-        /// The maximum.
+        /// The largest valid number.
         max: u64,
     },
     /// A time in an inclusive range, such as `530ms`, `5.53s` or `2m`. It must be a whole number of
     /// milliseconds.
     Time {
-        /// The minimum.
+        /// The shortest valid time.
         min: Millis,
-        /// The maximum.
+        /// The longest valid time.
         max: Millis,
     },
     /// A number without a comma, which could be a decimal point or a thousands separator.
@@ -47,9 +47,9 @@ pub enum Expected {
     BrokerId,
     /// A comma-separated list of distinct broker ids, or `none`.
     BrokerList {
-        /// The minimum length.
+        /// The minimum number of brokers in the list.
         min: usize,
-        /// The maximum length.
+        /// The maximum number of brokers in the list.
         max: usize,
     },
     /// A broker id, `controller`, `producer` or `consumer`.
@@ -62,9 +62,9 @@ pub enum Expected {
     Rack,
     /// Two different nodes, as the ends of a network link.
     TwoNodes,
-    /// One of the cluster's brokers, which are listed.
+    /// The id of a broker in the cluster. Holds the valid ids.
     BrokerOf(Vec<BrokerId>),
-    /// One of the partition's replicas, which are listed.
+    /// The id of a broker that is a replica of the partition. Holds the valid ids.
     ReplicaOf(Vec<BrokerId>),
     /// A broker list that includes all of these replicas.
     AllReplicas(Vec<BrokerId>),
@@ -74,7 +74,7 @@ pub enum Expected {
     Name,
     /// A title of one line, at most 500 characters, without spaces at its ends.
     Title,
-    /// Log ranges `epoch:records` with commas between them, epochs ascending.
+    /// A log's content as comma-separated `epoch:record count` pairs, with ascending leader epochs.
     LogRanges,
     /// Epoch cache entries `epoch@offset` with commas between them, both ascending, or `none`.
     EpochStarts,
@@ -82,7 +82,7 @@ pub enum Expected {
     EndOfLine,
     /// The closing quotation mark.
     ClosingQuote,
-    /// The id of an earlier produce step, such as one of these.
+    /// The id of an earlier `produce` step. Holds ids that would be valid.
     EarlierCall(Vec<String>),
     /// A name that no earlier produce call has.
     UnusedName,
@@ -90,9 +90,9 @@ pub enum Expected {
     SameRecords(u64),
     /// At most one occurrence of an item, such as the title, a setting or an argument.
     Once,
-    /// Settings and the start section come before the first step.
+    /// No earlier step: settings and the initial state must come before the script's first step.
     BeforeSteps,
-    /// `broker` lines come after `start`.
+    /// An earlier `start` line, which `broker` lines must follow.
     AfterStart,
     /// A time no earlier than the given one, which is the previous step's time.
     NotBefore(Millis),
@@ -102,18 +102,18 @@ pub enum Expected {
     AtMost {
         /// The quantity that is limited.
         what: Counted,
-        /// The maximum.
+        /// The largest allowed value of the quantity.
         max: u64,
     },
     /// A leader that is a member of the ISR.
     LeaderInIsr,
-    /// ELR members that are not in the ISR.
+    /// An ELR that has no member in common with the ISR.
     NotInIsr,
-    /// An epoch that is not above the leader epoch.
+    /// An epoch no greater than the given leader epoch.
     EpochUpTo(u32),
-    /// The `down` flag on a `broker` line that has the `clean` flag.
+    /// The `down` flag, which a `broker` line must have if it has the `clean` flag.
     Down,
-    /// UTF-8.
+    /// Text that is valid UTF-8.
     Utf8,
     /// A JSON value of the given type.
     Json(&'static str),
@@ -128,27 +128,27 @@ impl Expected {
     }
 }
 
-/// The quantity that is limited.
+/// A quantity that has an upper limit in a script, such as its size or its number of steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Counted {
-    /// Bytes of the text.
+    /// The size of the input in bytes.
     Bytes,
-    /// Steps.
+    /// The number of steps in the script.
     Steps,
-    /// Records of all produce calls together.
+    /// The total number of records in all produce calls.
     Records,
-    /// Milliseconds of all steps together.
+    /// The total duration of the script in milliseconds.
     Duration,
-    /// Characters of a caption or a question.
+    /// The number of characters in the caption or question of an embedded widget.
     Characters,
 }
 
 /// An error in a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptError {
-    /// The line, from 1.
+    /// The number of the line with the error, starting at 1.
     pub line: u32,
-    /// The column, from 1, in characters.
+    /// The column of the error in characters, starting at 1.
     pub column: u32,
     /// The length of the invalid text in characters, or 0 if something is missing.
     pub length: u32,
@@ -169,7 +169,7 @@ pub struct SettingError {
     pub found: String,
     /// The input that would be valid.
     pub expected: Expected,
-    /// The nearest name, when the name is unknown.
+    /// A suggested correction, such as the most similar setting name when the given one is unknown.
     pub instead: Option<String>,
 }
 
@@ -184,7 +184,7 @@ impl SettingError {
     }
 }
 
-/// The first 40 characters, with control characters made visible.
+/// Shortens `text` to 40 characters for an error message, and makes its control characters visible.
 pub(crate) fn shorten(text: &str) -> String {
     let mut short: String = text
         .chars()

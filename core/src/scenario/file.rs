@@ -11,7 +11,7 @@ use super::{json_item, normalize};
 /// The maximum file size in bytes. Scenarios have a lower limit.
 pub const MAX_BYTES: usize = trace::MAX_BYTES;
 
-/// The content of a file.
+/// The parsed content of a file: a scenario, or a recording of a real cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum File {
     /// A scenario.
@@ -50,7 +50,7 @@ pub fn duplicate_settings(bytes: &[u8]) -> Vec<ScriptError> {
     json_item::duplicate_keys(&repair(&normalize::decode(bytes)), "settings").unwrap_or_default()
 }
 
-/// Whether the top-level JSON object has a recording's keys.
+/// Whether the top-level JSON object has a key that identifies it as a recording of a real cluster.
 fn is_recording(text: &str) -> bool {
     use serde::de::IgnoredAny;
     use std::collections::BTreeMap;

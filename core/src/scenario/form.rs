@@ -10,7 +10,7 @@ use super::time;
 
 /// The highest possible offset, Java's `Long.MAX_VALUE`.
 pub(crate) const OFFSET_MAX: u64 = 9_223_372_036_854_775_807;
-/// The maximum number of epoch ranges in a start section's log.
+/// The maximum number of `epoch:records` pairs in a replica's initial log.
 pub(crate) const MAX_RANGES: usize = 100;
 
 /// The type of an argument.
@@ -20,19 +20,19 @@ pub(crate) enum Kind {
     Broker,
     /// A broker id or `none`.
     Leader,
-    /// Broker ids or `none`.
+    /// A list of broker ids, or `none`.
     Brokers,
-    /// A broker id, `controller`, `producer`, `consumer`.
+    /// A network node: a broker id, `controller`, `producer` or `consumer`.
     Node,
     /// An integer between an inclusive minimum and maximum.
     Number(u64, u64),
     /// A time between the given minimum, in milliseconds, and one day.
     Time(u64),
-    /// A name.
+    /// A user-defined name, such as the id of a produce call.
     Name,
     /// One of these words.
     Word(&'static [&'static str]),
-    /// `all`, `1`, `0`.
+    /// An `acks` value: `all`, `1` or `0`.
     Acks,
     /// `true` or `false`.
     Bool,
@@ -40,16 +40,16 @@ pub(crate) enum Kind {
     Flag,
     /// The argument of an election: `preferred`, `unclean`, or the id of the broker to elect.
     Winner,
-    /// `epoch:records` ranges.
+    /// A log's content, as pairs of leader epoch and record count (`epoch:records`).
     Ranges,
-    /// `epoch@offset` entries.
+    /// A leader epoch cache, as pairs of epoch and start offset (`epoch@offset`).
     Starts,
 }
 
 /// The value of an argument.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Value {
-    /// A number, a broker, an offset, an epoch.
+    /// An integer, such as a count, a broker id, an offset or an epoch.
     Number(u64),
     /// A time.
     Time(Millis),
@@ -82,7 +82,7 @@ pub(crate) enum Syntax {
     OptionalNamed,
 }
 
-/// A parameter of a verb.
+/// A parameter of a script action, such as the broker in `kill 1`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Param {
     pub name: &'static str,
@@ -201,7 +201,7 @@ impl Kind {
         value.ok_or_else(|| self.expected())
     }
 
-    /// The valid values, for an error message.
+    /// Describes the valid values of this argument type, for an error message.
     pub(crate) fn expected(self) -> Expected {
         match self {
             Kind::Broker => Expected::BrokerId,
@@ -228,7 +228,7 @@ impl Kind {
 }
 
 impl Value {
-    /// The value as a script writes it.
+    /// Formats the value in script syntax.
     pub(crate) fn print(&self) -> String {
         match self {
             Value::Number(number) => number.to_string(),

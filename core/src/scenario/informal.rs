@@ -61,7 +61,7 @@ impl Word {
     }
 }
 
-/// Joins words into a line.
+/// Joins words into one line of text that keeps each character's original column.
 pub(super) fn join(words: &[Word]) -> Word {
     let mut line = Word::default();
     for word in words {
@@ -148,7 +148,7 @@ pub(super) fn explain_comma(error: &mut ScriptError) {
     }
 }
 
-/// Recognises a title line, leaving its text as typed.
+/// Parses `line` as a `title` line, leaving the title's text as typed. Returns `None` for any other line.
 fn title(line: &str) -> Option<Vec<Word>> {
     let mut letters = line.chars().zip(1..).peekable();
     let blank = |c: char| normalize::character(c).is_none_or(char::is_whitespace);

@@ -1,4 +1,4 @@
-//! A scenario as JSON: the same words and arguments as the text.
+//! Reads and writes a scenario as JSON, using the same keywords and argument names as the text format.
 //!
 //! ```json
 //! {"title": "…",
@@ -131,7 +131,7 @@ fn read_settings(
     Ok(())
 }
 
-/// Reads a verb's arguments from an object, ignoring the keys in `others`.
+/// Reads an action's arguments from a JSON object, ignoring the keys in `others`.
 fn arguments(verb: &'static Verb, item: &Item<'_>, others: &[&'static str]) -> Read<Form> {
     let known: Vec<&'static str> = verb.params.iter().map(|p| p.name).collect();
     item.only(&[&known, others].concat())?;

@@ -165,7 +165,7 @@ impl<'a> Item<'a> {
         Ok(())
     }
 
-    /// The members of an array.
+    /// Reads the elements of a JSON array.
     pub(crate) fn list(&self) -> Read<Vec<Item<'a>>> {
         let list = self.value.as_array();
         let list = list.ok_or_else(|| self.wrong(Expected::Json("an array")))?;
@@ -185,7 +185,7 @@ impl<'a> Item<'a> {
         truth.ok_or_else(|| self.wrong(Expected::Json("true or false")))
     }
 
-    /// A whole number up to `max`.
+    /// Reads a non-negative integer that is at most `max`.
     pub(crate) fn number(&self, max: u64) -> Read<u64> {
         let number = self.value.as_u64().filter(|n| *n <= max);
         number.ok_or_else(|| self.wrong(Expected::Number { min: 0, max }))
@@ -303,7 +303,7 @@ fn space(bytes: &[u8], mut at: usize) -> usize {
     at
 }
 
-/// The end of the value that begins at `at`.
+/// Returns the byte offset just after the JSON value that begins at byte `at`.
 fn skip(bytes: &[u8], mut at: usize) -> Option<usize> {
     let (mut depth, mut quoted) = (0usize, false);
     let start = at;

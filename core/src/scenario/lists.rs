@@ -38,7 +38,7 @@ pub(crate) fn read_number(text: &str) -> Option<u64> {
     if digits { text.parse().ok() } else { None }
 }
 
-/// The list as a script writes it.
+/// Formats a list of brokers in script syntax.
 pub(crate) fn print_brokers(brokers: impl Iterator<Item = BrokerId>) -> String {
     let list: Vec<String> = brokers.map(|b| b.to_string()).collect();
     if list.is_empty() {

@@ -19,18 +19,18 @@ pub use super::lists::{INT_MAX, MAX_BROKERS, MAX_REPLICAS};
 /// The shorthand that gives the producer a client library's defaults. It can be set, but is not one of [`ALL`].
 pub const CLIENT: &str = "client";
 
-/// How a time is written.
+/// How a duration setting's value is written in a script.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Unit {
-    /// A plain number: the name ends in `.ms`.
+    /// A number of milliseconds without a unit, for settings whose name ends in `.ms`.
     Ms,
-    /// A plain number of seconds: the name ends in `.seconds`.
+    /// A number of seconds without a unit, for settings whose name ends in `.seconds`.
     Seconds,
     /// A number with a unit, such as `5s`.
     Written,
 }
 
-/// How a setting is read and written.
+/// A setting's value type, with the functions that get and set it.
 enum Kind {
     Time(
         u64,
@@ -276,7 +276,7 @@ pub fn set(settings: &mut Settings, name: &str, value: &str) -> Result<(), Setti
             instead: suggest_brokers(&expected, value),
             ..SettingError::new(value, expected)
         })?;
-    // librdkafka takes 0 as no limit.
+    // librdkafka treats `message.timeout.ms=0` as no timeout.
     if settings.delivery_timeout == Millis(0) && setting_name(name) == "message.timeout.ms" {
         settings.delivery_timeout = time::LONGEST;
     }

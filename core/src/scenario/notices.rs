@@ -19,7 +19,7 @@ const REPLICA_SOCKET_TIMEOUT: Millis = Millis(30_000);
 pub struct InvalidConfig {
     /// The exception that Kafka throws.
     pub exception: &'static str,
-    /// The setting that has a requirement.
+    /// The name of the setting whose requirement on another setting is not met.
     pub setting: &'static str,
     /// The requirement that is not met, such as `acks=all`.
     pub requires: String,
@@ -30,7 +30,7 @@ pub struct InvalidConfig {
 pub struct MissingFeature {
     /// The setting or step, as a script writes it.
     pub name: &'static str,
-    /// The feature it needs.
+    /// The Kafka feature that the setting or step needs.
     pub feature: Feature,
 }
 

@@ -169,7 +169,7 @@ struct Parser {
     pairs: Vec<Pair>,
     marks: Vec<(Place, Mark)>,
     has_title: bool,
-    /// Whether a step line has been seen, even an invalid one.
+    /// Whether the parser has seen a line with a script step, even an invalid one.
     has_steps: bool,
     full: bool,
     errors: Vec<ScriptError>,

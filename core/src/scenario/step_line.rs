@@ -10,10 +10,10 @@ use super::verbs::{self, RESTART, VERBS};
 use super::words::nearest;
 use super::{shorthand, time};
 
-/// The words that begin a step.
+/// The keywords that can begin a step's line. They say when the step runs.
 pub(super) const TIMES: &[&str] = &["at", "after", "then"];
 
-/// A step as written, before its shorthand is expanded.
+/// One parsed step line, before shorthand such as `restart` or a broker list is expanded into several steps.
 pub(super) struct StepLine {
     pub when: When,
     /// One action, or one for each listed broker.

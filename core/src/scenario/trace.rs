@@ -18,26 +18,26 @@ use crate::kafka::settings::Settings;
 
 use super::value::{Action, Scenario, Start, StartReplica, Step, When};
 
-/// A recording.
+/// A recording of a real Kafka cluster: the steps performed on it, and the state observed after each.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trace {
-    /// The id used in file names and links.
+    /// The recording's id, used in file names and links.
     pub id: String,
     /// A one-line description.
     pub title: String,
     /// The release that was recorded, such as `4.4.0`.
     pub kafka: String,
-    /// How many times the scenario was recorded.
+    /// How many times the same steps were run and recorded on a real cluster.
     pub recorded: u64,
     /// The settings of the cluster and its clients.
     pub settings: Settings,
-    /// The whole state before the first step.
+    /// The cluster's complete state before the first step.
     pub start: Observation,
-    /// Every partition record that the controller wrote, in order; empty before 3.0.
+    /// Every partition record that the controller wrote to the metadata log, in order. Empty before Kafka 3.0.
     pub partition_history: Vec<PartitionRecord>,
     /// The steps, each with the observation that followed it.
     pub steps: Vec<TraceStep>,
-    /// Brokers whose HW is unknown throughout.
+    /// The brokers whose HW could not be recorded at any step.
     pub hw_not_recorded: Vec<BrokerId>,
     /// The scripted time of each step, if the recording was made with Kafka's Java clients. Empty if it was made with
     /// raw protocol requests.
@@ -50,7 +50,7 @@ pub struct TraceStep {
     /// The step's number in the recording. Numbers can have gaps, because `check` steps that observed no change are
     /// omitted.
     pub index: u64,
-    /// The name of the step in the file, such as `stop_clean`.
+    /// The step's kind as the recording file spells it, such as `stop_clean`.
     pub word: String,
     /// One action, or several if a `set_config` changes several configs.
     pub actions: Vec<Action>,
@@ -62,27 +62,27 @@ pub struct TraceStep {
     /// The names of the values, such as `hw/2` for broker 2's HW, that are unknown from this step until a later step
     /// observes them.
     pub varies: Vec<String>,
-    /// The response, if the step is a request.
+    /// Kafka's response, if the step sent a request such as a fetch or an election.
     pub result: Option<StepResult>,
     /// For a `follower_fetch` step, the number of fetches made if the follower stopped before the requested number.
     pub rounds_possible: Option<u32>,
 }
 
-/// The response to a step that is a request. Kafka's -1 is `None`.
+/// Kafka's response to the request that a recorded step sent. A field that Kafka sets to -1 is `None` here.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StepResult {
     /// No broker was running to take the request.
     NoBroker,
     /// The error, if any, of an election, a config change, a commit or an abort.
     Done(Option<KafkaError>),
-    /// A produce in a transaction.
+    /// The response to a transactional produce request.
     Produced {
         /// The error, if any.
         error: Option<KafkaError>,
         /// The batch's first offset.
         base_offset: Option<Offset>,
     },
-    /// A fetch.
+    /// The response to a consumer's fetch request.
     Consumed {
         /// The error, if any.
         error: Option<KafkaError>,
@@ -95,16 +95,16 @@ pub enum StepResult {
         /// The fetched records, including aborted ones and markers.
         values: Vec<LogEntry>,
     },
-    /// ListOffsets(latest).
+    /// The response to a ListOffsets request for the latest offset.
     Listed {
         /// The error, if any.
         error: Option<KafkaError>,
-        /// The offset.
+        /// The latest offset that the broker returned.
         offset: Option<Offset>,
         /// The leader epoch returned with the offset.
         epoch: Option<LeaderEpoch>,
     },
-    /// OffsetsForLeaderEpoch.
+    /// The response to an OffsetsForLeaderEpoch request.
     EpochEnd {
         /// The error, if any.
         error: Option<KafkaError>,
@@ -132,7 +132,7 @@ pub struct PartitionRecord {
     pub elr: BrokerSet,
     /// The last known ELR.
     pub last_known_elr: Vec<BrokerId>,
-    /// The recovery state.
+    /// The leader recovery state (KIP-704).
     pub recovery: Recovery,
 }
 

@@ -56,7 +56,7 @@ pub struct Start {
     pub elr: BrokerSet,
     /// The controller's last known ELR.
     pub last_known_elr: Vec<BrokerId>,
-    /// The recovery state.
+    /// The leader recovery state (KIP-704).
     pub recovery: Recovery,
     /// The state of each replica. An unlisted replica is running with an empty log.
     pub replicas: Vec<StartReplica>,
@@ -94,7 +94,7 @@ pub struct StartReplica {
     pub epochs: Option<Vec<(LeaderEpoch, Offset)>>,
     /// The replica's HW.
     pub hw: Offset,
-    /// Whether its process is down.
+    /// Whether the broker is stopped when the run starts.
     pub down: bool,
     /// Whether a broker that is down was stopped cleanly.
     pub clean: bool,
@@ -121,9 +121,9 @@ impl StartReplica {
 /// When a step is carried out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum When {
-    /// At an instant since the start of the run.
+    /// The step runs at this time, measured from the start of the run.
     At(Millis),
-    /// This long after the previous step completed.
+    /// The step runs this long after the previous step completed.
     After(Millis),
     /// After the previous step has completed and the cluster has been unchanged for the `Settings::settle` duration.
     Settled,
@@ -157,9 +157,9 @@ pub struct Produce {
     pub sequence: Option<u32>,
     /// The id of an earlier produce call whose batch this call resends unchanged.
     pub retry_of: Option<String>,
-    /// The request is lost before it reaches the broker.
+    /// Whether the produce request is lost before it reaches the broker.
     pub lose_request: bool,
-    /// The response is lost and the connection closes.
+    /// Whether the produce response is lost, which also closes the connection.
     pub lose_response: bool,
     /// Whether the batch belongs to the open transaction.
     pub transactional: bool,
@@ -175,9 +175,9 @@ pub enum Action {
     Fetch {
         /// The follower.
         broker: BrokerId,
-        /// The number of round trips.
+        /// The number of fetch round trips.
         rounds: u32,
-        /// Drops the responses, so that the follower fetches the same offset again.
+        /// Whether to drop the fetch responses, so that the follower fetches the same offset again.
         lose_response: bool,
     },
     /// From now on the follower's fetch requests are held before they reach the leader.
@@ -196,12 +196,12 @@ pub enum Action {
     LimitFetch {
         /// The follower.
         broker: BrokerId,
-        /// The limit, or `None` to remove it.
+        /// The maximum number of records per fetch response, or `None` to remove the limit.
         records: Option<u64>,
     },
     /// Resumes a follower's fetches and waits until its LEO equals the leader's.
     CatchUp(BrokerId),
-    /// Controlled shutdown.
+    /// Stops a broker with a controlled shutdown.
     Stop(BrokerId),
     /// Kills the process (SIGKILL). The controller notices when the session expires.
     Kill(BrokerId),
@@ -209,7 +209,7 @@ pub enum Action {
     PowerLoss {
         /// The broker.
         broker: BrokerId,
-        /// The LEO after the loss.
+        /// The broker's LEO after the power loss.
         keep: Offset,
     },
     /// Starts a stopped broker.
@@ -218,7 +218,7 @@ pub enum Action {
         broker: BrokerId,
         /// Forces the registration to report a clean (`true`) or unclean shutdown.
         clean: Option<bool>,
-        /// Whether the step lasts until the broker is unfenced.
+        /// Whether the step waits until the broker is unfenced before it completes.
         wait: bool,
     },
     /// Restarts the process without the controller noticing, as was possible before broker epochs.
@@ -244,9 +244,9 @@ pub enum Action {
     Retention(Offset),
     /// Cuts a broker's links to the other brokers and the controller. Clients can still reach it.
     Isolate(BrokerId),
-    /// Heals all links of the broker.
+    /// Restores all of a broker's network links.
     Heal(BrokerId),
-    /// Heals every link.
+    /// Restores every network link.
     HealAll,
     /// Cuts the broker off from the controller only.
     CutController(BrokerId),
@@ -278,7 +278,7 @@ pub enum Action {
         from: Node,
         /// The receiver.
         to: Node,
-        /// The number of messages, or `None` for all.
+        /// The number of held messages to release, or `None` for all.
         count: Option<u32>,
     },
     /// Drops the next message from one node to another.
@@ -292,7 +292,7 @@ pub enum Action {
     KillController,
     /// The controller's process restarts.
     StartController,
-    /// AlterPartition requests of that broker are held.
+    /// Holds back a broker's AlterPartition requests until `ReleaseAlterPartition`.
     HoldAlterPartition(BrokerId),
     /// Releases a broker's AlterPartition requests and stops dropping their responses.
     ReleaseAlterPartition(BrokerId),
@@ -309,21 +309,21 @@ pub enum Action {
     DeliverMetadata {
         /// The broker.
         broker: BrokerId,
-        /// The number of changes. `None` delivers all and ends the hold.
+        /// The number of metadata changes to deliver. `None` delivers all of them and stops holding metadata back.
         count: Option<u32>,
     },
     /// Requests a preferred or unclean election, or elects a named broker.
     Elect(ElectionKind),
-    /// The topic's config changes.
+    /// Changes one of the topic's configs.
     SetConfig(ConfigChange),
     /// Submits this ISR to the controller on the leader's behalf. With `isr=manual`, the leader
     /// sends the AlterPartition request itself.
     ProposeIsr(BrokerSet),
-    /// The leader's ISR expiration check runs now.
+    /// Makes this leader check for lagging followers now, instead of at its next periodic check.
     IsrCheck(BrokerId),
     /// Sends one consumer fetch with no wait time.
     Consume {
-        /// The offset.
+        /// The offset to fetch from.
         offset: Offset,
         /// The broker to query. Defaults to the leader.
         from: Option<BrokerId>,
@@ -339,7 +339,7 @@ pub enum Action {
     },
     /// Asks a broker where an epoch ends (OffsetsForLeaderEpoch).
     EpochEnd {
-        /// The epoch.
+        /// The leader epoch whose end offset is requested.
         epoch: LeaderEpoch,
         /// The broker to query. Defaults to the leader.
         broker: Option<BrokerId>,
@@ -382,7 +382,7 @@ pub const AWAIT_LIMIT: Millis = Millis(120_000);
 pub enum StepOutcome {
     /// The step completed.
     Done,
-    /// The step timed out, was interrupted by an `at` step, or was never reached.
+    /// The step timed out, was interrupted by a later step with a fixed start time, or was never reached.
     NeverHappened,
     /// Kafka returned an error.
     Error(KafkaError),

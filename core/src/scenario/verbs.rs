@@ -65,7 +65,7 @@ macro_rules! verbs {
     };
 }
 
-/// Every action.
+/// The keyword and parameters of every action that a script step can perform.
 pub(crate) static VERBS: &[Verb] = verbs! {
     "produce": maybe("records", RECORDS), option("acks", Kind::Acks), option("to", Kind::Broker),
         option("timeout", Kind::Time(0)), option("id", Kind::Name), option("producer", Kind::Name),
@@ -159,18 +159,18 @@ pub(crate) static BROKER_LINE: Verb = Verb {
     ],
 };
 
-/// Looks up an action's verb.
+/// Looks up an action's syntax by its keyword, such as `kill`.
 pub(crate) fn find(word: &str) -> Option<&'static Verb> {
     VERBS.iter().find(|verb| verb.word == word)
 }
 
-/// Shorthand for `stop` and `start`. It exists only in scripts, not in JSON.
+/// The syntax of `restart`, which is shorthand for `stop` and then `start`. Only text scripts have it, not JSON.
 pub(crate) static RESTART: Verb = Verb {
     word: "restart",
     params: &[BROKER, option("no-wait", Kind::Flag)],
 };
 
-/// Finds an action or `restart`.
+/// Looks up an action's syntax by its keyword. Unlike [`find`], it also accepts the `restart` shorthand.
 pub(crate) fn find_in_script(word: &str) -> Option<&'static Verb> {
     find(word).or((word == RESTART.word).then_some(&RESTART))
 }

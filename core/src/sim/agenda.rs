@@ -18,7 +18,7 @@ pub enum Due {
         /// The message.
         message: Arc<Message>,
     },
-    /// A requester learns that its connection broke.
+    /// The sender of a request learns that the request's connection broke.
     Broken {
         /// The request that failed.
         request: MessageId,
@@ -31,7 +31,7 @@ pub enum Due {
     },
     /// The transaction coordinator wakes up to check its deadlines.
     Coordinator(Coordinated),
-    /// A timer.
+    /// A timer fires.
     Timer {
         /// The timer that fires.
         timer: Timer,
@@ -101,12 +101,12 @@ impl Agenda {
         self.sequence += 1;
     }
 
-    /// The number of scheduled inputs.
+    /// The number of pending message arrivals and timers.
     pub fn len(&self) -> u32 {
         u32::try_from(self.entries.len() + self.timers.len()).unwrap_or(u32::MAX)
     }
 
-    /// The time of the earliest input.
+    /// The time of the earliest pending message arrival or timer.
     pub fn next_at(&self) -> Option<Millis> {
         self.entries
             .peek()
@@ -125,7 +125,7 @@ impl Agenda {
         Some(found)
     }
 
-    /// Removes and returns the earliest input.
+    /// Removes and returns the earliest pending message arrival or timer.
     pub fn take(&mut self) -> Option<(Millis, Due)> {
         let next = if self.timers.peek() > self.entries.peek() {
             self.timers.pop()

@@ -8,7 +8,7 @@ use crate::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 pub enum Blocker {
     /// The leader's process died, and its session has not expired yet.
     LeaderDown(BrokerId),
-    /// The leader is frozen or cut off from all clients, and has not been replaced.
+    /// The leader's process is paused or cut off from all clients, and no new leader has been elected.
     LeaderUnresponsive(BrokerId),
     /// The partition needs an election, but no controller is running.
     ControllerDown,
@@ -21,7 +21,7 @@ pub enum Blocker {
     BelowMinIsr {
         /// The leader's committed ISR.
         isr: BrokerSet,
-        /// The effective minimum.
+        /// The effective `min.insync.replicas`, which is capped at the number of replicas.
         min: u32,
         /// The replicas outside the ISR.
         missing: BrokerSet,
@@ -31,7 +31,7 @@ pub enum Blocker {
     /// An open transaction keeps the LSO from advancing.
     #[non_exhaustive]
     OpenTransaction {
-        /// Which transaction it is: the first that the script begins is 1.
+        /// The transaction's number. Transactions are numbered from 1 in the order in which they begin.
         transaction: u32,
         /// The transaction's first offset, which the LSO cannot pass.
         offset: Offset,
@@ -53,7 +53,7 @@ pub enum Blocker {
 }
 
 impl Blocker {
-    /// The name in JSON.
+    /// The variant's name in a run's JSON output.
     pub fn name(&self) -> &'static str {
         match self {
             Blocker::LeaderDown(_) => "leader_down",
@@ -133,7 +133,7 @@ impl Wait {
         self.end.map(|end| end.since(self.start))
     }
 
-    /// The longest interval with a single reason for waiting. For a wait that never ends, this is the last interval.
+    /// The longest part of the wait that had a single reason. For a wait that never ends, this is the last part.
     pub fn main_hold(&self) -> Option<&Hold> {
         self.holds.iter().max_by_key(|hold| hold.length())
     }
@@ -148,7 +148,7 @@ impl Wait {
         self.duration().unwrap_or(FOREVER)
     }
 
-    /// An empty wait, to be grown with [`Wait::extend`].
+    /// Creates a wait of length zero at `start`. [`Wait::extend`] lengthens it.
     pub(super) fn starting(start: Millis) -> Wait {
         Wait {
             start,

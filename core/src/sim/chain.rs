@@ -59,7 +59,7 @@ pub fn chain(run: &Run, verdict: &Verdict) -> Vec<EventId> {
     }
     add_disruptions(run, &mut chain);
     let mut chain: Vec<_> = chain.into_iter().collect();
-    // If there are too many causes, keep the first and last ones and drop the middle.
+    // If there are too many causes, keep those at the start and the end of the list, and drop the middle.
     if chain.len() > MAX_CAUSES {
         chain.drain(MAX_CAUSES / 2..chain.len() - MAX_CAUSES / 2);
     }
@@ -100,7 +100,7 @@ fn restores_isr(kind: &EventKind) -> bool {
         if before.isr.len() < after.isr.len() && after.isr.len() == after.replicas.len())
 }
 
-/// Adds the causes of a loss: the acknowledgment, the faults, the election and the last truncation.
+/// Adds to `chain` the causes of a record's loss: its acknowledgment, the faults, the election and the last truncation.
 fn loss(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) {
     let Some(lost) = record.lost else { return };
     let first_append = record
@@ -165,13 +165,14 @@ fn holds_and_faults(run: &Run, between: impl Fn(&&Event) -> bool) -> (Vec<EventI
     (all(is_held), all(is_fault))
 }
 
-/// Returns the record and its last response, if that response left the outcome unknown.
+/// Returns the record and its last produce response, if that response left it unknown whether the write succeeded.
 fn in_doubt(record: &RecordVerdict) -> Option<(&RecordVerdict, EventId)> {
     let (outcome, response) = record.last_outcome?;
     (record.unknown && outcome != Outcome::NoAnswerExpected).then_some((record, response.event))
 }
 
-/// Adds the causes of an unknown outcome, and of the record's removal if it is not in the final log.
+/// Adds to `chain` the events that explain why the producer cannot tell whether a record was written. If the record is
+/// not in the final log, also adds the causes of its removal.
 fn doubt(run: &Run, record: &RecordVerdict, response: EventId, chain: &mut Set<EventId>) {
     let sent = record.sent.event;
     let (held, faults) = holds_and_faults(run, |event| event.id > sent && event.id < response);
@@ -201,7 +202,8 @@ fn truncation(run: &Run, record: &RecordVerdict) -> Option<EventId> {
     cut.map(|e| e.id)
 }
 
-/// Finds the fetch pause that kept the record from the broker that later became leader.
+/// Finds the event that paused a follower's fetching before `append`, if that follower later became leader in the event
+/// `lost` and so caused the record's loss.
 fn paused(run: &Run, append: EventId, lost: EventId) -> Option<EventId> {
     let EventKind::BecameLeader { broker, .. } = run.events.get(lost.0 as usize)?.kind else {
         return None;
@@ -214,7 +216,8 @@ fn paused(run: &Run, append: EventId, lost: EventId) -> Option<EventId> {
     pause.then_some(last.id)
 }
 
-/// Finds the new leader's last removal from the ISR, after which writes no longer waited for it.
+/// Finds the event that last removed the new leader (elected in the event `lost`) from the ISR. Writes no longer waited
+/// for that broker afterwards.
 fn left_isr(run: &Run, lost: EventId) -> Option<EventId> {
     let EventKind::BecameLeader { broker, .. } = run.events.get(lost.0 as usize)?.kind else {
         return None;

@@ -78,7 +78,7 @@ impl Simulation {
         }
     }
 
-    /// Advances transactions, and lets brokers read any queued produce requests that are no longer blocked.
+    /// Lets pending transactions proceed, and lets brokers read any queued produce requests that are no longer blocked.
     pub(super) fn resume_clients(&mut self, recorder: &mut Recorder) {
         loop {
             self.advance_transactions(recorder);

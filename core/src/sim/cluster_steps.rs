@@ -91,7 +91,7 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// The controller and all the other brokers.
+    /// Lists the nodes that `broker` has cluster links to: the controller and all the other brokers.
     fn neighbours(&self, broker: BrokerId) -> Vec<Node> {
         let brokers = self
             .cluster
@@ -193,7 +193,7 @@ impl Simulation {
                 let result = self.on_controller(event, recorder, |c, context, out| {
                     c.propose(context.rules(), context.settings, context.now, &isr, out)
                 });
-                // A real leader removes only lagging followers, so mark the removed ones as
+                // A real leader removes only lagging followers from the ISR, so mark those that this step removes as
                 // lagging.
                 let leader = self.cluster.controller.partition.leader;
                 let leader = leader.and_then(|id| self.cluster.broker_mut(id));

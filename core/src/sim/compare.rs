@@ -11,7 +11,7 @@ use crate::kafka::event::{Event, EventKind, Outcome};
 use crate::kafka::ids::{BrokerId, BrokerSet, EventId, Millis, SendId};
 use crate::kafka::map::Map;
 
-/// The aspect in which two runs are compared.
+/// An aspect in which two runs are compared, such as the ISR or whether a given record was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Subject {
     /// The result of one produce attempt.
@@ -27,34 +27,34 @@ pub enum Subject {
     Isr,
     /// The controller's ELR.
     Elr,
-    /// A record was committed.
+    /// The record with this number was committed.
     Committed(u64),
-    /// A record became visible.
+    /// The record with this number became visible to consumers.
     Visible(u64),
-    /// A record was lost.
+    /// The record with this number was lost.
     Lost(u64),
-    /// A record is in the final log more than once.
+    /// The record with this number is in the final log more than once.
     Duplicated(u64),
-    /// A record follows one that was sent after it.
+    /// The record with this number comes after a later-sent record in the log.
     Reordered(u64),
-    /// The consumer skipped a record.
+    /// The consumer skipped the record with this number.
     Skipped(u64),
-    /// Committed records that existed before the first step were lost.
+    /// Records that were already committed in the script's initial state were lost.
     LostInitial,
     /// The run was stopped early by one of the simulator's limits.
     CutOff,
-    /// The partition is unavailable at the end.
+    /// The partition is unavailable at the end of the run.
     Unavailable,
 }
 
 /// The value of a [`Subject`] in one of the two runs, and when it took that value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// The time.
+    /// When the compared aspect took this value.
     pub at: Millis,
     /// The event that produced the value, if any.
     pub event: Option<EventId>,
-    /// The subject's value at that time.
+    /// The value of the compared aspect, such as the ISR's members.
     pub value: Told,
 }
 
@@ -63,35 +63,35 @@ pub struct Moment {
 pub enum Told {
     /// The result of a produce attempt.
     Answer(Answer),
-    /// A leader, or none.
+    /// The partition's leader, or `None` if it has none.
     Leader(Option<BrokerId>),
-    /// An ISR or ELR.
+    /// The members of the ISR or the ELR.
     Brokers(BrokerSet),
-    /// The subject, such as "m1 was committed", became true.
+    /// The compared aspect is a yes-or-no fact, such as "record m1 was committed", and it became true.
     So,
     /// Why the partition is unavailable.
     Unavailable(String),
 }
 
-/// The result of an attempt. Successes are equal whatever their offsets.
+/// The result of a produce attempt. All successes compare equal, whatever their offsets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Answer {
-    /// Success.
+    /// The produce attempt succeeded.
     Ok,
     /// Any result other than success.
     Other(Outcome),
 }
 
-/// How two runs differ in a subject.
+/// Whether two runs differ in an outcome or only in its timing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
-    /// The outcome differs, or only one run has it.
+    /// The two runs have different outcomes, or the outcome occurs in only one of them.
     Outcome,
     /// The outcome is the same, but happens this many ms later in run B than in run A. Negative means earlier.
     Timing(i64),
 }
 
-/// One difference.
+/// One difference between two runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
     /// The aspect that differs.
@@ -112,7 +112,7 @@ impl Difference {
     }
 }
 
-/// Two runs, compared.
+/// The result of comparing two runs of one script.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Comparison {
     /// All differences in order of time. Within a millisecond, outcomes come before timings.
@@ -172,7 +172,7 @@ fn compare_sequences(
     let same = common(a, b, |x, y| x.value == y.value);
     let (mut next_a, mut next_b) = (0, 0);
     for (in_a, in_b) in same.into_iter().chain([(a.len(), b.len())]) {
-        // Pair up, in order, the unmatched values before the next match.
+        // The values before the next common one differ between the runs. Pair them up in order.
         while next_a < in_a || next_b < in_b {
             let of_a = a.get(next_a).filter(|_| next_a < in_a);
             let of_b = b.get(next_b).filter(|_| next_b < in_b);
@@ -267,7 +267,7 @@ fn facts(verdict: &Verdict) -> Moments {
     moments
 }
 
-/// The append that made a record a duplicate.
+/// Returns the time and event of a record's last append, if the final log has the record more than once.
 fn duplicate(record: &RecordVerdict) -> Option<Since> {
     record
         .appended

@@ -10,7 +10,7 @@ use std::collections::VecDeque;
 
 #[derive(Clone, Debug, Default)]
 struct Socket {
-    /// The request being handled.
+    /// The request that the broker is handling on this connection.
     serving: Option<MessageId>,
     unread: VecDeque<Waiting>,
     /// The request at which the connection broke. The broker never reads it or any later one.
@@ -111,7 +111,7 @@ impl Connections {
         }
     }
 
-    /// Forgets the sockets of connections that are closed and have no requests left.
+    /// Drops the state of connections that are closed and have no requests left.
     pub fn prune(&mut self, is_open: impl Fn(ConnectionId) -> bool) {
         self.sockets
             .retain(|id, _| is_open(*id) || self.requests.values().any(|(used, _)| used == id));

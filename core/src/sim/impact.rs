@@ -16,7 +16,7 @@ use super::transaction_state::Phase;
 use super::verdict::Verdict;
 use crate::kafka::ids::{Millis, Offset};
 
-/// The outages and waits of a run.
+/// A run's impact on clients: the partition's outages, and how long each record waited.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Impact {
@@ -32,7 +32,7 @@ pub struct Impact {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct OpenTransaction {
-    /// Which transaction it is: the first that the script begins is 1.
+    /// The transaction's number. Transactions are numbered from 1 in the order in which they begin.
     pub number: u32,
     /// The transaction's first offset.
     pub offset: Offset,

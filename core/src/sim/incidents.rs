@@ -21,7 +21,7 @@ impl Simulation {
         self.stalls.frozen.contains(broker)
     }
 
-    /// Whether the broker is in a silent network outage.
+    /// Whether the broker's network traffic is stalled without any connection closing (a `blackhole` step).
     pub fn is_blackholed(&self, broker: BrokerId) -> bool {
         self.stalls.blackholed.contains(broker)
     }
@@ -138,14 +138,14 @@ impl Simulation {
         }
     }
 
-    /// Ends a pause, because the process resumes or is killed.
+    /// Marks a broker's process as no longer paused, because it resumes or is killed.
     pub(super) fn unfreeze(&mut self, broker: BrokerId) {
         if self.stalls.frozen.remove(broker) {
             self.requeue_deferred();
         }
     }
 
-    /// Ends the broker's silent outage, if it has one.
+    /// Lets the broker's network traffic flow again, if a `blackhole` step has stalled it.
     pub(super) fn reconnect(&mut self, broker: BrokerId, recorder: &mut Recorder) {
         if self.stalls.blackholed.remove(broker) {
             self.report(broker, Incident::Reconnected, recorder);

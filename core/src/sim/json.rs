@@ -27,7 +27,7 @@ use serde::{Serialize, Serializer};
 
 pub use schema::{EVENTS, MESSAGES};
 
-/// The name and version of the format.
+/// The name and version of the JSON format for runs.
 pub const FORM: &str = "highwater-run/1";
 
 #[derive(Serialize)]

@@ -160,7 +160,7 @@ impl<'a> Judge<'a> {
         self.acks.insert(send, (first, count, acks));
         for number in first..first.saturating_add(count) {
             if self.record(number).is_some() {
-                // The script is resending a record that is already listed.
+                // This produce call is a retry, so the record is already in `self.records`.
                 continue;
             }
             self.records.push(RecordVerdict {
@@ -442,7 +442,7 @@ impl<'a> Judge<'a> {
     }
 }
 
-/// Counts the copies of each record in a log from `start` on, in one pass over the log.
+/// Counts the copies of each record in `log` from offset `start` on, in one pass.
 fn count_copies(records: &[RecordVerdict], log: &[Batch], start: Offset) -> Vec<u32> {
     let mut counts = vec![0; records.len()];
     let index = |number| records.partition_point(|r| r.record < number);
@@ -485,7 +485,7 @@ fn electable(cluster: &Cluster) -> BrokerSet {
     }
 }
 
-/// Why the partition takes no writes, or no acks=all writes, at the end.
+/// Returns why the partition accepts no writes, or no `acks=all` writes, at the end of the run.
 fn unavailable(simulation: &Simulation) -> Option<Unavailable> {
     let cluster = &simulation.cluster;
     let partition = &cluster.controller.partition;

@@ -13,11 +13,11 @@ use crate::scenario::value::Scenario;
 /// The four settings that the outcome matrix varies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Toggles {
-    /// `acks`.
+    /// The producer's `acks` setting.
     pub acks: Acks,
-    /// `min.insync.replicas`.
+    /// The topic's `min.insync.replicas` setting.
     pub min_insync_replicas: u32,
-    /// `unclean.leader.election.enable`.
+    /// The topic's `unclean.leader.election.enable` setting.
     pub unclean_leader_election: bool,
     /// Whether ELR is on. Always false for a release without ELR.
     pub elr: bool,
@@ -36,11 +36,11 @@ pub enum Worst {
     Skipped,
     /// The run was stopped early by a simulator limit, so its outcome is unknown.
     Incomplete,
-    /// The partition is unavailable at the end.
+    /// The partition is unavailable at the end of the run.
     Unavailable,
-    /// A record was refused.
+    /// Brokers rejected a record without appending it.
     Refused,
-    /// None of the other outcomes occurred.
+    /// The run had none of the problems that the other variants describe.
     Safe,
 }
 
@@ -49,17 +49,17 @@ pub enum Worst {
 pub struct Cell {
     /// The settings that the run used.
     pub toggles: Toggles,
-    /// The worst outcome.
+    /// The run's most serious problem, such as a lost record.
     pub worst: Worst,
-    /// Records that were lost.
+    /// The number of records that were acknowledged or visible, and then lost.
     pub lost: u32,
-    /// Records that are in the log more than once.
+    /// The number of records that are in the final log more than once.
     pub duplicated: u32,
     /// The number of records that brokers rejected without appending them.
     pub refused: u32,
-    /// Records of unknown outcome.
+    /// The number of records for which the producer cannot tell whether they were written.
     pub unknown: u32,
-    /// Whether the partition is unavailable at the end.
+    /// Whether the partition is unavailable at the end of the run.
     pub unavailable: bool,
     /// Whether unclean election could have made a difference: the partition was leaderless, reassigned or reconfigured.
     /// Always true with ZooKeeper, which can keep the id of a dead leader.
@@ -130,16 +130,18 @@ pub fn combinations(settings: &Settings) -> Vec<Toggles> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct MeasuredCell {
-    /// The records' outcomes.
+    /// The run's settings, worst outcome and record counts.
     pub cell: Cell,
-    /// See [`Impact::downtime`].
+    /// The total time for which the run's writes were blocked, or `None` if the last outage never ends. See
+    /// [`Impact::downtime`].
     pub downtime: Option<Millis>,
-    /// Records that were certainly not written: rejected, or expired in the producer.
+    /// The number of records that were certainly not written, because they were rejected or expired in the producer.
     pub failed: u32,
 }
 
 impl MeasuredCell {
-    /// See [`Cell::with_unclean`].
+    /// Reuses this result for the same settings with unclean election on, if that cannot change it. See
+    /// [`Cell::with_unclean`].
     pub fn with_unclean(&self) -> Option<MeasuredCell> {
         self.cell
             .with_unclean()

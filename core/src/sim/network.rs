@@ -16,7 +16,7 @@ pub type Waiting = (MessageId, Arc<Message>);
 pub struct Gate {
     /// Whether the follower's requests are held back instead of being delivered.
     pub held: bool,
-    /// The fetch round trips that remain in the current `fetch` step.
+    /// The number of fetch round trips that the script's current `fetch` step still has to make.
     pub rounds: u32,
     /// Whether the responses in the current `fetch` step are dropped.
     pub lose_responses: bool,
@@ -31,9 +31,9 @@ pub struct Gate {
 pub enum Fate {
     /// The message arrives at this time.
     Arrives(Millis),
-    /// The script drops the message.
+    /// The message is lost, because a script step asked for it to be dropped.
     Dropped,
-    /// The link is cut.
+    /// The message is lost, because its link is cut.
     Cut,
     /// The message is held until the script releases it.
     Held,
@@ -59,7 +59,7 @@ pub struct Network {
 }
 
 impl Network {
-    /// The links at the start of a run.
+    /// Creates the network as it is at the start of a run.
     pub fn new(settings: &Settings) -> Network {
         let mut network = Network::default();
         for &broker in &settings.brokers {
@@ -136,7 +136,7 @@ impl Network {
         }
     }
 
-    /// Stores the message if it must be held, and returns whether it did.
+    /// Stores the message for later delivery if the script is holding back such messages. Returns whether it did.
     fn hold(&mut self, id: MessageId, message: &Arc<Message>) -> bool {
         let waiting = (id, Arc::clone(message));
         match (&message.body, message.from, message.to) {
@@ -276,7 +276,7 @@ impl Network {
         self.cut.remove(&(b, a)) || one
     }
 
-    /// Every cut link.
+    /// Returns the two ends of every link that is cut.
     pub fn cuts(&self) -> impl Iterator<Item = (Node, Node)> + '_ {
         self.cut.iter().copied()
     }
@@ -286,7 +286,7 @@ impl Network {
         self.latency.insert((from, to), latency);
     }
 
-    /// Holds every message from one node to another.
+    /// Holds back every message from one node to another until the link is released.
     pub fn hold_link(&mut self, from: Node, to: Node) {
         self.held.entry((from, to)).or_default();
     }
@@ -301,7 +301,7 @@ impl Network {
         *self.lose_next.entry((from, to)).or_default() += 1;
     }
 
-    /// Holds a broker's AlterPartition requests.
+    /// Holds back a broker's AlterPartition requests until they are released.
     pub fn hold_alter_partition(&mut self, broker: BrokerId) {
         self.alter_partition_held.entry(broker).or_default();
     }

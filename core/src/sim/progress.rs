@@ -15,16 +15,16 @@ pub struct ActiveStep {
     pub deadline: Millis,
 }
 
-/// The script's progress.
+/// How far the script has run: its current step, and the records and transactions that it has created.
 #[derive(Clone, Debug, Default)]
 pub struct Progress {
     /// The index of the next script step to run.
     pub next: usize,
-    /// The step in progress.
+    /// The script step that has begun but not finished, if any.
     pub active: Option<ActiveStep>,
     /// When the most recent step finished.
     pub done_at: Millis,
-    /// The number that the next produced record gets (m1 is 1).
+    /// The number that the next produced record gets. Records are numbered from 1.
     pub next_record: u64,
     /// The produce calls that the script named with `id=`.
     pub named: Map<String, SendId>,

@@ -20,7 +20,7 @@ pub struct MessageRecord {
     pub message: Arc<Message>,
     /// When the message was sent.
     pub sent_at: Millis,
-    /// The message's `MessageSent` event.
+    /// The id of the `MessageSent` event that was recorded for this message.
     pub sent_event: EventId,
     /// When the message arrived, if it did.
     pub arrived_at: Option<Millis>,
@@ -45,12 +45,12 @@ pub struct StepRecord {
 /// How much of a run is recorded.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Mode {
-    /// All events, messages and steps.
+    /// Records all events, messages and script steps.
     #[default]
     All,
-    /// Only the events needed to decide each record's outcome: no idle polling and no messages.
+    /// Records only the events needed to decide each record's outcome: no idle polling and no messages.
     Facts,
-    /// Nothing: events are only counted.
+    /// Records nothing, and only counts the events.
     Counts,
 }
 
@@ -123,7 +123,7 @@ impl Recorder {
         self.lists = (sends, timers);
     }
 
-    /// How many events there were so far.
+    /// The number of events so far, including those that were counted but not stored.
     pub fn event_count(&self) -> u32 {
         self.event_count
     }
@@ -290,7 +290,7 @@ impl Recorder {
         }
     }
 
-    /// Records that a message is held.
+    /// Records that the script is holding back a message instead of delivering it.
     pub fn held(&mut self, id: MessageId) {
         self.push(
             EventKind::MessageHeld { message: id },

@@ -76,7 +76,7 @@ pub fn report_with(
     }
 }
 
-/// Replays a trace, and returns one comparison for the start and one for each step.
+/// Replays a recording of a real cluster, and compares the model with it at the start and after each step.
 pub fn replay(trace: &Trace) -> Vec<StepComparison> {
     report(trace).comparisons()
 }

@@ -13,11 +13,11 @@ use crate::scenario::value::{Scenario, StepOutcome};
 /// The minimum number of events between saved copies of the simulation state. [`Run::at`] replays from the nearest one.
 const CHECKPOINT_EVENTS: u32 = 256;
 
-/// The number of events at which a run is [cut off](Run::cut_off).
+/// The maximum number of events in a run. A run that reaches it is [stopped early](Run::cut_off).
 pub const EVENT_LIMIT: u32 = 400_000;
 
-/// The number of inputs (arrivals, timers and steps) at which a run is cut off. Some inputs produce
-/// no events.
+/// The maximum number of message arrivals, timers and script steps that a run processes. It is needed besides the event
+/// limit because some of them produce no events.
 pub const INPUT_LIMIT: u32 = 4_000_000;
 
 /// A point in a run: a millisecond, and a position among the events of that millisecond.
@@ -50,7 +50,7 @@ pub struct Run {
     last: State,
 }
 
-/// The state at an instant.
+/// The simulation's state at one point in a run.
 #[derive(Clone, Debug)]
 pub struct State {
     /// The full state: cluster, links and scheduled inputs.
@@ -58,7 +58,7 @@ pub struct State {
 }
 
 impl State {
-    /// The cluster.
+    /// Returns the state of the brokers, the controller and the clients.
     pub fn cluster(&self) -> &Cluster {
         &self.simulation.cluster
     }
@@ -172,7 +172,7 @@ fn record(
 }
 
 impl Run {
-    /// How many events have happened at an instant.
+    /// Returns the number of events that have happened by `instant`.
     pub fn events_before(&self, instant: Instant) -> usize {
         let first = self.events.partition_point(|event| event.at < instant.at);
         let of_that_millisecond =
@@ -198,7 +198,7 @@ impl Run {
         }
     }
 
-    /// The last event that has happened at an instant.
+    /// Returns the last event that has happened by `instant`.
     pub fn last_event(&self, instant: Instant) -> Option<&Event> {
         self.events_before(instant)
             .checked_sub(1)

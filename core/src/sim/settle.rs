@@ -18,7 +18,7 @@ const QUIET_ROUNDS: u64 = 2;
 /// Whether a run should continue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RunStatus {
-    /// Continue at least until this time.
+    /// The run must continue at least until this time.
     Until(Millis),
     /// The run finished at this time.
     Over(Millis),

@@ -28,22 +28,22 @@ use std::sync::Arc;
 pub struct Simulation {
     /// The script, shared by all checkpoints of a run.
     pub scenario: Arc<Scenario>,
-    /// The cluster.
+    /// The state of the brokers, the controller and the clients.
     pub cluster: Cluster,
     /// The state of all links between nodes.
     pub network: Network,
     pub(super) connections: Connections,
     pub(super) transactions: Transactions,
-    /// The scheduled arrivals and timers.
+    /// The queue of pending message arrivals and timers.
     pub agenda: Agenda,
-    /// The script's progress.
+    /// How far the script has run.
     pub progress: Progress,
-    /// The current time.
+    /// The current simulated time.
     pub now: Millis,
     /// The earliest time at which brokers can reconnect to a restarted controller.
     pub controller_found_at: Millis,
     pub(super) stalls: Stalls,
-    /// The wiped brokers whose new log directory the controller does not know yet.
+    /// The brokers whose disk was wiped and whose new log directory the controller does not know yet.
     pub(super) new_disks: BrokerSet,
     pub(crate) isr_order: IsrOrder,
 }
@@ -373,7 +373,7 @@ impl Simulation {
         );
     }
 
-    /// Passes an input to the cluster and schedules its outputs.
+    /// Passes an input, such as a message or timer, to the cluster, and schedules the resulting messages and timers.
     pub fn input(&mut self, recorder: &mut Recorder, trigger: Option<EventId>, input: &Input<'_>) {
         self.with_outputs(recorder, trigger, |simulation, outputs| {
             simulation.cluster.step(simulation.now, input, outputs);
@@ -472,7 +472,7 @@ impl Simulation {
         }
     }
 
-    /// Schedules the arrival of messages that were held.
+    /// Schedules the arrival of messages that the script held back and has now released.
     pub fn let_go(&mut self, waiting: Vec<Waiting>) {
         for (id, message) in waiting {
             if is_request(&message.body) && !self.network.is_outstanding(id) {
@@ -532,7 +532,7 @@ impl Simulation {
         self.close_connections(node);
     }
 
-    /// Tells requesters that their connections broke.
+    /// Notifies the sender of each request in `broken` that its connection broke.
     pub fn break_requests(&mut self, broken: Vec<(MessageId, Node, Node)>) {
         let at = self
             .now

@@ -22,7 +22,7 @@ const RECONNECT_BACKOFF_MAX: Millis = Millis(1_000);
 const ROUND_LIMIT: Millis = Millis(10_000);
 
 impl Simulation {
-    /// When the next step is due, as far as that is known now.
+    /// Returns when the script's next step is due, or `None` if there is none or it must wait for the step in progress.
     pub(super) fn next_step_at(&self, last_significant: Millis) -> Option<Millis> {
         let step = self.scenario.steps.get(self.progress.next)?;
         match step.when {
@@ -90,7 +90,7 @@ impl Simulation {
         }
     }
 
-    /// Whether the condition that `action` waits for holds.
+    /// Whether a waiting step such as `await-isr` has reached the condition that it waits for.
     fn is_done(&self, action: &Action) -> bool {
         let controller = &self.cluster.controller;
         let fenced = |broker: &BrokerId| controller.brokers.get(broker).is_none_or(|r| r.fenced);
@@ -126,7 +126,7 @@ impl Simulation {
         }
     }
 
-    /// Carries out the next step.
+    /// Starts the script's next step.
     pub(super) fn begin_step(&mut self, recorder: &mut Recorder) {
         let index = self.progress.next;
         let scenario = std::sync::Arc::clone(&self.scenario);
@@ -366,7 +366,7 @@ impl Simulation {
         self.cluster.acting_leader().map(Broker::hw)
     }
 
-    /// Runs an action on the controller and performs its outputs.
+    /// Runs a closure on the controller, and schedules the messages and timers that it produces.
     pub(super) fn on_controller<R>(
         &mut self,
         event: EventId,

@@ -12,7 +12,7 @@ pub(super) enum Phase {
     Ongoing {
         expires: Millis,
     },
-    /// The outcome is decided, and the marker is sent at `at`.
+    /// The coordinator has decided to commit or abort, and sends the transaction marker at time `at`.
     MarkerDue {
         at: Millis,
     },
@@ -27,7 +27,7 @@ pub(super) enum Phase {
     Complete,
 }
 
-/// A commit or abort call that waits for unfinished batches.
+/// A producer's commit or abort call, which waits until the transaction's batches have completed.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct EndCall {
     pub commit: bool,
@@ -43,7 +43,7 @@ pub(super) struct Transaction {
     pub ending: Option<EndCall>,
     pub committed: bool,
     pub timed_out: bool,
-    /// The event that decided the outcome.
+    /// The event in which the transaction was decided as committed or aborted.
     pub decided_by: Option<EventId>,
     /// The index of the same producer's previous transaction, which has to complete first.
     pub follows: Option<usize>,
@@ -52,14 +52,14 @@ pub(super) struct Transaction {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Transactions {
     pub all: Vec<Transaction>,
-    /// Transactions before this index need no more work.
+    /// The index of the first transaction in `all` that may still be unfinished.
     pub active_from: usize,
     /// The error with which the coordinator permanently fenced the producer.
     pub fatal: Option<KafkaError>,
 }
 
 impl Transactions {
-    /// Whether a marker still has to be written or acknowledged.
+    /// Whether any transaction's commit or abort marker still has to be written or acknowledged.
     pub fn has_pending_marker(&self) -> bool {
         self.all[self.active_from..].iter().any(|transaction| {
             matches!(

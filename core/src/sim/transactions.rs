@@ -14,7 +14,7 @@ use crate::kafka::message::ProduceRequest;
 use crate::kafka::record::ProducerStamp;
 use crate::scenario::value::StepOutcome;
 
-/// The coordinator's wait before it resends a marker.
+/// How long the transaction coordinator waits before it resends a commit or abort marker.
 const MARKER_BACKOFF: Millis = Millis(100);
 
 /// The brokers' `request.timeout.ms`, which limits the wait for a marker's replication.
@@ -197,7 +197,8 @@ impl Simulation {
         });
         let failure = self.send_failure(identity).or(aborting);
         if self.cluster.producer.open_calls(identity).next().is_some() {
-            // Before transactions V2 the client adds the partition itself, before it sends.
+            // Before transactions V2 (KIP-890), the client itself adds the partition to the transaction before it sends
+            // a batch.
             if !blocked && !self.cluster.settings.rules.transaction_v2 {
                 self.add_partition(index);
             }

@@ -9,9 +9,9 @@ use core::ops::Range;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Since {
-    /// The time.
+    /// The simulated time of the event.
     pub at: Millis,
-    /// The event in which it happened.
+    /// The id of the event.
     pub event: EventId,
 }
 
@@ -33,13 +33,13 @@ pub struct AppendFact {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct RecordVerdict {
-    /// The record's number: m1 is 1.
+    /// The record's number. Records are numbered from 1 in the order in which they are sent.
     pub record: u64,
     /// The produce call that sent the record.
     pub send: SendId,
     /// When the application passed the record to the producer.
     pub sent: Since,
-    /// Each append at a leader (a retry without idempotence makes a second).
+    /// Every append of the record at a leader. A retry without idempotence can append it again.
     pub appended: Vec<AppendFact>,
     /// When the producer received a success response. Always `None` with acks=0.
     pub acknowledged: Option<Since>,
@@ -47,7 +47,7 @@ pub struct RecordVerdict {
     /// [`Delivery`](super::impact::Delivery) is the result that the application receives.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::refusal"))]
     pub refused: Option<(KafkaError, Since)>,
-    /// The last outcome of an attempt, as the producer saw it.
+    /// The result of the latest attempt to produce the record, as the producer saw it.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::outcome"))]
     pub last_outcome: Option<(Outcome, Since)>,
     /// When the leader's HW passed the record.
@@ -79,28 +79,28 @@ impl RecordVerdict {
     }
 }
 
-/// Why the partition takes no writes (or no reads) at the end.
+/// Why the partition accepts no writes (or no reads) at the end of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Unavailable {
     /// The partition has no leader, because no eligible replica is available.
     NoLeader {
-        /// ISR at the end.
+        /// The ISR at the end of the run.
         isr: BrokerSet,
-        /// ELR at the end.
+        /// The ELR at the end of the run.
         elr: BrokerSet,
     },
     /// The leader's process is down and the controller has not noticed.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     LeaderDown(BrokerId),
-    /// The leader's process runs, but it is frozen, blackholed or unaware that it leads.
+    /// The leader's process is alive, but it is paused, silently cut off from the network or unaware that it leads.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     LeaderUnresponsive(BrokerId),
     /// acks=all writes are refused: the ISR is smaller than the effective min ISR.
     BelowMinIsr {
-        /// ISR size.
+        /// The number of replicas in the ISR.
         isr: u32,
-        /// Effective min ISR.
+        /// The effective `min.insync.replicas`, which is capped at the number of replicas.
         min: u32,
     },
 }
@@ -111,7 +111,7 @@ pub enum Unavailable {
 pub struct CutOff {
     /// When the run stopped.
     pub at: Millis,
-    /// How many steps never began.
+    /// The number of script steps that had not begun when the run stopped.
     pub steps_left: u64,
 }
 
@@ -121,7 +121,7 @@ pub struct CutOff {
 pub struct Verdict {
     /// The outcome of each record that the script sent.
     pub records: Vec<RecordVerdict>,
-    /// Why the partition is unavailable at the end, if it is.
+    /// Why the partition is unavailable at the end of the run, if it is.
     pub unavailable: Option<Unavailable>,
     /// The events that explain the outcome, from the first fault to the loss or rejection.
     pub chain: Vec<EventId>,
@@ -133,7 +133,7 @@ pub struct Verdict {
 }
 
 impl Verdict {
-    /// How many committed records that existed before the first step were lost.
+    /// The number of lost records that were already committed in the script's initial state.
     pub fn lost_initial_count(&self) -> u64 {
         self.lost_initial
             .iter()

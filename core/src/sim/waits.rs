@@ -33,9 +33,9 @@ pub enum Wait {
     NoPromise,
     /// The producer knows no leader that it could reach, or has too many requests in flight.
     NothingToAsk,
-    /// The producer backs off until this time.
+    /// The producer waits until this time before it retries.
     Backoff(Millis),
-    /// The request has not reached this broker yet.
+    /// The produce request has not reached this broker yet.
     RequestOnItsWay(BrokerId),
     /// The response has not reached the producer yet.
     AnswerOnItsWay,
@@ -67,24 +67,24 @@ pub enum Wait {
     },
     /// The HW does not advance while the ISR is below min ISR (`docs/kafka-rules.md`, section 1.3).
     BelowMinIsr {
-        /// The committed ISR.
+        /// The leader's ISR, without any change that the controller has yet to accept.
         isr: BrokerSet,
-        /// The effective min ISR.
+        /// The effective `min.insync.replicas`, which is capped at the number of replicas.
         min: u32,
-        /// The HW.
+        /// The leader's HW.
         hw: Offset,
     },
     /// The ISR is below min ISR, and `follower` cannot join it until it reaches the leader epoch's start offset.
     BeforeEpochStart {
-        /// The committed ISR.
+        /// The leader's ISR, without any change that the controller has yet to accept.
         isr: BrokerSet,
-        /// The effective min ISR.
+        /// The effective `min.insync.replicas`, which is capped at the number of replicas.
         min: u32,
-        /// The follower.
+        /// The follower that cannot join the ISR yet.
         follower: BrokerId,
         /// The leader epoch.
         epoch: LeaderEpoch,
-        /// The epoch's start offset.
+        /// The offset at which the leader epoch starts.
         start: Offset,
     },
     /// Some followers have not fetched since the election, so the leader does not know their LEOs.
@@ -95,18 +95,18 @@ pub enum Wait {
         epoch: LeaderEpoch,
         /// The offset at which the leader epoch starts.
         start: Offset,
-        /// The followers that have not fetched.
+        /// The followers that have not fetched since the election.
         brokers: BrokerSet,
     },
     /// The HW waits for followers that do not have the record.
     Lacking {
         /// The followers that lack the record.
         brokers: BrokerSet,
-        /// The maximal ISR, which includes a pending addition.
+        /// The maximal ISR: the leader's ISR plus any replica that it has proposed to add.
         isr: BrokerSet,
-        /// The HW.
+        /// The leader's HW.
         hw: Offset,
-        /// The offset that the HW must reach.
+        /// The offset that the HW must reach for the record to be committed.
         required: Offset,
     },
     /// These followers have the record, but the leader only learns that from their next fetch.
@@ -117,16 +117,16 @@ pub enum Wait {
     NotCommitted,
     /// A read_committed consumer reads below the LSO only: a transaction is open since `first`.
     OpenTransaction {
-        /// The first unstable offset.
+        /// The first offset of the open transaction.
         first: Offset,
-        /// The LSO.
+        /// The last stable offset (LSO).
         lso: Offset,
     },
     /// The record's transaction was aborted, so a read_committed consumer skips it.
     Aborted,
     /// The consumer reads from this follower, whose HW is behind (KIP-392).
     FollowersHw {
-        /// The follower.
+        /// The follower that the consumer reads from.
         broker: BrokerId,
         /// The follower's HW.
         hw: Offset,

@@ -7,9 +7,9 @@ use crate::kafka::settings::{Acks, FetchMode, Isolation, ProducerMetadata, Setti
 
 const ACKS: &[Acks] = &[Acks::All, Acks::Leader, Acks::None];
 
-/// Random settings for a random release.
+/// Generates random settings for a randomly chosen Kafka release.
 pub(super) fn settings(random: &mut Random) -> Settings {
-    // Recent releases have the most guarantees to check, so half of the runs use one.
+    // Recent Kafka releases have the most guarantees to check, so half of the runs choose only among those.
     let oldest = if random.once_in(2) {
         Version::V3_6
     } else {

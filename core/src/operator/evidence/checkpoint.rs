@@ -10,7 +10,7 @@ pub struct OffsetEntry {
     pub topic: String,
     /// The partition.
     pub partition: u32,
-    /// The offset; what it means depends on the file.
+    /// The partition's HW, recovery point or log start offset, depending on the file.
     pub offset: Offset,
 }
 

@@ -7,28 +7,28 @@ use crate::kafka::ids::{BrokerId, BrokerSet};
 /// A topic line of `--describe` output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TopicLine {
-    /// The name.
+    /// The topic's name.
     pub topic: String,
-    /// The id, since 2.8.
+    /// The topic id, which Kafka prints since 2.8.
     pub id: Option<String>,
-    /// How many partitions.
+    /// The topic's number of partitions.
     pub partitions: u32,
     /// How many replicas each partition has.
     pub replication_factor: u32,
-    /// The configs that are printed, in their order.
+    /// The topic's configs as names and values, in the order in which they were printed.
     pub configs: Vec<(String, String)>,
 }
 
 /// A partition line of `--describe` output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PartitionLine {
-    /// The topic; empty when the line does not say.
+    /// The topic's name, or an empty string if the line omits it.
     pub topic: String,
-    /// The partition; 0 when the line does not say.
+    /// The partition number, or 0 if the line omits it.
     pub partition: u32,
     /// The leader, or `None` if the line has `none` or -1.
     pub leader: Option<BrokerId>,
-    /// The assignment, in order.
+    /// The assigned replicas, in the order in which they were printed.
     pub replicas: Vec<BrokerId>,
     /// The ISR.
     pub isr: BrokerSet,
@@ -75,11 +75,11 @@ impl PartitionLine {
 pub enum Contradiction {
     /// A replica is listed twice.
     NamedTwice(BrokerId),
-    /// Leader, ISR or ELR name a broker that has no replica.
+    /// This broker is listed as the leader or in the ISR or ELR, but is not a replica.
     NoReplica(BrokerId),
     /// The leader is not in the ISR.
     LeaderOutsideIsr(BrokerId),
-    /// A broker is in ISR and ELR.
+    /// This broker is in both the ISR and the ELR.
     InIsrAndElr(BrokerId),
 }
 

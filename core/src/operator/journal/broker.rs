@@ -68,7 +68,7 @@ impl Journal {
         }
     }
 
-    /// Writes the lines of `Partition.makeLeader`.
+    /// Writes the log lines that Kafka's `Partition.makeLeader` prints.
     fn became_leader(&mut self, broker: BrokerId, kind: &EventKind) {
         let EventKind::BecameLeader {
             epoch,
@@ -165,7 +165,7 @@ impl Journal {
         }
     }
 
-    /// Writes the line of `AbstractFetcherThread.maybeTruncateToEpochEndOffsets`.
+    /// Writes the log line that Kafka's `AbstractFetcherThread.maybeTruncateToEpochEndOffsets` prints.
     fn diverged(
         &mut self,
         broker: BrokerId,
@@ -197,7 +197,7 @@ impl Journal {
         self.write(Origin::Broker(broker), Level::Info, FETCHER, message);
     }
 
-    /// Writes the lines of `UnifiedLog.truncateTo`.
+    /// Writes the log lines that Kafka's `UnifiedLog.truncateTo` prints.
     fn truncated(&mut self, broker: BrokerId, to: Offset, hw: Offset) {
         let Some(state) = self.brokers.get(&broker) else {
             return;
@@ -223,7 +223,7 @@ impl Journal {
         }
     }
 
-    /// Writes the warning of `UnifiedLog.updateHighWatermarkMetadata`.
+    /// Writes the warning that Kafka's `UnifiedLog.updateHighWatermarkMetadata` logs when the HW decreases.
     fn hw_went_down(&mut self, broker: BrokerId, from: Offset, to: Offset) {
         if self.version() < Version::V2_8 {
             return;
@@ -245,7 +245,7 @@ impl Journal {
         self.write(Origin::Broker(broker), Level::Warn, logger, message);
     }
 
-    /// Writes the line of `Partition.maybeShrinkIsr` or, before 2.8, of `Partition.expandIsr`.
+    /// Writes the log line that Kafka's `Partition.maybeShrinkIsr` or, before 2.8, `Partition.expandIsr` prints.
     fn isr_proposed(
         &mut self,
         leader: BrokerId,
@@ -286,7 +286,7 @@ impl Journal {
         self.write(Origin::Broker(leader), Level::Info, PARTITION, message);
     }
 
-    /// Writes the line of `Partition.handleAlterPartitionUpdate`.
+    /// Writes the log line that Kafka's `Partition.handleAlterPartitionUpdate` prints.
     fn isr_updated(&mut self, leader: BrokerId, isr: &BrokerSet, cause: &Cause) {
         let version = self.version();
         let epoch = match cause.value(Quantity::PartitionEpoch) {
@@ -312,7 +312,7 @@ impl Journal {
         self.write(Origin::Broker(leader), Level::Info, PARTITION, message);
     }
 
-    /// Writes the lines of `AbstractFetcherThread.onPartitionFenced`.
+    /// Writes the log lines that Kafka's `AbstractFetcherThread.onPartitionFenced` prints.
     fn fetch_failed(&mut self, broker: BrokerId) {
         let Some((leader, epoch)) = self.brokers.get(&broker).and_then(|state| state.role) else {
             return;
@@ -397,7 +397,7 @@ fn fetcher(broker: BrokerId, leader: BrokerId) -> String {
     format!("[ReplicaFetcher replicaId={broker}, leaderId={leader}, fetcherId=0]")
 }
 
-/// Formats one entry of the "Out of sync replicas" list.
+/// Formats one follower for the "Out of sync replicas" list that Kafka logs when the ISR shrinks.
 fn out_of_sync_entry(
     leader: BrokerId,
     follower: BrokerId,

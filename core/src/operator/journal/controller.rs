@@ -20,9 +20,9 @@ const HEARTBEATS: &str = "org.apache.kafka.controller.BrokerHeartbeatManager";
 /// The fields of a `BrokerRegistrationChangeRecord`.
 #[derive(Clone, Copy)]
 struct Change {
-    /// 1 = fenced, -1 = unfenced, 0 = as before.
+    /// The change to the broker's fencing: 1 if it is fenced, -1 if it is unfenced, 0 for no change.
     fenced: i8,
-    /// Whether controlled shutdown begins.
+    /// Whether the record marks the broker as being in controlled shutdown.
     shutdown: bool,
     /// Whether the record includes an empty `cordonedLogDirs` list, as it does after a broker's first heartbeat.
     cordoned: bool,
@@ -178,7 +178,8 @@ impl Journal {
         }
     }
 
-    /// Formats the line of `ReplicationControlManager.replay(PartitionRecord)`.
+    /// Formats the log line that Kafka's `ReplicationControlManager.replay(PartitionRecord)` prints for a new
+    /// partition.
     fn created(&self) -> String {
         let partition = &self.partition;
         let wide = |list: String| format!("[{}]", list.replace(',', ", "));

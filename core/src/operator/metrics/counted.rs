@@ -1,4 +1,4 @@
-//! Counters accumulated from events.
+//! Computes the counters behind the JMX metrics from a run's events.
 
 use crate::kafka::cause::Rule;
 use crate::kafka::event::{Election, Event, EventKind};
@@ -14,9 +14,9 @@ pub struct Counts {
     /// The number of unclean elections, including elections of the last known leader. As in Kafka's `TopicDelta`, an
     /// election counts as unclean if it leaves the partition RECOVERING.
     pub unclean: u64,
-    /// Elections from the ELR.
+    /// The number of elections that chose a leader from the ELR.
     pub from_elr: u64,
-    /// AlterPartition requests that reached the controller.
+    /// The number of AlterPartition requests that reached the controller.
     pub alter_partition: u64,
     brokers: Map<BrokerId, BrokerCounts>,
 }
@@ -26,11 +26,11 @@ pub struct Counts {
 pub struct BrokerCounts {
     /// The numbers of the broker's ISR shrinks, expansions and failed updates.
     pub isr: IsrMetrics,
-    /// Produce requests that ran out of time.
+    /// The number of produce requests that timed out while waiting for replication.
     pub produce_expired: u64,
-    /// Followers' fetches that ran out of time.
+    /// The number of follower fetches that waited at this broker until their maximum wait time expired.
     pub follower_fetch_expired: u64,
-    /// Consumers' fetches that ran out of time.
+    /// The number of consumer fetches that waited at this broker until their maximum wait time expired.
     pub consumer_fetch_expired: u64,
     /// The leader that this follower last fetched from, and how many records the follower is behind the HW in that
     /// leader's response.
@@ -65,7 +65,7 @@ impl Counts {
                 self.from_elr += u64::from(*election == Election::FromElr);
             }
             EventKind::MessageArrived { message } => self.arrived(*message, messages),
-            // A new process counts from zero.
+            // A restarted broker's metric counters start again from zero.
             EventKind::BrokerStarted { broker, .. } => {
                 self.brokers.insert(*broker, BrokerCounts::default());
             }

@@ -9,7 +9,7 @@ use super::super::lists::{print_brokers, read_broker, read_brokers, read_number}
 use super::super::time;
 use super::{INT_MAX, Kind, MAX_BROKERS, MAX_REPLICAS, Setting, Unit};
 
-/// The keyword for having no rack.
+/// The value that a script writes for a rack setting to mean "no rack".
 const NO_RACK: &str = "none";
 
 /// A rack name: 1 to 64 letters, digits, `.`, `_` or `-`.
@@ -51,7 +51,7 @@ fn read_switch(text: &str) -> Option<bool> {
 }
 
 impl Setting {
-    /// The valid values, for an error message.
+    /// Describes the setting's valid values, for an error message.
     pub fn expected(&self) -> Expected {
         match &self.kind {
             Kind::Time(min, Unit::Seconds, ..) => Expected::Time {
@@ -98,7 +98,7 @@ impl Setting {
         }
     }
 
-    /// The value as a script writes it.
+    /// Formats this setting's current value in script syntax.
     pub fn get(&self, settings: &Settings) -> String {
         match &self.kind {
             Kind::Time(_, Unit::Ms, get, _) => get(settings).to_string(),

@@ -1,4 +1,4 @@
-//! The cluster state observed after a step.
+//! The state of a real cluster, as observed after one step of a recording.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,22 +22,22 @@ pub struct LogEntry {
 pub enum End {
     /// The end offset that the leader returned, exclusive.
     At(Offset),
-    /// No leader, or its process is dead.
+    /// There was no leader to ask, or its process was dead.
     NoLeader,
     /// The leader did not respond.
     NoAnswer,
-    /// An error.
+    /// The leader returned this error.
     Error(KafkaError),
 }
 
-/// The outcome of a send.
+/// The outcome of a produce call in a recording of a real cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ack {
     /// There is no response yet.
     Pending,
     /// Success, with the base offset.
     Success(Offset),
-    /// An error.
+    /// The produce call failed with this error.
     Error(KafkaError),
     /// No response is expected, because of `acks=0`.
     NoneExpected,
@@ -49,7 +49,7 @@ pub enum Ack {
     NoLeader,
 }
 
-/// A whole state, or only the values that changed since the previous one.
+/// The observed state of a cluster: either all values, or only those that changed since the previous observation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Observation {
     /// The leader according to the controller. `Some(None)` means that there is none.
@@ -64,17 +64,17 @@ pub struct Observation {
     pub elr: Option<BrokerSet>,
     /// The last known ELR.
     pub last_known_elr: Option<Vec<BrokerId>>,
-    /// The recovery state.
+    /// The leader recovery state (KIP-704).
     pub recovery: Option<Recovery>,
     /// LEO by replica.
     pub leo: BTreeMap<BrokerId, Offset>,
     /// HW by replica.
     pub hw: BTreeMap<BrokerId, Offset>,
-    /// Epoch cache by replica.
+    /// Each replica's leader epoch cache, as pairs of epoch and start offset.
     pub epochs: BTreeMap<BrokerId, Vec<(LeaderEpoch, Offset)>>,
     /// Records by replica, in offset order.
     pub logs: BTreeMap<BrokerId, Vec<LogEntry>>,
-    /// The fenced brokers, or before 3.0 those not registered in ZooKeeper.
+    /// The fenced brokers or, before Kafka 3.0, the brokers that are not registered in ZooKeeper.
     pub fenced: Option<BrokerSet>,
     /// Brokers whose process is alive.
     pub running: Option<BrokerSet>,
@@ -89,7 +89,7 @@ pub struct Observation {
 }
 
 impl Observation {
-    /// Overwrites the values that `difference` contains.
+    /// Updates this state with every value that is present in `difference`.
     pub fn merge(&mut self, difference: &Observation) {
         fn take<T: Clone>(to: &mut Option<T>, from: &Option<T>) {
             if from.is_some() {
@@ -158,7 +158,7 @@ impl Observation {
 pub struct Known {
     /// The latest observed values. Those listed in `unknown` are stale.
     pub state: Observation,
-    /// The unknown values, named as by [`Observation::names`].
+    /// The names of the values that are not known at this step, in the form of [`Observation::names`].
     pub unknown: BTreeSet<String>,
 }
 

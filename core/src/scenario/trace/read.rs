@@ -1,4 +1,4 @@
-//! Reads the file of a recording.
+//! Parses the JSON file that holds a recording of a real cluster.
 
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis};
 use crate::kafka::settings::{Acks, FetchMode, ProducerMetadata, Settings};
@@ -15,7 +15,7 @@ use super::step::read_step;
 use super::values::{broker, observation, partition_record};
 use super::{Observation, Trace, TraceStep};
 
-/// The longest file that is read, in bytes.
+/// The maximum size of a recording file in bytes.
 pub const MAX_BYTES: usize = 10_000_000;
 
 /// Reads the file of a recording and converts every step. An unknown key, step or value is an error with its position.
@@ -144,7 +144,7 @@ fn read_settings(root: &Item<'_>, kafka: &Item<'_>, start: &Observation) -> Read
         FetchMode::Auto => Millis(800),
         FetchMode::Manual => Millis(300),
     };
-    // The recorder's clusters have three brokers, whatever the replicas are.
+    // Recorded clusters have three brokers by default, even if the partition has fewer replicas.
     let three: BrokerSet = (1..=3).map(BrokerId).collect();
     let others = start.running.clone().unwrap_or(three);
     let fenced = start.fenced.clone().unwrap_or_default();

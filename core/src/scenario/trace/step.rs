@@ -63,7 +63,7 @@ static SHAPES: &[Shape] = shapes! {
 
 const EVERY_STEP: &[&str] = &["step", "do", "t_ms", "observed", "varies", "result"];
 
-/// Reads one step.
+/// Parses one step of a recording from its JSON object.
 pub(super) fn read_step(item: &Item<'_>) -> Read<TraceStep> {
     let what = item.need("do")?;
     let word = what.text()?;
@@ -215,7 +215,7 @@ fn action(item: &Item<'_>, word: &str) -> Read<Action> {
         "txn_end" => Action::TransactionEnd {
             commit: item.need("commit")?.truth()?,
         },
-        // `check` is the only remaining word in `SHAPES`.
+        // The step must be `check`: every other kind of step in `SHAPES` is matched above.
         _ => Action::Check,
     })
 }

@@ -1,4 +1,4 @@
-//! Reads the values that both kinds of recording contain: brokers, offsets, logs and whole states.
+//! Parses the JSON values that all recordings of real clusters share: brokers, offsets, logs and cluster states.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ pub(super) fn broker(item: &Item<'_>) -> Read<BrokerId> {
     Ok(BrokerId(u32::try_from(id).unwrap_or_default()))
 }
 
-/// A broker id, or none for -1.
+/// Reads a leader's broker id. Returns `None` for -1, which means no leader.
 fn leader(item: &Item<'_>) -> Read<Option<BrokerId>> {
     if item.value.as_i64() == Some(-1) {
         return Ok(None);

@@ -17,7 +17,7 @@ pub enum OutageKind {
 }
 
 impl OutageKind {
-    /// The name in JSON.
+    /// The variant's name in a run's JSON output.
     pub fn name(self) -> &'static str {
         match self {
             OutageKind::NoLeader => "no_leader",

@@ -15,18 +15,18 @@ use core::ops::Range;
 pub enum Delivery {
     /// The broker reported success.
     Acknowledged,
-    /// It was sent with `acks=0`, so no response is expected.
+    /// The batch was sent with `acks=0`, so no response is expected.
     Unconfirmed,
     /// The last attempt failed in this way and was not retried.
     Failed(Outcome),
     /// The batch expired in the producer (`TimeoutException`).
     TimedOut,
-    /// The run ended first.
+    /// The run ended before the send completed.
     Pending,
 }
 
 impl Delivery {
-    /// The name in JSON.
+    /// The variant's name in a run's JSON output.
     pub fn name(self) -> &'static str {
         match self {
             Delivery::Acknowledged => "acknowledged",
@@ -42,13 +42,13 @@ impl Delivery {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Write {
-    /// The records' numbers: m1 alone is `1..2`.
+    /// The records' numbers. Records are numbered from 1 in the order in which they are sent.
     pub records: Range<u64>,
-    /// The produce call.
+    /// The produce call that sent the records.
     pub send: SendId,
     /// The result that the application received for the produce call.
     pub delivery: Delivery,
-    /// How many requests the producer sent.
+    /// How many produce requests the producer sent for these records, including retries.
     pub attempts: u32,
     /// The wait from the produce call to its result. `None` if the records were sent with `acks=0`.
     pub ack: Option<Wait>,
@@ -67,7 +67,7 @@ impl Write {
     }
 }
 
-/// The current location of a batch whose send has not finished.
+/// Where an unfinished send is waiting, such as in the producer's queue, on the network or at a broker.
 #[derive(Clone, Copy, PartialEq)]
 enum Stage {
     InProducer,

@@ -1,4 +1,4 @@
-//! The `impact` key of a run's JSON.
+//! Serializes a run's outages and client waits, which appear under the `impact` key of its JSON.
 
 use crate::kafka::ids::{BrokerSet, Millis};
 use crate::sim::impact::{Blocker, Impact, Wait, Write};

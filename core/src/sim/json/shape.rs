@@ -2,7 +2,7 @@
 
 use serde::{Serialize, Serializer};
 
-/// An object with a single field.
+/// Serializes as a JSON object with a single field, given as its name and value.
 struct Field<T>(&'static str, T);
 
 impl<T: Serialize> Serialize for Field<T> {
@@ -63,7 +63,7 @@ fn response<T, E>(result: &Result<T, E>) -> Response<&T, &E> {
     result.as_ref().map_or_else(Response::Error, Response::Ok)
 }
 
-/// `{"ok": …}` or `{"error": …}`.
+/// Serializes a `Result` as `{"ok": …}` or `{"error": …}`.
 pub mod result {
     use super::{Serialize, Serializer, response};
 
@@ -75,7 +75,7 @@ pub mod result {
     }
 }
 
-/// The response to a latest-offset query: `{"result": {"ok": …}}`.
+/// Serializes the result of a ListOffsets request for the latest offset as `{"result": {"ok": …}}`.
 pub mod latest {
     use super::{Field, Serialize, Serializer, response};
 

@@ -7,7 +7,7 @@ use crate::kafka::ids::Millis;
 use crate::scenario::value::{AWAIT_LIMIT, Action, Scenario, Step, When};
 use crate::sim::{Recorder, Simulation};
 
-/// A callback for every state, with all events so far.
+/// A callback that receives every simulation state of a replay, along with all events so far.
 pub(super) type Observe<'a> = dyn FnMut(&Simulation, &[Event]) + 'a;
 
 /// A callback for each state that is compared with the recording. It gets the step's index, or `None` at the start.
@@ -59,12 +59,12 @@ impl<'a> Driver<'a> {
         }
     }
 
-    /// Runs until the cluster has been quiet for the scenario's `settle` time.
+    /// Runs until only idle polling and heartbeats have occurred for the duration of the `settle` setting.
     pub fn settle(&mut self) {
         self.settle_for(self.simulation.cluster.settings.settle);
     }
 
-    /// Runs until all steps have finished and the cluster has been quiet for `quiet`.
+    /// Runs until all steps have finished and only idle polling and heartbeats have occurred for the duration `quiet`.
     pub fn settle_for(&mut self, quiet: Millis) {
         // Limit the wait, because some clusters never become quiet.
         let limit = self.simulation.now.plus(AWAIT_LIMIT).plus(AWAIT_LIMIT);

@@ -1,4 +1,4 @@
-//! Formats values in the notation of recordings: `m1@0`, `NONE@2`, `no leader`.
+//! Formats values as they are written in recordings of real clusters, such as `m1@0` for record 1 in leader epoch 0.
 
 use crate::kafka::error::KafkaError;
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Offset, PartitionEpoch};

@@ -1,25 +1,25 @@
-//! The result of comparing a recording with the model.
+//! The result of comparing a recording of a real cluster with the simulator's model of it.
 
 use crate::kafka::ids::Millis;
 use crate::scenario::trace::Observation;
 
-/// A whole recording, compared with the model.
+/// The comparison of the model with a whole recording of a real cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
-    /// The time shift of the periodic ISR check that the replay used.
+    /// The time by which the replay shifted the leader's periodic check for lagging followers.
     pub isr_tick_phase: Millis,
-    /// The initial state, then one entry for each step.
+    /// The comparison of the initial state, then one for each step of the recording.
     pub steps: Vec<StepReport>,
     pub(super) partition_records: usize,
 }
 
-/// The values after one step of a recording.
+/// The comparison of the model with the real cluster after one step of a recording.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct StepReport {
     /// The step's index in the recording, or `None` for the initial state.
     pub step: Option<u64>,
-    /// The model's time at the comparison.
+    /// The simulated time at which the states were compared.
     pub at: Millis,
     /// The values that were compared, whether or not they changed in this step.
     pub values: Vec<ComparedValue>,
@@ -39,7 +39,7 @@ pub struct ComparedValue {
     pub name: String,
     /// The value on the real cluster.
     pub recorded: String,
-    /// The model's value.
+    /// The value in the simulation.
     pub model: String,
 }
 
@@ -55,9 +55,10 @@ pub enum Omission {
     HwNotRecorded,
     /// There was no leader to ask for the `read_committed` end offset.
     NoLeaderToAsk,
-    /// The value is the number of fetches that a follower made before it stopped. Replay does not compare such counts.
+    /// The value counts the fetches that a follower made before it stopped, and such counts are never compared.
     FetchCount,
-    /// The value is a record in the controller's log. Replay compares only the state after each step.
+    /// The value is a record in the controller's metadata log. Only the state after each step is compared, not that
+    /// log.
     PartitionRecord,
 }
 
@@ -68,7 +69,7 @@ pub struct Difference {
     pub name: String,
     /// The value on the real cluster.
     pub recorded: String,
-    /// The model's value.
+    /// The value in the simulation.
     pub model: String,
 }
 
@@ -77,11 +78,11 @@ pub struct Difference {
 pub struct StepComparison {
     /// The step's index in the recording, or `None` for the initial state.
     pub step: Option<u64>,
-    /// The model's time at the comparison.
+    /// The simulated time at which the states were compared.
     pub at: Millis,
     /// The number of values compared.
     pub compared: usize,
-    /// The values that differ.
+    /// The values that differ between the real cluster and the simulation.
     pub differences: Vec<Difference>,
     /// The simulated cluster's whole state after this step.
     #[serde(skip)]
@@ -166,7 +167,7 @@ impl Omission {
         Omission::PartitionRecord,
     ];
 
-    /// Describes the omitted values in English.
+    /// Returns an English phrase for the values that are left out of the comparison for this reason.
     pub fn description(self) -> &'static str {
         match self {
             Omission::StepNotObserved => "values after a step at which the state was not read",

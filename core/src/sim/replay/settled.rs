@@ -73,7 +73,8 @@ pub(super) fn replay(
     reports
 }
 
-/// The pause between `step` and `next`, if it may have been too short for the recorded cluster to settle.
+/// Returns the time between `step` and `next` in the recording, if it may have been too short for the real cluster to
+/// reach a stable state.
 pub fn short_pause(trace: &Trace, step: &TraceStep, next: &TraceStep) -> Option<Millis> {
     if may_precede_metadata(trace, step, Some(next)) {
         return Some(Millis(0));
@@ -133,7 +134,7 @@ fn align_with_timeouts(driver: &mut Driver<'_>, timeouts: &[Timeout<'_>], step_a
     }
 }
 
-/// Returns the timeouts that were first observed after this step.
+/// Returns the sends that the recording first shows as timed out after `step`.
 fn timeouts<'a>(trace: &'a Trace, step: &'a TraceStep) -> impl Iterator<Item = Timeout<'a>> {
     let deadline = move |id: &String| {
         trace
