@@ -1,6 +1,6 @@
 //! Joins the files of each `locales/LANG/` into one catalogue and generates the message keys.
 //!
-//! A missing translation or a mismatched slot fails the build with its file and line.
+//! A missing translation or a mismatched placeholder fails the build with its file and line.
 
 use std::collections::BTreeMap;
 use std::error::Error;

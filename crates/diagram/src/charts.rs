@@ -17,7 +17,7 @@ pub use draw::{LEFT, RIGHT};
 use incidents::{Incident, incidents};
 use series::Chart;
 
-/// The charts of one run, or of A and B on the same scales.
+/// The latency and lag charts of one run, or of two compared runs on the same scales.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Charts {
     /// The first and the last millisecond of the time axis.
@@ -35,7 +35,7 @@ struct RunCharts {
 }
 
 impl Charts {
-    /// The charts of one run, or of A and B.
+    /// Builds the charts of one run, or of two compared runs.
     pub fn new(sources: &[Source<'_>], options: &Options, text: &Text) -> Charts {
         let end = sources
             .iter()
@@ -68,7 +68,7 @@ impl Charts {
         self.sides.get(side).map_or("", |side| &side.name)
     }
 
-    /// A text alternative for run A (0) or B (1): its incidents, peaks and failures.
+    /// Describes the charts of run A (`side` 0) or B (1) for screen readers: the incidents, peaks and failures.
     pub fn describe(&self, side: usize) -> String {
         let parts = self.sides.get(side).into_iter().flat_map(|side| {
             let incidents = side

@@ -1,8 +1,8 @@
-//! The time axis of the Messages view and the playback scrubber. It is linear around events, and long pauses between
-//! events are folded: collapsed to a fixed height.
+//! The time axis of the sequence diagram and the playback slider. It is linear around events, and long idle periods
+//! between events are collapsed ("folded") to a fixed height.
 //!
-//! All linear parts share one scale. A pause is folded if it lasts more than 20 ms and, at that scale, would be more
-//! than twice its folded height.
+//! All linear parts share one scale. An idle period is collapsed if it lasts more than 20 ms and, at that scale, would
+//! be more than twice its collapsed height.
 
 #[cfg(test)]
 mod tests;
@@ -25,11 +25,11 @@ const LONGEST_PAUSE: u64 = 20;
 const LEAD: u64 = 2;
 /// The margin after the last event of an uncollapsed part of the time axis, in ms.
 const REST: u64 = 3;
-/// The height of a folded pause.
+/// The height of a collapsed idle period on the time axis.
 const FOLDED: Tenths = px(30);
-/// The height of an expanded pause.
+/// The height on the time axis of an idle period that the user has expanded.
 const OPENED: Tenths = px(240);
-/// The largest y, which keeps callers' arithmetic from overflowing.
+/// The maximum y coordinate on the time axis. The limit keeps callers' arithmetic from overflowing.
 const MAX_Y: i64 = (Tenths::MAX / 4) as i64;
 
 /// The kinds of [`Segment`].
@@ -54,13 +54,13 @@ pub struct Segment {
     pub top: Tenths,
     /// The y of the segment's end.
     pub bottom: Tenths,
-    /// Whether the segment is a pause.
+    /// Whether the segment has events, or is a collapsed or expanded idle period.
     pub kind: SegmentKind,
-    /// For a pause, the time between the two events around it.
+    /// For an idle period, the time between the events before and after it. Zero for other segments.
     pub pause: Millis,
 }
 
-/// Maps time to y and back. Time 0 is at y 0.
+/// A vertical time axis, which converts between simulated time and y coordinates. Time 0 is at y = 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Clock {
     segments: Vec<Segment>,
@@ -119,12 +119,12 @@ impl Clock {
         self.segments.iter().filter(|s| s.kind != SegmentKind::Span)
     }
 
-    /// The y of the last instant.
+    /// The y coordinate of the end of the time axis.
     pub fn bottom(&self) -> Tenths {
         self.segments.last().map_or(0, |s| s.bottom)
     }
 
-    /// The last instant of the clock.
+    /// The time at which the axis ends.
     pub fn end(&self) -> Millis {
         self.segments.last().map_or(Millis(0), |s| s.to)
     }
@@ -168,7 +168,7 @@ impl Clock {
 }
 
 impl Segment {
-    /// The time of the event that ends this pause.
+    /// The time of the event that ends this idle period.
     pub fn next_event(&self) -> Millis {
         self.to.plus(Millis(LEAD))
     }
@@ -177,7 +177,7 @@ impl Segment {
         let span = wide(self.to.since(self.from));
         let past = wide(t.since(self.from)).min(span);
         let height = i64::from(self.bottom) - i64::from(self.top);
-        // 128-bit arithmetic is slow, so use it only if 64 bits overflow, which takes a pause of years.
+        // 128-bit arithmetic is slow, so use it only if 64 bits overflow, which needs an idle period of years.
         let down = past
             .checked_mul(height)
             .map(|product| product / span.max(1));

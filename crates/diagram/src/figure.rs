@@ -14,7 +14,7 @@ pub use wrap::{Font, wrap};
 /// SVG elements that fill a rectangle whose top left corner is the origin.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Figure {
-    /// The elements.
+    /// The SVG markup of the figure's elements.
     pub markup: String,
     /// The width of the rectangle.
     pub width: u32,

@@ -1,4 +1,4 @@
-//! Standalone SVG files: a figure with its styles, a text alternative and the link that reopens the view.
+//! Standalone SVG files: a figure with its styles, a description for screen readers and a link that reopens the view.
 
 use std::fmt::Write;
 
@@ -14,13 +14,13 @@ pub const MARGIN: u32 = 16;
 pub struct File<'a> {
     /// Everything that is drawn.
     pub figure: Figure,
-    /// The accessible name.
+    /// The picture's title, which screen readers announce as its name.
     pub title: &'a str,
-    /// The text alternative.
+    /// The picture's description, for screen readers.
     pub about: &'a str,
     /// The link that reopens the view.
     pub link: &'a str,
-    /// The language tag.
+    /// The language tag of the picture's text, such as `ko`.
     pub language: &'a str,
     /// The colour scheme.
     pub theme: Theme,

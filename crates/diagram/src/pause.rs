@@ -1,4 +1,4 @@
-//! Explains a pause between events by naming the timer whose expiry ended the pause.
+//! Explains an idle period between events by naming the timer whose expiry ended it.
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
@@ -6,7 +6,7 @@ use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::Run;
 use highwater_i18n::{Text, say};
 
-/// How far back from an event to search for the timer that caused it. An older timer did not end the pause.
+/// How far back from an event to search for the timer that caused it. An older timer did not end the idle period.
 const RECENT: Millis = Millis(100);
 
 /// Names the timer that led to an event, by following its triggers back.

@@ -14,7 +14,7 @@ use highwater_i18n::{Key, Text};
 use crate::timeline::{Lane, Records};
 use crate::view::Panel;
 
-/// The rows of one run, or of A and B.
+/// The table of a run's changes over time, or of two compared runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Steps {
     /// A single run has one section. A comparison has up to two: the initial rows that A and B have in common, then the
@@ -22,7 +22,7 @@ pub struct Steps {
     pub sections: Vec<Section>,
 }
 
-/// Rows under one heading.
+/// A group of table rows that share their column headings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Section {
     /// One heading, or one for each run if the section shows A and B side by side.
@@ -36,18 +36,18 @@ pub struct Section {
 pub struct Heading {
     /// The name of the run, such as "B: acks=1". It is empty outside a comparison.
     pub run: String,
-    /// The timelines that are shown.
+    /// The heading of each visible timeline, such as producer acks.
     pub panels: Vec<PanelHeading>,
 }
 
 /// The heading of one timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PanelHeading {
-    /// The timeline.
+    /// The timeline that this heading is for.
     pub panel: Panel,
     /// The timeline's title.
     pub title: String,
-    /// The subtitle of each lane, such as "Broker 2" or "acks=all, min ISR 2".
+    /// The subtitle of each column, such as "Broker 2" or "acks=all, min ISR 2".
     pub lanes: Vec<String>,
 }
 
@@ -56,7 +56,7 @@ pub struct PanelHeading {
 pub struct Row {
     /// The row's timestamp.
     pub at: Millis,
-    /// A long pause before this row.
+    /// The long idle period between the previous row and this one, if any.
     pub gap: Option<Gap>,
     /// The row's content for each run, in the order of the section's headings.
     pub sides: Vec<Side>,
@@ -64,23 +64,23 @@ pub struct Row {
     pub steps: Vec<usize>,
 }
 
-/// A long pause between two rows.
+/// A long idle period between two table rows.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Gap {
     /// The time of the previous row.
     pub from: Millis,
-    /// The pause's length and reason, such as "10.1 s later: broker 1's session expires".
+    /// The idle period's duration and what ended it, such as "10.1 s later: broker 1's session expires".
     pub text: String,
-    /// Whether the user has expanded the pause. If so, `text` also counts the requests sent during the pause.
+    /// Whether the user has expanded the idle period. If so, `text` also counts the requests sent during it.
     pub open: bool,
 }
 
-/// One run's part of a row.
+/// The cells of a table row that belong to one run. In an A/B comparison, a row can have two such parts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Side {
-    /// The "What happens" column.
+    /// The labels in the table's "What happens" column, such as script steps and elections.
     pub story: Vec<Label>,
-    /// One cell for each lane of the heading.
+    /// One cell for each producer, broker or consumer column.
     pub cells: Vec<Cell>,
 }
 
@@ -89,11 +89,11 @@ pub struct Side {
 pub struct Cell {
     /// The column that the cell is in.
     pub lane: Lane,
-    /// The vertical line at the left edge.
+    /// The vertical line at the cell's left edge, which shows a broker's role or a client's wait.
     pub line: Option<Line>,
-    /// The background.
+    /// The cell's background, which shows lag or a fault.
     pub fill: Option<Fill>,
-    /// The text, which flows and wraps.
+    /// The cell's text, as phrases that are laid out inline and wrapped.
     pub labels: Vec<Label>,
     /// Whether the last line of text may overflow into the cell below, which has no text.
     pub spills: bool,
@@ -104,7 +104,7 @@ pub struct Cell {
 pub struct Label {
     /// The event's position among the events that caused the run's outcome. It is drawn as a badge before the text.
     pub cause: Option<usize>,
-    /// The style of `strong`.
+    /// The style of the label's emphasized part, `strong`.
     pub tone: Tone,
     /// The first part of the label, which is emphasized. It may be empty.
     pub strong: String,
@@ -142,14 +142,14 @@ pub enum Tone {
     Lost,
 }
 
-/// The vertical line of a cell.
+/// The vertical line at a table cell's left edge, which shows a broker's role or a client's wait.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Line {
-    /// Thick: the broker leads.
+    /// A thick line, for the leader.
     Leader,
-    /// Thin: a follower in the ISR.
+    /// A thin line, for a follower in the ISR.
     InSync,
-    /// Dotted: a follower outside the ISR.
+    /// A dotted line, for a follower outside the ISR.
     OutOfSync,
     /// A grey bar begins in this row. It lasts while a write awaits its result or a record is not yet readable.
     WaitStart,
@@ -164,11 +164,11 @@ pub enum Line {
 pub enum Fill {
     /// Amber: the follower's HW is behind the leader's.
     Lag,
-    /// Grey: the broker is down or, in a client's lane, there is no leader.
+    /// A grey background: the broker is down or, in a client's column, the partition has no leader.
     Down,
     /// Hatched: the broker is paused, frozen or cut off.
     Stalled,
-    /// Amber and hatched: both `Lag` and `Stalled` apply.
+    /// An amber, hatched background: the follower's HW lags, and the follower is also paused, frozen or cut off.
     StalledLag,
 }
 

@@ -5,7 +5,7 @@ use core::fmt::Write;
 
 /// The definitions of the CSS variables.
 const TOKENS: &str = include_str!("../../../style/tokens.css");
-/// The rules for everything that a picture can contain.
+/// The style sheets for everything that an exported picture can contain.
 const SHEETS: [&str; 4] = [
     include_str!("../../../style/export.css"),
     include_str!("../../../style/arrows.css"),

@@ -39,11 +39,11 @@ pub struct Timeline {
 pub enum Lane {
     /// Script steps, the controller's decisions and the events that caused the run's outcome.
     Story,
-    /// Producer acks.
+    /// The producer's column, which shows sends and their acknowledgements.
     Producer,
-    /// One replica in the HW lag timeline.
+    /// A broker's column, which shows its log, its role and its HW lag.
     Broker(BrokerId),
-    /// Consumer visibility.
+    /// The consumer's column, which shows when records become readable.
     Consumer,
 }
 
@@ -87,19 +87,19 @@ impl From<&std::ops::Range<u64>> for Records {
 pub struct Mark {
     /// The column that shows this event.
     pub lane: Lane,
-    /// The time of the mark.
+    /// The time of the event.
     pub at: Millis,
-    /// The kind of mark, with its data.
+    /// The kind of event, with its data.
     pub kind: MarkKind,
     /// The affected records.
     pub records: Option<Records>,
-    /// The simulator event behind the mark.
+    /// The simulator event that this timeline entry was derived from.
     pub event: Option<EventId>,
     /// The event's position among the events that caused the run's outcome, counted from 1.
     pub cause: Option<usize>,
     /// The number of times that the event occurred. Repeats of a failure are merged into its first occurrence.
     pub times: u32,
-    /// The time of the last repetition.
+    /// The time of the last repeat, if repeats of a failure were merged into this entry.
     pub last: Millis,
 }
 
@@ -121,7 +121,8 @@ pub enum MarkKind {
     Retried(Outcome),
     /// The write was acknowledged. Holds the latency since the `send` call.
     Acked(Waits),
-    /// The write ended without an ack. `None` is a delivery timeout.
+    /// The write ended without an ack. Holds the last attempt's outcome (`None` for a delivery timeout) and the
+    /// latency.
     NotAcked(Option<Outcome>, Waits),
     /// Acknowledged or readable records were lost.
     Lost,
@@ -135,9 +136,9 @@ pub enum MarkKind {
     Appended(Offset, Offset),
     /// A follower fetched up to this LEO.
     Fetched(Offset),
-    /// The log was cut to this LEO.
+    /// The log was truncated to this LEO.
     Dropped(Offset),
-    /// The broker started with this LEO.
+    /// The broker's log starts out with this LEO: when the run begins, after a restart or after the log was reset.
     Loaded(Offset),
     /// The leader's HW moved to this offset.
     LeaderHw(Offset),
@@ -158,11 +159,11 @@ pub enum MarkKind {
 pub struct Span {
     /// The column that shows this interval.
     pub lane: Lane,
-    /// The span's first millisecond.
+    /// The start of the interval.
     pub start: Millis,
-    /// The span's end (exclusive), or `None` if it outlasts the timeline.
+    /// The end of the interval (exclusive), or `None` if it lasts beyond the end of the timeline.
     pub end: Option<Millis>,
-    /// The kind of span, with its data.
+    /// The state that holds during the interval, with its data.
     pub kind: SpanKind,
 }
 
@@ -173,15 +174,15 @@ pub enum SpanKind {
     Wait,
     /// No leader serves clients.
     NoLeader,
-    /// The ISR is below min ISR.
+    /// The ISR has fewer members than `min.insync.replicas`.
     BelowMinIsr,
     /// The broker acts as leader. A deposed leader does so until it learns otherwise.
     Leader,
     /// A running follower, and whether it is in the controller's ISR.
     Follower(bool),
-    /// The broker is impaired.
+    /// The broker is down, frozen, cut off or not fetching.
     Fault(Fault),
-    /// The leader's HW waits for this follower, for long enough to count as a stall.
+    /// This follower keeps the leader's HW from advancing for at least one second.
     HoldsHw,
     /// The follower's HW is this many records behind the leader's, possibly none.
     HwLag(u64),
@@ -211,22 +212,22 @@ pub struct SendLatency {
     pub records: Records,
     /// When the application sent the batch.
     pub at: Millis,
-    /// From send to ack.
+    /// The time from the send to its acknowledgement, or the reason that there is none.
     pub ack: Result<Millis, Missing>,
-    /// From send to readable.
+    /// The time from the send until consumers could read the batch, or the reason that there is none.
     pub readable: Result<Millis, Missing>,
-    /// Whether the batch was lost afterwards.
+    /// Whether the batch's records were later lost from the log.
     pub lost: bool,
 }
 
-/// Why a latency has no value.
+/// Why a send has no acknowledgement latency or no read latency to plot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Missing {
     /// The timeline ends before the result is known.
     Pending,
     /// The write was sent with `acks=0`.
     NotRequested,
-    /// The last attempt certainly appended nothing.
+    /// The write failed, and its last attempt is known not to have appended anything.
     Rejected,
     /// The producer cannot tell whether the write was appended.
     Unknown,
@@ -317,7 +318,7 @@ impl Timeline {
         &later[..later.partition_point(|mark| mark.at == at)]
     }
 
-    /// Whether `hold` delays a write for only a few round trips. Time after the end of the timeline does not count.
+    /// Whether the wait `hold` lasts at most 10 ms (a few round trips). Time after the timeline's end does not count.
     fn is_brief(&self, hold: &Hold) -> bool {
         let end = hold.end.map_or(self.end, |end| end.min(self.end));
         end.since(hold.start) <= Millis(10)
@@ -377,7 +378,7 @@ impl Mark {
         self.last = at;
     }
 
-    /// Merges `next` into this mark if one label can describe both. Returns whether they were merged.
+    /// Merges the event `next` into this one if one label can describe both. Returns whether they were merged.
     fn absorb(&mut self, next: &Mark) -> bool {
         use MarkKind::*;
         let records = match (self.records, next.records) {

@@ -13,12 +13,12 @@ use crate::timeline::{Lane, Timeline};
 /// One of the three timelines that a view can show.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Panel {
-    /// Producer acks.
+    /// The timeline of the producer's sends and their acknowledgements.
     Acks,
-    /// Follower HW lag.
+    /// The timeline of how far each follower's HW is behind the leader's.
     #[default]
     Lag,
-    /// Consumer visibility.
+    /// The timeline of when records become readable by consumers.
     Visibility,
 }
 
@@ -26,7 +26,7 @@ impl Panel {
     /// The timelines, from left to right.
     pub const ALL: [Panel; 3] = [Panel::Acks, Panel::Lag, Panel::Visibility];
 
-    /// The timeline that a lane belongs to.
+    /// The timeline that contains the column `lane`, or `None` for the "What happens" column.
     pub fn of(lane: Lane) -> Option<Panel> {
         match lane {
             Lane::Story => None,
@@ -55,7 +55,7 @@ impl Panel {
     }
 }
 
-/// A run to show.
+/// A run to draw, with its timeline and name.
 pub struct Source<'a> {
     /// The run.
     pub run: &'a Run,
@@ -70,9 +70,9 @@ pub struct Source<'a> {
 pub struct Options {
     /// Whether each timeline is shown, in the order of [`Panel::ALL`].
     pub panels: [bool; 3],
-    /// The first and the last millisecond, or `None` for the whole run.
+    /// The time range to show (inclusive), or `None` for the whole run.
     pub range: Option<(Millis, Millis)>,
-    /// The pauses that the user has expanded. Each is identified by a time within the pause.
+    /// The idle periods that the user has expanded, each identified by a time within it.
     pub unfolded: Set<Millis>,
 }
 
@@ -89,20 +89,20 @@ impl Default for Options {
 /// A run with more sends than this is shown as charts by default, instead of as a table of steps.
 const MAX_SENDS_IN_STEPS: usize = 20;
 
-/// A view of the timelines.
+/// How the timelines are drawn: as a table or as charts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Style {
-    /// A row for each change.
+    /// A table with a row for each time at which something changes.
     Steps,
     /// Three charts on a linear time axis.
     Charts,
 }
 
 impl Style {
-    /// Both views.
+    /// Both ways to draw the timelines.
     pub const ALL: [Style; 2] = [Style::Steps, Style::Charts];
 
-    /// The view in which a run opens.
+    /// The default style for a run: charts if it has many sends, and otherwise the table.
     pub fn for_run(run: &Run) -> Style {
         let steps = run.scenario.steps.iter();
         let sends = steps.filter(|step| matches!(step.action, Action::Produce(_)));
@@ -113,7 +113,7 @@ impl Style {
         }
     }
 
-    /// The view's name in links.
+    /// The value of a link's `view` parameter that selects this style.
     pub fn name(self) -> &'static str {
         match self {
             Style::Steps => "steps",

@@ -29,7 +29,7 @@ pub enum Arg<'a> {
         /// The number of records.
         count: u64,
     },
-    /// Any records, formatted by [`record_names`].
+    /// Record numbers that need not be consecutive, formatted by [`record_names`].
     RecordList(&'a [u64]),
     /// Offsets, as `2` or `2–4`.
     Offsets {
@@ -42,7 +42,7 @@ pub enum Arg<'a> {
     Node(Node),
     /// Text that is inserted unchanged: a Kafka identifier, or text that is already translated.
     Text(&'a str),
-    /// The translation of another message, which must have no slots.
+    /// Another translated message, inserted as a value. It must have no placeholders of its own.
     Said(Key),
     /// A record count with its noun: `1 record`, `5 records`.
     SomeRecords(u64),

@@ -57,7 +57,7 @@ impl Catalogue {
         Catalogue { text, ranges }
     }
 
-    /// The message of a key, with its slots unfilled.
+    /// Returns the message template for `key`, with its `{name}` placeholders not yet filled in.
     pub fn message(&self, key: Key) -> &str {
         &self.text[self.ranges[key as usize].clone()]
     }

@@ -154,7 +154,7 @@ fn value_words(text: &Text, value: &Told) -> String {
     }
 }
 
-/// A short label for the result of an attempt.
+/// A short label for the result of a produce attempt.
 pub fn outcome_words(text: &Text, outcome: Outcome) -> String {
     match outcome {
         Outcome::Ok(_) => say!(text, CellOk),

@@ -1,4 +1,4 @@
-//! Short labels for waits: how long they took and what blocked them.
+//! Short labels for how long a record waited to be acknowledged or readable, and what it waited for.
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::sim::impact::Blocker;

@@ -23,7 +23,7 @@ pub fn particle<'a>(word: &str, after_consonant: &'a str, after_vowel: &'a str) 
 
 /// The last sound of `word`, ignoring trailing punctuation.
 pub fn last_sound(word: &str) -> Sound {
-    // An example in brackets is an aside: the particle belongs to the word before it.
+    // Ignore a trailing "(예: …)" ("for example …"), because the particle agrees with the word before the parentheses.
     let aside = word.rfind("(예: ").filter(|_| word.ends_with(')'));
     let word = aside.and_then(|at| word.get(..at)).unwrap_or(word);
     let word = word.trim_end_matches(|c| !(is_hangul(c) || c.is_ascii_alphanumeric()));
@@ -53,7 +53,7 @@ fn number(word: &str) -> Sound {
     let digits = word.get(before.len()..).unwrap_or("");
     let significant = digits.trim_end_matches('0');
     let zeros = digits.len() - significant.len();
-    // Behind a decimal point digits are read one by one; 0 is 영.
+    // Digits after a decimal point are read one by one, so a final 0 there is read 영 (zero), not as a power of ten.
     if zeros > 0 && !significant.is_empty() && !before.ends_with('.') {
         // 십, 백, 천, 만, 억 and 경 end in a consonant; 조 (10^12) in a vowel.
         return if (12..16).contains(&zeros) {

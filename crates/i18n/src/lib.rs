@@ -72,8 +72,8 @@ impl Text {
         self.locale
     }
 
-    /// Formats a message. Prefer [`say!`](crate::say), which checks the slot names at compile time. A slot without a
-    /// value is printed as `{name}`.
+    /// Formats a message. Prefer [`say!`](crate::say), which checks the placeholder names at compile time. A
+    /// placeholder without a value is printed as `{name}`.
     pub fn fill(&self, key: Key, args: &[(u16, Arg<'_>)]) -> String {
         let mut out = String::new();
         let mut rest = self.catalogue.message(key);
@@ -142,11 +142,11 @@ fn capital(word: &str) -> String {
     }
 }
 
-/// Formats a message: `say!(text, QueryLatest, offset = offset)`. Every slot must be given, in any order.
+/// Formats a translated message: `say!(text, QueryLatest, offset = offset)`. Every placeholder needs a value.
 #[macro_export]
 macro_rules! say {
     ($text:expr, $key:ident $(, $name:ident = $value:expr)* $(,)?) => {{
-        // This zero-sized struct makes a wrong or missing slot name a compile error.
+        // This zero-sized struct makes a wrong or missing placeholder name a compile error.
         let _ = $crate::keys::args::$key { $($name: ()),* };
         $text.fill(
             $crate::Key::$key,

@@ -3,7 +3,7 @@
 /// A language.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Locale {
-    /// English: embedded in the page.
+    /// English. Its messages are compiled in, while the browser app downloads the other languages.
     #[default]
     En,
     /// Korean.
@@ -16,7 +16,7 @@ impl Locale {
     /// Every language, in the order of the site's language menu.
     pub const ALL: [Locale; 3] = [Locale::En, Locale::Ko, Locale::Zh];
 
-    /// The value for `lang` attributes and links.
+    /// The BCP 47 language tag, used in HTML `lang` attributes and in links.
     pub fn tag(self) -> &'static str {
         match self {
             Locale::En => "en",

@@ -114,7 +114,7 @@ fn expected_broker(text: &Text, expected: &Expected) -> Option<String> {
     })
 }
 
-/// Completes "expected …" for errors that depend on earlier lines of the script.
+/// Returns the phrase after "expected" in an error message, for errors that depend on earlier lines of the script.
 fn expected_in_context(text: &Text, expected: &Expected) -> String {
     match expected {
         Expected::LogRanges => say!(text, ExpectLogRanges),

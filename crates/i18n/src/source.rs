@@ -22,7 +22,7 @@ pub struct Entry {
 pub struct Source {
     /// The name of the file.
     pub file: String,
-    /// Its messages in order.
+    /// The file's messages, in order.
     pub entries: Vec<Entry>,
 }
 
@@ -80,8 +80,8 @@ fn is_slot_name(name: &str) -> bool {
     !name.is_empty() && name.chars().all(|c| c.is_ascii_lowercase() || c == '_')
 }
 
-/// Validates a message. Rejects malformed slots, plurals outside English, particles outside Korean, and a fixed Korean
-/// particle directly after a slot.
+/// Validates a message. Rejects malformed placeholders, plural forms outside English, particles outside Korean, and a
+/// hard-coded Korean particle directly after a placeholder.
 fn validate(tag: &str, message: &str) -> Option<String> {
     if message.trim() != message || message.is_empty() {
         return Some("the message is empty or begins or ends with a space".to_owned());
@@ -124,7 +124,7 @@ fn validate(tag: &str, message: &str) -> Option<String> {
     None
 }
 
-/// Particles whose form depends on the sound before them.
+/// The Korean particles whose form depends on the last sound of the preceding word.
 const PARTICLES: [&str; 9] = ["은", "는", "이", "가", "을", "를", "과", "와", "으로"];
 
 fn begins_with_a_particle(text: &str) -> bool {
@@ -149,7 +149,7 @@ fn slots(message: &str, values_only: bool) -> BTreeSet<String> {
     names
 }
 
-/// Compares a translation with the English file: same keys in the same order, same slots in each.
+/// Checks that a translation has the same keys as the English file, in the same order and with the same placeholders.
 pub fn compare(english: &Source, other: &Source) -> Vec<String> {
     let mut errors = Vec::new();
     for entry in &english.entries {
@@ -209,7 +209,8 @@ pub fn messages(english: &Source) -> String {
     out
 }
 
-/// Generates the `Key` enum, and one struct per key with a field per slot, so that the compiler checks `say!` calls.
+/// Generates the `Key` enum, and for each key a struct with one field per placeholder. The structs let the compiler
+/// check `say!` calls.
 pub fn keys(english: &Source) -> String {
     let mut out = String::new();
     let _ = writeln!(

@@ -19,7 +19,7 @@ pub enum Piece<'a> {
     },
 }
 
-/// How a slot renders its value.
+/// How a placeholder renders its value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form<'a> {
     /// The value, unchanged.

@@ -108,8 +108,8 @@ fn changes_cluster(kind: &EventKind) -> bool {
 /// Returns a key that is equal for all repeats of an event in a retry loop, or `None` for an event outside such loops.
 fn retry_key(narrator: &Narrator<'_>, event: &Event) -> Option<String> {
     match event.kind {
-        // Build a key for these two events. Their captions include an attempt number or a deadline, which changes with
-        // each retry.
+        // The captions of these two events include an attempt number or a deadline that changes with each retry, so
+        // they cannot serve as the key. Build one from the events' fields.
         EventKind::ProduceSent {
             send,
             attempt: 2..,

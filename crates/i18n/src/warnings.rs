@@ -24,9 +24,9 @@ pub enum Severity {
 /// A caveat about a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Warning {
-    /// How prominently to show it.
+    /// How prominently to show the warning.
     pub severity: Severity,
-    /// The message.
+    /// The warning's translated text.
     pub text: String,
 }
 

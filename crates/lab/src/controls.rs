@@ -9,7 +9,7 @@ use highwater_i18n::{Text, say};
 const BATCH_SIZE: u64 = 3;
 const SLOW_FETCH: Millis = Millis(10_000);
 
-/// Whether a cluster view offers actions. By default it does not.
+/// Whether the cluster view offers actions, such as crashing a broker. By default it does not.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Controls {
     enabled: bool,
@@ -34,9 +34,9 @@ pub struct Offer {
 }
 
 impl Controls {
-    /// A read-only view.
+    /// Offers no actions, so the cluster view is read-only.
     pub const NONE: Controls = Controls { enabled: false };
-    /// Every control.
+    /// Offers every action in the cluster view.
     pub const ALL: Controls = Controls { enabled: true };
 
     /// The actions that make sense for `node` in its current state.

@@ -22,7 +22,7 @@ pub struct Summary {
     pub sentence: String,
     /// Sentences that give the cause of the first difference in each run, then the settings that differ.
     pub reasons: Vec<String>,
-    /// The number of differences in outcome.
+    /// The number of differences between the outcomes of runs A and B.
     pub count: usize,
 }
 
@@ -34,8 +34,8 @@ pub fn trade_off(text: &Text, a: &RunResult, b: &RunResult) -> Option<String> {
     }
     let changes = changes((&a.verdict, &a.impact), (&b.verdict, &b.impact));
     let differences = highwater_i18n::trade_off::sentences(text, &changes)?;
-    // Also mention a delay that both runs have. Otherwise, if only one run's verdict reports the delay, the user would
-    // think that the other run does not have it.
+    // Also mention a delay that occurs in both runs. Otherwise, if only one run's verdict reports it, the user would
+    // assume that the other run has no such delay.
     let shared = |metric: Metric, time: Option<Millis>| {
         let unchanged = changes.iter().all(|change| change.metric != metric);
         time.filter(|time| unchanged && *time >= NOTICEABLE)

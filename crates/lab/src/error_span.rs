@@ -2,10 +2,10 @@
 
 use highwater_core::scenario::{ScriptError, normalize};
 
-/// The maximum length of `before`, `marked` and `after`, in characters.
+/// The maximum length of each of the three text fields of `ErrorSpan`, in characters.
 const EXCERPT: usize = 80;
 
-/// An excerpt of the line of an error, and its position for a text area.
+/// An excerpt of the script line that has an error, and the range to select in the editor's `<textarea>`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ErrorSpan {
     /// The text before the error.
@@ -14,7 +14,7 @@ pub struct ErrorSpan {
     pub marked: String,
     /// The text after the error.
     pub after: String,
-    /// The start and end in UTF-16 code units, with each line break counted as one.
+    /// The error's start and end in the script, in UTF-16 code units. Each line break counts as one unit.
     pub selection: (u32, u32),
 }
 

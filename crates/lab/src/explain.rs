@@ -70,7 +70,7 @@ pub fn no_effect(toggle: Toggle, before: &RunResult, after: &RunResult) -> Optio
     Some(NoEffect { toggle, reason })
 }
 
-/// Whether every record had the same fate and the partition is equally available. Timing is ignored.
+/// Whether each record has the same outcome in both runs, and the partition is equally available. Ignores timing.
 fn same_outcome(a: &Verdict, b: &Verdict) -> bool {
     let fate = |r: &RecordVerdict| {
         [
@@ -93,7 +93,7 @@ fn same_outcome(a: &Verdict, b: &Verdict) -> bool {
             .eq(b.records.iter().map(summary))
 }
 
-/// Whether both runs' verdict titles report the same kinds of findings, and their write downtime is about the same.
+/// Whether two runs have the same kinds of headline findings (such as data loss) and similar write downtime.
 fn same_impact(a: &RunResult, b: &RunResult) -> bool {
     let changes = changes((&a.verdict, &a.impact), (&b.verdict, &b.impact));
     a.summary

@@ -23,11 +23,11 @@ use crate::toggle::Toggle;
 pub struct Export {
     /// The SVG file.
     pub svg: String,
-    /// The scenario's name and its verdict.
+    /// The picture's title: the scenario's name and the run's outcome.
     pub title: String,
-    /// The full text alternative.
+    /// The full description of the picture, for screen readers.
     pub about: String,
-    /// A short text alternative, for an `alt` attribute.
+    /// A short description of the picture, for the `alt` attribute of an `<img>`.
     pub alt: String,
     /// The link that reopens the view.
     pub link: String,
@@ -95,7 +95,8 @@ impl Export {
     }
 }
 
-/// Returns the picture's title and text alternative. While a question is unanswered, both omit the outcome.
+/// Returns the picture's title and its description for screen readers. While the reader has a question to answer, both
+/// omit the run's outcome.
 fn describe(session: &Session, text: &Text, name: &str, legend: String) -> (String, String) {
     let colon = if name.ends_with(['?', '？']) {
         ""

@@ -19,7 +19,7 @@ use crate::message_fields::{Field, fields, name, node};
 const RECENT_MESSAGES: usize = 16;
 const TAIL_LINES: usize = 200;
 
-/// The state of the replicas, then that of the controller.
+/// Builds the inspector's tables for `instant`: the replicas' state, then the controller's.
 pub fn tables(text: &Text, run: &Run, instant: Instant) -> Vec<Table> {
     let state = run.at(instant);
     let cluster = state.cluster();
@@ -56,7 +56,7 @@ pub fn tables(text: &Text, run: &Run, instant: Instant) -> Vec<Table> {
 pub struct RecentMessage {
     /// The message's id in the run.
     pub id: MessageId,
-    /// Times, route and type. `×` marks a lost message and `…` one in flight.
+    /// A line with the send and arrival times, sender, receiver and message type. `×` means lost and `…` in flight.
     pub summary: String,
     /// The message's protocol fields.
     pub fields: Vec<Field>,
@@ -93,10 +93,10 @@ pub fn recent_messages(run: &Run, instant: Instant) -> Vec<RecentMessage> {
         .collect()
 }
 
-/// The output of a command, a file or a list of metrics, in Kafka's own format.
+/// Simulated output that an operator would see, in Kafka's own format: a CLI tool's output, a file or metrics.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Output {
-    /// The command, or the process and the file.
+    /// The heading of the output: the command line, or the names of the process and its file.
     pub title: String,
     /// The complete text.
     pub content: String,

@@ -19,7 +19,7 @@ use highwater_diagram::view::Style;
 use highwater_i18n::mistake::expected;
 use highwater_i18n::{Text, say};
 
-/// The length limit of a link.
+/// The maximum length of a link, in characters.
 pub const LONGEST: usize = 8_000;
 
 /// A changelog of the model fixes after which a published link can give a different result.
@@ -38,7 +38,7 @@ pub fn or_landing(query: &str) -> String {
     .to_owned()
 }
 
-/// The link to a recording.
+/// Returns the URL query that opens the real-cluster recording `id`.
 pub fn to_recording(id: &str) -> String {
     write(&View {
         content: Content::Recording(id.to_owned()),
@@ -71,18 +71,18 @@ pub fn lesson_path(errors: &[LinkError]) -> Option<String> {
     )
 }
 
-/// The scenario of a link.
+/// The scenario that a link opens.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Content {
-    /// A scenario of the library by its id.
+    /// The id of a built-in scenario.
     Library(String),
-    /// A recording by its id.
+    /// The id of a recording of a real Kafka cluster.
     Recording(String),
-    /// A script.
+    /// The text of a scenario script, carried in the link itself.
     Script(String),
 }
 
-/// One setting.
+/// A setting's name and value, as given in a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setting {
     /// The setting's name in scripts.
@@ -106,7 +106,7 @@ pub enum Playhead {
     End,
 }
 
-/// The content of a link.
+/// The scenario and display state that a link encodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct View {
     /// The scenario to run.
@@ -115,13 +115,13 @@ pub struct View {
     pub settings: Vec<Setting>,
     /// In a comparison, the settings in which run B differs from run A.
     pub against: Option<Vec<Setting>>,
-    /// The playhead, or `None` for the default.
+    /// The playback position, or `None` for the scenario's default position.
     pub playhead: Option<Playhead>,
     /// The selected record. `Some(None)` selects no record, and `None` uses the default selection.
     pub record: Option<Option<u64>>,
     /// The expanded idle periods, each identified by a time within it, in ms.
     pub open: Vec<u64>,
-    /// Whether the messages view replaces the timelines.
+    /// Whether to show the sequence diagram (the Messages view) instead of the timelines.
     pub messages: bool,
     /// Whether the run is drawn as a table of steps or as charts. `None` chooses by the number of sends in the run.
     pub style: Option<Style>,
@@ -132,7 +132,7 @@ pub struct View {
 /// A parsed link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Link {
-    /// The view that its valid parameters describe.
+    /// The scenario and display state, built from the link's valid parameters.
     pub view: View,
     /// The invalid parameters.
     pub mistakes: Vec<LinkError>,
@@ -163,7 +163,7 @@ pub struct LinkError {
     pub place: usize,
     /// The invalid text, truncated to 40 characters.
     pub found: String,
-    /// The valid values.
+    /// The values that the parameter accepts.
     pub expected: Expected,
     /// A suggested correction.
     pub instead: Option<String>,
@@ -188,7 +188,7 @@ impl LinkError {
         }
     }
 
-    /// The error in the user's language, without the suggestion.
+    /// Translates the error for display. The suggested correction (`instead`) is not included.
     pub fn message(&self, text: &Text) -> String {
         let (part, found) = (format!("`{}`", self.part), format!("`{}`", self.found));
         let expected = match self.part.as_str() {
@@ -218,7 +218,7 @@ impl LinkError {
         )
     }
 
-    /// Whether the parameter is one of those reserved for lessons.
+    /// Whether the rejected parameter is `lesson` or `step`, which identify a lesson instead of a lab scenario.
     pub fn names_a_lesson(&self) -> bool {
         matches!(self.part.as_str(), "lesson" | "step")
     }

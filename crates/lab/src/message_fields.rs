@@ -11,7 +11,7 @@ use highwater_core::kafka::settings::{Acks, Isolation};
 use highwater_diagram::messages::summary::records;
 use highwater_i18n::Key;
 
-/// A field, its value, and what it means.
+/// A field of a Kafka request or response, with its value and explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Field {
     /// The field's name in Kafka's protocol.
@@ -30,7 +30,7 @@ fn field(name: &'static str, value: impl Display, meaning: Key) -> Field {
     }
 }
 
-/// A message's name.
+/// The name of a message's type, for display.
 pub fn name(body: &Body) -> &'static str {
     match body {
         Body::ProduceRequest(_) => "ProduceRequest",
@@ -52,7 +52,7 @@ pub fn name(body: &Body) -> &'static str {
     }
 }
 
-/// The untranslated name of a node.
+/// The untranslated name of a broker, the controller or a client.
 pub fn node(node: Node) -> String {
     match node {
         Node::Broker(broker) => format!("broker {broker}"),

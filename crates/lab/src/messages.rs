@@ -69,7 +69,7 @@ pub fn delivery(text: &Text, run: &Run, record: &MessageRecord) -> String {
     }
 }
 
-/// The first notable events that a message caused on arrival; `None` if it never arrived.
+/// Returns the first few significant events that a message's arrival caused, or `None` if it never arrived.
 pub fn effects<'a>(run: &'a Run, record: &MessageRecord) -> Option<Vec<&'a Event>> {
     let arrival = record.arrived_at.and(record.end_event)?;
     let mut causes = vec![arrival];
@@ -101,7 +101,7 @@ fn is_notable(event: &Event) -> bool {
         )
 }
 
-/// A keyboard move between the messages of a diagram.
+/// A keyboard command that moves the selection between the messages of the sequence diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Move {
     /// To the first message.
@@ -112,7 +112,7 @@ pub enum Move {
     Next,
     /// To the last message.
     Last,
-    /// Between a request and its response.
+    /// From the selected request to its response, or the reverse.
     Counterpart,
 }
 

@@ -14,7 +14,7 @@ use crate::session::script::exceeds_step_limit;
 pub const MAX_FILE_BYTES: usize = 8_000_000;
 const MAX_REPORTED_ERRORS: usize = 3;
 
-/// Why content cannot be opened.
+/// Why a file or pasted text cannot be opened.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum OpenError {
     /// The file is too large.

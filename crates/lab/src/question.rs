@@ -41,7 +41,7 @@ pub struct Question {
     pub mode: Mode,
     /// The options, in the order offered.
     pub choices: Vec<Choice>,
-    /// The correct picks.
+    /// The correct answer, as indices into `choices`.
     pub solution: Vec<usize>,
 }
 
@@ -55,7 +55,7 @@ pub enum Response {
 }
 
 impl Question {
-    /// A question about how a run ends.
+    /// Builds a question that asks the reader to predict the run's outcome, such as which records are lost.
     pub fn about_run(asks: Asks, result: &RunResult, text: &Text) -> Question {
         match asks {
             Asks::Leader => Self::about_leader(result, text),
@@ -157,7 +157,7 @@ impl Question {
         self.accepts(picks) && self.mistakes(picks).is_empty()
     }
 
-    /// The labels of the solution.
+    /// The text of each choice in the correct answer.
     pub fn solution_labels(&self) -> Vec<String> {
         let choices = self
             .solution

@@ -21,15 +21,15 @@ pub const COLUMNS: [Key; 7] = [
 /// How a cell is emphasized.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
-    /// An ordinary fact.
+    /// No emphasis. Used for routine facts, such as a record's offset.
     Plain,
-    /// Something that did not happen.
+    /// The cell reports that an event, such as a commit, did not happen.
     Muted,
-    /// A success.
+    /// The cell reports a success.
     Good,
-    /// An error or an uncertain outcome.
+    /// The cell reports an error or an uncertain outcome.
     Warning,
-    /// A loss.
+    /// The cell reports a lost record.
     Bad,
 }
 
@@ -67,7 +67,7 @@ impl Cell {
     }
 }
 
-/// Outcomes that are too rare for a column of their own.
+/// Says whether a record was reordered, skipped or deleted. These outcomes are too rare to have table columns.
 pub fn remarks(text: &Text, record: &RecordVerdict) -> String {
     let all = [
         (record.reordered, Key::WorstReordered),

@@ -19,7 +19,7 @@ use crate::session::Session;
 /// The width of a typical blog column, in px.
 pub const COLUMN_WIDTH: u32 = 700;
 
-/// The view does not fit in a URL.
+/// The scenario and its options are too long to encode in a URL.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the URL has {length} characters; the limit is {}", link::LONGEST)]
 pub struct UrlTooLong {
@@ -27,7 +27,7 @@ pub struct UrlTooLong {
     pub length: usize,
 }
 
-/// A view of the lab with the author's choices for embedding it.
+/// A scenario to embed in another page, with the options that the author chose in the embed dialog.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Embed {
     form: EmbedForm,
@@ -64,7 +64,7 @@ impl Embed {
         }
     }
 
-    /// The URL of the widget on its own.
+    /// The URL of the standalone widget page, for use as an iframe's `src`.
     pub fn frame_url(&self) -> String {
         self.widget_url(self.form.attributes())
     }
@@ -117,7 +117,7 @@ impl Embed {
             .then_some(("layouts/shortcodes/highwater.html", content))
     }
 
-    /// The code for the post. `alt` describes the picture.
+    /// Returns the embed code that the author pastes into a post. `alt` is the alt text of the fallback picture.
     pub fn code(&self, alt: &str) -> String {
         let platform = self.form.platform;
         let (script, attributes, fallback) = (
@@ -299,7 +299,7 @@ impl Embed {
     }
 }
 
-/// A name that every file system and URL accepts unchanged.
+/// Converts `name` to a file name stem that every file system and URL accepts unchanged.
 fn file_stem(name: &str) -> String {
     let words = name
         .split(|c: char| !c.is_ascii_alphanumeric())

@@ -12,7 +12,7 @@ pub enum Toggle {
     MinIsr,
     /// `unclean.leader.election.enable`.
     Unclean,
-    /// `eligible.leader.replicas`.
+    /// `eligible.leader.replicas`: whether ELR (KIP-966) is enabled.
     Elr,
 }
 
@@ -41,7 +41,7 @@ impl Toggle {
         names::get(settings, self.name()).unwrap_or_default()
     }
 
-    /// The values to offer. They always include the current one.
+    /// The values that the user can choose for this setting. They always include the current one.
     pub fn values(self, settings: &Settings) -> Vec<String> {
         match self {
             Toggle::Acks => ["0", "1", "all"].map(String::from).into(),
@@ -60,7 +60,7 @@ impl Toggle {
         }
     }
 
-    /// The id of a library scenario whose outcome depends on this toggle.
+    /// The id of a built-in scenario whose outcome depends on this setting.
     pub fn example(self) -> &'static str {
         match self {
             Toggle::Acks => "acknowledged-by-one",

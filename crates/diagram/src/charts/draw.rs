@@ -16,8 +16,8 @@ pub const LEFT: i32 = 50;
 /// The margin right of the plots.
 pub const RIGHT: i32 = 10;
 const LINE: i32 = 16;
-/// A plot's height and the maximum number of intervals on its y axis. The first pair is for a single run. The second is
-/// for a comparison, whose two verdicts leave less room.
+/// A plot's height and the maximum number of intervals on its y axis: first for a single run, then for a comparison of
+/// two runs, which has less room.
 const PLOTS: [(i32, u64); 2] = [(88, 4), (54, 3)];
 /// The total height of a run's plots in compact mode. It is divided equally among them.
 const COMPACT_PLOTS: i32 = 108;
@@ -155,7 +155,7 @@ impl Canvas<'_> {
             .collect()
     }
 
-    /// Draws a chart and returns its bottom edge. `peers` holds the same chart of every run.
+    /// Draws a chart and returns its bottom edge. `peers` holds this chart for each compared run, to share the y scale.
     fn chart(&mut self, chart: &Chart, peers: &[&Chart], incidents: &[Incident], top: i32) -> i32 {
         self.text("chart-title", 0, top + 13, &chart.title);
         for (x, line, name, series) in self.key(chart) {

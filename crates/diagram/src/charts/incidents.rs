@@ -26,7 +26,7 @@ struct Group {
     broker: Option<BrokerId>,
     name: String,
     class: &'static str,
-    /// The start and end of each. A point in time, or an interval that never ends, has no duration.
+    /// Each occurrence as `((start, end), duration)`. The duration is `None` if it is instantaneous or never ends.
     occurrences: Vec<((Millis, Millis), Option<Millis>)>,
 }
 
@@ -105,8 +105,8 @@ pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text)
         .collect()
 }
 
-/// The label for a mark that has no interval but explains the plots: the start of a shutdown, the removal of a slow
-/// follower from the ISR, or a duplicate.
+/// Labels a point event that helps to explain the charts: the start of a shutdown, the removal of a slow follower from
+/// the ISR, or a duplicated record. Returns `None` for other events.
 fn turning_point(text: &Text, run: &Run, mark: &Mark) -> Option<String> {
     if mark.kind == MarkKind::Duplicated {
         return Some(say!(text, ChartDuplicate));

@@ -7,9 +7,9 @@ use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{Lane, Missing, SendLatency, SpanKind, Timeline};
 use crate::view::Panel;
 
-/// The number of `chart-broker-N` colours.
+/// The number of line colours for brokers, which are the CSS classes `chart-broker-N`.
 const COLOURS: usize = 6;
-/// A healthy follower is one record behind after every write, which must not fill the chart.
+/// The lag chart's y axis extends to at least this many records, so that a normal lag of one record looks small.
 const MIN_LAG_AXIS: u64 = 4;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,7 +33,7 @@ pub struct Series {
 }
 
 impl Series {
-    /// Whether this line has the value of `point` at some time during it.
+    /// Whether this series equals `point.value` at any time in the point's time interval.
     fn has_value(&self, point: Point) -> bool {
         let later = &self.points[self.points.partition_point(|own| own.to <= point.from)..];
         later
@@ -45,7 +45,7 @@ impl Series {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// A vertical line topped by a dot, for each send.
+    /// Draws each send as a vertical line topped by a dot.
     Stems,
     /// A step line, interrupted where there is no value.
     Line,
@@ -226,7 +226,8 @@ impl Chart {
             ));
         }
         for &(broker, peak) in &lag_peaks {
-            // Naming one broker would suggest that the other has no lag.
+            // If several followers reach this peak lag, name none: naming one would suggest that the others have no
+            // lag.
             let is_shared = self
                 .series
                 .iter()

@@ -13,7 +13,7 @@ use highwater_core::sim::Run;
 /// The number of recent sends that the cluster view lists and checks against the leader's log.
 const LATEST_SENDS: usize = 6;
 
-/// Consecutive records.
+/// A range of consecutively numbered records, such as m3–m5.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Records {
     /// The first record's number (1 for m1), or `None` for records that were in the log before the run began.
@@ -54,7 +54,7 @@ pub enum SendState {
     Acknowledged(Offset),
     /// The send was acknowledged, but its records are not in the current leader's log.
     Missing,
-    /// Sent with acks=0.
+    /// The send used `acks=0`, so the broker does not acknowledge it.
     Unconfirmed,
     /// The send failed, and was certainly not appended.
     Failed,
@@ -89,7 +89,7 @@ impl Sent {
     }
 }
 
-/// The latest sends, and whether there are earlier ones.
+/// Returns the producer's most recent sends, and whether any earlier sends were left out.
 pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, bool) {
     let previous_call = events
         .iter()
@@ -158,7 +158,7 @@ pub(super) fn sends(cluster: &Cluster, events: &[Event]) -> (Vec<Sent>, bool) {
     (latest, previous_call.is_some())
 }
 
-/// The consumer.
+/// The consumer's state, as the cluster view shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Consumer {
     /// The broker the consumer fetches from.

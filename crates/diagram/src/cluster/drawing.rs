@@ -16,12 +16,12 @@ use crate::svg::escape;
 const PADDING: i32 = 10;
 const LINE: i32 = 22;
 const CELL_HEIGHT: i32 = 36;
-/// The width reserved for connections and messages.
+/// The width of the margin beside the nodes, in which connections and in-flight messages are drawn.
 const GUTTER: i32 = 104;
-/// The distance from the top of a card to the point where connections attach.
+/// The distance from the top of a node's box to the point where its connection lines attach.
 const PORT: i32 = 18;
 
-/// Draws the cluster at `instant`, and returns the figure with its text alternative.
+/// Draws the cluster at `instant`. Returns the figure and its description for screen readers.
 pub fn figure(text: &Text, run: &Run, instant: Instant, width: u32) -> (Figure, String) {
     let (width, parts) = (width.clamp(280, 4000) as i32, Parts::ALL);
     let left = if parts.messages {
@@ -76,7 +76,7 @@ struct Canvas<'a> {
     text: &'a Text,
     snapshot: &'a Snapshot,
     parts: Parts,
-    /// The left edge of the cards.
+    /// The x coordinate of the left edge of the nodes' boxes.
     left: i32,
     width: i32,
     out: String,
@@ -111,7 +111,7 @@ impl Canvas<'_> {
             None => self.pills(&status, after_name, top + 8),
         };
 
-        // The background is painted first, but its height is known only now.
+        // The background must precede the content in the SVG, but its height depends on the content, so insert it now.
         let content = self.out.split_off(start);
         let class = if replica.is_none_or(Replica::is_up) {
             "cl-card"

@@ -1,4 +1,4 @@
-//! Facts that the engine's state no longer holds, read from the events before an instant.
+//! Reconstructs past state that the simulator no longer holds, such as truncated batches, from a run's events.
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::BrokerId;

@@ -19,17 +19,17 @@ use super::snapshot::{Replica, Snapshot};
 /// The colour of a label, by meaning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Tone {
-    /// Background information.
+    /// The colour for secondary information.
     Quiet,
-    /// The leader, and messages that carry records.
+    /// The colour for the leader, and for messages that carry records.
     Strong,
-    /// In sync or committed.
+    /// The colour for in-sync replicas and committed records.
     Info,
-    /// Acknowledged.
+    /// The colour for acknowledged writes.
     Good,
-    /// Degraded or uncertain.
+    /// The colour for a degraded state or an uncertain outcome.
     Warning,
-    /// Failed or lost.
+    /// The colour for a failure or a loss.
     Bad,
 }
 
@@ -55,7 +55,7 @@ impl Tone {
     }
 }
 
-/// A short coloured text.
+/// A short piece of coloured text in the cluster view, such as a broker's role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Label {
     /// The text.
@@ -75,7 +75,7 @@ impl Label {
     }
 }
 
-/// The heading of a node's card.
+/// The title of the box that represents a broker, the controller or a client.
 pub fn name(text: &Text, node: Node) -> String {
     match node {
         Node::Producer => say!(text, ClusterProducer),
@@ -103,7 +103,7 @@ pub fn roles(text: &Text, snapshot: &Snapshot, node: Node, parts: Parts) -> Vec<
     labels
 }
 
-/// The current state of a node, shown at the bottom of its card.
+/// Labels for a node's current state, shown at the bottom of its box in the cluster view.
 pub fn status(text: &Text, snapshot: &Snapshot, node: Node, parts: Parts) -> Vec<Label> {
     match node {
         Node::Producer => producer_status(text, snapshot),
@@ -429,11 +429,11 @@ pub struct CellLabel {
     pub name: String,
     /// The cell's first offset, shortened to the last digits.
     pub offset: String,
-    /// The cell's leader epoch. It is set only if epochs are shown and the cells span more than one epoch.
+    /// The leader epoch of the cell's records. `None` if epochs are hidden or all cells have the same epoch.
     pub epoch: Option<String>,
     /// The cell's CSS class.
     pub class: &'static str,
-    /// The record's number.
+    /// The number of the record in this cell (1 for m1), if it holds exactly one record sent during the run.
     pub record: Option<u64>,
 }
 
@@ -534,7 +534,7 @@ pub fn legend(
         .collect()
 }
 
-/// A replica's log in words, without the parts that are hidden.
+/// Describes a replica's log for screen readers, omitting the details that `parts` hides.
 pub fn describe_log(text: &Text, replica: &Replica, parts: Parts) -> String {
     let is_unnamed =
         |cell: &Cell| matches!(cell.payload, Some(Payload::Before)) || cell.count() > 1;
@@ -577,7 +577,7 @@ pub fn describe_log(text: &Text, replica: &Replica, parts: Parts) -> String {
     clauses.join("; ")
 }
 
-/// The whole view in words.
+/// Describes the whole cluster view for screen readers.
 pub fn describe(text: &Text, snapshot: &Snapshot, parts: Parts) -> String {
     text.sentences(snapshot.rows(parts).into_iter().map(|node| {
         let labels = roles(text, snapshot, node, parts)

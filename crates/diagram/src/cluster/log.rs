@@ -16,13 +16,13 @@ pub enum CellState {
     /// The broker has never held these offsets.
     #[default]
     Empty,
-    /// Below the broker's own HW.
+    /// The offsets are below this broker's own HW.
     Committed,
-    /// In the log, at or above the broker's own HW.
+    /// The offsets are in the log, at or above this broker's own HW.
     Uncommitted,
-    /// Truncated or lost from disk, and not yet overwritten.
+    /// The offsets were truncated or lost from disk, and have not been rewritten.
     Removed,
-    /// Below the log start.
+    /// The offsets are below the log start offset.
     Expired,
 }
 

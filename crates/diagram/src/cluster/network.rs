@@ -14,9 +14,9 @@ const RESTING: f64 = 0.7;
 /// The condition of a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LinkState {
-    /// Messages pass.
+    /// Messages are delivered normally.
     Open,
-    /// The follower's fetches are held back.
+    /// The script has paused the follower's fetches on this connection.
     Paused,
     /// The link is cut, or the other end is down or unresponsive.
     Broken,
@@ -68,7 +68,7 @@ pub(super) fn is_paused(simulation: &Simulation, node: Node) -> bool {
 pub struct Motion {
     /// The time that playback is moving to.
     pub until: Millis,
-    /// The share of the way that playback has covered, from 0 to 1.
+    /// The animation's progress from the playhead to `until`, from 0 to 1.
     pub fraction: f64,
 }
 
@@ -79,10 +79,10 @@ pub enum FlightState {
     Travelling {
         /// The time at which the message was sent. If a fault held it back, the time at which it was released.
         departure: Millis,
-        /// When it reaches the other end.
+        /// The time at which the message reaches its receiver.
         arrival: Millis,
     },
-    /// Held back by a fault.
+    /// An injected fault, such as paused fetching, is delaying the message.
     Held,
     /// The message was lost at the time that the view shows, or is on its way to a node that is down.
     Lost,

@@ -1,27 +1,27 @@
 //! Selects the parts of the cluster view, so that a lesson can introduce them one at a time.
 
-/// The parts to show. The leader's log is always shown.
+/// The parts of the cluster view to draw. The leader's log is always drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Parts {
-    /// The producer and the outcome of its sends.
+    /// Whether to draw the producer and the outcome of its sends.
     pub producer: bool,
-    /// The replicas other than the leader.
+    /// Whether to draw the replicas other than the leader.
     pub followers: bool,
-    /// Connections, messages in flight, and fetch requests that wait at a broker for new data.
+    /// Whether to draw connections, messages in flight, and fetch requests that wait at a broker for new data.
     pub messages: bool,
-    /// Each log's end offset.
+    /// Whether to draw each replica's log end offset.
     pub leo: bool,
-    /// Each log's high watermark and last stable offset.
+    /// Whether to draw each replica's high watermark and last stable offset.
     pub hw: bool,
-    /// ISR membership.
+    /// Whether to show which replicas are in the ISR.
     pub isr: bool,
-    /// Leader epochs.
+    /// Whether to show leader epochs.
     pub epochs: bool,
-    /// The controller, with fencing and ELR membership.
+    /// Whether to draw the controller, and show which brokers are fenced or in the ELR.
     pub controller: bool,
-    /// The consumer and the records it has read.
+    /// Whether to draw the consumer and the records it has read.
     pub consumer: bool,
-    /// The legend that explains how log entries are drawn.
+    /// Whether to draw the legend for the log cells.
     pub legend: bool,
 }
 
@@ -31,9 +31,9 @@ pub struct Parts {
 pub struct UnknownPart(pub String);
 
 impl Parts {
-    /// The whole view.
+    /// Shows every part of the cluster view.
     pub const ALL: Parts = Parts::uniform(true);
-    /// Only the leader's log.
+    /// Shows only the leader's log.
     pub const NONE: Parts = Parts::uniform(false);
 
     const fn uniform(shown: bool) -> Parts {
@@ -51,7 +51,7 @@ impl Parts {
         }
     }
 
-    /// Shows only the named fields.
+    /// Shows only the parts in `names`, which are field names of [`Parts`].
     pub fn from_names(
         names: impl IntoIterator<Item = impl AsRef<str>>,
     ) -> Result<Parts, UnknownPart> {
@@ -64,7 +64,7 @@ impl Parts {
         Ok(parts)
     }
 
-    /// Hides the named fields.
+    /// Hides the parts in `names`, which are field names of [`Parts`].
     pub fn without(mut self, names: &[String]) -> Parts {
         for (field, shown) in self.fields() {
             *shown &= !names.iter().any(|name| name == field);

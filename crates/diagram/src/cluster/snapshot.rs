@@ -32,9 +32,9 @@ pub struct Replica {
     pub fenced: bool,
     /// Whether the broker's process is paused.
     pub frozen: bool,
-    /// Whether the broker is in a silent network outage.
+    /// Whether all of the broker's network traffic is stalled, without any connection closing.
     pub blackholed: bool,
-    /// Whether the broker's fetches are held back.
+    /// Whether the script has paused the broker's replica fetching.
     pub paused: bool,
     /// Whether the broker fetches with a delay.
     pub slow: bool,
@@ -42,7 +42,7 @@ pub struct Replica {
     pub cut_from: Vec<Node>,
     /// The nodes whose fetch requests are waiting at this broker for new data.
     pub parked: Vec<Node>,
-    /// The broker's first offset.
+    /// The broker's log start offset.
     pub log_start: Offset,
     /// The broker's last stable offset.
     pub lso: Offset,
@@ -102,7 +102,7 @@ impl Replica {
         self.process != Process::Down
     }
 
-    /// The number of cells before `offset`.
+    /// The number of cells in the drawing of this log that start before `offset`.
     pub fn column(&self, offset: Offset) -> usize {
         self.cells
             .partition_point(|cell| cell.offsets.start < offset)
@@ -112,7 +112,7 @@ impl Replica {
 /// The cluster at one instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Snapshot {
-    /// The time.
+    /// The simulated time of the snapshot.
     pub at: Millis,
     /// The partition according to the controller.
     pub partition: PartitionState,
@@ -124,17 +124,17 @@ pub struct Snapshot {
     pub spare_brokers: Vec<BrokerId>,
     /// Whether followers fetch only when the script tells them to.
     pub manual_fetch: bool,
-    /// The latest produce calls.
+    /// The producer's most recent sends.
     pub sends: Vec<Sent>,
-    /// Whether there were calls before those in `sends`.
+    /// Whether the producer made earlier sends that `sends` omits.
     pub earlier_sends: bool,
     /// Whether the producer has an open transaction.
     pub in_transaction: bool,
-    /// The consumer.
+    /// The consumer's source broker and the records that it has read.
     pub consumer: Consumer,
     /// The connections that carry records.
     pub links: Vec<Link>,
-    /// The messages under way.
+    /// The messages in flight: the oldest for each sender and receiver.
     pub flights: Vec<Flight>,
 }
 
@@ -224,7 +224,7 @@ impl Snapshot {
         rows
     }
 
-    /// Whether the cells belong to more than one leader epoch.
+    /// Whether the displayed log cells hold records from more than one leader epoch.
     pub fn epochs_differ(&self) -> bool {
         let cells = self.brokers.iter().flat_map(|replica| &replica.cells);
         let mut epochs = cells

@@ -9,7 +9,7 @@ use crate::svg::escape;
 pub(super) const LINE_HEIGHT: u32 = 18;
 const BASELINE: u32 = 13;
 const SPACE: u32 = 4;
-/// The left plus right padding of a chip, which is text in a rounded box.
+/// The total horizontal padding around text that is drawn in a rounded box (a chip).
 const CHIP_PADDING: u32 = 6;
 
 /// The appearance of a piece of text.

@@ -16,11 +16,11 @@ const MIN_LANE: u32 = 64;
 /// The width needed by each broker's column before the table gets a separate "What happens" column or shows runs A and
 /// B side by side.
 const COMFORTABLE_LANE: u32 = 96;
-/// The relative widths of the columns.
+/// The relative width of a broker's column. The next two constants are those of the client and description columns.
 const BROKER_SHARE: u32 = 4;
 const CLIENT_SHARE: u32 = 5;
 const STORY_SHARE: u32 = 6;
-/// The space for the vertical line at the left of a lane.
+/// The space reserved for the vertical status line at the left edge of a table column.
 const INDENT: u32 = 12;
 const GAP: u32 = 4;
 
@@ -72,11 +72,11 @@ fn lane_shares(heading: &Heading) -> impl Iterator<Item = u32> {
     })
 }
 
-/// The horizontal layout of one run.
+/// The column positions of one run's part of the table.
 struct Columns {
     side: usize,
     left: u32,
-    /// The left edge of each lane, then the right edge of the last.
+    /// The left edge of each producer, broker or consumer column, then the right edge of the last.
     edges: Vec<u32>,
 }
 
@@ -110,7 +110,7 @@ impl Columns {
         (self.edges[0] - self.left).checked_sub(GAP)
     }
 
-    /// The left edge and the width of each lane.
+    /// The left edge and the width of each producer, broker or consumer column.
     fn lanes(&self) -> impl Iterator<Item = (u32, u32)> {
         self.edges
             .windows(2)
@@ -118,7 +118,7 @@ impl Columns {
     }
 }
 
-/// The rows of one run, or of two side by side.
+/// The table being drawn, with the rows of one run or of two runs side by side.
 struct Table<'a> {
     section: &'a Section,
     runs: Vec<Columns>,
@@ -200,7 +200,7 @@ impl<'a> Table<'a> {
         Figure::column(GAP, [names, table])
     }
 
-    /// Draws the label of the long pause before `row`. Returns an empty figure if there is no such pause.
+    /// Draws the label of the long idle period before `row`. Returns an empty figure if there is none.
     fn gap(&self, row: &Row) -> Figure {
         let mut figure = Figure::default();
         if let Some(gap) = &row.gap {

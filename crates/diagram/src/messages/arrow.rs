@@ -22,20 +22,20 @@ pub enum End {
     Open,
 }
 
-/// One arrow.
+/// The arrow that represents a message in the sequence diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Arrow {
     /// The message.
     pub message: MessageId,
-    /// Other messages with the same path and timing.
+    /// Other messages that this arrow also represents, because they have the same path and timing.
     pub others: Vec<MessageId>,
     /// The event of the message's arrival or loss, or else of its departure.
     pub event: EventId,
     /// Where the arrow begins.
     pub from: Point,
-    /// Where the arrow ends: at the receiver's lane, or where it was lost.
+    /// Where the arrow ends: at the receiver's vertical line, or where the message was lost.
     pub to: Point,
-    /// How the arrow ends.
+    /// Whether the message arrived, was lost or is still in transit.
     pub end: End,
     /// The CSS class of the sender's colour.
     pub colour: &'static str,
@@ -47,11 +47,11 @@ pub struct Arrow {
     pub carries: bool,
 }
 
-/// The smallest vertical extent, so that an arrow slopes down at any scale.
+/// The minimum height of an arrow, so that it slopes downwards at any time scale.
 const FALL: Tenths = px(3);
 
 impl Arrow {
-    /// Returns `None` if the sender or the receiver has no lane.
+    /// Lays out a message's arrow. Returns `None` if the sender or the receiver is not in the diagram.
     pub(super) fn new(
         run: &Run,
         message: &MessageRecord,

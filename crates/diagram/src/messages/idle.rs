@@ -52,7 +52,7 @@ impl MessageIndex {
         self.matters.get(id.0 as usize) == Some(&false)
     }
 
-    /// The number of idle messages.
+    /// The number of messages that are idle polling or heartbeats.
     pub fn idle(&self) -> usize {
         self.matters.iter().filter(|matters| !**matters).count()
     }
@@ -166,7 +166,7 @@ fn opens(event: &Event) -> bool {
         )
 }
 
-/// Whether a message of this kind is never sent routinely.
+/// Whether this kind of message is always significant, because it is never part of idle polling or heartbeats.
 fn has_a_reason(body: &Body) -> bool {
     !matches!(
         body,

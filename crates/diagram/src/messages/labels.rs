@@ -25,7 +25,7 @@ pub const LINE: Tenths = px(13);
 pub struct Label {
     pub class: &'static str,
     pub text: String,
-    /// The left end of the baseline.
+    /// The position of the text: the left end of its baseline.
     pub start: Point,
     pub width: Tenths,
     /// The message whose arrow has this label, if any.
@@ -74,7 +74,7 @@ pub fn for_lanes(lanes: &Lanes, text: &Text) -> Vec<Label> {
     lanes.list.iter().map(name).collect()
 }
 
-/// The order in which labels claim space.
+/// The priority of an arrow's label, highest first. Labels with a higher priority are placed first.
 #[derive(Clone, Copy, PartialEq)]
 enum Priority {
     Failure,

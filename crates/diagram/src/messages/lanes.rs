@@ -9,7 +9,7 @@ use crate::svg::{Tenths, px};
 use crate::timeline::{self, Fault, SpanKind};
 use crate::view::Source;
 
-/// The height of the lane names above a diagram.
+/// The height of the row of node names above the sequence diagram.
 pub const HEADING_HEIGHT: Tenths = px(32);
 const REPLICA_COLOURS: [&str; 5] = ["r1", "r2", "r3", "r4", "r5"];
 
@@ -19,22 +19,22 @@ pub struct Lane {
     pub x: Tenths,
     /// The CSS class of the lane's colour.
     pub colour: &'static str,
-    /// The vertical ranges in which the broker is down.
+    /// The y ranges of the periods in which the broker is down.
     pub down: Vec<(Tenths, Tenths)>,
-    /// The vertical ranges in which the broker leads.
+    /// The y ranges of the periods in which the broker is the leader.
     pub leads: Vec<(Tenths, Tenths)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lanes {
-    /// The lanes, from left to right.
+    /// The vertical line of each node, from left to right.
     pub list: Vec<Lane>,
     pub left: Tenths,
     pub right: Tenths,
 }
 
 impl Lanes {
-    /// The lanes of all replicas, and of every other node that sends or receives a message.
+    /// Lays out a vertical line for each replica, and for every other node that sends or receives a message.
     pub fn new(source: &Source<'_>, clock: &Clock, left: Tenths, right: Tenths) -> Lanes {
         let ends = source
             .run

@@ -25,20 +25,20 @@ pub struct Layout {
     pub idle: bool,
     /// The selected record. Messages that carry it are emphasized.
     pub record: Option<u64>,
-    /// The first and the last millisecond, or `None` for the whole run.
+    /// The time range to draw (inclusive), or `None` for the whole run.
     pub range: Option<(Millis, Millis)>,
     /// Messages that arrive or are lost after this instant are not drawn.
     pub until: Option<Instant>,
 }
 
-/// The messages of a run, laid out.
+/// The laid-out sequence diagram of a run's messages.
 #[derive(Clone, Debug)]
 pub struct Diagram {
     /// The arrows, in order of departure.
     pub arrows: Vec<Arrow>,
-    /// The pauses, from top to bottom.
+    /// The collapsed or expanded idle periods, from top to bottom.
     pub pauses: Vec<Pause>,
-    /// The top and bottom edge, in the clock's coordinates.
+    /// The y coordinates of the diagram's top and bottom edges on the time axis.
     pub extent: (Tenths, Tenths),
     pub(super) lanes: Lanes,
     pub(super) names: Vec<Label>,
@@ -124,7 +124,7 @@ impl Diagram {
             .find(|arrow| arrow.message == id || arrow.others.contains(&id))
     }
 
-    /// The nodes that have a lane, as a list in words.
+    /// Lists the names of the diagram's nodes as translated text.
     pub fn nodes(&self, text: &Text) -> String {
         arg::list(
             text,

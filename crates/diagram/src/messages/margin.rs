@@ -1,4 +1,4 @@
-//! The text around the arrows: times, script steps, elections and pauses.
+//! The text around the sequence diagram's arrows: times, script steps, elections and idle periods.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::arg::millis;
@@ -13,14 +13,14 @@ use crate::svg::{Tenths, at, px};
 use crate::timeline::Lane;
 use crate::view::Source;
 
-/// A pause on the time axis.
+/// An idle period on the sequence diagram's time axis.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pause {
-    /// The pause's time and position.
+    /// The idle period's time range and vertical position.
     pub segment: Segment,
-    /// The pause's length and reason.
+    /// Text that gives the idle period's duration and the timer that ended it.
     pub label: String,
-    /// The number of messages that are not drawn because they fall entirely within this pause while it is collapsed.
+    /// The number of messages that are not drawn because they fall entirely within this collapsed idle period.
     pub(super) messages: usize,
 }
 
@@ -81,8 +81,8 @@ pub fn story(
     labels
 }
 
-/// The lines that label a pause. The first gives its duration and, if there is room, its reason. A second line counts
-/// the messages that the pause hides, if any.
+/// Builds the label of an idle period. The first line gives its duration and, if there is room, the timer that ended
+/// it. A second line counts the messages that it hides, if any.
 pub fn pause(text: &Text, pause: &Pause, lanes: &Lanes) -> Vec<Label> {
     let mut lines = vec![Label::new("msg-note", pause.label.clone())];
     if lines[0].width > lanes.right - lanes.left {

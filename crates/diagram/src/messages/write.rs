@@ -14,7 +14,7 @@ const MAX_ARROWS: usize = 320;
 const CROSS: &str = "m-4-4l8 8m0-8l-8 8";
 
 impl Diagram {
-    /// The names of the lanes, with the origin at their top left corner.
+    /// Returns the SVG for the node names above the diagram, with the origin at their top left corner.
     pub fn heading(&self) -> String {
         let mut out = String::new();
         self.names

@@ -13,7 +13,7 @@ use crate::timeline::{Fault, Lane, MarkKind, Span, SpanKind};
 use crate::view::{Options, Panel, Source};
 
 impl Steps {
-    /// The rows of one run, or of A and B.
+    /// Builds the table of changes for one run, or for two compared runs.
     pub fn new(sources: &[Source<'_>], options: &Options, text: &Text) -> Steps {
         let lanes = lanes(sources, options);
         let times = times(sources, options, &lanes);
@@ -222,8 +222,8 @@ fn section(headings: Vec<Heading>, mut rows: Vec<Row>) -> Section {
         let [row, next] = &mut rows[index - 1..=index] else {
             continue;
         };
-        // Text cannot overflow into the next row if a pause label or "What happens" text may be in the way. On narrow
-        // screens, "What happens" takes its own line between the two rows.
+        // Text cannot overflow into the next row if an idle period's label or "What happens" text may be in the way. On
+        // narrow screens, "What happens" takes its own line between the two rows.
         if next.gap.is_some() || next.sides.iter().any(|side| !side.story.is_empty()) {
             continue;
         }
@@ -239,7 +239,7 @@ fn section(headings: Vec<Heading>, mut rows: Vec<Row>) -> Section {
     }
 }
 
-/// The heading over the rows that `sources` share. It omits the settings in which they differ.
+/// Builds the column headings for rows that all runs in `sources` share, omitting the settings in which they differ.
 fn heading(run: String, sources: &[Source<'_>], lanes: &[Lane], text: &Text) -> Heading {
     let subtitle = |lane: &Lane| {
         let each = sources.iter().map(|source| {

@@ -1,4 +1,4 @@
-//! Labels the long pauses between rows.
+//! Labels the long idle periods between the rows of the Steps table.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::Body;
@@ -9,9 +9,9 @@ use super::labels::duration;
 use crate::pause;
 use crate::view::{Options, Source};
 
-/// A pause shorter than this gets no label, unless the user has expanded it.
+/// An idle period between rows that is shorter than this gets no label, unless the user has expanded it.
 const LONG: Millis = Millis(300);
-/// A pause shorter than this gets a label only if a timer ended it (not a script step) or the user has expanded it.
+/// An idle period shorter than this gets a label only if a timer (not a script step) ended it, or it is expanded.
 const VERY_LONG: Millis = Millis(2_000);
 
 pub(super) fn between(

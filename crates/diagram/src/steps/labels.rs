@@ -226,7 +226,7 @@ impl<'a> Labeller<'a> {
         })
     }
 
-    /// The name of the transaction marker that the mark's event appended, or `None` if it appended no marker.
+    /// Names the transaction marker (commit or abort) appended by the event behind `mark`, or `None` if there is none.
     fn marker(&self, mark: &Mark) -> Option<String> {
         let EventKind::Appended { batch, .. } = self.event_of(mark)?.kind else {
             return None;

@@ -1,4 +1,4 @@
-//! The fate of each record: hidden, readable, discarded or lost.
+//! Builds the consumer's timeline, which shows whether each record is not yet readable, readable, discarded or lost.
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;

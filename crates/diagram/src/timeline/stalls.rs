@@ -5,7 +5,7 @@ use highwater_core::sim::impact::{Blocker, Hold};
 
 use super::{Known, Lane, Span, SpanKind, Timeline};
 
-/// A shorter wait for a follower is normal replication.
+/// The minimum time that a follower must hold back the HW to be shown as stalling it. Shorter waits are normal.
 const MIN_STALL: Millis = Millis(1_000);
 
 pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) {
@@ -20,7 +20,7 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) {
             if end.unwrap_or(timeline.end).since(start) < MIN_STALL {
                 continue;
             }
-            // Records that wait at the same time share a stall.
+            // Merge overlapping intervals, because several records can wait for the same follower at once.
             let earlier = stalls.pop_if(|last| last.end.is_none_or(|end| start <= end));
             stalls.push(Span {
                 lane: Lane::Broker(broker),

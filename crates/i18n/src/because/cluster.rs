@@ -134,7 +134,7 @@ impl Narrator<'_> {
         }
     }
 
-    /// Describes a partition change. There is no full stop, because the caller appends the reason.
+    /// Describes a change to the partition's state. Omits the final period, because the caller appends the reason.
     fn change(
         &self,
         before: &PartitionState,

@@ -1,4 +1,4 @@
-//! Captions for leader events: responses, fetches and ISR proposals.
+//! Captions for leader events: responses, fetches and proposed ISR changes.
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind, IsrChange};

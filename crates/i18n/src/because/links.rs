@@ -1,4 +1,4 @@
-//! Links to a rule's source: Kafka's code at the commit the rules are based on, its documentation, or the KIP.
+//! Links from a simulated replication rule to its origin: Kafka's source at a pinned commit, its docs or a KIP.
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind, Stop};
@@ -6,7 +6,7 @@ use highwater_core::kafka::event::{Event, EventKind, Stop};
 /// A labelled link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
-    /// `Class.method`, a config, or `KIP-n`.
+    /// The link's text: a `Class.method` in Kafka's source, a config name or `KIP-n`.
     pub label: String,
     /// The URL that the link opens.
     pub url: String,
@@ -15,7 +15,7 @@ pub struct Link {
 /// The apache/kafka commit (2026-08-23, Kafka 4.4) that the rules follow. Pinning it keeps the links valid.
 const COMMIT: &str = "d79bd502ec7fa49335afa422f442af80ed0ab8f6";
 
-/// The source folder of each Kafka class that a rule cites.
+/// Folders of the apache/kafka repository, each with the source files in it that explanations link to.
 const FOLDERS: [(&str, &[&str]); 12] = [
     ("core/src/main/scala/kafka/cluster/", &["Partition.scala"]),
     (

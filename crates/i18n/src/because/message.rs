@@ -209,7 +209,7 @@ impl Narrator<'_> {
         }
     }
 
-    /// The records of a batch in words.
+    /// Converts a batch's content (records or a transaction marker) to an argument for a translated message.
     pub(super) fn payload(&self, batch: &Batch) -> Arg<'static> {
         match batch.payload {
             Payload::Records { first } => Arg::Records {

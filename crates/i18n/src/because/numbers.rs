@@ -52,7 +52,7 @@ impl Narrator<'_> {
     }
 }
 
-/// Formats the value of a rule's input in a language.
+/// Formats a value that a replication rule read, such as an offset or the ISR, in the language of `text`.
 pub fn value(text: &Text, value: &Value) -> String {
     match value {
         Value::Offset(Some(offset)) => offset.to_string(),
@@ -74,7 +74,7 @@ pub fn value(text: &Text, value: &Value) -> String {
     }
 }
 
-/// The translated name of a rule's input.
+/// The translated name of a value that a replication rule reads, such as the leader's HW.
 pub fn label(text: &Text, quantity: Quantity) -> String {
     match quantity {
         Quantity::Leo(broker) => say!(text, NumberLeo, broker = broker),

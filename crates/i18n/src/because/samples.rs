@@ -94,7 +94,7 @@ pub(super) fn rich(rule: Rule) -> Cause {
     cause
 }
 
-/// One of each outcome. All broker errors share a caption, so one error is enough.
+/// One sample of each outcome of a produce attempt. All broker errors share a caption, so one error is enough.
 fn outcomes() -> [Outcome; 8] {
     [
         Outcome::Ok(Offset(2)),
@@ -108,7 +108,7 @@ fn outcomes() -> [Outcome; 8] {
     ]
 }
 
-/// One event for each caption variant.
+/// Sample events that together produce every distinct caption.
 pub(super) fn kinds() -> Vec<EventKind> {
     let mut kinds = outside();
     kinds.extend(messages());

@@ -1,4 +1,4 @@
-//! Explains an event's rule in one sentence, with the values that the rule read.
+//! Explains in one sentence why an event happened: the replication rule that applied and the values that it read.
 
 use highwater_core::kafka::cause::{Cause, Quantity, Rule, Value};
 use highwater_core::kafka::event::{
@@ -399,7 +399,7 @@ impl Narrator<'_> {
     }
 }
 
-/// Whether the event's caption already gives its reason.
+/// Whether the sentence that describes the event already says why it happened, so no explanation needs to follow.
 fn caption_gives_reason(event: &Event) -> bool {
     match (&event.kind, event.cause.rule) {
         (
@@ -452,7 +452,7 @@ fn asked_by_a_broker(kind: &EventKind) -> bool {
     }
 }
 
-/// The followers whose LEOs are among the inputs of an event's rule.
+/// The followers whose LEOs the replication rule in `cause` read.
 fn followers(cause: &Cause) -> impl Iterator<Item = BrokerId> + '_ {
     cause.numbers.iter().filter_map(|n| match n.quantity {
         Quantity::FollowerLeo { follower, .. } => Some(follower),

@@ -43,7 +43,7 @@ impl Narrator<'_> {
         })
     }
 
-    /// The explanation of a rule, if it differs from KRaft's.
+    /// Explains a replication rule for a ZooKeeper cluster. Returns `None` if the KRaft explanation applies.
     pub(super) fn why_zookeeper(&self, rule: Rule) -> Option<String> {
         let (text, settings) = (self.text, &self.run.scenario.settings);
         Some(match rule {

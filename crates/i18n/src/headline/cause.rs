@@ -1,4 +1,4 @@
-//! Describes the cause of an outage or a stall.
+//! Describes why the partition was unavailable or why writes or reads were delayed.
 
 use highwater_summary::Cause;
 

@@ -248,7 +248,7 @@ fn failure(text: &Text, records: Arg<'_>, outcome: Outcome) -> String {
     }
 }
 
-/// Says when the simulator stopped an unfinished run at one of its limits.
+/// Describes a run that the simulator stopped early because it reached a simulation limit.
 pub fn cut_off(text: &Text, end: CutOff) -> String {
     match end.steps_left {
         0 => say!(text, CutOffUnsettled, at = end.at),

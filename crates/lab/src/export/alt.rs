@@ -1,4 +1,4 @@
-//! A short text alternative for an image's `alt` attribute.
+//! Builds the alt text of an exported picture.
 
 use highwater_core::kafka::event::{Event, EventKind};
 

@@ -1,4 +1,4 @@
-//! The body of an export: the verdict or the question, the cluster view and the diagram.
+//! Draws the main content of an exported picture: the verdict or question, the cluster view and the diagram.
 
 use highwater_diagram::cluster;
 use highwater_diagram::figure::{self, Figure, Highlight, TextStyle};
@@ -10,7 +10,7 @@ use super::messages;
 use super::options::ExportOptions;
 use crate::session::{RunResult, Session, query};
 
-/// The space between blocks, in pixels.
+/// The space between the sections of an exported picture, in pixels.
 const GAP: u32 = 12;
 /// The minimum picture width, in pixels, for drawing runs A and B side by side. Otherwise B goes below A.
 const SIDE_BY_SIDE_WIDTH: u32 = 900;

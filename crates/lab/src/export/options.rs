@@ -1,16 +1,16 @@
-//! The content and size of an export.
+//! Options for the content and size of an exported picture.
 
 use std::ops::RangeInclusive;
 
 use highwater_diagram::style::Theme;
 
-/// The default width of one run's timelines, in pixels.
+/// The default width of an exported picture of one run's timelines, in pixels.
 pub const WIDTH: u32 = 1072;
-/// The default width of a comparison.
+/// The default width of an exported picture that compares two runs, in pixels.
 pub const WIDTH_OF_TWO: u32 = 1456;
-/// The supported widths.
+/// The supported widths of an exported picture, in pixels.
 pub const WIDTHS: RangeInclusive<u32> = 280..=4_000;
-/// The default width of a cluster view on its own.
+/// The default width of an exported picture that shows only the cluster view, in pixels.
 const CLUSTER_WIDTH: u32 = 600;
 
 /// Options for [`Export::of`](super::Export::of).
@@ -20,9 +20,9 @@ pub struct ExportOptions<'a> {
     pub width: Option<u32>,
     /// The colour scheme.
     pub theme: Theme,
-    /// The lab's URL without a query. May be empty.
+    /// The lab's URL without a query, used as the base of the link embedded in the picture. May be empty.
     pub page: &'a str,
-    /// The timelines to leave out, from left to right.
+    /// Whether to omit each of the three timelines: producer acks, follower HW lag and consumer visibility.
     pub hidden: [bool; 3],
     /// Whether to draw the cluster view. With all timelines hidden, it is the whole picture.
     pub cluster: bool,
@@ -31,7 +31,7 @@ pub struct ExportOptions<'a> {
 }
 
 impl ExportOptions<'_> {
-    /// Whether timelines or messages are drawn.
+    /// Whether the picture includes the timelines or the sequence diagram, rather than only the cluster view.
     pub(super) fn has_diagram(&self) -> bool {
         !self.cluster || self.hidden.contains(&false)
     }

@@ -6,9 +6,9 @@ use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 pub const LINK: &str = "Highwater";
 /// The first bytes of every PNG file.
 pub(super) const SIGNATURE: &[u8] = b"\x89PNG\r\n\x1a\n";
-/// The size of a chunk's length, type and checksum together.
+/// The combined size of a PNG chunk's length, type and checksum fields, in bytes.
 const CHUNK_OVERHEAD: usize = 12;
-/// The limit on a compressed text after decompression.
+/// The maximum size of a PNG text chunk after decompression.
 const MAX_TEXT_BYTES: usize = 2 << 20;
 
 /// The input is not a PNG file.

@@ -53,7 +53,7 @@ pub fn overview(brokers: &[&Broker], context: &Context<'_>) -> Table {
     Table::new("kafka.cluster.Partition", Key::AboutBrokers, columns, rows)
 }
 
-/// The last batches of a log, then its epoch cache.
+/// Builds a table of the last batches in a broker's log, followed by its leader epoch cache.
 pub fn log(broker: &Broker) -> Table {
     let columns = [
         ("offset", Key::MeansOffsets),

@@ -2,7 +2,7 @@
 
 use highwater_i18n::Key;
 
-/// The state of one Kafka class, under Kafka's own field names.
+/// A table that shows the simulated state of one class in Kafka's source, using Kafka's field names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
     /// The table's heading: the process and the Kafka class. Unique among the tables shown together.
@@ -13,7 +13,7 @@ pub struct Table {
     pub columns: Vec<&'static str>,
     /// The cells, row by row.
     pub rows: Vec<Vec<String>>,
-    /// Explanations of the columns or fields.
+    /// Each column or field name, with the translation key of its explanation.
     pub legend: Vec<(&'static str, Key)>,
 }
 
@@ -34,7 +34,7 @@ impl Table {
         }
     }
 
-    /// A table with one row for each name, value and explanation.
+    /// Builds a two-column table (field and value) from `(name, value, explanation)` tuples.
     pub(super) fn from_fields(
         name: &str,
         description: Key,

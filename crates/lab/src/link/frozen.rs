@@ -57,7 +57,8 @@ pub const DEFAULTS: &[(&str, &str)] = &[
     ("consumer.request.timeout.ms", "30000"),
 ];
 
-/// Returns `(name, version 1 default, value in model)` for each setting in which those two values differ.
+/// Lists the settings whose value in `model` differs from the default of link format 1, as `(name, that default, value
+/// in model)`.
 pub fn changed_in(model: &Settings) -> impl Iterator<Item = (&'static str, &'static str, String)> {
     let model = model.clone();
     DEFAULTS.iter().filter_map(move |(name, frozen)| {

@@ -5,9 +5,9 @@ use highwater_core::scenario::names;
 use super::widget::THEMES;
 use super::{Playhead, query, v1};
 
-/// The start of every message, with the protocol version.
+/// The prefix of every `postMessage` string that a host page sends to a widget. It includes the protocol version.
 pub const PREFIX: &str = "highwater:1?";
-/// The longest message, in bytes.
+/// The maximum length of a message from the host page, in bytes.
 pub const MAX_LENGTH: usize = 1_000;
 const MAX_PARTS: usize = 12;
 
@@ -22,11 +22,11 @@ pub enum Request {
     At(Playhead),
     /// `play`: starts or pauses playback.
     Play(bool),
-    /// A setting by its full name, and its value in script syntax.
+    /// Changes a setting. Holds the setting's full name and its new value in script syntax.
     Set(&'static str, String),
 }
 
-/// The requests of a message in order, or `None` if any part is invalid.
+/// Parses a message from the host page into its requests, in order. Returns `None` if any part is invalid.
 pub fn read(text: &str) -> Option<Vec<Request>> {
     let parts = text
         .strip_prefix(PREFIX)
@@ -44,7 +44,7 @@ pub fn read(text: &str) -> Option<Vec<Request>> {
         .collect()
 }
 
-/// The height in px that a widget reports to its host.
+/// Parses the message in which an embedded widget reports its height, in px, to the host page.
 pub fn read_height(text: &str) -> Option<u32> {
     text.strip_prefix(PREFIX)?
         .strip_prefix("height=")?
@@ -78,9 +78,9 @@ pub struct RateLimiter {
 }
 
 impl RateLimiter {
-    /// The length of a window.
+    /// The length of one rate-limiting window.
     pub const WINDOW_MS: u32 = 500;
-    /// Messages allowed per window.
+    /// The maximum number of messages accepted in one rate-limiting window.
     pub const LIMIT: u32 = 20;
 
     /// Counts a message and returns whether it is within the limit. `now` is a monotonic time in ms.

@@ -16,7 +16,7 @@ pub struct Parameter {
     pub utf8: bool,
 }
 
-/// The parameters of an address or of its query, in their order.
+/// Splits a URL, or just its query, into parameters, keeping their order.
 pub fn parameters(address: &str) -> Vec<Parameter> {
     let query = address.split_once('?').map_or(address, |(_, query)| query);
     if !query.contains('=') && !query.is_empty() {

@@ -1,6 +1,6 @@
 //! A lossless short form of a script that needs little percent-encoding. See `docs/links.md`.
 
-/// Each escaped character, with the code that follows `!`.
+/// The characters that are escaped in a shortened script, each with its code. For example, `%` becomes `!p`.
 const ESCAPES: &[(char, char)] = &[
     ('_', '_'),
     ('~', '~'),

@@ -35,7 +35,7 @@ const PREFIXES: &[&str] = &[
 ];
 const SUFFIXES: &[&str] = &["clid", "clkid", "braid"];
 
-/// Whether an unknown parameter is a tracker, ignoring case.
+/// Whether `name` is a known tracking parameter, such as `fbclid`. Ignores case.
 pub fn is_tracking(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     NAMES.contains(&name.as_str())

@@ -10,7 +10,7 @@ use super::query;
 use super::tracking::is_tracking;
 use super::{Content, Link, LinkError, Playhead, Setting, View, script};
 
-/// The parameters other than settings.
+/// The names of a link's query parameters, other than those that change a setting.
 const NAMES: &[&str] = &[
     "v",
     "scenario",
@@ -27,7 +27,7 @@ const NAMES: &[&str] = &[
 ];
 /// The parameters that choose the scenario.
 const CONTENT: &[&str] = &["scenario", "recording", "script"];
-/// The values of `view`, default first.
+/// The valid values of the `view` query parameter. The first is the default.
 const VIEWS: &[&str] = &["timelines", "messages", "steps", "charts"];
 /// The languages that a link can ask for.
 const LANGUAGES: &[&str] = &["en", "ko", "zh"];
@@ -142,7 +142,8 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), (Expected, Opti
         }
         "b" if value == "a" => drop(view.against.get_or_insert_default()),
         "b" => return wrong(Expected::OneOf(&["a"])),
-        // These names are reserved for lessons. The lab turns this error into a link to the lesson.
+        // `lesson` and `step` identify a lesson, so reject them here. The lab turns the error into a link to that
+        // lesson.
         "lesson" | "step" => return wrong(Expected::OneOf(NAMES)),
         _ => {
             let (settings, name) = match name.strip_prefix("b.") {
@@ -178,7 +179,7 @@ fn suggest_name(name: &str, read: &Link) -> Option<String> {
     few.then(|| nearest(name, all)).flatten().map(str::to_owned)
 }
 
-/// Returns the tag if its language is supported.
+/// Returns a language tag, such as `ko-KR`, unchanged if its language is supported, or else `None`.
 pub fn language(tag: &str) -> Option<&str> {
     let base = tag.split(['-', '_']).next().unwrap_or_default();
     let known = LANGUAGES.iter().any(|tag| tag.eq_ignore_ascii_case(base));
@@ -199,7 +200,7 @@ pub fn playhead(value: &str) -> Option<Playhead> {
     Some(Playhead::At(at.0, position))
 }
 
-/// The query of a view, with its question mark.
+/// Encodes `view` as a URL query, including the leading `?`.
 pub fn write(view: &View) -> String {
     let mut out = String::from("?");
     let mut add = |name: &str, value: &str| {

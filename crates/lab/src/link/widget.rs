@@ -6,13 +6,13 @@ use highwater_core::scenario::{Counted, Expected, names, nearest, time};
 
 use super::{LinkError, query};
 
-/// The values of `show`: the three timelines from left to right, then the cluster view.
+/// The valid values of the widget's `show` attribute: the three timelines from left to right, then the cluster view.
 pub const VIEWS: &[&str] = &["acks", "lag", "visibility", "cluster"];
 /// The settings that the `controls` attribute can name. Their aliases are accepted too.
 pub const TOGGLES: &[&str] = &["acks", "min.insync.replicas", "unclean", "elr"];
-/// The values of `question`.
+/// The valid values of the widget's `question` attribute, which selects the outcome that the reader predicts.
 pub const QUESTIONS: &[&str] = &["lost", "acknowledged", "visible", "leader"];
-/// The values of `theme`.
+/// The valid values of the widget's `theme` attribute.
 pub const THEMES: &[&str] = &["auto", "light", "dark"];
 /// The parameters that only widgets accept.
 pub const NAMES: &[&str] = &[
@@ -23,15 +23,15 @@ pub const NAMES: &[&str] = &[
 const LOADS: &[&str] = &["near", "touch"];
 /// The longest caption or question, in characters.
 pub const LONGEST: usize = 600;
-/// The range of a fixed `height`, in px.
+/// The minimum and maximum of the widget's `height` attribute, in px.
 const HEIGHTS: (u64, u64) = (80, 4_000);
 
 /// The height of a widget with one diagram, in px. `embed.js` has its own copy of this constant, `QUESTION_HEIGHT` and
 /// `SECOND_DIAGRAM_HEIGHT`, to reserve space on the page.
 const BASE_HEIGHT: u32 = 640;
-/// The height that a question adds.
+/// The extra height of a widget that asks the reader a question, in px.
 const QUESTION_HEIGHT: u32 = 160;
-/// The height that timelines add below a cluster view.
+/// The extra height of a widget that shows both the cluster view and timelines, in px.
 const SECOND_DIAGRAM_HEIGHT: u32 = 300;
 
 /// The outcome that a question asks the reader to predict.
@@ -52,10 +52,10 @@ impl Asks {
     pub const ALL: [Asks; 4] = [Asks::Lost, Asks::Acknowledged, Asks::Visible, Asks::Leader];
 }
 
-/// The `height` attribute.
+/// The value of the `height` attribute of `<highwater-lab>`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Height {
-    /// The attribute is absent, as in a plain iframe that the author sizes with CSS.
+    /// No height was given, as in a plain iframe that the author sizes with CSS.
     Unspecified,
     /// The host page resizes the frame to the height that the widget reports.
     Auto,
@@ -63,7 +63,7 @@ pub enum Height {
     Fixed(u32),
 }
 
-/// The options of a widget.
+/// The options of an embedded widget, parsed from the attributes of `<highwater-lab>`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Options {
     /// Whether each of the three timelines is shown. All may be hidden only if the cluster view is shown.
@@ -72,23 +72,23 @@ pub struct Options {
     pub cluster: bool,
     /// The full names of the settings that the reader can change.
     pub controls: Vec<&'static str>,
-    /// The start of the time range.
+    /// The simulated time at which the widget's diagrams and playback start.
     pub start: Option<Millis>,
-    /// The end of the time range.
+    /// The simulated time at which the widget's diagrams and playback end.
     pub end: Option<Millis>,
-    /// The kind of question and its wording, which is empty for the default.
+    /// The outcome that the reader must predict, and the question's text. Empty text selects the default wording.
     pub question: Option<(Asks, String)>,
     /// The caption below the diagram.
     pub caption: String,
-    /// One of `auto`, `light` and `dark`.
+    /// The colour scheme: `auto`, `light` or `dark`.
     pub theme: &'static str,
     /// Whether playback starts automatically.
     pub autoplay: bool,
-    /// How the frame gets its height.
+    /// Whether the widget's iframe has a fixed height, fits its content or is sized by the host page's CSS.
     pub height: Height,
-    /// The remaining parameters, which form a lab link.
+    /// The query parameters that are not widget options. They choose the scenario and its settings, as in a lab link.
     pub link: String,
-    /// Invalid attributes.
+    /// One error for each invalid attribute of `<highwater-lab>`.
     pub mistakes: Vec<LinkError>,
 }
 
@@ -125,12 +125,12 @@ impl Options {
     }
 }
 
-/// The full name of a setting.
+/// Resolves a setting's name or alias to its full name.
 fn full_name(name: &str) -> Option<&'static str> {
     names::find(name).map(|setting| setting.name)
 }
 
-/// Parses the query. Invalid attributes are reported in [`Options::mistakes`] and keep their defaults.
+/// Parses a widget's URL query. Invalid options are reported in [`Options::mistakes`] and keep their defaults.
 pub fn read(address: &str) -> Options {
     let mut options = Options::default();
     let mut link: Vec<(String, String)> = Vec::new();
@@ -172,7 +172,7 @@ pub fn read(address: &str) -> Options {
     options
 }
 
-/// Records an invalid attribute with a suggested value.
+/// Records an error for an invalid widget attribute, with a suggested value.
 fn reject(options: &mut Options, name: &str, found: &str, expected: Expected) {
     let near = match &expected {
         Expected::OneOf(words) => nearest(found, words.iter().copied()),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
 
-/// The list of recordings, relative to the site root.
+/// The path of the index that lists all recordings, relative to the site root.
 pub const INDEX_PATH: &str = "traces/index.json";
 
 /// The file of a recording, relative to the site root.
@@ -14,14 +14,14 @@ pub fn path(id: &str) -> String {
     format!("traces/{}.json", utf8_percent_encode(id, ESCAPED))
 }
 
-/// A recording in the list.
+/// One recording in the index file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct IndexEntry {
-    /// The id used in links.
+    /// The recording's id, as used in links.
     pub id: String,
     /// The Kafka version of the cluster.
     pub kafka: String,
-    /// The title.
+    /// The recording's title.
     pub title: String,
 }
 
@@ -49,11 +49,11 @@ impl Row {
 /// Counts of all values in a recording, including the unchanged values that the comparison table omits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Totals {
-    /// The values that were compared.
+    /// The number of recorded values that were compared with the simulator's.
     pub compared: usize,
-    /// The compared values that differ.
+    /// The number of recorded values that differ from the simulator's.
     pub differing: usize,
-    /// The values that were not compared.
+    /// The number of recorded values that were not compared with the simulator's.
     pub omitted: usize,
     /// The number of steps for which the real cluster's state was not recorded.
     pub unobserved_steps: usize,
@@ -62,19 +62,19 @@ pub struct Totals {
 /// A script that ran on a real cluster, and the values observed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recording {
-    /// The id used in links. Empty for a user's own file.
+    /// The recording's id, as used in links. Empty if the user opened the recording from a local file.
     #[serde(skip)]
     pub id: String,
     /// The Kafka version of the cluster.
     pub kafka: String,
     /// How many times the script was recorded. Only values that were equal in every recording are included.
     pub times: u64,
-    /// The script.
+    /// The text of the script that replays the recording in the lab.
     pub text: Arc<str>,
     /// The numbers of compared, differing and omitted values.
     #[serde(default)]
     pub totals: Totals,
-    /// The comparison, in step order.
+    /// The rows of the table that compares recorded and simulated values, in step order.
     #[serde(default)]
     pub rows: Vec<Row>,
 }

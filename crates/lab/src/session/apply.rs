@@ -58,7 +58,7 @@ impl Session {
         }
     }
 
-    /// Applies a command that leaves the runs unchanged.
+    /// Applies a command that affects only the display or playback, so nothing needs to be simulated again.
     fn apply_to_view(&mut self, command: Command) {
         match command {
             Command::Seek(instant) => self.seek(instant),
@@ -133,7 +133,7 @@ impl Session {
             .map(|pause| pause.from)
             .find(|at| range.contains(at));
         // `range` may contain no idle period, for example if the producer retries throughout it. In that case, use the
-        // start of `range` as the pause's identifier.
+        // start of `range` as the identifier of the expanded period.
         let start = first.unwrap_or(range.start);
         let others = self
             .unfolded

@@ -1,4 +1,4 @@
-//! Links from the lab to the checker.
+//! Builds links from the lab to the model checker's page.
 
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names;
@@ -14,7 +14,7 @@ const CHECKED: [&str; 6] = [
     "enable.idempotence",
 ];
 
-/// The checker page's query for these settings.
+/// Builds the URL query that opens the model checker's page with these settings.
 pub fn query(settings: &Settings) -> String {
     let mut query = format!("?replication.factor={}", settings.replicas.len());
     for (name, value) in names::entries(settings) {

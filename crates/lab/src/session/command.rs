@@ -16,18 +16,18 @@ pub enum Command {
     OpenLink(String),
     /// Opens a script and resets the view.
     OpenText(String),
-    /// Dismisses the errors of the opened link.
+    /// Dismisses the error messages about the opened link's invalid parameters.
     CloseLink,
-    /// Opens a scenario of the library by its id; an unknown id is ignored.
+    /// Opens the built-in scenario with this id. An unknown id is ignored.
     LoadScenario(String),
-    /// Opens a file in the format of [`crate::recording`].
+    /// Opens a recording of a real cluster, in the format of [`crate::recording`].
     LoadTrace {
         /// The recording's id.
         id: String,
         /// The file's content.
         file: String,
     },
-    /// Sets a setting by its name in scripts.
+    /// Changes one setting of the open scenario.
     SetSetting {
         /// The setting's name or alias.
         name: String,
@@ -38,7 +38,7 @@ pub enum Command {
     SetClient(Client),
     /// Replaces the script. The last valid run is kept while the text is invalid.
     EditText(String),
-    /// Adds a step at the playhead.
+    /// Adds a script step at the current playback position.
     AddStep(Action),
     /// Opens a healthy, empty cluster.
     New,
@@ -78,9 +78,9 @@ pub enum Command {
     Swap,
     /// Ends the comparison.
     CloseB,
-    /// Puts the playhead on the first difference in outcome.
+    /// Moves the playhead to the first point where the outcomes of runs A and B differ.
     FirstDifference,
-    /// Moves the playhead to the next difference, wrapping around.
+    /// Moves the playhead to the next difference between runs A and B, wrapping around after the last.
     NextDifference,
 
     /// Starts computing the outcome matrix (the outcome of each combination of the main settings), or discards it.
@@ -114,7 +114,7 @@ pub enum Command {
     },
     /// Pauses playback.
     Pause,
-    /// Sets the speed to one of [`SPEEDS`](super::player::SPEEDS).
+    /// Sets the playback speed to one of [`SPEEDS`](super::player::SPEEDS).
     SetSpeed(f64),
     /// Shows the step with this index in the walk-through of the run's main events. `None` ends the walk-through.
     Walk(Option<usize>),
@@ -128,6 +128,6 @@ pub enum Command {
     ToggleFold(Millis),
     /// Expands (`true`) or collapses the idle period between two rows of the Steps view.
     ExpandPause(Range<Millis>, bool),
-    /// Shows the timelines as Steps or as Charts.
+    /// Chooses whether the timelines are drawn as a table of steps or as charts.
     SetStyle(Style),
 }

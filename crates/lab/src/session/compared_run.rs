@@ -53,7 +53,7 @@ impl ComparedRun {
         }
     }
 
-    /// The overrides that differ from A's settings: name, A's value, B's value.
+    /// Lists the settings in which run B differs from run A, as `(name, A's value, B's value)`.
     pub fn changed(&self, a: &Settings) -> Vec<(&str, String, String)> {
         let get = |settings, name| names::get(settings, name).unwrap_or_default();
         self.overrides

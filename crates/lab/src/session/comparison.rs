@@ -28,7 +28,7 @@ pub const TOGGLES: [&str; 4] = [
     Toggle::Elr.name(),
 ];
 
-/// The toggles' values in script syntax, in the order of [`TOGGLES`].
+/// The values of the four main settings in script syntax, in the order of [`TOGGLES`].
 pub fn toggle_values(toggles: Toggles) -> [String; 4] {
     let mut settings = Settings::default();
     toggles.apply(&mut settings);
@@ -95,7 +95,7 @@ impl Session {
         self.remake_clock();
     }
 
-    /// Run B, during a comparison.
+    /// Returns run B of the A/B comparison, or `None` if no comparison is open.
     pub fn compared(&self) -> Option<&Arc<ComparedRun>> {
         self.compared.as_ref()
     }
@@ -114,7 +114,7 @@ impl Session {
         }
     }
 
-    /// The end of the longer run.
+    /// The end of the run or, in an A/B comparison, of the longer run.
     pub(super) fn end(&self) -> Instant {
         let other = self.compared.as_ref().map(|b| b.result.end());
         other.into_iter().fold(self.result.end(), Instant::max)

@@ -14,7 +14,7 @@ pub struct Snapshot {
     pub text: Arc<str>,
     /// The last valid scenario.
     pub scenario: Arc<Scenario>,
-    /// The scenario's origin.
+    /// The built-in scenario or recording that the script came from.
     pub origin: Origin,
     /// The settings that run B overrides, during a comparison.
     pub overrides: Option<Arc<Overrides>>,

@@ -17,21 +17,21 @@ const FORMER_TITLES: [(&str, &str); 8] = [
     ("input-lost-response", "The answer is lost"),
 ];
 
-/// A scenario of the library.
+/// A built-in scenario.
 #[derive(Clone, Copy, Debug)]
 pub struct Entry {
-    /// The id used in links. It must not change once published.
+    /// The scenario's id, as used in links. It must not change once published.
     pub id: &'static str,
     /// The script.
     pub text: &'static str,
-    /// The translated name shown in the picker.
+    /// The translation key of the name shown in the scenario picker.
     pub name: Key,
     /// A one-line description.
     pub about: Key,
 }
 
 impl Entry {
-    /// Whether the entry matches the picker's search.
+    /// Whether this scenario matches the text typed in the scenario picker's search box.
     pub fn matches(&self, text: &Text, search: &str) -> bool {
         matches_search(
             search,
@@ -51,13 +51,13 @@ impl Entry {
         title.unwrap_or_default().trim()
     }
 
-    /// The title that its script had in earlier releases, if it has changed.
+    /// The title that this scenario's script had in earlier releases, if it has changed.
     pub fn former_title(&self) -> Option<&'static str> {
         let (_, title) = FORMER_TITLES.iter().find(|(id, _)| *id == self.id)?;
         Some(title)
     }
 
-    /// Whether `title` is the current or former title of its script.
+    /// Whether `title` is the current or former title of this scenario's script.
     pub fn has_title(&self, title: &str) -> bool {
         self.title() == title || self.former_title() == Some(title)
     }
@@ -166,7 +166,7 @@ pub fn find(id: &str) -> Option<&'static Entry> {
     entries().find(|entry| entry.id == id)
 }
 
-/// The entry of [`FIRST`].
+/// The default built-in scenario, whose id is [`FIRST`].
 pub fn first() -> &'static Entry {
     &ACKNOWLEDGED
 }

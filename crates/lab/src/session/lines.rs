@@ -8,7 +8,7 @@ use super::script::exceeds_step_limit;
 /// The maximum number of passes that remove invalid lines. Removing a line can make a later line invalid.
 const MAX_ROUNDS: u32 = 8;
 
-/// The name that a setting shares with its aliases. A script may set each such name only once.
+/// Maps a setting's name and its aliases to one canonical name, because a script may assign each setting only once.
 fn canonical_name(name: &str) -> &str {
     match names::find(name).map_or(name, |setting| setting.name) {
         "replication.factor" => "replicas",

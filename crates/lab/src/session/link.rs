@@ -55,7 +55,7 @@ impl Session {
                 .is_some_and(|opened| opened.original == link::or_landing(""))
     }
 
-    /// The last opened link, until it is dismissed.
+    /// The most recently opened link and its errors. `None` once the user has dismissed them.
     pub fn opened(&self) -> Option<&Opened> {
         self.opened.as_deref()
     }
@@ -163,7 +163,7 @@ impl Session {
         }
     }
 
-    /// Reports the link's recording as unknown, and suggests the nearest of `known`.
+    /// Records an error that the link names an unknown recording, and suggests the most similar id in `known`.
     pub fn refuse_recording(&mut self, known: &[&str]) {
         let Some(opened) = self.opened.take() else {
             return;
@@ -362,7 +362,7 @@ fn setting(name: &str, value: &str) -> Setting {
     }
 }
 
-/// The overrides that turn a script's settings into `wanted`.
+/// Returns the settings that a link must include so that the script `text` runs with the settings `wanted`.
 fn overrides(text: &str, wanted: &Settings) -> Vec<Setting> {
     let mut settings = changed_defaults(text);
     let mut from = parse(text).unwrap_or_default().settings;

@@ -32,7 +32,7 @@ impl Matrix {
         }
     }
 
-    /// Whether every cell was computed.
+    /// Whether the outcome has been computed for every combination of settings.
     pub fn finished(&self) -> bool {
         self.done.len() >= self.all.len()
     }
@@ -69,7 +69,7 @@ fn without_toggles(scenario: &Scenario, all: &[Toggles]) -> Scenario {
 /// The text of a matrix cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CellLabel {
-    /// The worst outcome.
+    /// The most severe outcome of the run with this cell's settings, such as lost records.
     pub worst: String,
     /// The downtime and the numbers of duplicated, failed and unknown writes that `worst` does not report. May be
     /// empty.

@@ -17,7 +17,7 @@ pub fn library_entry(session: &Session) -> Option<&'static library::Entry> {
         })
 }
 
-/// Whether the open library scenario runs without some of its lines, because the cluster has too few brokers.
+/// Whether lines were removed from the open built-in scenario because they mention brokers that the cluster lacks.
 pub fn is_shortened(session: &Session) -> bool {
     library_entry(session).is_some_and(|entry| !same_steps(entry.text, session.scenario()))
 }

@@ -19,7 +19,7 @@ pub enum Origin {
 pub struct Opened {
     /// The link as it was given.
     pub original: String,
-    /// The invalid parameters.
+    /// One error for each invalid parameter of the link.
     pub mistakes: Vec<LinkError>,
     /// The id of the recording that the link names, if it still has to be fetched.
     pub(super) wanted: Option<String>,

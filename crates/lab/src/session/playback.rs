@@ -34,7 +34,7 @@ impl Session {
         self.player.speed
     }
 
-    /// How far playback has advanced towards its next stop. `None` after a seek.
+    /// The animation's progress from the playhead to the next caption. `None` after the user moves the playhead.
     pub fn motion(&self) -> Option<Motion> {
         Some(Motion {
             fraction: self.player.progress?,

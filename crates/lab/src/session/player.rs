@@ -3,15 +3,15 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Instant;
 
-/// The speeds on offer, slowest first.
+/// The playback speeds that the user can choose, slowest first.
 pub const SPEEDS: [f64; 5] = [0.5, 1.0, 2.0, 4.0, 8.0];
 
 /// The visible time range. The default is the whole run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Window {
-    /// The first millisecond.
+    /// The start of the visible time range.
     pub from: Millis,
-    /// The last millisecond, inclusive.
+    /// The end of the visible time range (inclusive), or `None` for the end of the run.
     pub to: Option<Millis>,
 }
 

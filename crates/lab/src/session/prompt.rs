@@ -14,7 +14,7 @@ pub struct Prompt {
 }
 
 impl Prompt {
-    /// The author's wording, or else the default.
+    /// Returns the question's text: the embedding author's own, or else the default.
     pub fn wording(&self, text: &Text) -> String {
         match self.custom.as_str() {
             "" => question::default_prompt(self.asks, text),

@@ -36,7 +36,7 @@ pub fn timelines(session: &Session) -> Vec<Timeline> {
     .collect()
 }
 
-/// Pairs the session's [`timelines`] with their runs and names.
+/// Combines each of the session's [`timelines`] with its run and the run's name, as input for drawing.
 pub fn sources<'a>(session: &'a Session, timelines: &'a [Timeline]) -> Vec<Source<'a>> {
     let sides = session.runs().zip(timelines).enumerate();
     sides
@@ -90,7 +90,7 @@ pub fn charts(text: &Text, session: &Session, panels: [bool; 3]) -> Charts {
     )
 }
 
-/// The options of the Messages view at a width in px.
+/// The layout options of the sequence diagram (the Messages view), for a `width` in px.
 pub fn message_layout(session: &Session, width: u32) -> Layout {
     Layout {
         width,
@@ -154,7 +154,8 @@ pub fn step_at(session: &Session) -> Option<usize> {
 /// The maximum number of records that `in_words` describes individually. It only counts the rest.
 const NAMED: usize = 12;
 
-/// Describes the run for screen readers: the introduction `how`, each record's outcome, and the final partition state.
+/// Describes the run for screen readers. The text starts with `how`, then gives each record's outcome and the final
+/// partition state.
 pub fn in_words(text: &Text, session: &Session, how: String) -> String {
     let result = session.result();
     let mut out = vec![how];

@@ -7,9 +7,9 @@ use highwater_core::scenario::value::Scenario;
 
 use super::run_result::RunResult;
 
-/// The most runs to keep.
+/// The maximum number of runs in the cache.
 const RUNS: usize = 8;
-/// The most events to keep across all runs.
+/// The maximum total number of events in the cached runs.
 const EVENTS: usize = 60_000;
 
 /// A least-recently-used cache, newest last.

@@ -18,7 +18,7 @@ use super::story::Story;
 /// A simulated run, with its verdict and the data needed to play it back.
 #[derive(Clone, Debug)]
 pub struct RunResult {
-    /// The run.
+    /// The simulator's output, including every event and message.
     pub run: Run,
     /// The outcome of each record.
     pub verdict: Verdict,
@@ -53,7 +53,7 @@ impl RunResult {
         })
     }
 
-    /// The verdict in words.
+    /// Translates the run's summary into a title and detail sentences.
     pub fn headline(&self, text: &Text) -> Headline {
         headline(text, &self.summary)
     }

@@ -105,7 +105,7 @@ pub struct Session {
     pub(super) window: Window,
     pub(super) question: Option<Prompt>,
     pub(super) until: Option<Instant>,
-    /// Whether the messages view replaces the timelines.
+    /// Whether to show the sequence diagram (the Messages view) instead of the timelines.
     pub messages: bool,
     /// Whether the user chose a table of steps or charts. `None` chooses by the number of sends in the run.
     pub style: Option<Style>,
@@ -180,7 +180,7 @@ impl Session {
         &self.origin
     }
 
-    /// The recording that is open, while its script is unchanged.
+    /// The open recording of a real cluster. `None` if there is none or the user has edited its script.
     pub fn recording(&self) -> Option<&Arc<Recording>> {
         match &self.origin {
             Origin::Recording(recorded) if *self.text == *recorded.text => Some(recorded),
@@ -193,7 +193,7 @@ impl Session {
         &self.text
     }
 
-    /// The errors in the text.
+    /// The parse errors in the editor's text.
     pub fn errors(&self) -> &Arc<Vec<ScriptError>> {
         &self.errors
     }
@@ -213,7 +213,7 @@ impl Session {
         self.no_effect
     }
 
-    /// The outcome matrix, while it is shown.
+    /// The outcomes under every combination of the four main settings. `None` unless their table is shown.
     pub fn matrix(&self) -> Option<&Matrix> {
         self.matrix.as_ref()
     }

@@ -22,9 +22,9 @@ const DETAILED_SENDS: usize = 20;
 pub enum Weight {
     /// An ordinary send in a run with many sends.
     Routine,
-    /// Bookkeeping, or a message on its way.
+    /// An internal state update, or a message in transit.
     Minor,
-    /// The normal progress of a record.
+    /// A normal step in a record's replication, such as an append on the leader.
     Normal,
     /// A fault, an election, or one of the events that caused the verdict.
     Major,
@@ -41,7 +41,7 @@ pub struct Scene {
     pub weight: Weight,
 }
 
-/// The scenes of a run, in order.
+/// The instants at which playback of a run stops to show a caption, in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Story(Vec<Scene>);
 
@@ -96,7 +96,7 @@ impl Story {
         Story(scenes)
     }
 
-    /// The scenes at or before `instant`, and those after it.
+    /// Splits the playback stops into those at or before `instant` and those after it.
     pub fn split(&self, instant: Instant) -> (&[Scene], &[Scene]) {
         self.0
             .split_at(self.0.partition_point(|scene| scene.instant <= instant))

@@ -16,7 +16,7 @@ pub use super::prompt::Prompt;
 pub use crate::link::widget::Options;
 
 impl Session {
-    /// Opens the query of `embed.html`.
+    /// Creates an embedded widget's session and options from the URL query of `embed.html`.
     pub fn of_widget(query: &str) -> (Session, Options) {
         let mut options = widget::read(query);
         let mut session = Session::from_link(&options.link);
@@ -26,7 +26,7 @@ impl Session {
         (session, options)
     }
 
-    /// Applies the options that depend on the run. Call it after loading a requested recording.
+    /// Applies the widget options that depend on the run. If the widget shows a recording, call this after it loads.
     pub fn finish_widget(&mut self, options: &mut Options) {
         self.apply_time_range(options);
         if let Some((asks, custom)) = options.question.clone() {
@@ -183,7 +183,7 @@ fn suggest_attribute(mistake: &LinkError) -> LinkError {
     mistake
 }
 
-/// The attributes that an error message lists.
+/// The `<highwater-lab>` attributes that are listed in the error for an unknown name.
 const ATTRIBUTES: &[&str] = &[
     "scenario", "script", "show", "controls", "start", "end", "at", "question", "caption", "lang",
     "theme", "autoplay", "height", "acks",

@@ -8,37 +8,37 @@ use crate::link::widget::{TOGGLES, VIEWS};
 /// The views that a widget shows if it has no `show` attribute: the three timelines, but not the cluster view.
 const DEFAULT_VIEWS: [bool; 4] = [true, true, true, false];
 
-/// An author's choices. Text is kept as typed; the widget itself reports invalid values.
+/// The author's choices in the embed dialog. Text is kept as typed; the widget itself reports invalid values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EmbedForm {
     /// The publishing platform that the embed code is for.
     pub platform: Platform,
-    /// Which of [`VIEWS`] are shown.
+    /// Whether the widget shows each of the three timelines and the cluster view, in the order of [`VIEWS`].
     pub views: [bool; 4],
     /// Which of the settings in [`TOGGLES`] the reader can change.
     pub toggles: [bool; 4],
-    /// The kind of question; empty for none.
+    /// The outcome that readers are asked to predict, such as `lost`. Empty if the widget asks no question.
     pub question: &'static str,
-    /// The start of the time range.
+    /// The simulated time at which the widget starts, as the author typed it.
     pub start: String,
-    /// The end of the time range.
+    /// The simulated time at which the widget ends, as the author typed it.
     pub end: String,
-    /// The caption.
+    /// The caption below the widget's diagram.
     pub caption: String,
     /// The widget's language.
     pub locale: Locale,
-    /// `auto`, `light` or `dark`.
+    /// The widget's colour scheme: `auto`, `light` or `dark`.
     pub theme: &'static str,
-    /// Whether the link that is shown until the widget loads contains a picture instead of text.
+    /// Whether the widget's placeholder, shown until it loads, is a picture instead of a text link.
     pub picture: bool,
     /// Whether the widget loads only after the reader interacts with its placeholder picture.
     pub load_on_touch: bool,
-    /// The URL of the uploaded picture; empty for the platform's usual place.
+    /// The URL at which the author publishes the picture. If empty, the platform's usual image path is used.
     pub picture_url: String,
 }
 
 impl EmbedForm {
-    /// The choices that match a widget without attributes.
+    /// Creates the form with the default value of every widget option.
     pub fn new(locale: Locale) -> EmbedForm {
         EmbedForm {
             platform: Platform::Html,

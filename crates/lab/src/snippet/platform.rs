@@ -2,30 +2,30 @@
 
 use highwater_i18n::Key;
 
-/// Where a snippet is pasted.
+/// A publishing platform into which an author pastes the embed code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Platform {
     /// Any page that may load scripts.
     Html,
     /// Any page that allows frames.
     Frame,
-    /// Hugo, through a shortcode.
+    /// The Hugo site generator. The widget is embedded with a shortcode.
     Hugo,
     /// Jekyll, including GitHub Pages.
     Jekyll,
     /// MDX, as in Docusaurus, Astro and Next.js.
     Mdx,
-    /// Tistory's HTML mode.
+    /// Tistory, a Korean blog platform. The code is pasted into its editor's HTML mode.
     Tistory,
     /// WordPress, through a Custom HTML block.
     WordPress,
     /// Notion, through an embed block.
     Notion,
-    /// Medium: a linked picture.
+    /// Medium. Posts cannot embed the widget, so they show a picture that links to the lab.
     Medium,
-    /// velog: a linked picture.
+    /// velog, a Korean blog platform. Posts cannot embed the widget, so they show a picture that links to the lab.
     Velog,
-    /// dev.to: a linked picture, or an iframe if this copy of Highwater is hosted on netlify.app.
+    /// dev.to. Posts show a picture that links to the lab, or an iframe if Highwater is hosted on netlify.app.
     DevTo,
 }
 
@@ -45,7 +45,7 @@ impl Platform {
         Self::DevTo,
     ];
 
-    /// The name in the menu.
+    /// The platform's name in the embed dialog's menu.
     pub fn name(self) -> &'static str {
         match self {
             Self::Html => "HTML",
@@ -78,7 +78,7 @@ impl Platform {
         }
     }
 
-    /// Whether a post can load `embed.js`.
+    /// Whether posts on this platform can load the widget's script, `embed.js`.
     pub fn runs_scripts(self) -> bool {
         matches!(
             self,
@@ -86,7 +86,7 @@ impl Platform {
         )
     }
 
-    /// Whether a linked picture has to stand in for the widget.
+    /// Whether the author needs a picture that links to the lab, because this platform may not display the widget.
     pub fn needs_picture(self) -> bool {
         matches!(
             self,

@@ -16,7 +16,7 @@ use highwater_core::kafka::settings::{Acks, Isolation};
 
 use super::{B1, B2, REFUSED, batch, partition, set};
 
-/// One message body for each caption variant.
+/// Sample message bodies that together produce every distinct message description.
 pub fn bodies() -> Vec<Body> {
     let mut bodies = client_bodies();
     bodies.extend(broker_bodies());
