@@ -115,6 +115,7 @@ fn record(
         Checkpoint::of(&simulation, &recorder).into_iter().collect();
     let mut conditions = Conditions::default();
     conditions.observe(&simulation);
+    let mut observed = recorder.event_count();
     let mut marked = recorder.event_count();
     let mut cut_off = false;
     let mut inputs = 0;
@@ -131,7 +132,14 @@ fn record(
                 watch(&simulation, &recorder.events);
             }
         }
-        if recorder.event_count() > events_before {
+        // Only the last state of each millisecond is kept, so wait until nothing else is due in this one.
+        if recorder.event_count() > observed
+            && simulation
+                .agenda
+                .next_at()
+                .is_none_or(|at| at > simulation.now)
+        {
+            observed = recorder.event_count();
             conditions.observe(&simulation);
         }
         inputs += 1;
@@ -148,6 +156,9 @@ fn record(
             checkpoints.extend(Checkpoint::of(&simulation, &recorder));
         }
     };
+    if recorder.event_count() > observed {
+        conditions.observe(&simulation);
+    }
     let mut steps = std::mem::take(&mut recorder.steps);
     steps.resize(
         scenario.steps.len(),
