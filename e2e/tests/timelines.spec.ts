@@ -112,6 +112,21 @@ test("a long run renders the rows near the viewport and follows the playhead", a
   await expect(timelines(page)).not.toContainText("m1 sent");
 });
 
+test("a jump of the playhead in a long run always shows its row", async ({ page }) => {
+  await open(page, `?script=${"-10_produce~".repeat(200)}-10_kill_3&view=steps&at=0&v=1`);
+  for (const position of [9000, 2000, 7000, 1000, 5000]) {
+    await playhead(page).fill(String(position));
+    // The rows must stay after the scroll events of the jump have been handled.
+    await page.evaluate(async () => {
+      for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame);
+    });
+    await expect(timelines(page).locator(".tl-current")).toBeInViewport();
+    const view = await box(timelines(page));
+    const last = await box(timelines(page).getByRole("row").last());
+    expect(last.y + last.height).toBeGreaterThanOrEqual(view.y + view.height - 1);
+  }
+});
+
 test("a link keeps an expanded pause", async ({ page }) => {
   await open(page, "?scenario=four-toggles&open=5000&v=1");
   const pause = button(timelines(page), /session expires/);

@@ -21,7 +21,9 @@ const MAX_SHORT_RUN: usize = 200;
 /// The smallest height of a row in px, which a row that is not rendered is assumed to have.
 pub const ROW_HEIGHT: usize = 18;
 /// How many rows are rendered beyond each edge of the viewport.
-const OVERSCAN: usize = 6;
+const OVERSCAN: usize = 4;
+/// The number of rows that is assumed to fill the viewport until it has been measured.
+const INITIAL_CAPACITY: usize = 46;
 
 /// The state that the rows share.
 #[derive(Clone, Copy)]
@@ -40,6 +42,10 @@ pub struct Table {
     times: Memo<Vec<Millis>>,
     /// The indexes of the first rendered row of a long run and of the row after the last.
     pub window: RwSignal<(usize, usize)>,
+    /// How many rows fill the viewport, judging by those that were last rendered.
+    capacity: StoredValue<usize>,
+    /// The number of scrolls to the playhead that wait for the next frame.
+    pending_scrolls: StoredValue<usize>,
 }
 
 impl Table {
@@ -62,7 +68,9 @@ impl Table {
             highlighted: Memo::new(move |_| lab.hovered.get().or(lab.selected.get())),
             steps,
             times: Memo::new(move |_| steps.get().rows().map(|row| row.at).collect()),
-            window: RwSignal::new((0, 50)),
+            window: RwSignal::new((0, INITIAL_CAPACITY + OVERSCAN)),
+            capacity: StoredValue::new(INITIAL_CAPACITY),
+            pending_scrolls: StoredValue::new(0),
         }
     }
 
@@ -104,25 +112,19 @@ impl Table {
     fn render_from(self, first: usize) {
         let window = (
             first.saturating_sub(OVERSCAN),
-            first + self.capacity() + OVERSCAN,
+            first + self.capacity.get_value() + OVERSCAN,
         );
         if self.window.get_untracked() != window {
             self.window.set(window);
         }
     }
 
-    /// The most rows that the viewport can show.
-    fn capacity(self) -> usize {
-        let height = self
+    /// Measures the rendered rows of a long run, and renders others if a spacer is in view.
+    pub fn fill_viewport(self) -> Option<()> {
+        let scroller = self
             .scroller
-            .get_untracked()
-            .map_or(0, |scroller| scroller.client_height());
-        height.max(300) as usize / ROW_HEIGHT
-    }
-
-    /// Renders other rows once a spacer has scrolled into view.
-    pub fn on_scroll(self) -> Option<()> {
-        let scroller = self.scroller.get_untracked().filter(|_| self.is_long())?;
+            .try_get_untracked()?
+            .filter(|_| self.is_long())?;
         let (view, rows) = (
             scroller.get_bounding_client_rect(),
             scroller.query_selector_all(".tl-row").ok()?,
@@ -134,11 +136,18 @@ impl Table {
                     .get_bounding_client_rect(),
             )
         };
+        let (top, bottom) = (area(0)?.top(), area(rows.length() - 1)?.bottom());
+        let row_height = ((bottom - top) / f64::from(rows.length())).max(ROW_HEIGHT as f64);
+        self.capacity
+            .set_value((view.height() / row_height).ceil() as usize);
+        // The scroll position is about to change, and filling the old one would remove the playhead's row.
+        if self.pending_scrolls.get_value() > 0 {
+            return None;
+        }
         let ((from, to), count) = (
             self.window.get_untracked(),
             self.times.read_untracked().len(),
         );
-        let (top, bottom) = (area(0)?.top(), area(rows.length() - 1)?.bottom());
         let rows_in = |height: f64| height as usize / ROW_HEIGHT;
         if top > view.top() && from > 0 {
             self.render_from(from.saturating_sub(rows_in(top - view.top())));
@@ -151,30 +160,34 @@ impl Table {
         Some(())
     }
 
+    /// Keeps the playhead's row rendered and in view.
     pub fn follow_playhead(self) {
         Effect::new(move |previous: Option<()>| {
-            let index = self.index_of(self.current.get().unwrap_or_default());
-            let (from, to) = self.window.get_untracked();
-            if self.is_long() && !(from..to).contains(&index) {
-                self.render_from(index.saturating_sub(self.capacity() * 2 / 3));
-            }
+            let current = self.current.get();
+            let index = self.index_of(current.unwrap_or_default());
             let steps = self.steps.get_untracked();
             let fork = steps.sections.get(1).map(|section| section.rows[0].at);
-            if self
-                .explained
-                .get_untracked()
-                .is_some_and(|at| Some(at) == self.current.get())
-            {
-                // The row was clicked, and stays under the pointer.
-            } else if fork.is_some() && fork == self.current.get() {
+            let was_clicked = current.is_some() && self.explained.get_untracked() == current;
+            // Scrubbing slides the rows a few at a time. Paging would render half a screen in one frame.
+            let slides = previous.is_some() && !was_clicked && !self.lab.playing.get_untracked();
+            let (from, to) = self.window.get_untracked();
+            if self.is_long() && (slides || !(from..to).contains(&index)) {
+                self.render_from(index.saturating_sub(self.capacity.get_value() * 2 / 3));
+            }
+            if was_clicked {
+                // The row stays under the pointer.
+            } else if fork.is_some() && fork == current {
                 scroll::to_top(self.scroller, ".tl-pair");
-            } else if self.is_long() && previous.is_some() && !self.lab.playing.get_untracked() {
-                // Scrubbing slides the rows a few at a time. Paging would render half a screen in one frame.
-                self.render_from(index.saturating_sub(self.capacity() * 2 / 3));
+            } else if self.is_long() && slides {
                 scroll::align(self.scroller, ".tl-current");
             } else if previous.is_some() || !self.lab.peek(Session::is_landing) {
                 scroll::reveal(self.scroller, ".tl-current");
             }
+            self.pending_scrolls.update_value(|count| *count += 1);
+            request_animation_frame(move || {
+                self.pending_scrolls.try_update_value(|count| *count -= 1);
+                self.fill_viewport();
+            });
         });
     }
 
