@@ -1,4 +1,4 @@
-//! Fetch from follower (KIP-392; rules 7): who sends the consumer where, and what it may then read.
+//! Fetch from follower (KIP-392; `kafka-rules.md` 7): who sends the consumer where, and what it may then read.
 
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::EventKind;

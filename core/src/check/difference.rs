@@ -20,8 +20,8 @@ pub struct Difference {
     pub what: String,
 }
 
-/// The time between consecutive counterexample events in an exported scenario. It exceeds the session timeout,
-/// `replica.lag.time.max.ms`, and the HW checkpoint and heartbeat intervals.
+/// The time between consecutive counterexample events in an exported scenario. It is longer than each of the
+/// timers for the broker session, the follower lag, the HW checkpoint and the heartbeat.
 pub(super) fn period(settings: &Settings) -> Millis {
     let session = settings.session_timeout.0 + settings.session_timeout.0 / 8;
     let longest = session

@@ -150,7 +150,7 @@ impl Writer {
         });
     }
 
-    /// Queues `times` metadata images of `partition` for every broker.
+    /// Records that the controller sent the state of `partition` to every broker. `times` is the number of updates.
     fn published(&mut self, times: usize, partition: &PartitionState) {
         for (_, waiting) in &mut self.waiting {
             for _ in 0..times {

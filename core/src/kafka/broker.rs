@@ -197,7 +197,7 @@ impl Broker {
     }
 
     /// Returns `min.insync.replicas` from this broker's metadata, capped at the number of replicas in the Kafka
-    /// versions that cap it (`Partition.effectiveMinIsr`, rules 1.3).
+    /// versions that cap it (`Partition.effectiveMinIsr`, `kafka-rules.md` 1.3).
     pub fn effective_min_isr(&self, context: &Context<'_>) -> u32 {
         let configured = self.metadata.min_insync_replicas;
         if context.rules().min_isr_capped_at_rf {

@@ -1,5 +1,5 @@
 //! Builds the controller's change record from the partition state and a target ISR. The builder updates the ELR, elects
-//! a leader and tracks the last known leader (`PartitionChangeBuilder`; rules 5.1, 5.2, 5.4).
+//! a leader and tracks the last known leader (`PartitionChangeBuilder`; `kafka-rules.md` 5.1, 5.2, 5.4).
 
 use super::event::Election;
 use super::ids::{BrokerId, BrokerSet};

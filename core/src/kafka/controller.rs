@@ -1,4 +1,5 @@
-//! The active controller as a pure state machine: registrations, partition state and elections (rules 3.4, 3.5, 5).
+//! The active controller as a pure state machine: registrations, partition state and elections (`kafka-rules.md` 3.4,
+//! 3.5, 5).
 //!
 //! Each metadata record advances `offset` by one. An action, such as fencing a broker, may write several records. The
 //! controller then immediately sends **one** metadata image of the final state to every registered broker, running or
@@ -446,7 +447,7 @@ impl Controller {
 }
 
 /// Whether a request succeeds while the controller is down. Before KIP-497 a leader writes its ISR
-/// directly to ZooKeeper, and the controller publishes it after restarting (rules 5.8).
+/// directly to ZooKeeper, and the controller publishes it after restarting (`kafka-rules.md` 5.8).
 pub fn is_kept_without_controller(rules: &Rules, body: &Body) -> bool {
     rules.leader_writes_isr() && matches!(body, Body::AlterPartitionRequest(_))
 }

@@ -1,4 +1,4 @@
-//! Per-partition completion conditions of a delayed produce request (`DelayedProduce`, rules 4.1).
+//! Per-partition completion conditions of a delayed produce request (`DelayedProduce`, `kafka-rules.md` 4.1).
 
 use super::error::KafkaError;
 use super::map::Map;

@@ -1,4 +1,4 @@
-//! The leader epoch cache: where each leader epoch begins in a log (rules 6.2, KIP-101).
+//! The leader epoch cache: where each leader epoch begins in a log (`kafka-rules.md` 6.2, KIP-101).
 
 use super::ids::{LeaderEpoch, Offset};
 use super::message::DivergingEpoch;

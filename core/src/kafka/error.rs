@@ -121,7 +121,7 @@ impl KafkaError {
         )
     }
 
-    /// Whether a producer retries after this error (rules 4.2).
+    /// Whether a producer retries after this error (`kafka-rules.md` 4.2).
     pub fn retriable(self) -> bool {
         matches!(
             self,
@@ -139,7 +139,7 @@ impl KafkaError {
         )
     }
 
-    /// Whether this error proves that the broker appended nothing (rules 4.1, 4.3).
+    /// Whether this error proves that the broker appended nothing (`kafka-rules.md` 4.1, 4.3).
     pub fn excludes_append(self) -> bool {
         matches!(
             self,

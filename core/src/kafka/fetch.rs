@@ -1,4 +1,4 @@
-//! Fetch requests at a broker (`ReplicaManager.fetchMessages`, `Partition.fetchRecords`; rules 2.2 to 2.4).
+//! Fetch requests at a broker (`ReplicaManager.fetchMessages`, `Partition.fetchRecords`; `kafka-rules.md` 2.2 to 2.4).
 
 use super::broker::{Broker, ParkedFetch, Role};
 use super::cause::{Cause, Quantity, Rule};
@@ -109,7 +109,7 @@ impl Broker {
             && state().is_some_and(|state| state.last_sent_hw < self.log.hw())
     }
 
-    /// Reads the log for a fetch request without changing any state (`Partition.readRecords`, rules 2.2).
+    /// Reads the log for a fetch request without changing any state (`Partition.readRecords`, `kafka-rules.md` 2.2).
     ///
     /// # Errors
     /// The error of the first check that fails, in Kafka's order.
@@ -176,7 +176,7 @@ impl Broker {
         Ok(read)
     }
 
-    /// The exclusive read limit: the LEO for followers, the HW or LSO for consumers (rules 2.2).
+    /// The exclusive read limit: the LEO for followers, the HW or LSO for consumers (`kafka-rules.md` 2.2).
     fn bound(&self, fetch: &FetchRequest) -> Offset {
         match (fetch.replica, fetch.isolation) {
             (Some(_), _) => self.log.leo(),
@@ -200,7 +200,7 @@ impl Broker {
     }
 
     /// Records a follower's position, then tries to expand the ISR, advance the HW and complete
-    /// waiting requests, in that order (rules 2.3).
+    /// waiting requests, in that order (`kafka-rules.md` 2.3).
     fn update_follower_state<S: Sink>(
         &mut self,
         context: &Context<'_>,

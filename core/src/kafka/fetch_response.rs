@@ -1,5 +1,5 @@
-//! The follower's handling of the leader's responses (`AbstractFetcherThread.processFetchRequest`; rules 2.5, 6.3 to
-//! 6.5).
+//! The follower's handling of the leader's responses (`AbstractFetcherThread.processFetchRequest`; `kafka-rules.md`
+//! 2.5, 6.3 to 6.5).
 
 use super::broker::{Broker, Role};
 use super::cause::{Cause, Quantity, Rule};
@@ -82,7 +82,7 @@ impl Broker {
     }
 
     /// Appends the batches, then adopts the leader's HW and log start
-    /// (`ReplicaFetcherThread.processPartitionData`, rules 1.4).
+    /// (`ReplicaFetcherThread.processPartitionData`, `kafka-rules.md` 1.4).
     fn apply_fetched_data<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -186,7 +186,7 @@ impl Broker {
         }
     }
 
-    /// Handles an OffsetsForLeaderEpoch response by truncating the log (before 2.8; rules 6.3).
+    /// Handles an OffsetsForLeaderEpoch response by truncating the log (before 2.8; `kafka-rules.md` 6.3).
     pub fn epoch_end_answered<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -223,7 +223,7 @@ impl Broker {
     }
 
     /// Handles the ListOffsets response that follows OFFSET_OUT_OF_RANGE (`fetchOffsetAndTruncate`,
-    /// rules 6.5).
+    /// `kafka-rules.md` 6.5).
     pub fn list_offsets_answered<S: Sink>(
         &mut self,
         context: &Context<'_>,

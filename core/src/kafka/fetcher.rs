@@ -1,4 +1,4 @@
-//! The follower's fetch loop (`AbstractFetcherThread`, `ReplicaFetcherThread`; rules 2.5, 6.3 to 6.5).
+//! The follower's fetch loop (`AbstractFetcherThread`, `ReplicaFetcherThread`; `kafka-rules.md` 2.5, 6.3 to 6.5).
 
 use super::broker::{Broker, Role};
 use super::cause::{Cause, Quantity, Rule};

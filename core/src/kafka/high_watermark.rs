@@ -128,7 +128,7 @@ impl Broker {
     }
 
     /// Completes the waiting produce requests that the HW has passed (`DelayedProduce.tryComplete`,
-    /// rules 4.1).
+    /// `kafka-rules.md` 4.1).
     pub(super) fn complete_parked_produce<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         let hw = self.log.hw();
         let min = self.effective_min_isr(context);

@@ -1,5 +1,5 @@
 //! The leader's ISR changes: periodic shrinking, expansion on fetch, and AlterPartition requests
-//! (rules 3.2 to 3.4).
+//! (`kafka-rules.md` 3.2 to 3.4).
 
 use super::broker::{Broker, Role};
 use super::cause::{Cause, Quantity, Rule};
@@ -224,7 +224,7 @@ impl Broker {
     }
 
     /// Handles an AlterPartition response, or a disconnection if `response` is `None`. A response to an obsolete
-    /// proposal is ignored, except that it frees the broker to send the next request (rules 3.4).
+    /// proposal is ignored, except that it frees the broker to send the next request (`kafka-rules.md` 3.4).
     ///
     /// A disconnection or STALE_BROKER_EPOCH is a top-level error: the request is resent after 50
     /// ms and the proposal stays pending
@@ -313,7 +313,7 @@ impl Broker {
     }
 
     /// Drops, keeps or resends the proposed ISR change, depending on the error (`Partition.handleAlterPartitionError`,
-    /// rules 3.4).
+    /// `kafka-rules.md` 3.4).
     fn alter_partition_failed<S: Sink>(
         &mut self,
         error: KafkaError,
@@ -367,7 +367,7 @@ fn cause_if_recorded<S: Sink>(sink: &S, make: impl FnOnce() -> Cause) -> Cause {
 }
 
 /// Returns the rule that explains a committed ISR change: the leader's own ZooKeeper write in older releases, or else
-/// the controller's AlterPartition response (rules 5.8).
+/// the controller's AlterPartition response (`kafka-rules.md` 5.8).
 fn isr_commit_rule(context: &Context<'_>) -> Rule {
     if context.rules().leader_writes_isr() {
         Rule::ZooKeeperIsr

@@ -117,7 +117,7 @@ impl Default for FollowerState {
 
 impl FollowerState {
     /// Whether the follower is at the leader's LEO now, or was last caught up at most `lag_time_max` ago
-    /// (`ReplicaState.isCaughtUp`, rules 3.1).
+    /// (`ReplicaState.isCaughtUp`, `kafka-rules.md` 3.1).
     pub fn is_caught_up(&self, leader_leo: Offset, now: Millis, lag_time_max: Millis) -> bool {
         self.leo == Some(leader_leo) || self.caught_up_within(now, lag_time_max)
     }
@@ -127,7 +127,7 @@ impl FollowerState {
     }
 
     /// Records a fetch and returns whether the follower's LEO changed
-    /// (`Replica.updateFetchStateOrThrow`, rules 2.3). `registered` is the follower's broker epoch
+    /// (`Replica.updateFetchStateOrThrow`, `kafka-rules.md` 2.3). `registered` is the follower's broker epoch
     /// in the leader's metadata.
     ///
     /// # Errors
@@ -164,7 +164,7 @@ impl FollowerState {
     }
 
     /// Resets the state for a new leader epoch. Only an ISR member counts as caught up
-    /// (`Replica.resetReplicaState`, rules 6.1).
+    /// (`Replica.resetReplicaState`, `kafka-rules.md` 6.1).
     pub fn reset(&mut self, leader_leo: Offset, new_leader: bool, in_isr: bool, now: Millis) {
         self.last_caught_up = in_isr.then_some(now);
         if new_leader {
@@ -208,7 +208,7 @@ impl Leader {
         EnoughReplicas { enough, error }
     }
 
-    /// The ISR used for the HW and for acknowledgements (`maximalIsr`, rules 1.2). It includes
+    /// The ISR used for the HW and for acknowledgements (`maximalIsr`, `kafka-rules.md` 1.2). It includes
     /// replicas whose addition or removal is pending.
     ///
     /// Pending additions count with ZooKeeper too: `Partition.maybeExpandIsr` holds
@@ -224,7 +224,7 @@ impl Leader {
         }
     }
 
-    /// Whether a replica may be in the ISR (`Partition.isReplicaIsrEligible`, rules 3.3).
+    /// Whether a replica may be in the ISR (`Partition.isReplicaIsrEligible`, `kafka-rules.md` 3.3).
     pub fn is_eligible(
         &self,
         replica: BrokerId,
@@ -248,7 +248,7 @@ impl Leader {
     }
 
     /// Whether the HW must wait for a replica outside the ISR, because that replica is caught up and eligible to join
-    /// (rules 1.2).
+    /// (`kafka-rules.md` 1.2).
     pub fn counts_outside_isr(
         &self,
         replica: BrokerId,
@@ -327,7 +327,7 @@ impl Leader {
         }
     }
 
-    /// Whether a follower may join the ISR now (`Partition.maybeExpandIsr`, rules 3.3).
+    /// Whether a follower may join the ISR now (`Partition.maybeExpandIsr`, `kafka-rules.md` 3.3).
     pub fn may_join(
         &self,
         replica: BrokerId,

@@ -1,4 +1,4 @@
-//! A broker's process: start, registration, heartbeats, controlled shutdown, crash (rules 5.3).
+//! A broker's process: start, registration, heartbeats, controlled shutdown, crash (`kafka-rules.md` 5.3).
 
 use super::broker::{Broker, HwCheckpoint, Process, Role};
 use super::cause::{Cause, Quantity, Rule};

@@ -1,4 +1,4 @@
-//! One replica's log: batches, LEO, HW, log start, leader epochs and producers (rules 1).
+//! One replica's log: batches, LEO, HW, log start, leader epochs and producers (`kafka-rules.md` 1).
 //!
 //! Batches are in offset order up to the LEO. Simulated leaders write no gaps, but a compacted log has them and
 //! followers copy them. The first batch may begin before the log start, since deleting records does not split a batch.

@@ -1,4 +1,4 @@
-//! A broker's JMX metrics for the partition (rules 10.4).
+//! A broker's JMX metrics for the partition (`kafka-rules.md` 10.4).
 
 use super::broker::Broker;
 use super::context::Context;

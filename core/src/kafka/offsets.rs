@@ -1,4 +1,4 @@
-//! Handles OffsetsForLeaderEpoch and ListOffsets requests at a broker (rules 1.5, 6.2).
+//! Handles OffsetsForLeaderEpoch and ListOffsets requests at a broker (`kafka-rules.md` 1.5, 6.2).
 
 use super::broker::Broker;
 use super::context::Context;
@@ -61,7 +61,7 @@ impl Broker {
 
     /// The latest offset to report in ListOffsets: the LEO to a replica, and the HW or LSO to a client. Since KIP-207,
     /// a client gets OFFSET_NOT_AVAILABLE until the HW reaches the start offset of the current leader epoch
-    /// (`Partition.fetchOffsetForTimestamp`, rules 1.5).
+    /// (`Partition.fetchOffsetForTimestamp`, `kafka-rules.md` 1.5).
     ///
     /// # Errors
     /// NOT_LEADER_OR_FOLLOWER, OFFSET_NOT_AVAILABLE, epoch errors.

@@ -1,4 +1,5 @@
-//! Produce requests at a broker (`ReplicaManager.appendRecords`, `Partition.appendRecordsToLeader`; rules 4.1).
+//! Produce requests at a broker (`ReplicaManager.appendRecords`, `Partition.appendRecordsToLeader`; `kafka-rules.md`
+//! 4.1).
 
 use super::broker::{Broker, Role};
 use super::cause::{Cause, Quantity, Rule};
@@ -98,7 +99,7 @@ impl Broker {
         }
     }
 
-    /// Appends a transaction marker, which the coordinator writes with `acks=all` (rules 7).
+    /// Appends a transaction marker, which the coordinator writes with `acks=all` (`kafka-rules.md` 7).
     /// Returns false if this broker is not the leader or is below min ISR.
     pub fn write_marker<S: Sink>(
         &mut self,

@@ -1,4 +1,4 @@
-//! The Java producer's send loop (`Sender` and `RecordAccumulator`; rules 4.2).
+//! The Java producer's send loop (`Sender` and `RecordAccumulator`; `kafka-rules.md` 4.2).
 
 mod client;
 mod responses;

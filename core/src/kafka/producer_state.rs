@@ -1,4 +1,4 @@
-//! A log's producer state: recent batches (idempotence, rules 4.3) and transactions (rules 7).
+//! A log's producer state: recent batches (idempotence, `kafka-rules.md` 4.3) and transactions (`kafka-rules.md` 7).
 //!
 //! Leaders and followers derive the same state from their batches, so a new leader recognises a retry of a batch it
 //! holds. Only the leader validates before appending. Not modelled: `producer.id.expiration.ms` (one idle day).

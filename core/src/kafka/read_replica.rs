@@ -1,4 +1,4 @@
-//! Selects a consumer's preferred read replica (KIP-392, rules 7).
+//! Selects a consumer's preferred read replica (KIP-392, `kafka-rules.md` 7).
 
 use super::broker::Broker;
 use super::context::Context;

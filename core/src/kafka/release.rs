@@ -155,7 +155,7 @@ impl Release {
         self.version >= since
     }
 
-    /// Returns `error`, or the error that takes its place in a release that lacks it (rules 11).
+    /// Returns `error`, or the error that takes its place in a release that lacks it (`kafka-rules.md` 11).
     pub(crate) fn error_for(self, error: KafkaError) -> KafkaError {
         match error {
             _ if self.has_error(error) => error,

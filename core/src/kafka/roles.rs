@@ -1,4 +1,4 @@
-//! Applies metadata to a broker, making it leader or follower (`ReplicaManager.applyDelta`, rules 6.1).
+//! Applies metadata to a broker, making it leader or follower (`ReplicaManager.applyDelta`, `kafka-rules.md` 6.1).
 
 use super::broker::{Broker, Process, Role};
 use super::cause::{Cause, Quantity, Rule};

@@ -7,7 +7,7 @@ use super::reassignment::Completion;
 pub use super::release::Version;
 use super::release::{Feature, Release};
 
-/// How a follower finds its truncation point after a leader change (rules 6.3).
+/// How a follower finds its truncation point after a leader change (`kafka-rules.md` 6.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Truncation {
     /// Up to 0.10.2: a new follower truncates to its own HW (`ReplicaManager.makeFollowers`).
@@ -25,13 +25,13 @@ pub enum Truncation {
 /// The kind of controller that manages the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ControllerKind {
-    /// The ZooKeeper controller, which the model uses before 3.0 (rules 5.8).
+    /// The ZooKeeper controller, which the model uses before 3.0 (`kafka-rules.md` 5.8).
     ZooKeeper,
     /// KRaft: the leader proposes, the controller decides (AlterPartition, KIP-497).
     KRaft,
 }
 
-/// When the last known leader is remembered and may be elected (rules 5.1, 5.2).
+/// When the last known leader is remembered and may be elected (`kafka-rules.md` 5.1, 5.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum LastKnownLeader {
     /// The controller does not record the partition's last known leader.

@@ -408,7 +408,7 @@ impl Settings {
             && !disabled_by_conflict
     }
 
-    /// Returns `min.insync.replicas`, capped at the replication factor since Kafka 3.7 (rules 1.3).
+    /// Returns `min.insync.replicas`, capped at the replication factor since Kafka 3.7 (`kafka-rules.md` 1.3).
     pub fn effective_min_isr(&self, min_insync_replicas: u32) -> u32 {
         if self.rules.min_isr_capped_at_rf {
             min_insync_replicas.min(u32::try_from(self.replicas.len()).unwrap_or(u32::MAX))

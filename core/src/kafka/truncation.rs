@@ -1,4 +1,4 @@
-//! Computes the offset to which a diverging follower truncates its log (rules 6.4).
+//! Computes the offset to which a diverging follower truncates its log (`kafka-rules.md` 6.4).
 
 use super::epoch_cache::EpochCache;
 use super::ids::Offset;

@@ -9,8 +9,8 @@
 //!            {"do": "await-ack", "id": "p1"}]}
 //! ```
 //!
-//! A step has `at` or `after` (ms) or neither (when all has settled), `do`, and the arguments of that action by the
-//! names that `docs/scenario-language.md` gives. Times are numbers of ms or text such as `"5.53s"`.
+//! `do` names a step's action, and its arguments have the names in `docs/scenario-language.md`. `at` or `after` gives
+//! its time, in ms or as text such as `"5.53s"`. A step with neither runs once the cluster is idle.
 
 use super::check::{MAX_STEPS, Place, check};
 use super::convert::{action_of, form_of, form_of_replica, form_of_start, replica_of, start_of};

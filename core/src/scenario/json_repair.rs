@@ -54,7 +54,7 @@ fn comment_length(rest: &[char]) -> Option<usize> {
     Some(end.unwrap_or(rest.len()))
 }
 
-/// Puts the string at the start of `rest` in double quotes and returns its length.
+/// Replaces the quotes of the string at the start of `rest` with ASCII double quotes. Returns its length with them.
 fn requote(rest: &mut [char], typographic: bool) -> usize {
     let quote = std::mem::replace(&mut rest[0], '"');
     let mut at = 1;

@@ -53,7 +53,7 @@ fn number(word: &str) -> Sound {
     let digits = word.get(before.len()..).unwrap_or("");
     let significant = digits.trim_end_matches('0');
     let zeros = digits.len() - significant.len();
-    // Digits after a decimal point are read one by one, so a final 0 there is read 영 (zero), not as a power of ten.
+    // The particle depends on the last spoken word. For 300 that is "hundred", but decimals are spoken digit by digit.
     if zeros > 0 && !significant.is_empty() && !before.ends_with('.') {
         // 십, 백, 천, 만, 억 and 경 end in a consonant; 조 (10^12) in a vowel.
         return if (12..16).contains(&zeros) {

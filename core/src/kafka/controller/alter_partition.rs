@@ -1,4 +1,4 @@
-//! AlterPartition: the leader proposes an ISR, the controller decides (rules 3.4).
+//! AlterPartition: the leader proposes an ISR, the controller decides (`kafka-rules.md` 3.4).
 
 use super::{Controller, Exclusions, Step, because};
 use crate::kafka::cause::{Cause, Quantity, Rule};

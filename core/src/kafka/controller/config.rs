@@ -1,4 +1,4 @@
-//! Changes of the topic's configs (rules 5.5, 5.7).
+//! Changes of the topic's configs (`kafka-rules.md` 5.5, 5.7).
 
 use super::{Controller, Step, because};
 use crate::kafka::cause::{Cause, Rule, Value};

@@ -1,4 +1,4 @@
-//! Elections triggered by a client, a script or a timer (rules 5.5, 5.6).
+//! Elections triggered by a client, a script or a timer (`kafka-rules.md` 5.5, 5.6).
 
 use super::{ChangeCause, Controller, Exclusions, Step, because};
 use crate::kafka::cause::{Cause, Rule};

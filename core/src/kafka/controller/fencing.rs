@@ -1,4 +1,4 @@
-//! Fencing, unfencing, controlled shutdown, unregistering (rules 5.3).
+//! Fencing, unfencing, controlled shutdown, unregistering (`kafka-rules.md` 5.3).
 
 use super::{Controller, Exclusions, Step, because};
 use crate::kafka::cause::{Cause, Quantity, Rule};

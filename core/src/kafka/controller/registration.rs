@@ -1,4 +1,4 @@
-//! Broker registration and unclean shutdown detection (rules 5.3).
+//! Broker registration and unclean shutdown detection (`kafka-rules.md` 5.3).
 
 use super::{Controller, Registration, Step, because};
 use crate::kafka::cause::{Cause, Quantity, Rule};

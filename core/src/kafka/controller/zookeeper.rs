@@ -1,7 +1,7 @@
 //! The ZooKeeper controller of versions before 3.0, modelled only as far as needed to match recordings of real clusters
-//! (rules 5.8). It has no ELR or recovery state. Here `fenced` means that a broker is not registered in ZooKeeper.
-//! Every ISR or leader change by the controller bumps the leader epoch. An ISR change by the leader bumps only the
-//! partition epoch (znode version).
+//! (`kafka-rules.md` 5.8). It has no ELR or recovery state. Here `fenced` means that a broker is not registered in
+//! ZooKeeper. Every ISR or leader change by the controller bumps the leader epoch. An ISR change by the leader bumps
+//! only the partition epoch (znode version).
 
 use super::{BrokerState, Controller, Step, because};
 use crate::kafka::cause::{Cause, Rule};

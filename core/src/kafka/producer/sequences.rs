@@ -1,4 +1,5 @@
-//! Sequence numbers of idempotent producers and their recovery after failures (`TransactionManager`; rules 4.3).
+//! Sequence numbers of idempotent producers and their recovery after failures (`TransactionManager`; `kafka-rules.md`
+//! 4.3).
 
 use super::{Call, CallState, Identity, Producer};
 use crate::kafka::cause::Rule;

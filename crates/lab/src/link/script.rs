@@ -15,7 +15,7 @@ const ESCAPES: &[(char, char)] = &[
 ];
 /// The prefix for a script line that happens to look like a shortened step. It stops the line from being expanded.
 const VERBATIM: &str = "!v";
-/// The escape code for a script without a final line break.
+/// An escape code that says that the script does not end with a line break.
 const NO_FINAL_NEWLINE: char = 'n';
 /// An escape code that expands to nothing. It is appended after final punctuation, so that the query parser does not
 /// trim that punctuation.

@@ -20,7 +20,8 @@ use crate::toggle::Toggle;
 
 pub use super::compared_run::{ComparedRun, Overrides};
 
-/// The names of the four main settings (the toggles), in display order. Run B always overrides all four.
+/// The names of the four main settings (the toggles), in display order. The second run of a comparison
+/// has its own value for each.
 pub const TOGGLES: [&str; 4] = [
     Toggle::Acks.name(),
     Toggle::MinIsr.name(),

@@ -269,8 +269,8 @@ impl Session {
         self.open_pauses(read);
     }
 
-    /// Expands each idle period that contains one of the link's `open` times. Any time within the period matches, so
-    /// that a link survives small shifts in the model's timing.
+    /// Unfolds the idle periods that the URL's `open` parameter names. Any time within a period selects it, so that a
+    /// shared URL survives small shifts in the model's timing.
     fn open_pauses(&mut self, read: &mut Link) {
         let mut open = Set::new();
         for at in core::mem::take(&mut read.view.open) {

@@ -1,4 +1,4 @@
-//! The ZooKeeper controller (rules 5.8).
+//! The ZooKeeper controller (`kafka-rules.md` 5.8).
 
 use super::*;
 use crate::kafka::event::Election;
