@@ -50,8 +50,8 @@ impl Symmetry {
         }
         order.sort_unstable();
         let mut best = self.renamed(world, state, &renaming(order));
-        // Usually no brokers tie, so there is only one order to try. Serialize `best` only when there is a second order
-        // to compare it with.
+        // Usually each broker has a different colour, so there is only one order to try. Serialize the best state only
+        // when there is a second order to compare it with.
         self.best.clear();
         while next_order(order) {
             if self.best.is_empty() {

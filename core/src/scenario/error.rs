@@ -117,7 +117,7 @@ pub enum Expected {
     Utf8,
     /// A JSON value of the given type.
     Json(&'static str),
-    /// Well-formed JSON. Holds the JSON parser's error message.
+    /// The text should have been well-formed JSON. Holds the parser's error message.
     JsonSyntax(String),
 }
 

@@ -255,7 +255,7 @@ fn normalize_step(words: &mut Vec<Word>, index: usize) -> Option<&'static Verb> 
     let (count, word, verb) = [2, 1].into_iter().find_map(|count| {
         let word = join(words.get(index..index + count)?);
         let verb = find(&word)?;
-        // Do not join `cut controller 1` into the verb `cut-controller`: it is `cut` with the two ends of a link.
+        // `cut controller 1` names the two ends of a network link, so do not turn it into the verb `cut-controller`.
         (count == 1 || verb.word != "cut-controller").then_some((count, word, verb))
     })?;
     words.splice(index..index + count, [word.replaced(verb.word)]);

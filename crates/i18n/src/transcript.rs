@@ -23,8 +23,8 @@ pub enum Detail {
     Everything,
 }
 
-/// Whether a plain transcript includes an event. It omits messages, successful fetches and follower position updates,
-/// because their effects are events of their own.
+/// Whether a plain transcript includes an event. It omits requests and responses, successful fetches and the leader's
+/// updates of a follower's position. Their results, such as an append or a new HW, are separate events.
 pub fn matters(event: &Event) -> bool {
     !event.idle
         && !follows_the_hw(event)

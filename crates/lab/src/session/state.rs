@@ -107,7 +107,7 @@ pub struct Session {
     pub(super) until: Option<Instant>,
     /// Whether to show the sequence diagram (the Messages view) instead of the timelines.
     pub messages: bool,
-    /// Whether the user chose a table of steps or charts. `None` chooses by the number of sends in the run.
+    /// The view that the user chose, Steps or Charts. With `None`, the number of sends in the run decides.
     pub style: Option<Style>,
 }
 
