@@ -101,3 +101,10 @@ test("a long run stays short after Show all, and A/B charts can show B @mobile",
   expect(await height(page)).toBeLessThan(1500);
   expect((await inside.getByRole("group", { name: "Timelines", exact: true }).boundingBox())?.height).toBeLessThan(500);
 });
+
+test("a long run fills a widget that its author made taller", async ({ page, site }) => {
+  await site.visit(site.lab(`view="steps" height="1000"`, "?scenario=stalled-follower&v=1"), COLUMN);
+  await fits(page);
+  const timelines = widget(page).getByRole("group", { name: "Timelines", exact: true });
+  expect((await timelines.boundingBox())?.height).toBeGreaterThan(600);
+});
