@@ -36,8 +36,8 @@ pub struct Args {
     #[arg(long, value_name = "N", default_value_t = 3)]
     #[arg(value_parser = value_parser!(u8).range(1..=i64::from(Bounds::MOST_EPOCHS)))]
     epochs: u8,
-    /// Check only this property; may be repeated
     #[arg(long = "property", value_name = "NAME", value_parser = parse_property)]
+    #[arg(help = format!("Check only this property; may be repeated. One of: {}", property_names()))]
     properties: Vec<Property>,
     /// Give up after this many states
     #[arg(long, value_name = "N", value_parser = value_parser!(u64).range(1..u64::from(u32::MAX)))]
@@ -156,11 +156,11 @@ fn parse_faults(list: &str) -> Result<Budget> {
     })
 }
 
+fn property_names() -> String {
+    Property::ALL.map(Property::name).join(", ")
+}
+
 fn parse_property(name: &str) -> Result<Property> {
-    Property::from_name(name).ok_or_else(|| {
-        Error::expected(&format!(
-            "one of {}",
-            Property::ALL.map(Property::name).join(", ")
-        ))
-    })
+    Property::from_name(name)
+        .ok_or_else(|| Error::expected(&format!("one of {}", property_names())))
 }
