@@ -12,7 +12,7 @@ mod zone;
 
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::{COLUMNS, Parts, Row, Snapshot, labels};
+use highwater_diagram::cluster::{COLUMNS, Parts, Replica, Row, Snapshot, labels};
 use highwater_i18n::{Text, say};
 use highwater_lab::controls::Controls;
 use highwater_lab::toggle::{Toggle, value_label};
@@ -137,33 +137,45 @@ fn Nodes(board: Board, is_b: bool) -> impl IntoView {
     }
 }
 
-/// The key to the cells, and the glossary terms in a place that the keyboard can reach.
+/// The key to the cells, and the glossary terms on screen in a place that the keyboard can reach.
 #[component]
 fn Legend(board: Board) -> impl IntoView {
     let text = use_text();
     let entries = board.select(move |snapshot, parts| labels::legend(text, snapshot, parts));
-    let terms = move || {
-        let parts = board.parts.get();
+    let terms = board.select(move |snapshot, parts| {
+        let any = |test: fn(&Replica) -> bool| snapshot.brokers.iter().any(test);
         let terms = [
+            (
+                parts.hw && any(|replica| replica.lso < replica.hw),
+                "lso",
+                "LSO".to_owned(),
+            ),
             (parts.hw, "hw", "HW".to_owned()),
             (parts.leo, "leo", "LEO".to_owned()),
             (parts.isr, "isr", "ISR".to_owned()),
-            (parts.controller, "elr", "ELR".to_owned()),
+            (
+                parts.controller && !snapshot.partition.elr.is_empty(),
+                "elr",
+                "ELR".to_owned(),
+            ),
             (parts.epochs, "epoch", "epoch".to_owned()),
-            (parts.controller, "fenced", say!(text, ClusterFenced)),
+            (
+                parts.controller && any(|replica| replica.fenced),
+                "fenced",
+                say!(text, ClusterFenced),
+            ),
         ];
-        terms
-            .into_iter()
-            .filter(|(shown, ..)| *shown)
-            .map(|(_, id, name)| view! { <Term id>{name}</Term> })
-            .collect_view()
-    };
+        let shown = terms.into_iter().filter(|(shown, ..)| *shown);
+        shown.map(|(_, id, name)| (id, name)).collect::<Vec<_>>()
+    });
     view! {
         <div class="cl-legend">
             <For each=move || entries.get() key=Clone::clone let:entry>
                 <span>{entry.0.map(|class| view! { <i class=format!("cl-cell {class}") /> })}{entry.1}</span>
             </For>
-            <span class="cl-terms">{terms}</span>
+            <span class="cl-terms">
+                <For each=move || terms.get() key=Clone::clone let:term><Term id=term.0>{term.1}</Term></For>
+            </span>
         </div>
     }
 }

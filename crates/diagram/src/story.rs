@@ -4,6 +4,7 @@
 
 mod clients;
 mod consequences;
+mod isr;
 mod log;
 mod replica;
 mod rows;
@@ -83,6 +84,8 @@ pub struct Heading {
     pub title: String,
     /// What follows from it. May be empty.
     pub consequences: String,
+    /// The ISR's change, such as "ISR {1, 2, 3} → {1, 2}". Empty unless a follower is removed for lagging in the run.
+    pub isr: String,
     /// The scene's part in the answer.
     pub role: Role,
 }
@@ -198,7 +201,11 @@ impl Story {
         // An abbreviation is the same in every language.
         let mentions = |word: &str| {
             let mut headings = self.rows.iter().map(|row| &row.heading);
-            headings.any(|h| h.title.contains(word) || h.consequences.contains(word))
+            headings.any(|h| {
+                [&h.title, &h.consequences, &h.isr]
+                    .iter()
+                    .any(|words| words.contains(word))
+            })
         };
         let terms = [
             ("ISR", "isr", Key::StoryKeyIsr),
@@ -294,6 +301,7 @@ impl Row {
         let mut lines = vec![
             self.heading.describe(text),
             self.heading.consequences.clone(),
+            self.heading.isr.clone(),
         ];
         lines.extend(client(say!(text, PanelAcks), &self.producer));
         let replicas = brokers.iter().zip(&self.replicas);

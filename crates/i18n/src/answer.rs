@@ -7,7 +7,7 @@ pub use highwater_summary::{Answer, AnswerJson, Part, Severity};
 
 use crate::arg::{Arg, broker_list, list};
 use crate::headline::{clause, sentence};
-use crate::impact::duration;
+use crate::impact::{blocker, duration};
 use crate::keys::slot;
 use crate::{Key, Text, say};
 
@@ -64,12 +64,47 @@ pub fn part(text: &Text, answer: &Answer, part: Part) -> PartText {
     }
 }
 
-/// A part in a few words, for a table cell.
+/// A part for a table of runs. A table has no time axis and no cause line, so Writes says what the producer got, and
+/// why, in place of when a stop began.
+pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
+    let mut words = part(text, answer, of);
+    let is_endless = |of: Availability| of.stop.is_some_and(|stop| stop.end.is_none());
+    if of == Part::Reads && is_endless(answer.reads) {
+        words.note.clear();
+    }
+    if of != Part::Writes {
+        return words;
+    }
+    let why = (answer.writes_blocked_by.as_ref()).map(|by| blocker(text, by));
+    let failed = (answer.failed > 0).then(|| say!(text, AnswerFailed, n = answer.failed));
+    match (is_endless(answer.writes), answer.rejection) {
+        (true, Some(error)) => {
+            (words.value, words.note) = (say!(text, TableRejected), error.name().to_owned())
+        }
+        _ if why.is_some() => {
+            let notes = why.into_iter().chain(failed);
+            words.note = notes
+                .reduce(|a, b| say!(text, AnswerNotes, a = a, b = b))
+                .unwrap_or_default();
+        }
+        _ if words.severity == Severity::Good && answer.copies.is_some() => {
+            words.note = std::mem::replace(&mut words.value, say!(text, TableAcked));
+        }
+        _ => {}
+    }
+    // The column's heading speaks of all writes.
+    if answer.only_acks_all {
+        words.value = say!(text, AnswerLine, name = words.name, value = words.value);
+    }
+    words
+}
+
+/// A part in a few words, for a cell of the grid of all settings.
 pub fn short_line(text: &Text, answer: &Answer, of: Part) -> String {
     let words = part(text, answer, of);
     match of {
         Part::Copies => say!(text, AnswerShortCopies, value = words.value),
-        Part::Writes if answer.writes.delay().0 == 0 && answer.failed > 0 => words.value,
+        Part::Writes if leads_with_failure(answer) => words.value,
         Part::Writes if answer.writes.delay().0 == 0 => String::new(),
         _ => say!(text, AnswerLine, name = words.name, value = words.value),
     }
@@ -218,6 +253,11 @@ fn copies(text: &Text, answer: &Answer) -> Words {
     (value, Vec::from_iter(note))
 }
 
+/// Whether only failed sends make the Writes part amber.
+fn leads_with_failure(answer: &Answer) -> bool {
+    answer.failed > 0 && answer.writes.delay().0 == 0
+}
+
 fn writes(text: &Text, answer: &Answer) -> Words {
     let late = answer.writes.late().map(|wait| match wait.duration() {
         Some(time) => say!(text, AnswerAcksLate, time = duration(time)),
@@ -225,8 +265,7 @@ fn writes(text: &Text, answer: &Answer) -> Words {
     });
     let (value, mut notes) = availability(text, answer, answer.writes, late);
     match (answer.failed > 0).then(|| say!(text, AnswerFailed, n = answer.failed)) {
-        // The failure is what makes this part amber, so it leads.
-        Some(failed) if answer.writes.delay().0 == 0 => (failed, vec![value]),
+        Some(failed) if leads_with_failure(answer) => (failed, vec![value]),
         failed => {
             notes.extend(failed);
             (value, notes)

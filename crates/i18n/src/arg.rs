@@ -239,6 +239,21 @@ fn joined(text: &Text, mut items: Vec<String>, end: Key) -> String {
     }
 }
 
+/// Broker ids in braces, so that a single id does not read as a count.
+pub fn broker_set(members: impl Iterator<Item = BrokerId>) -> String {
+    let ids: Vec<_> = members.map(|id| id.to_string()).collect();
+    format!("{{{}}}", ids.join(", "))
+}
+
+/// "ISR {1, 2, 3} → {1, 2}", or the one set if both are equal.
+pub fn isr_change(before: &BrokerSet, after: &BrokerSet) -> String {
+    let [from, to] = [before, after].map(|set| broker_set(set.iter()));
+    match from == to {
+        true => format!("ISR {to}"),
+        false => format!("ISR {from} → {to}"),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

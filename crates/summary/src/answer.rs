@@ -5,10 +5,11 @@ mod data;
 mod json;
 mod reason;
 
-use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::error::KafkaError;
+use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Acks;
-use highwater_core::sim::impact::{Delivery, Wait, Write};
+use highwater_core::sim::impact::{Blocker, Delivery, Wait, Write};
 use highwater_core::sim::{self, Impact, Run};
 
 pub use copies::Copies;
@@ -42,6 +43,10 @@ pub struct Answer {
     pub reads: Availability,
     /// The number of records whose send ended in an error.
     pub failed: u64,
+    /// The error that a broker returned for the last send that it rejected for good.
+    pub rejection: Option<KafkaError>,
+    /// What held writes back for the longest part of their stop.
+    pub writes_blocked_by: Option<Blocker>,
     /// Whether the stop of writes applied only to `acks=all`, while other writes were acknowledged.
     pub only_acks_all: bool,
     /// Whether the run was cut off, so that a stop without an end may still have ended.
@@ -207,6 +212,13 @@ impl Answer {
                 .map(|ack| (ack.record, ack.acks)),
             writes: Availability::new(write_stop, slowest.map(Period::from)),
             reads: Availability::new(read_stop, latest_arrival(facts)),
+            rejection: writes.clone().rev().find_map(|write| match write.delivery {
+                Delivery::Failed(Outcome::Refused(error)) => Some(error),
+                _ => None,
+            }),
+            writes_blocked_by: write_stop
+                .and_then(|stop| stop.intervals().iter().max_by_key(|part| part.length()))
+                .map(|part| part.by.clone()),
             failed: (writes.filter(has_failed))
                 .map(|write| write.records.end - write.records.start)
                 .sum(),

@@ -2,8 +2,7 @@
 
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::labels::{self, CellLabel};
-use highwater_diagram::cluster::{Parts, Replica};
+use highwater_diagram::cluster::labels::{self, CellLabel, Mark};
 use highwater_i18n::say;
 use highwater_lab::session::Command;
 use leptos::prelude::*;
@@ -13,39 +12,30 @@ use super::board::Board;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// The HW, LSO and LEO markers of a log.
-#[derive(Clone, PartialEq)]
-struct Markers {
-    /// Their columns, as CSS variables.
-    style: String,
-    hw: Option<Offset>,
-    leo: Option<Offset>,
-}
-
-impl Markers {
-    fn new(replica: &Replica, parts: Parts) -> Markers {
-        let [hw, lso, leo] =
-            [replica.hw, replica.lso, replica.leo].map(|offset| replica.column(offset));
-        Markers {
-            style: format!("--hw-at:{hw};--lso-at:{lso};--leo-at:{leo}"),
-            hw: parts.hw.then_some(replica.hw),
-            leo: parts.leo.then_some(replica.leo),
+/// The lines and labels of a log's marks. Each label spans the columns up to the next mark.
+fn marks_view(marks: Vec<Mark>) -> impl IntoView {
+    let first = marks.first().map_or(0, |mark| mark.column);
+    let column = |term| {
+        marks
+            .iter()
+            .find(|mark| mark.term == term)
+            .map(|mark| mark.column)
+    };
+    let line = |term| {
+        let style = format!("--at:{}", column(term)?);
+        Some(view! { <i class=format!("cl-line cl-{term}") style=style /> })
+    };
+    let labels = marks.iter().enumerate().map(|(index, mark)| {
+        let span = marks
+            .get(index + 1)
+            .map_or(0, |next| next.column - mark.column);
+        view! {
+            <div class=format!("cl-{}", mark.term) style=format!("--span:{span}")>
+                <span data-term=mark.term>{mark.text.clone()}</span>
+            </div>
         }
-    }
-
-    fn view(self) -> impl IntoView {
-        let hw = self.hw.map(|hw| {
-            view! {
-                <i class="cl-lso-line" />
-                <i class="cl-hw-line" />
-                <div class="cl-hw-mark"><span data-term="hw">{format!("HW {hw}")}</span></div>
-            }
-        });
-        let leo = self
-            .leo
-            .map(|leo| view! { <span data-term="leo">{format!("LEO {leo}")}</span> });
-        view! { <div class="cl-marks" style=self.style><div class="cl-before-leo">{hw}</div>{leo}</div> }
-    }
+    });
+    view! { <div class="cl-marks" style=format!("--span:{first}")>{line("lso")}{line("hw")}{labels.collect_view()}</div> }
 }
 
 #[component]
@@ -56,8 +46,8 @@ pub fn Log(board: Board, node: Node) -> impl IntoView {
             labels::cells(text, snapshot, replica, parts)
         })
     });
-    let markers =
-        board.select(move |snapshot, parts| Some(Markers::new(snapshot.replica(node)?, parts)));
+    let marks =
+        board.select(move |snapshot, parts| Some(labels::marks(snapshot.replica(node)?, parts)));
     let style = move || {
         let snapshot = board.snapshot.read();
         let longest = snapshot.brokers.iter().map(|replica| replica.leo).max();
@@ -99,7 +89,7 @@ pub fn Log(board: Board, node: Node) -> impl IntoView {
                 >
                     {row}
                 </div>
-                {move || markers.get().map(Markers::view)}
+                {move || marks.get().map(marks_view)}
             </div>
             {board.hw_guess.map(|on_guess| view! { <Show when=leads><HwGuess board node on_guess /></Show> })}
         </div>

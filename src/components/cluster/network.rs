@@ -27,7 +27,17 @@ pub fn Network(board: Board) -> impl IntoView {
         });
         messages.collect_view()
     };
-    (wires, messages)
+    let text = use_text();
+    let flows = board.select(move |snapshot, parts| labels::flows(text, snapshot, parts));
+    let flow = move |flow: labels::Flow| {
+        let style = |node| Some(format!("grid-row:{}", board.row(Row::Node(node))?));
+        view! {
+            <span class="cl-flow" style=style(flow.at) aria-hidden="true">{flow.text}</span>
+            <i class="cl-flow-arrow" style=style(flow.to) />
+        }
+    };
+    let flows = move || flows.get().into_iter().map(flow).collect_view();
+    (wires, flows, messages)
 }
 
 /// The style of a wire between two nodes, if both are shown.

@@ -1,9 +1,10 @@
 //! A table of outcomes. Each row opens to the story of its run.
 
+use highwater_diagram::figure::share;
 use highwater_i18n::answer::{self, PartText};
 use highwater_i18n::say;
 use highwater_lab::export::common_settings;
-use highwater_lab::session::outcomes::{Row, headings};
+use highwater_lab::session::outcomes::{self, Row};
 use leptos::prelude::*;
 
 use super::state::Widget;
@@ -14,40 +15,52 @@ use crate::i18n::use_text;
 #[component]
 pub fn Table(widget: Widget) -> impl IntoView {
     let (text, rows) = (use_text(), widget.rows.read_value());
-    let heading = |name| view! { <div role="columnheader">{name}</div> };
-    let row = |(index, row)| view! { <TableRow widget index row /> };
+    let table = outcomes::Table::new(text, &rows);
+    let heading = |(_, name)| view! { <div role="columnheader">{name}</div> };
+    let row = |(index, row): (usize, Row)| {
+        let cells = table.cells(text, &row);
+        view! { <TableRow widget index row cells /> }
+    };
+    let shares = table
+        .columns
+        .iter()
+        .map(|(part, _)| format!(" {}fr", share(*part)));
     view! {
-        <div class="outcomes" role="table" aria-label=say!(text, KindTable)>
+        <div class="outcomes" style=format!("--columns:{}", shares.collect::<String>()) role="table" aria-label=say!(text, KindTable)>
             <div class="outcomes-head" role="row">
                 <div role="columnheader"><span class="unseen">{say!(text, TableRun)}</span></div>
-                {headings(text).map(heading)}
+                {table.columns.iter().cloned().map(heading).collect_view()}
             </div>
             {rows.iter().cloned().enumerate().map(row).collect_view()}
         </div>
-        <p class="outcomes-note">{say!(text, TableHint)}" "<span>{common_settings(&rows).join(" · ")}</span></p>
+        <p class="outcomes-note">{table.common.clone()}" "{say!(text, TableHint)}" "<span>{common_settings(&rows).join(" · ")}</span></p>
     }
 }
 
 #[component]
-fn TableRow(widget: Widget, index: usize, row: Row) -> impl IntoView {
+fn TableRow(widget: Widget, index: usize, row: Row, cells: Vec<PartText>) -> impl IntoView {
     let text = use_text();
     let is_open = move || widget.open_row.get() == Some(index);
     let cause = answer::cause(text, row.session.result().answer());
+    let columns = cells.len() + 1;
     let cell = |part: PartText| {
+        // Lets Kafka's long error names wrap.
+        let note = part.note.replace('_', "_\u{200b}");
         view! {
-            <div role="cell" class=tone_class(part.severity)><strong>{part.value}</strong>" "<small>{part.note}</small></div>
+            <div role="cell" class=tone_class(part.severity)><strong>{part.value}</strong>" "<small>{note}</small></div>
         }
     };
     view! {
         <div role="row" on:click=move |_| widget.toggle_row(index)>
             <div role="rowheader">
                 <button type="button" aria-expanded=move || is_open().to_string()>{row.label(text)}</button>
+                " "<span>{row.isr()}</span>
             </div>
-            {row.cells(text).map(cell)}
+            {cells.into_iter().map(cell).collect_view()}
         </div>
         <Show when=is_open>
             <div class="outcomes-story" role="row">
-                <div role="cell" aria-colspan="5"><p>{cause.clone()}</p><Timelines has_switch=false /></div>
+                <div role="cell" aria-colspan=columns><p>{cause.clone()}</p><Timelines has_switch=false /></div>
             </div>
         </Show>
     }

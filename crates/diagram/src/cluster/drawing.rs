@@ -2,13 +2,14 @@
 
 use std::fmt::Write;
 
+use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Script;
 use highwater_core::sim::{Instant, Run};
 use highwater_i18n::arg::millis;
 use highwater_i18n::{Text, say};
 
-use super::labels::{self, Label};
+use super::labels::{self, Label, Mark};
 use super::parts::Parts;
 use super::snapshot::{COLUMNS, Replica, Row, Snapshot};
 use super::zones::Zone;
@@ -18,6 +19,7 @@ use crate::svg::escape;
 const PADDING: i32 = 10;
 const LINE: i32 = 22;
 const CELL_HEIGHT: i32 = 36;
+const MARK_GAP: i32 = 2;
 /// The width of the margin beside the nodes, in which connections and in-flight messages are drawn.
 const GUTTER: i32 = 104;
 /// The distance from the top of a node's box to the point where its connection lines attach.
@@ -37,7 +39,10 @@ pub fn figure(
     } else {
         0
     };
-    let columns = COLUMNS.min((width - left) as u64 / 44);
+    let has_long_names = run.events.iter().any(
+        |event| matches!(event.kind, EventKind::ProduceCalled { first_record, count, .. } if first_record + count > 10),
+    );
+    let columns = COLUMNS.min((width - left) as u64 / if has_long_names { 44 } else { 38 });
     let snapshot = Snapshot::with_zones(script, run, instant, columns);
     let mut canvas = Canvas {
         text,
@@ -166,32 +171,22 @@ impl Canvas<'_> {
                 canvas.write("cl-offset", x + pitch / 2, top + 31, detail.trim_end());
             });
         }
-        let x = |offset| left + replica.column(offset) as i32 * pitch;
         let baseline = top + CELL_HEIGHT + 15;
-        let (hw, leo) = (format!("HW {}", replica.hw), format!("LEO {}", replica.leo));
-        let leo_limit = self.width - 4 - text_width(11, &leo);
-        let mut hw_end = left - 10;
-        if self.parts.hw {
-            if replica.lso < replica.hw {
-                self.rect(
-                    "cl-lso",
-                    [x(replica.lso) - 1, top - 3, 2, CELL_HEIGHT + 6],
-                    1,
-                );
-            }
-            self.rect("cl-hw", [x(replica.hw) - 1, top - 3, 3, CELL_HEIGHT + 7], 1);
-            hw_end = (x(replica.hw) - 3)
-                .min(leo_limit - 8)
-                .max(left + text_width(12, &hw));
-            self.write("cl-hw", hw_end, baseline, &hw);
-        }
-        if self.parts.leo {
-            self.write(
-                "cl-leo",
-                (x(replica.leo) + 4).min(leo_limit).max(hw_end + 8),
-                baseline,
-                &leo,
+        let marks = labels::marks(replica, self.parts);
+        let room = |mark: &Mark| text_width(12, &mark.text) + MARK_GAP;
+        // A label starts at its line, unless the one before it or the card's edge is in the way.
+        let (mut free, mut needed) = (left, marks.iter().map(room).sum::<i32>());
+        for mark in &marks {
+            let (line, class) = (
+                left + mark.column as i32 * pitch,
+                format!("cl-{}", mark.term),
             );
+            if mark.term != "leo" {
+                self.rect(&class, [line - 1, top - 3, 3, CELL_HEIGHT + 7], 1);
+            }
+            let x = line.min(self.width - needed).max(free);
+            self.write(&class, x, baseline, &mark.text);
+            (free, needed) = (x + room(mark), needed - room(mark));
         }
         baseline + 6
     }
@@ -209,6 +204,22 @@ impl Canvas<'_> {
                 self.wire(labels::link_class(link.state), route);
             }
         }
+        let port = |node| {
+            ports
+                .iter()
+                .find(|(other, _)| *other == node)
+                .map(|(_, y)| *y)
+        };
+        for flow in labels::flows(self.text, snapshot, self.parts) {
+            let (Some(y), Some(to)) = (port(flow.at), port(flow.to)) else {
+                continue;
+            };
+            let width = text_width(11, &flow.text) + 2;
+            let x = left - 10 - width;
+            self.rect("x-paper", [x, y - 8, width, 16], 0);
+            self.write("cl-flow", x + width / 2, y + 4, &flow.text);
+            self.arrow(to);
+        }
         let flights = snapshot
             .flights
             .iter()
@@ -219,10 +230,7 @@ impl Canvas<'_> {
                 continue;
             }
             self.wire("cl-active", route);
-            let _ = write!(
-                self.out,
-                r#"<path class="cl-arrow" d="M{left} {to}l-8 -5v10z"/>"#
-            );
+            self.arrow(to);
         }
         for (flight, (x, from, to)) in flights {
             let label = labels::flight(self.text, flight, self.parts);
@@ -230,6 +238,14 @@ impl Canvas<'_> {
             let width = pill_width(&label);
             self.pill(&label, (x - width / 2).min(left - width - 2).max(0), y - 9);
         }
+    }
+
+    fn arrow(&mut self, y: i32) {
+        let left = self.left;
+        let _ = write!(
+            self.out,
+            r#"<path class="cl-arrow" d="M{left} {y}l-8 -5v10z"/>"#
+        );
     }
 
     fn wire(&mut self, class: &str, (x, from, to): (i32, i32, i32)) {

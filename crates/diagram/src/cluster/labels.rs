@@ -6,15 +6,15 @@ mod status;
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
-use highwater_i18n::arg::record_range;
+use highwater_i18n::arg::{broker_set, record_range};
 use highwater_i18n::{Arg, Text, say};
 
 use super::clients::Records;
-use super::network::LinkState;
+use super::network::{Link, LinkState};
 use super::parts::Parts;
 use super::snapshot::Snapshot;
 
-pub use log::{CellLabel, cells, describe_log, legend};
+pub use log::{CellLabel, Mark, cells, describe_log, legend, marks};
 pub use message::flight;
 pub use status::{roles, status, zone_voters};
 
@@ -96,6 +96,41 @@ pub fn link_class(state: LinkState) -> &'static str {
     }
 }
 
+/// What a connection does with records. It labels the connection while no message is drawn.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Flow {
+    /// The node at whose end of the connection the label is drawn.
+    pub at: Node,
+    /// The node that receives the records.
+    pub to: Node,
+    /// Such as "replicate".
+    pub text: String,
+}
+
+/// The flow of records on each connection that is not broken. There is none while messages have their own arrows.
+pub fn flows(text: &Text, snapshot: &Snapshot, parts: Parts) -> Vec<Flow> {
+    let rows = snapshot.rows(parts);
+    let is_drawn = |link: &&Link| {
+        snapshot.flights.is_empty()
+            && link.state != LinkState::Broken
+            && rows.contains(&link.from)
+            && rows.contains(&link.to)
+    };
+    let flow = |link: &Link| {
+        let (to, text) = match link.from {
+            Node::Producer => (link.to, say!(text, ClusterWrite)),
+            Node::Consumer => (link.from, say!(text, ClusterReadFlow)),
+            _ => (link.from, say!(text, ClusterReplicate)),
+        };
+        Flow {
+            at: link.from,
+            to,
+            text,
+        }
+    };
+    snapshot.links.iter().filter(is_drawn).map(flow).collect()
+}
+
 /// Describes the whole cluster view for screen readers.
 pub fn describe(text: &Text, snapshot: &Snapshot, parts: Parts) -> String {
     text.sentences(snapshot.rows(parts).into_iter().map(|node| {
@@ -120,12 +155,6 @@ fn isr(text: &Text, members: impl Iterator<Item = BrokerId>) -> String {
         None => say!(text, ClusterIsrEmpty),
         Some(_) => format!("ISR {}", broker_set(members)),
     }
-}
-
-/// Broker ids in braces, so that a single id does not read as a count.
-fn broker_set(members: impl Iterator<Item = BrokerId>) -> String {
-    let ids: Vec<_> = members.map(|id| id.to_string()).collect();
-    format!("{{{}}}", ids.join(", "))
 }
 
 /// Formats the last four ranges of records, such as "m1–m3, m5".

@@ -30,6 +30,8 @@ pub struct Replica {
     pub process: Process,
     /// The leader epoch, if the broker believes that it is the leader. The controller may since have elected another.
     pub leading: Option<LeaderEpoch>,
+    /// Whether the broker is running and follows a leader.
+    pub follows: bool,
     /// Whether the controller has fenced the broker.
     pub fenced: bool,
     /// Whether the broker's process is paused.
@@ -42,8 +44,6 @@ pub struct Replica {
     pub slow: bool,
     /// The nodes the broker cannot reach.
     pub cut_from: Vec<Node>,
-    /// The nodes whose fetch requests are waiting at this broker for new data.
-    pub parked: Vec<Node>,
     /// The broker's log start offset.
     pub log_start: Offset,
     /// The broker's last stable offset.
@@ -75,6 +75,10 @@ impl Replica {
             frozen: simulation.is_frozen(broker.id),
             blackholed: simulation.is_blackholed(broker.id),
             leading: broker.leader().map(|leader| leader.epoch),
+            follows: broker.is_up()
+                && broker
+                    .follower()
+                    .is_some_and(|follower| follower.leader.is_some()),
             fenced: registration.is_none_or(|registration| registration.fenced),
             paused: network::is_paused(simulation, node),
             slow: broker.fetch_delay > Millis(0),
@@ -83,11 +87,6 @@ impl Replica {
                 .cuts()
                 .filter(|(from, _)| *from == node)
                 .map(|(_, to)| to)
-                .collect(),
-            parked: broker
-                .parked_fetches
-                .iter()
-                .map(|fetch| fetch.from)
                 .collect(),
             log_start: broker.log.log_start(),
             // After a power loss the checkpointed HW can exceed the LEO. Kafka caps it when it loads the log.

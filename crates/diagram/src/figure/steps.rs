@@ -44,14 +44,22 @@ pub fn steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) -> Fi
         playhead: current.map(|row| row.at),
         ..highlight
     };
-    let available = width.saturating_sub(TIME_WIDTH);
     let mut tables = Vec::new();
     for section in &steps.sections {
         let sides: Vec<usize> = (0..section.headings.len()).collect();
         let shares: u32 = section.headings.iter().flat_map(lane_shares).sum();
+        let widest = section
+            .headings
+            .iter()
+            .map(|heading| lane_shares(heading).sum::<u32>())
+            .max();
+        // On a phone the lanes need the times' column, so each time gets a line above them.
+        let has_times = TIME_WIDTH + widest.unwrap_or(0) * MIN_LANE / BROKER_SHARE <= width;
+        let left = if has_times { TIME_WIDTH } else { 0 };
+        let available = width - left;
         let side_by_side = available * BROKER_SHARE >= shares * COMFORTABLE_LANE;
         for sides in sides.chunks(if side_by_side { 2 } else { 1 }) {
-            tables.push(Table::new(section, sides, available, highlight).draw(text));
+            tables.push(Table::new(section, sides, left, available, highlight).draw(text));
         }
     }
     tables.push(key(text, width));
@@ -127,8 +135,14 @@ struct Table<'a> {
 }
 
 impl<'a> Table<'a> {
-    fn new(section: &'a Section, sides: &[usize], available: u32, highlight: Highlight) -> Self {
-        let (mut runs, mut width) = (Vec::new(), TIME_WIDTH);
+    fn new(
+        section: &'a Section,
+        sides: &[usize],
+        left: u32,
+        available: u32,
+        highlight: Highlight,
+    ) -> Self {
+        let (mut runs, mut width) = (Vec::new(), left);
         for &side in sides {
             let columns = Columns::new(
                 &section.headings[side],
@@ -219,15 +233,21 @@ impl<'a> Table<'a> {
             let Side { story, cells } = &row.sides[columns.side];
             match columns.story_width() {
                 Some(width) => content.place(&self.labels(story, width), columns.left, 0),
-                None => above.place(
-                    &self.labels(story, columns.right() - columns.left - GAP),
-                    columns.left,
-                    0,
-                ),
+                None => {
+                    let left = columns.left.max(TIME_WIDTH);
+                    above.place(
+                        &self.labels(story, columns.right().saturating_sub(left + GAP)),
+                        left,
+                        0,
+                    );
+                }
             }
             for (cell, (x, width)) in cells.iter().zip(columns.lanes()) {
                 content.place(&self.labels(&cell.labels, width - INDENT), x + INDENT, 0);
             }
+        }
+        if self.runs.iter().any(|columns| columns.left < TIME_WIDTH) {
+            above.height = above.height.max(LINE_HEIGHT);
         }
         let (top, bottom) = (
             above.height,

@@ -218,6 +218,7 @@ fn title(heading: &Heading, width: u32) -> Figure {
         (AMBER, &heading.pause),
         (STRONG, &heading.title),
         (QUIET, &heading.consequences),
+        (TextStyle::chip("x-hw"), &heading.isr),
     ];
     let words = lines.map(|(style, words)| Figure::paragraph(style, words, width - indent));
     let mut figure = number.finish();

@@ -22,12 +22,18 @@ const MAX_PHRASES: usize = 3;
 /// Describes what followed from a whole scene. May be empty.
 pub fn consequences(text: &Text, run: &Run, scene: &Scene) -> String {
     let events = &run.events[scene.events.start as usize..scene.events.end as usize];
-    line(text, phrases(text, run, scene, events))
+    line(text, phrases(text, run, scene, events, true))
 }
 
-pub(super) fn of_frame(frame: &Frame<'_>, scene: &Scene) -> String {
+pub(super) fn of_frame(frame: &Frame<'_>, scene: &Scene, with_isr: bool) -> String {
     let mut all = Vec::from_iter(script_wait(frame, scene));
-    all.extend(phrases(frame.text, frame.run(), scene, frame.events()));
+    all.extend(phrases(
+        frame.text,
+        frame.run(),
+        scene,
+        frame.events(),
+        with_isr,
+    ));
     line(frame.text, all)
 }
 
@@ -39,7 +45,7 @@ fn line(text: &Text, phrases: Vec<String>) -> String {
     })
 }
 
-fn phrases(text: &Text, run: &Run, scene: &Scene, events: &[Event]) -> Vec<String> {
+fn phrases(text: &Text, run: &Run, scene: &Scene, events: &[Event], with_isr: bool) -> Vec<String> {
     let mut phrases = Vec::from_iter(failed_step(text, run, scene));
     phrases.extend(quorum_change(text, run, scene));
     let (election, isr) = partition_changes(text, run, scene, events);
@@ -47,7 +53,7 @@ fn phrases(text: &Text, run: &Run, scene: &Scene, events: &[Event]) -> Vec<Strin
     phrases.extend(election);
     phrases.extend(truncations(text, events));
     // After an election, the brokers' cells say who is in sync.
-    phrases.extend(isr.filter(|_| !has_election));
+    phrases.extend(isr.filter(|_| with_isr && !has_election));
     phrases.extend(unexpected_copy(text, run, events));
     // A retry finds the new leader, so being sent to the old one matters only if the send fails.
     let has_failure = events.iter().any(|e| {

@@ -150,7 +150,7 @@ fn every_label_is_drawn_within_the_requested_width() {
         ] {
             let steps = query::steps(&text, &Session::from_link(link), [true; 3]);
             assert!(steps.rows().count() > 10);
-            for width in [480, 668, WIDTH_OF_TWO] {
+            for width in [358, 480, 668, WIDTH_OF_TWO] {
                 let export = export_widget(&text, link, width);
                 assert_eq!(export.size.0, width + 32);
                 for label in steps

@@ -1,7 +1,9 @@
 //! The table of outcomes: a few runs, each with its answer. A widget's `rows` attribute lists them.
 
 use highwater_core::scenario::Expected;
+use highwater_core::sim::Instant;
 use highwater_i18n::answer::{self, Part, PartText};
+use highwater_i18n::arg::isr_change;
 use highwater_i18n::{Text, say};
 
 use super::state::{CommandError, Session};
@@ -49,14 +51,54 @@ pub fn rows(base: &Session, options: &mut Options) -> Vec<Row> {
     rows
 }
 
-/// The column headings, in the order of [`Row::cells`].
-pub fn headings(text: &Text) -> [String; 4] {
-    [
-        say!(text, AnswerData),
-        say!(text, TableCopies),
-        say!(text, AnswerWrites),
-        say!(text, AnswerReads),
-    ]
+/// The text of a table. A part of the answer that is alike in every row has no column.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Table {
+    /// The part of the answer in each column, with its heading.
+    pub columns: Vec<(Part, String)>,
+    /// A sentence with the parts that have no column. May be empty.
+    pub common: String,
+}
+
+impl Table {
+    /// Chooses the columns for `rows`.
+    pub fn new(text: &Text, rows: &[Row]) -> Table {
+        let is_alike = |part: &Part| {
+            (rows.windows(2)).all(|pair| pair[0].cell(text, *part) == pair[1].cell(text, *part))
+        };
+        let (mut alike, mut columns): (Vec<_>, Vec<_>) = Part::ALL.into_iter().partition(is_alike);
+        if columns.is_empty() {
+            std::mem::swap(&mut alike, &mut columns);
+        }
+        let lines = alike
+            .iter()
+            .map(|part| rows[0].cell(text, *part).line(text));
+        let lines = lines.reduce(|a, b| say!(text, SceneAlso, a = a, b = b));
+        Table {
+            columns: columns
+                .into_iter()
+                .map(|part| (part, heading(text, part)))
+                .collect(),
+            common: lines.map_or_else(String::new, |list| say!(text, TableEveryRow, list = list)),
+        }
+    }
+
+    /// The cells of a row, one for each column.
+    pub fn cells(&self, text: &Text, row: &Row) -> Vec<PartText> {
+        self.columns
+            .iter()
+            .map(|(part, _)| row.cell(text, *part))
+            .collect()
+    }
+}
+
+fn heading(text: &Text, part: Part) -> String {
+    match part {
+        Part::Data => say!(text, AnswerData),
+        Part::Copies => say!(text, TableCopies),
+        Part::Writes => say!(text, AnswerWrites),
+        Part::Reads => say!(text, AnswerReads),
+    }
 }
 
 impl Row {
@@ -108,17 +150,17 @@ impl Row {
         parts.collect::<Vec<_>>().join(" · ")
     }
 
-    /// The four parts of the row's answer.
-    pub fn cells(&self, text: &Text) -> [PartText; 4] {
-        let answer = self.session.result.answer();
-        Part::ALL.map(|part| {
-            let mut cell = answer::part(text, answer, part);
-            // The column's heading speaks of all writes.
-            if part == Part::Writes && answer.only_acks_all {
-                cell.value = say!(text, AnswerLine, name = cell.name, value = cell.value);
-            }
-            cell
-        })
+    /// The ISR at the start of the run, and at its end if it differs.
+    pub fn isr(&self) -> String {
+        let run = &self.session.result.run;
+        let [first, last] = [Instant::default(), run.end()]
+            .map(|at| run.at(at).cluster().controller.partition.isr.clone());
+        isr_change(&first, &last)
+    }
+
+    /// One part of the row's answer.
+    pub fn cell(&self, text: &Text, part: Part) -> PartText {
+        answer::cell(text, self.session.result.answer(), part)
     }
 }
 
@@ -190,7 +232,54 @@ mod tests {
             assert_eq!(row.session.result().answer(), alone.result().answer());
             assert_eq!(row.session.link(None), alone.link(None));
         }
-        assert_eq!(rows[0].cells(&text)[1].value, "1 of 3");
+        assert_eq!(rows[0].cell(&text, Part::Copies).value, "1 of 3");
+    }
+
+    /// The table as text: its headings, a line for each row, and what the rows have in common.
+    fn lines(written: &str) -> Vec<String> {
+        let (text, (rows, _)) = (Text::english(), table(written));
+        let table = Table::new(&text, &rows);
+        let headings: Vec<_> = table.columns.iter().map(|(_, name)| name.clone()).collect();
+        let line = |row: &Row| {
+            let cells = table
+                .cells(&text, row)
+                .into_iter()
+                .map(|cell| cell.full_value(&text));
+            [row.isr()]
+                .into_iter()
+                .chain(cells)
+                .collect::<Vec<_>>()
+                .join(" | ")
+        };
+        let lines = [headings.join(" | ")]
+            .into_iter()
+            .chain(rows.iter().map(line));
+        lines.chain([table.common.clone()]).collect()
+    }
+
+    #[test]
+    fn a_table_has_the_isr_and_only_the_columns_that_differ() {
+        assert_eq!(
+            lines("min.insync.replicas=2 | script=0_stop_2~.stop_3~.produce min.insync.replicas=1"),
+            [
+                "Copies at ack | Writes",
+                "ISR {1} | no ack | rejected (NOT_ENOUGH_REPLICAS)",
+                "ISR {1, 2, 3} → {1} | 1 of 3 | acknowledged (never stopped)",
+                "Every row – Data: nothing lost; Reads: never stopped."
+            ]
+        );
+    }
+
+    #[test]
+    fn rows_that_are_all_alike_keep_every_column() {
+        for written in ["scenario=state-a", "scenario=state-a | scenario=state-a"] {
+            let lines = lines(written);
+            assert_eq!(lines[0], "Data | Copies at ack | Writes | Reads");
+            assert!(
+                lines[1].contains("stopped for 312 ms (waiting for broker 3)"),
+                "{lines:?}"
+            );
+        }
     }
 
     #[test]

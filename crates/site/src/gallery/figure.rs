@@ -23,9 +23,27 @@ struct Entry {
     script: Option<String>,
     query: String,
     #[serde(default)]
-    rows: Vec<String>,
+    rows: Vec<Row>,
     #[serde(flatten)]
     languages: BTreeMap<String, Words>,
+}
+
+/// A run of a table.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Row {
+    script: String,
+    #[serde(default)]
+    settings: String,
+}
+
+impl Row {
+    /// The row as the `rows` attribute has it.
+    fn written(&self, label: &str) -> String {
+        let mut row = format!("{label}: script=");
+        query::encode(&mut row, &script::shorten(&self.script));
+        format!("{row} {}", self.settings).trim_end().to_owned()
+    }
 }
 
 #[derive(Deserialize)]
@@ -67,7 +85,7 @@ impl Figure {
             "found {found} labels, expected {expected}"
         );
         let rows = words.labels.iter().zip(&entry.rows);
-        let rows: Vec<_> = rows.map(|(label, row)| format!("{label}: {row}")).collect();
+        let rows: Vec<_> = rows.map(|(label, row)| row.written(label)).collect();
         // The title names the run in the lab.
         let script = entry.script.as_ref();
         let script =

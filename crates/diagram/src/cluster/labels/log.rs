@@ -76,6 +76,38 @@ fn cell_name(cell: &Cell) -> String {
     }
 }
 
+/// An offset that is named under a log or beside it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Mark {
+    /// Such as "HW 4".
+    pub text: String,
+    /// Its glossary entry, and the suffix of its CSS class.
+    pub term: &'static str,
+    /// The number of cells before it.
+    pub column: usize,
+}
+
+/// The marks of a log from left to right. The LSO has one only while it is below the HW.
+pub fn marks(replica: &Replica, parts: Parts) -> Vec<Mark> {
+    let all = [
+        (
+            parts.hw && replica.lso < replica.hw,
+            "LSO",
+            "lso",
+            replica.lso,
+        ),
+        (parts.hw, "HW", "hw", replica.hw),
+        (parts.leo, "LEO", "leo", replica.leo),
+    ];
+    let shown = all.into_iter().filter(|(shown, ..)| *shown);
+    let mark = |(_, name, term, offset)| Mark {
+        text: format!("{name} {offset}"),
+        term,
+        column: replica.column(offset),
+    };
+    shown.map(mark).collect()
+}
+
 /// The legend for the visible log cells. Each entry has the CSS class of a sample cell, if any, and its meaning.
 pub fn legend(
     text: &Text,
@@ -167,8 +199,10 @@ pub fn describe_log(text: &Text, replica: &Replica, parts: Parts) -> String {
         )]
     };
     groups.push((&[CellState::Removed], say!(text, ClusterKeyRemoved)));
-    let mut markers = Vec::from_iter(parts.hw.then(|| format!("HW {}", replica.hw)));
-    markers.extend(parts.leo.then(|| format!("LEO {}", replica.leo)));
+    let markers: Vec<_> = marks(replica, parts)
+        .into_iter()
+        .map(|mark| mark.text)
+        .collect();
     let mut clauses = Vec::from_iter((!markers.is_empty()).then(|| markers.join(", ")));
     for (states, meaning) in groups {
         let cells: Vec<_> = replica

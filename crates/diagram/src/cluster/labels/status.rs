@@ -19,6 +19,15 @@ pub fn roles(text: &Text, snapshot: &Snapshot, node: Node, parts: Parts) -> Vec<
     let mut labels = Vec::new();
     if parts.followers && partition.leader == Some(id) {
         labels.push(Tone::Strong.label(say!(text, ClusterLeader)).term("leader"));
+    } else if snapshot
+        .replica(node)
+        .is_some_and(|replica| replica.follows)
+    {
+        labels.push(
+            Tone::Quiet
+                .label(say!(text, ClusterFollower))
+                .term("follower"),
+        );
     }
     if parts.controller && partition.elr.contains(id) {
         labels.push(Tone::Warning.label("ELR").term("elr"));
@@ -246,22 +255,6 @@ fn broker_status(text: &Text, snapshot: &Snapshot, replica: &Replica, parts: Par
             Tone::Info
                 .label(say!(text, ClusterReportedLeo, offset = leo))
                 .term("leo"),
-        );
-    }
-    if parts.hw && replica.lso < replica.hw {
-        labels.push(
-            Tone::Warning
-                .label(format!("LSO {}", replica.lso))
-                .term("lso"),
-        );
-    }
-    let mut parked = snapshot.rows(parts);
-    parked.retain(|node| replica.parked.contains(node));
-    if parts.messages && !parked.is_empty() {
-        labels.push(
-            Tone::Quiet
-                .label(say!(text, ClusterParked, nodes = nodes(text, &parked)))
-                .term("fetch"),
         );
     }
     labels
