@@ -101,6 +101,12 @@ mod tests {
     }
 
     #[test]
+    fn voters_in_json_are_referred_to_a_script() {
+        let error = wrong(br#"{"settings": {"voters": "1,2,3"}}"#);
+        assert!(error.contains("only a script can hold voters"), "{error}");
+    }
+
+    #[test]
     fn what_is_no_utf8_is_refused_with_its_place() {
         assert_eq!(
             wrong(b"at 0 produce\nat 5 k\xffll 1\n"),

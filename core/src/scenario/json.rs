@@ -121,10 +121,16 @@ fn read_settings(
         .unwrap_or_default()
     {
         let path = entries.get(place).map(|(_, item)| item.path.clone());
+        let expected = match error.expected {
+            Expected::SettingName if names::is_voters(&error.found) => {
+                Expected::Json("another setting, because only a script can hold voters")
+            }
+            expected => expected,
+        };
         faults.push(JsonError {
             path: path.unwrap_or_default(),
             found: error.found,
-            expected: error.expected,
+            expected,
             instead: error.instead,
         });
     }
