@@ -8,6 +8,7 @@ mod cause;
 mod delivery;
 mod durability;
 mod facts;
+mod faults;
 mod finding;
 mod interval;
 mod notes;
@@ -22,6 +23,7 @@ pub use answer::{Answer, AnswerJson, Part};
 pub use cause::Cause;
 use facts::Facts;
 pub use facts::NOTICEABLE;
+pub use faults::Faults;
 pub use finding::{Finding, OutageScope, Records, Severity};
 pub use prominence::Prominence;
 

@@ -3,15 +3,13 @@
 //! An outage is only part of such a time. A follower can hold every ack back while the partition has a leader, and a
 //! producer can wait for a silent broker long after it was replaced.
 
-use highwater_core::kafka::event::{EventKind, Incident, LinkState};
+use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
-use highwater_core::kafka::map::Set;
-use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::{Acks, FetchMode};
-use highwater_core::scenario::Action;
 use highwater_core::sim::impact::Blocker;
 
 use crate::facts::{Facts, NOTICEABLE};
+use crate::faults::Faults;
 use crate::finding::LONG_WAIT;
 use crate::interval::{Interval, Stop, flatten, overlay};
 use crate::stalls::MIN_STALL;
@@ -97,44 +95,27 @@ fn follower_faults(facts: Facts<'_>) -> Vec<Interval> {
     intervals
 }
 
-/// The faults that keep brokers from fetching, at one point in a run.
-#[derive(Default)]
+/// The leader's followers and their faults, at one point in a run.
 struct Followers {
     leader: Option<BrokerId>,
     /// The ISR as the leader knows it.
     isr: BrokerSet,
-    down: BrokerSet,
-    frozen: BrokerSet,
-    silent: BrokerSet,
-    paused: BrokerSet,
-    cuts: Set<(Node, Node)>,
-    /// Releasing held messages also reports an open link, but restores none.
-    is_releasing: bool,
+    faults: Faults,
 }
 
 impl Followers {
     fn initial(facts: Facts<'_>) -> Followers {
-        let replicas = facts.run.scenario.start.iter().flat_map(|s| &s.replicas);
         let partition = facts.partition_at(Millis(0));
         Followers {
             leader: partition.leader,
             isr: partition.isr.clone(),
-            down: replicas.filter(|r| r.down).map(|r| r.broker).collect(),
-            ..Followers::default()
+            faults: Faults::after(facts.run, 0),
         }
     }
 
     /// Returns whether the event can have changed [`Followers::blocking`].
     fn apply(&mut self, facts: Facts<'_>, kind: &EventKind) -> bool {
         match *kind {
-            EventKind::Step { step } => {
-                let step = facts.run.scenario.steps.get(step as usize);
-                self.is_releasing = matches!(
-                    step.map(|step| &step.action),
-                    Some(Action::Release { .. } | Action::ReleaseAlterPartition(_))
-                );
-                false
-            }
             EventKind::PartitionChanged { ref after, .. } if after.leader != self.leader => {
                 (self.leader, self.isr) = (after.leader, after.isr.clone());
                 true
@@ -154,35 +135,11 @@ impl Followers {
                 self.isr = isr.clone();
                 true
             }
-            EventKind::BrokerStopped { broker, .. } => {
-                self.frozen.remove(broker);
-                self.down.insert(broker)
+            // A script that drives every fetch decides by itself when a write completes.
+            EventKind::LinkChanged { .. } if facts.settings().fetch_mode == FetchMode::Manual => {
+                false
             }
-            EventKind::BrokerStarted { broker, .. } => self.down.remove(broker),
-            EventKind::Incident { broker, what } => match what {
-                Incident::Frozen => self.frozen.insert(broker),
-                Incident::Thawed => self.frozen.remove(broker),
-                Incident::Blackholed => self.silent.insert(broker),
-                Incident::Reconnected => self.silent.remove(broker),
-                _ => false,
-            },
-            EventKind::LinkChanged { from, to, state } => match (state, from) {
-                // A script that drives every fetch decides by itself when a write completes.
-                _ if facts.settings().fetch_mode == FetchMode::Manual => false,
-                (LinkState::FetchPaused, Node::Broker(broker)) => self.paused.insert(broker),
-                (LinkState::FetchResumed, Node::Broker(broker)) => self.paused.remove(broker),
-                (LinkState::Cut, _) => {
-                    self.cuts.extend([(from, to), (to, from)]);
-                    true
-                }
-                (LinkState::Open, _) if !self.is_releasing => {
-                    self.cuts.remove(&(from, to));
-                    self.cuts.remove(&(to, from));
-                    true
-                }
-                _ => false,
-            },
-            _ => false,
+            _ => self.faults.apply(facts.run, kind),
         }
     }
 
@@ -190,14 +147,11 @@ impl Followers {
         let Some(leader) = self.leader else {
             return BrokerSet::new();
         };
-        let faults = [&self.down, &self.frozen, &self.silent, &self.paused];
+        let faults = &self.faults;
+        let stopped = [&faults.down, &faults.frozen, &faults.silent, &faults.paused];
         let followers = self.isr.iter().filter(|id| *id != leader);
-        let is_cut = |id| {
-            self.cuts
-                .contains(&(Node::Broker(id), Node::Broker(leader)))
-        };
         followers
-            .filter(|id| is_cut(*id) || faults.iter().any(|set| set.contains(*id)))
+            .filter(|id| faults.is_cut(*id, leader) || stopped.iter().any(|set| set.contains(*id)))
             .collect()
     }
 }

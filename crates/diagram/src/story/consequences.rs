@@ -2,15 +2,15 @@
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
-use highwater_core::kafka::event::{Election, Event, EventKind, Incident, LinkState, Outcome};
+use highwater_core::kafka::event::{Election, Event, EventKind, Incident, Outcome};
 use highwater_core::kafka::ids::{BrokerSet, Millis};
-use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::FetchMode;
 use highwater_core::scenario::{Action, When};
 use highwater_core::sim::Run;
 use highwater_i18n::arg::broker_list;
 use highwater_i18n::because::Narrator;
 use highwater_i18n::{Arg, Text, say, step};
+use highwater_summary::Faults;
 
 use super::rows::Frame;
 use crate::scenes::{LONG_PAUSE, Opening, Scene};
@@ -132,23 +132,8 @@ fn quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
 
 /// Explains why a follower's log grew although it is paused, or was removed from the ISR for lacking those records.
 fn unexpected_copy(text: &Text, run: &Run, events: &[Event]) -> Option<String> {
-    let is_paused = |broker, before: &Event| {
-        let mut earlier = run.events[..before.id.0 as usize].iter().rev();
-        let latest = earlier.find_map(|event| match event.kind {
-            EventKind::LinkChanged {
-                from,
-                state: LinkState::FetchPaused,
-                ..
-            } if from == Node::Broker(broker) => Some(true),
-            EventKind::LinkChanged {
-                from,
-                state: LinkState::FetchResumed,
-                ..
-            } if from == Node::Broker(broker) => Some(false),
-            _ => None,
-        });
-        latest == Some(true)
-    };
+    let is_paused =
+        |broker, before: &Event| Faults::after(run, before.id.0).paused.contains(broker);
     let first = events.first()?;
     // A script that drives every fetch explains them in its titles.
     let is_manual = run.scenario.settings.fetch_mode == FetchMode::Manual;

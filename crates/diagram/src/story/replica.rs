@@ -2,9 +2,10 @@
 
 use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::cluster::Cluster;
-use highwater_core::kafka::event::{EventKind, Incident};
+use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_i18n::say;
+use highwater_summary::Faults;
 
 use super::rows::Frame;
 use super::{Lag, ReplicaCell, log};
@@ -82,15 +83,9 @@ fn cell(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> ReplicaCell {
 }
 
 fn is_silent(frame: &Frame<'_>, broker: BrokerId) -> bool {
-    let mut earlier = frame.run().events[..frame.events.end as usize].iter().rev();
-    let latest = earlier.find_map(|event| match event.kind {
-        EventKind::Incident {
-            broker: id,
-            what: what @ (Incident::Blackholed | Incident::Reconnected),
-        } if id == broker => Some(what),
-        _ => None,
-    });
-    latest == Some(Incident::Blackholed)
+    Faults::after(frame.run(), frame.events.end)
+        .silent
+        .contains(broker)
 }
 
 fn stall(frame: &Frame<'_>, broker: BrokerId) -> Option<Fault> {

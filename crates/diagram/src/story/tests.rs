@@ -93,6 +93,14 @@ fn scenes_name_waits_gaps_and_rigged_sends() {
             "silent-outage",
             "goes silent … silent … m2 waits … The producer's request times out",
         ),
+        (
+            "start leader=1 isr=1,2 / broker 1 / broker 2 / broker 3 down / pause-fetch 3",
+            "Broker 3 will not fetch after a restart",
+        ),
+        (
+            "set acks=1 / at 0 pause-fetch 3 / at 1s produce / at 50s resume-fetch 3",
+            "stops fetching | ISR {1, 2, 3} … from the ISR | ISR {1, 2, 3} → {1, 2} … again | ISR {1, 2} → {1, 2, 3}",
+        ),
         ("title Empty", "Nothing has happened yet"),
         ("produce 500", "Send m1–m500 … m1–500"),
         (

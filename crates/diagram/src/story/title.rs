@@ -10,6 +10,7 @@ use highwater_i18n::arg::{broker_list, list};
 use highwater_i18n::keys::slot;
 use highwater_i18n::step::step_of_run;
 use highwater_i18n::{Arg, Key, Text, say};
+use highwater_summary::Faults;
 
 use crate::scenes::{Opening, Scene, is_on_controller, zone_phrase};
 
@@ -121,12 +122,7 @@ fn of_brokers(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
 
 fn is_down_at(run: &Run, step: u32, broker: BrokerId) -> bool {
     let end = run.steps[step as usize].event.map_or(0, |event| event.0);
-    let latest = (run.events[..end as usize].iter().rev()).find_map(|event| match event.kind {
-        EventKind::BrokerStopped { broker: id, .. } if id == broker => Some(true),
-        EventKind::BrokerStarted { broker: id, .. } if id == broker => Some(false),
-        _ => None,
-    });
-    latest.unwrap_or(false)
+    Faults::after(run, end).down.contains(broker)
 }
 
 fn broker_phrase(action: &Action) -> Option<(BrokerId, Key)> {
