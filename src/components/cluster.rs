@@ -12,7 +12,7 @@ mod zone;
 
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::{COLUMNS, Parts, Replica, Row, Snapshot, labels};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Parts, Replica, Row, labels};
 use highwater_i18n::{Text, say};
 use highwater_lab::controls::Controls;
 use highwater_lab::toggle::{Toggle, value_label};
@@ -65,7 +65,7 @@ pub fn ClusterView(
             let result = lab.result(is_b);
             // Longer record names need wider cells.
             let extra_digits = result.verdict.records.len().clamp(1, 100).ilog10();
-            Snapshot::with_zones(
+            ClusterSnapshot::with_zones(
                 &result.script,
                 &result.run,
                 lab.playhead.get(),

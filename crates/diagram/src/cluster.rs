@@ -1,6 +1,6 @@
 //! The cluster view: the producer, the replicas' logs, the consumer and the controller at one instant of a run.
 //!
-//! [`Snapshot`] holds the values and [`labels`] turns them into text. The page's components and [`figure`] both render
+//! [`ClusterSnapshot`] holds the values and [`labels`] turns them into text. The page's components and [`figure`] both render
 //! from these two.
 
 mod clients;
@@ -18,5 +18,5 @@ pub use drawing::figure;
 pub use log::{Cell, CellState};
 pub use network::{Flight, FlightState, Link, LinkState, Motion};
 pub use parts::{Parts, UnknownPart};
-pub use snapshot::{COLUMNS, Replica, Row, Snapshot};
+pub use snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};
 pub use zones::{Zone, Zones};

@@ -8,7 +8,7 @@ use crate::answer::Assessment;
 use crate::assessment;
 use crate::cluster::Cluster;
 use crate::config::{Config, TYPICAL_REPLICAS};
-use crate::finding::{Effect, Finding, Status};
+use crate::finding::{Effect, PartitionHealth, Status};
 use crate::impacts::impacts;
 use crate::keys::{INTERNAL_TOPICS, MIN_ISR};
 use crate::limit::Limit;
@@ -69,7 +69,7 @@ pub fn analyze(
 
     reading.problems.sort_by_key(|(at, _)| *at);
     reading.problems.dedup();
-    let is_read = |finding: &Finding| finding.at.is_some();
+    let is_read = |finding: &PartitionHealth| finding.at.is_some();
     let basis = if !findings.iter().any(is_read) && !findings.is_empty() {
         Basis::Files
     } else if reading.has_files {
@@ -131,7 +131,7 @@ fn group(
     partitions: impl Iterator<Item = (Option<Location>, Partition)>,
     config: &Config,
     reading: &Reading,
-) -> Result<(Vec<Finding>, Vec<Profile>), Limit> {
+) -> Result<(Vec<PartitionHealth>, Vec<Profile>), Limit> {
     let mut profiles: Vec<Profile> = Vec::new();
     let mut findings = Vec::with_capacity(partitions.size_hint().1.unwrap_or_default());
     let mut indexes = BTreeMap::new();
@@ -150,7 +150,7 @@ fn group(
         if !partition.topic.is_empty() && topics.last() != Some(&partition.topic) {
             topics.push(partition.topic.clone());
         }
-        findings.push(Finding {
+        findings.push(PartitionHealth {
             partition,
             at,
             profile: index,
@@ -165,8 +165,8 @@ fn group(
     Ok((findings, profiles))
 }
 
-fn check_findings(findings: &[Finding], reading: &mut Reading) {
-    for Finding { partition, at, .. } in findings {
+fn check_findings(findings: &[PartitionHealth], reading: &mut Reading) {
+    for PartitionHealth { partition, at, .. } in findings {
         if let Some(at) = at.filter(|_| !partition.is_consistent()) {
             reading.warn(at, Problem::Inconsistent(partition.name()));
         }
@@ -176,7 +176,7 @@ fn check_findings(findings: &[Finding], reading: &mut Reading) {
     }
 }
 
-fn assess(finding: &mut Finding, simulator: &mut Simulator) {
+fn assess(finding: &mut PartitionHealth, simulator: &mut Simulator) {
     let (partition, profile) = (&finding.partition, finding.profile);
     let mut crash = |brokers: &[u32]| simulator.run(profile, partition, Outage::Crash, brokers);
     let now = crash(&[]);
@@ -211,11 +211,11 @@ fn assess(finding: &mut Finding, simulator: &mut Simulator) {
 }
 
 fn brokers(
-    findings: &[Finding],
+    findings: &[PartitionHealth],
     cluster: &Cluster,
     simulator: &mut Simulator,
 ) -> Vec<BrokerReport> {
-    let mut hosted: BTreeMap<u32, Vec<(usize, &Finding)>> = BTreeMap::new();
+    let mut hosted: BTreeMap<u32, Vec<(usize, &PartitionHealth)>> = BTreeMap::new();
     for (index, finding) in findings
         .iter()
         .enumerate()

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::answer::{Answer, Assessment, Reason};
 use crate::cluster::Cluster;
-use crate::finding::{Effect, Finding, Impact, Status};
+use crate::finding::{Effect, Impact, PartitionHealth, Status};
 use crate::impacts::impacts;
 use crate::keys::{ACKS, CONTROLLED_SHUTDOWN, MIN_ISR, VOTERS};
 use crate::problem::Problem;
@@ -44,7 +44,7 @@ impl Assessment {
         }
     }
 
-    fn add_not_simulated(&mut self, finding: &Finding, stopped: &[u32]) {
+    fn add_not_simulated(&mut self, finding: &PartitionHealth, stopped: &[u32]) {
         let in_sync = finding
             .partition
             .isr

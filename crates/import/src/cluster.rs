@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::config::Config;
-use crate::finding::Finding;
+use crate::finding::PartitionHealth;
 use crate::keys::{CONTROLLED_SHUTDOWN, VOTERS};
 use crate::location::Location;
 use crate::problem::Problem;
@@ -37,11 +37,15 @@ pub struct Cluster {
 
 impl Cluster {
     /// Collects the facts, and warns about the dangerous ones.
-    pub(crate) fn inspect(reading: &mut Reading, config: &Config, findings: &[Finding]) -> Cluster {
+    pub(crate) fn inspect(
+        reading: &mut Reading,
+        config: &Config,
+        findings: &[PartitionHealth],
+    ) -> Cluster {
         let voters = config.row(VOTERS);
         let ids = voters.iter().flat_map(|row| row.value.split(','));
         let ids: Vec<u32> = ids.filter_map(|id| id.parse().ok()).collect();
-        let hosts_voter = |finding: &Finding| {
+        let hosts_voter = |finding: &PartitionHealth| {
             finding.at.is_some() && ids.iter().any(|id| finding.partition.replicas.contains(id))
         };
         let combined_nodes = reading.combined_nodes || findings.iter().any(hosts_voter);

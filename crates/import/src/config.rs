@@ -7,7 +7,7 @@ use highwater_core::clients::Client;
 use highwater_core::kafka::release::Version;
 
 use crate::entry::Scope;
-use crate::finding::Finding;
+use crate::finding::PartitionHealth;
 use crate::keys::{
     self, ACKS, CLIENT, CONTROLLED_SHUTDOWN, CONTROLLER, DEFAULT_REPLICATION_FACTOR, ELR,
     IDEMPOTENCE, INTERNAL_TOPICS, MIN_ISR, REPLICATION_FACTOR, TRANSACTIONS_MIN_ISR,
@@ -349,7 +349,7 @@ impl Config {
     }
 
     /// The settings in use whose values come only from unknown software.
-    pub fn unverified_settings(&self, findings: &[Finding]) -> Vec<String> {
+    pub fn unverified_settings(&self, findings: &[PartitionHealth]) -> Vec<String> {
         let is_used = |index: usize, row: &SettingRow| match row.name.as_str() {
             MIN_ISR | UNCLEAN => findings.iter().any(|finding| {
                 let own = self.own_row(&finding.partition.topic, &row.name);
@@ -372,9 +372,9 @@ impl Config {
     }
 
     /// The rows in display order, which does not depend on edits. Defaults that no topic uses are left out.
-    pub fn into_rows(mut self, findings: &[Finding]) -> Vec<SettingRow> {
+    pub fn into_rows(mut self, findings: &[PartitionHealth]) -> Vec<SettingRow> {
         let mut unused = BTreeSet::from([MIN_ISR, UNCLEAN, DEFAULT_REPLICATION_FACTOR]);
-        for Finding { partition, at, .. } in findings {
+        for PartitionHealth { partition, at, .. } in findings {
             unused.retain(|&name| match name {
                 DEFAULT_REPLICATION_FACTOR => {
                     at.is_some()

@@ -68,7 +68,7 @@ impl Effect {
 
 /// A partition and its health.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Finding {
+pub struct PartitionHealth {
     /// The state that was read.
     pub partition: Partition,
     /// Its line. `None` for a healthy example that stands in for a topic of which only settings were given.

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use crate::finding::{Effect, Finding, Impact, Status};
+use crate::finding::{Effect, Impact, PartitionHealth, Status};
 use crate::partition::Role;
 use crate::scenario::Outage;
 use crate::simulator::Simulator;
 
 /// `brokers` must be sorted.
 pub fn impacts<'a>(
-    findings: impl Iterator<Item = (usize, &'a Finding)>,
+    findings: impl Iterator<Item = (usize, &'a PartitionHealth)>,
     simulator: &mut Simulator,
     outage: Outage,
     brokers: &[u32],

@@ -39,7 +39,7 @@ pub use answer::{Answer, Assessment, Reason};
 pub use assessment::{Stop, stop_together, stop_zones};
 pub use cluster::Cluster;
 pub use detect::looks_like_kafka_text;
-pub use finding::{Effect, Finding, Impact, Status};
+pub use finding::{Effect, Impact, PartitionHealth, Status};
 pub use limit::Limit;
 pub use location::Location;
 pub use partition::Partition;

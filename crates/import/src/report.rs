@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::answer::Assessment;
 use crate::cluster::Cluster;
-use crate::finding::{Finding, Impact, Status};
+use crate::finding::{Impact, PartitionHealth, Status};
 use crate::location::Location;
 use crate::problem::Problem;
 use crate::profile::Profile;
@@ -59,7 +59,7 @@ pub struct Report {
     /// The first checkpoint file: leader epochs and their start offsets.
     pub epochs: Option<(Location, Vec<(u32, u64)>)>,
     /// Every partition, in the order of the input.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<PartitionHealth>,
     /// The distinct combinations of settings.
     pub profiles: Vec<Profile>,
     /// Every broker, worst first.
@@ -112,7 +112,12 @@ impl Report {
     }
 
     /// The untitled script in which `brokers` go down. With no brokers it shows the partition as it is.
-    pub fn script(&self, finding: &Finding, outage: Outage, brokers: &[u32]) -> Option<String> {
+    pub fn script(
+        &self,
+        finding: &PartitionHealth,
+        outage: Outage,
+        brokers: &[u32],
+    ) -> Option<String> {
         let settings = self.profiles.get(finding.profile)?.query.settings().ok()?;
         // A checkpoint file does not name its partition.
         let epochs = self

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::answer::Reason;
 use crate::assessment::Stop;
-use crate::finding::{Effect, Finding, Status};
+use crate::finding::{Effect, PartitionHealth, Status};
 use crate::keys::{MIN_ISR, REPLICATION_FACTOR, UNCLEAN};
 use crate::partition::Partition;
 use crate::report::Report;
@@ -107,7 +107,7 @@ fn missing(partition: &Partition) -> impl Iterator<Item = (u32, bool)> {
     })
 }
 
-fn missing_brokers(report: &Report, affected: &[&Finding]) -> Vec<Cause> {
+fn missing_brokers(report: &Report, affected: &[&PartitionHealth]) -> Vec<Cause> {
     #[derive(Default)]
     struct Count {
         affected: usize,
@@ -153,9 +153,9 @@ fn missing_brokers(report: &Report, affected: &[&Finding]) -> Vec<Cause> {
     brokers.into_iter().map(cause).chain(others).collect()
 }
 
-fn weak_topics(report: &Report, affected: &[&Finding]) -> impl Iterator<Item = Cause> {
+fn weak_topics(report: &Report, affected: &[&PartitionHealth]) -> impl Iterator<Item = Cause> {
     let (mut single, mut no_spare) = (BTreeSet::new(), BTreeSet::new());
-    for Finding {
+    for PartitionHealth {
         partition, profile, ..
     } in affected
     {
@@ -177,9 +177,9 @@ fn weak_topics(report: &Report, affected: &[&Finding]) -> impl Iterator<Item = C
         .chain(names(no_spare).map(Cause::NoSpareReplica))
 }
 
-fn stop_causes(stop: &Stop, affected: &[&Finding]) -> impl Iterator<Item = Cause> {
+fn stop_causes(stop: &Stop, affected: &[&PartitionHealth]) -> impl Iterator<Item = Cause> {
     let stopped = BTreeSet::from_iter(&stop.brokers);
-    let loses_several = |finding: &&&Finding| {
+    let loses_several = |finding: &&&PartitionHealth| {
         let isr = finding.partition.isr.iter();
         isr.filter(|id| stopped.contains(id)).count() > 1
     };

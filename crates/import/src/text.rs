@@ -8,7 +8,7 @@ mod summary;
 use highwater_core::scenario::names::MAX_REPLICAS;
 use highwater_i18n::{Text, say};
 
-use crate::finding::{Effect, Finding, Status};
+use crate::finding::{Effect, PartitionHealth, Status};
 use crate::keys;
 pub use crate::partition::ids;
 use crate::profile::Profile;
@@ -57,7 +57,7 @@ pub fn effect(text: &Text, effect: Effect, n: usize) -> String {
 }
 
 /// A partition's state in the notation of `kafka-topics.sh`.
-pub fn state(report: &Report, finding: &Finding) -> String {
+pub fn state(report: &Report, finding: &PartitionHealth) -> String {
     let list = |brokers: &[u32]| match brokers {
         [] => "none".to_owned(),
         _ => ids(brokers),
@@ -78,7 +78,7 @@ pub fn state(report: &Report, finding: &Finding) -> String {
 }
 
 /// What threatens a partition, and what was assumed about it. May be empty.
-pub fn remarks(text: &Text, report: &Report, finding: &Finding) -> String {
+pub fn remarks(text: &Text, report: &Report, finding: &PartitionHealth) -> String {
     let in_sync = finding.partition.isr.len();
     let may_fail_now = report.profiles[finding.profile].is_unknown(keys::MIN_ISR)
         && finding.status > Status::BelowMinIsr

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::cluster::Cluster;
-use crate::finding::{Effect, Finding, Impact};
+use crate::finding::{Effect, Impact, PartitionHealth};
 use crate::impacts::impacts;
 use crate::profile::Profile;
 use crate::scenario::Outage;
@@ -41,7 +41,11 @@ impl Zone {
 }
 
 /// Checks every zone, and returns the worst first.
-pub(crate) fn check(findings: &[Finding], profiles: &[Profile], cluster: &Cluster) -> Vec<Zone> {
+pub(crate) fn check(
+    findings: &[PartitionHealth],
+    profiles: &[Profile],
+    cluster: &Cluster,
+) -> Vec<Zone> {
     let mut zones: BTreeMap<&str, (Vec<u32>, Vec<usize>)> = BTreeMap::new();
     for (node, rack) in &cluster.racks {
         zones.entry(rack).or_default().0.push(*node);

@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::{Millis, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::{Action, ElectionKind, Produce};
-use highwater_diagram::cluster::{Replica, Snapshot, Zone};
+use highwater_diagram::cluster::{ClusterSnapshot, Replica, Zone};
 use highwater_i18n::{Text, say};
 
 use crate::session::Command;
@@ -61,7 +61,7 @@ impl Controls {
     pub const ALL: Controls = Controls { enabled: true };
 
     /// The actions that make sense for `node` in its current state.
-    pub fn offer(&self, text: &Text, snapshot: &Snapshot, node: Node) -> Offer {
+    pub fn offer(&self, text: &Text, snapshot: &ClusterSnapshot, node: Node) -> Offer {
         let mut offer = Offer::default();
         match (node, snapshot.replica(node)) {
             _ if !self.enabled => {}
@@ -84,7 +84,7 @@ impl Controls {
     }
 
     /// The actions that make sense for a whole zone in its current state.
-    pub fn offer_for_zone(&self, text: &Text, snapshot: &Snapshot, zone: &Zone) -> Offer {
+    pub fn offer_for_zone(&self, text: &Text, snapshot: &ClusterSnapshot, zone: &Zone) -> Offer {
         if !self.enabled {
             return Offer::default();
         }
@@ -133,7 +133,7 @@ impl Offer {
         });
     }
 
-    fn producer(&mut self, text: &Text, snapshot: &Snapshot) {
+    fn producer(&mut self, text: &Text, snapshot: &ClusterSnapshot) {
         let send = |change: fn(&mut Produce)| {
             let mut produce = Produce {
                 records: 1,
@@ -170,7 +170,7 @@ impl Offer {
         }
     }
 
-    fn controller(&mut self, text: &Text, snapshot: &Snapshot) {
+    fn controller(&mut self, text: &Text, snapshot: &ClusterSnapshot) {
         if !snapshot.controller_up {
             // Without a majority, only the voters can bring the controller back.
             let voters = &snapshot.zones.voters;
@@ -274,7 +274,7 @@ impl Offer {
         );
     }
 
-    fn storage(&mut self, text: &Text, snapshot: &Snapshot, replica: &Replica) {
+    fn storage(&mut self, text: &Text, snapshot: &ClusterSnapshot, replica: &Replica) {
         let partition = &snapshot.partition;
         let Some(position) = partition.replicas.iter().position(|id| *id == replica.id) else {
             return;

@@ -7,7 +7,7 @@ pub use shortfall::Shortfall;
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::{Action, Scenario, Script, parse};
 use highwater_core::sim::Instant;
-use highwater_diagram::cluster::Snapshot;
+use highwater_diagram::cluster::ClusterSnapshot;
 use highwater_lab::link::query::{encode, parameters};
 use highwater_lab::link::tracking::is_tracking;
 use highwater_lab::session::RunResult;
@@ -184,7 +184,7 @@ pub fn present(result: &RunResult) -> Instant {
 }
 
 /// Whether an action would change nothing, such as restarting a broker that is running.
-pub fn is_pointless(action: &Action, cluster: &Snapshot) -> bool {
+pub fn is_pointless(action: &Action, cluster: &ClusterSnapshot) -> bool {
     let replica = |id| cluster.replica(Node::Broker(id));
     match *action {
         Action::Start { broker, .. } => replica(broker).is_some_and(|replica| replica.is_up()),

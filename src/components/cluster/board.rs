@@ -2,13 +2,13 @@
 
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::{Parts, Replica, Row, Snapshot};
+use highwater_diagram::cluster::{ClusterSnapshot, Parts, Replica, Row};
 use highwater_lab::controls::Controls;
 use leptos::prelude::*;
 
 #[derive(Clone, Copy)]
 pub struct Board {
-    pub snapshot: Memo<Snapshot>,
+    pub snapshot: Memo<ClusterSnapshot>,
     pub rows: Memo<Vec<Row>>,
     pub parts: Signal<Parts>,
     pub controls: Signal<Controls>,
@@ -17,7 +17,7 @@ pub struct Board {
 
 impl Board {
     pub fn new(
-        snapshot: Memo<Snapshot>,
+        snapshot: Memo<ClusterSnapshot>,
         parts: Signal<Parts>,
         controls: Signal<Controls>,
         hw_guess: Option<Callback<Offset>>,
@@ -35,7 +35,7 @@ impl Board {
     /// Derives a memo from the snapshot.
     pub fn select<T: PartialEq + Send + Sync + 'static>(
         self,
-        read: impl Fn(&Snapshot, Parts) -> T + Send + Sync + 'static,
+        read: impl Fn(&ClusterSnapshot, Parts) -> T + Send + Sync + 'static,
     ) -> Memo<T> {
         Memo::new(move |_| read(&self.snapshot.read(), self.parts.get()))
     }

@@ -1,7 +1,7 @@
 //! Prints the lines of a plain-text report.
 
 use highwater_i18n::Text;
-use highwater_import::{Finding, Outage, Report, text as words};
+use highwater_import::{Outage, PartitionHealth, Report, text as words};
 use highwater_lab::link::{self, Content, View};
 
 use crate::error::Result;
@@ -55,7 +55,7 @@ impl<'a> Writer<'a> {
     }
 
     /// A partition's name, state and line.
-    pub fn partition(&mut self, finding: &Finding) {
+    pub fn partition(&mut self, finding: &PartitionHealth) {
         let (report, text) = (self.report, self.text);
         let place = finding
             .at
@@ -66,7 +66,7 @@ impl<'a> Writer<'a> {
     }
 
     /// The link to the crash that harms a partition most.
-    pub fn link_to_threat(&mut self, finding: &Finding) {
+    pub fn link_to_threat(&mut self, finding: &PartitionHealth) {
         let (report, broker) = (self.report, finding.weakest.map(|(broker, _)| broker));
         self.link(|| report.script(finding, Outage::Crash, broker.as_slice()));
     }

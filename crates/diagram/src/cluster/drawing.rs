@@ -1,4 +1,4 @@
-//! Serializes a [`Snapshot`] to SVG. Lengths are whole pixels; the classes are in `style/cluster-svg.css`.
+//! Serializes a [`ClusterSnapshot`] to SVG. Lengths are whole pixels; the classes are in `style/cluster-svg.css`.
 
 use std::fmt::Write;
 
@@ -11,7 +11,7 @@ use highwater_i18n::{Text, say};
 
 use super::labels::{self, Label, Mark};
 use super::parts::Parts;
-use super::snapshot::{COLUMNS, Replica, Row, Snapshot};
+use super::snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};
 use super::zones::Zone;
 use crate::figure::{Figure, Font};
 use crate::svg::escape;
@@ -43,7 +43,7 @@ pub fn figure(
         |event| matches!(event.kind, EventKind::ProduceCalled { first_record, count, .. } if first_record + count > 10),
     );
     let columns = COLUMNS.min((width - left) as u64 / if has_long_names { 44 } else { 38 });
-    let snapshot = Snapshot::with_zones(script, run, instant, columns);
+    let snapshot = ClusterSnapshot::with_zones(script, run, instant, columns);
     let mut canvas = Canvas {
         text,
         snapshot: &snapshot,
@@ -93,7 +93,7 @@ fn pill_width(label: &Label) -> i32 {
 
 struct Canvas<'a> {
     text: &'a Text,
-    snapshot: &'a Snapshot,
+    snapshot: &'a ClusterSnapshot,
     parts: Parts,
     /// The x coordinate of the left edge of the nodes' boxes.
     left: i32,

@@ -12,7 +12,7 @@ use highwater_i18n::{Arg, Text, say};
 use super::clients::Records;
 use super::network::{Link, LinkState};
 use super::parts::Parts;
-use super::snapshot::Snapshot;
+use super::snapshot::ClusterSnapshot;
 
 pub use log::{CellLabel, Mark, cells, describe_log, legend, marks};
 pub use message::flight;
@@ -108,7 +108,7 @@ pub struct Flow {
 }
 
 /// The flow of records on each connection that is not broken. There is none while messages have their own arrows.
-pub fn flows(text: &Text, snapshot: &Snapshot, parts: Parts) -> Vec<Flow> {
+pub fn flows(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Flow> {
     let rows = snapshot.rows(parts);
     let is_drawn = |link: &&Link| {
         snapshot.flights.is_empty()
@@ -132,7 +132,7 @@ pub fn flows(text: &Text, snapshot: &Snapshot, parts: Parts) -> Vec<Flow> {
 }
 
 /// Describes the whole cluster view for screen readers.
-pub fn describe(text: &Text, snapshot: &Snapshot, parts: Parts) -> String {
+pub fn describe(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> String {
     text.sentences(snapshot.rows(parts).into_iter().map(|node| {
         let labels = roles(text, snapshot, node, parts)
             .into_iter()

@@ -112,7 +112,7 @@ impl Replica {
 
 /// The cluster at one instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Snapshot {
+pub struct ClusterSnapshot {
     /// The simulated time of the snapshot.
     pub at: Millis,
     /// The partition according to the controller.
@@ -150,9 +150,9 @@ pub enum Row {
     Zone(usize),
 }
 
-impl Snapshot {
+impl ClusterSnapshot {
     /// Takes a snapshot with about `columns` cells per log.
-    pub fn new(run: &Run, instant: Instant, columns: u64) -> Snapshot {
+    pub fn new(run: &Run, instant: Instant, columns: u64) -> ClusterSnapshot {
         let simulation = &run.at(instant).simulation;
         let cluster = &simulation.cluster;
         let partition = &cluster.controller.partition;
@@ -196,7 +196,7 @@ impl Snapshot {
             .start
             .as_ref()
             .is_some_and(|start| start.open_transaction.is_some());
-        Snapshot {
+        ClusterSnapshot {
             at: instant.at,
             partition: partition.clone(),
             controller_up: cluster.controller.running,
@@ -218,11 +218,16 @@ impl Snapshot {
         }
     }
 
-    /// Like [`Snapshot::new`], with the zones and voters of the script that ran.
-    pub fn with_zones(script: &Script, run: &Run, instant: Instant, columns: u64) -> Snapshot {
-        Snapshot {
+    /// Like [`ClusterSnapshot::new`], with the zones and voters of the script that ran.
+    pub fn with_zones(
+        script: &Script,
+        run: &Run,
+        instant: Instant,
+        columns: u64,
+    ) -> ClusterSnapshot {
+        ClusterSnapshot {
             zones: Zones::new(script, run, instant),
-            ..Snapshot::new(run, instant, columns)
+            ..ClusterSnapshot::new(run, instant, columns)
         }
     }
 
@@ -245,7 +250,7 @@ impl Snapshot {
         rows
     }
 
-    /// Like [`Snapshot::rows`], with the brokers grouped under their zones. Those without a zone come first.
+    /// Like [`ClusterSnapshot::rows`], with the brokers grouped under their zones. Those without a zone come first.
     pub fn grouped_rows(&self, parts: Parts) -> Vec<Row> {
         let headings = (0..self.zones.all.len()).map(Row::Zone);
         let mut rows = Vec::from_iter(headings.chain(self.rows(parts).into_iter().map(Row::Node)));

@@ -6,7 +6,7 @@ use highwater_core::kafka::message::Node;
 use super::{ExportOptions, with_colon};
 use crate::session::Session;
 use highwater_core::sim::{Instant, Run};
-use highwater_diagram::cluster::{COLUMNS, Snapshot, labels};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
 use highwater_i18n::Text;
 use highwater_i18n::arg::millis;
 use highwater_i18n::because::Narrator;
@@ -78,7 +78,7 @@ pub(super) fn join(title: &str, sentences: impl IntoIterator<Item = String>) -> 
 
 /// The offsets of each broker at an instant, in one sentence.
 fn logs(text: &Text, run: &Run, instant: Instant) -> String {
-    let snapshot = Snapshot::new(run, instant, COLUMNS);
+    let snapshot = ClusterSnapshot::new(run, instant, COLUMNS);
     let brokers = snapshot.brokers.iter().map(|replica| {
         let name = labels::name(text, Node::Broker(replica.id));
         let lso = (replica.lso < replica.hw).then(|| format!(", LSO {}", replica.lso));

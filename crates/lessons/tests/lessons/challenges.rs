@@ -1,7 +1,7 @@
 //! Grading and sharing of challenges.
 
 use highwater_core::scenario::Script;
-use highwater_diagram::cluster::{COLUMNS, Snapshot};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot};
 use highwater_i18n::{Text, say};
 use highwater_lab::session::RunResult;
 use highwater_lessons::challenge::{Attempt, Rules, Shortfall, is_pointless, present};
@@ -161,7 +161,7 @@ fn only_actions_that_change_nothing_are_pointless() {
     let rules = &COURSE.challenge("force-a-truncation").unwrap().rules;
     let (attempt, _) = rules.read_attempt("do=pause-fetch+2");
     let result = RunResult::of(&rules.scenario(&attempt).unwrap());
-    let cluster = Snapshot::new(&result.run, present(&result), COLUMNS);
+    let cluster = ClusterSnapshot::new(&result.run, present(&result), COLUMNS);
     let mut pointless = rules.actions.clone();
     pointless.retain(|action| is_pointless(&rules.action(action).unwrap(), &cluster));
     assert_eq!(pointless, ["pause-fetch 2", "resume-fetch 3", "start 1"]);

@@ -1,6 +1,6 @@
 //! No question is answered before it is asked, and feedback is about the reader's choice.
 
-use highwater_diagram::cluster::{COLUMNS, Snapshot, labels};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
 use highwater_i18n::Text;
 use highwater_lab::question::Mode;
 use highwater_lessons::content::{Prediction, Step};
@@ -17,7 +17,7 @@ fn questions() -> impl Iterator<Item = (&'static Step, &'static Prediction)> {
 fn pending_picture(step: &Step) -> String {
     let (scene, text) = (&step.scene, Text::english());
     let session = scene.session(false);
-    let snapshot = Snapshot::new(&session.result().run, session.playhead(), COLUMNS);
+    let snapshot = ClusterSnapshot::new(&session.result().run, session.playhead(), COLUMNS);
     let parts = cluster_parts(&scene.parts, &scene.spoilers);
     let flights = snapshot.flights.iter().filter(|_| parts.messages);
     let flights = flights.map(|flight| labels::flight(&text, flight, parts).text);

@@ -1,6 +1,6 @@
 //! The settings and actions that a challenge allows.
 
-use highwater_diagram::cluster::{COLUMNS, Snapshot};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot};
 use highwater_i18n::say;
 use highwater_i18n::step::step_words;
 use highwater_lessons::challenge::{Attempt, is_pointless, present};
@@ -68,7 +68,7 @@ fn Actions(game: Game) -> impl IntoView {
     let used = move || game.attempt.read().moves.len();
     let cluster = Memo::new(move |_| {
         let result = game.lab.run.get();
-        Snapshot::new(&result.run, present(&result), COLUMNS)
+        ClusterSnapshot::new(&result.run, present(&result), COLUMNS)
     });
     let buttons = rules.actions.iter().cloned().filter_map(|script| {
         let action = rules.action(&script)?;

@@ -4,7 +4,7 @@ use highwater_core::kafka::record::Payload;
 use highwater_i18n::arg::list;
 use highwater_i18n::{Arg, Text, say};
 
-use crate::cluster::{Cell, CellState, Parts, Replica, Snapshot};
+use crate::cluster::{Cell, CellState, ClusterSnapshot, Parts, Replica};
 
 /// The text and style of one cell: a box that represents one or more offsets of a replica's log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,7 +24,12 @@ pub struct CellLabel {
 }
 
 /// The text and style of each cell in a replica's log.
-pub fn cells(text: &Text, snapshot: &Snapshot, replica: &Replica, parts: Parts) -> Vec<CellLabel> {
+pub fn cells(
+    text: &Text,
+    snapshot: &ClusterSnapshot,
+    replica: &Replica,
+    parts: Parts,
+) -> Vec<CellLabel> {
     let epochs = parts.epochs && snapshot.epochs_differ();
     let label = |cell: &Cell| CellLabel {
         name: cell_name(cell),
@@ -111,7 +116,7 @@ pub fn marks(replica: &Replica, parts: Parts) -> Vec<Mark> {
 /// The legend for the visible log cells. Each entry has the CSS class of a sample cell, if any, and its meaning.
 pub fn legend(
     text: &Text,
-    snapshot: &Snapshot,
+    snapshot: &ClusterSnapshot,
     parts: Parts,
 ) -> Vec<(Option<&'static str>, String)> {
     let any = |test: fn(&Cell) -> bool| {

@@ -8,10 +8,10 @@ use highwater_core::kafka::message::Node;
 use highwater_i18n::{Text, say};
 
 use super::{Label, Tone, broker_set, isr, name, records};
-use crate::cluster::{Parts, Records, Replica, SendState, Sent, Snapshot, Zone};
+use crate::cluster::{ClusterSnapshot, Parts, Records, Replica, SendState, Sent, Zone};
 
 /// The roles that the controller gives a broker, shown next to its name.
-pub fn roles(text: &Text, snapshot: &Snapshot, node: Node, parts: Parts) -> Vec<Label> {
+pub fn roles(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> Vec<Label> {
     let Node::Broker(id) = node else {
         return Vec::new();
     };
@@ -57,7 +57,7 @@ pub fn zone_voters(text: &Text, zone: &Zone) -> Vec<Label> {
 }
 
 /// Labels for a node's current state, shown at the bottom of its box in the cluster view.
-pub fn status(text: &Text, snapshot: &Snapshot, node: Node, parts: Parts) -> Vec<Label> {
+pub fn status(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> Vec<Label> {
     match node {
         Node::Producer => producer_status(text, snapshot),
         Node::Consumer => consumer_status(text, snapshot, parts),
@@ -68,7 +68,7 @@ pub fn status(text: &Text, snapshot: &Snapshot, node: Node, parts: Parts) -> Vec
     }
 }
 
-fn producer_status(text: &Text, snapshot: &Snapshot) -> Vec<Label> {
+fn producer_status(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
     let mut labels = Vec::new();
     if snapshot.earlier_sends {
         labels.push(Tone::Quiet.label("…"));
@@ -116,7 +116,7 @@ fn send(text: &Text, range: Records, state: SendState) -> Label {
     }
 }
 
-fn consumer_status(text: &Text, snapshot: &Snapshot, parts: Parts) -> Vec<Label> {
+fn consumer_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
     let consumer = &snapshot.consumer;
     let mut labels = Vec::new();
     if !consumer.read.is_empty() {
@@ -139,7 +139,7 @@ fn consumer_status(text: &Text, snapshot: &Snapshot, parts: Parts) -> Vec<Label>
     labels
 }
 
-fn controller_status(text: &Text, snapshot: &Snapshot, parts: Parts) -> Vec<Label> {
+fn controller_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
     let partition = &snapshot.partition;
     let mut labels = Vec::new();
     if !snapshot.controller_up {
@@ -185,7 +185,12 @@ fn controller_status(text: &Text, snapshot: &Snapshot, parts: Parts) -> Vec<Labe
     labels
 }
 
-fn broker_status(text: &Text, snapshot: &Snapshot, replica: &Replica, parts: Parts) -> Vec<Label> {
+fn broker_status(
+    text: &Text,
+    snapshot: &ClusterSnapshot,
+    replica: &Replica,
+    parts: Parts,
+) -> Vec<Label> {
     let partition = &snapshot.partition;
     let mut labels = Vec::from_iter(match replica.process {
         // Until its session expires, the controller keeps its roles, and so does the view.

@@ -6,7 +6,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::scenario::parse;
 use highwater_core::sim::{Instant, Run, run, verdict};
 use highwater_diagram::cluster::{
-    COLUMNS, CellState, FlightState, Parts, SendState, Snapshot, labels,
+    COLUMNS, CellState, ClusterSnapshot, FlightState, Parts, SendState, labels,
 };
 use highwater_i18n::Text;
 
@@ -17,12 +17,12 @@ fn simulate(script: &str) -> Run {
     run(&parse(script).unwrap())
 }
 
-fn status(snapshot: &Snapshot, node: Node) -> Vec<String> {
+fn status(snapshot: &ClusterSnapshot, node: Node) -> Vec<String> {
     let labels = labels::status(&Text::english(), snapshot, node, Parts::ALL);
     labels.into_iter().map(|label| label.text).collect()
 }
 
-fn names(snapshot: &Snapshot, row: usize) -> String {
+fn names(snapshot: &ClusterSnapshot, row: usize) -> String {
     let cells = labels::cells(
         &Text::english(),
         snapshot,
@@ -38,8 +38,8 @@ fn names(snapshot: &Snapshot, row: usize) -> String {
 }
 
 /// Takes a snapshot and compares its brokers and controller with the engine's state.
-fn checked(run: &Run, instant: Instant) -> Snapshot {
-    let (snapshot, state) = (Snapshot::new(run, instant, COLUMNS), run.at(instant));
+fn checked(run: &Run, instant: Instant) -> ClusterSnapshot {
+    let (snapshot, state) = (ClusterSnapshot::new(run, instant, COLUMNS), run.at(instant));
     let cluster = state.cluster();
     let place = format!("{} at {instant:?}", run.scenario.title);
     assert_eq!(snapshot.partition, cluster.controller.partition, "{place}");

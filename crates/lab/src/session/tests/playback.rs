@@ -5,7 +5,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::scenario::print_action;
 use highwater_core::scenario::value::StepOutcome;
 use highwater_core::sim::Instant;
-use highwater_diagram::cluster::{COLUMNS, Parts, Snapshot};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Parts};
 use highwater_diagram::view::Style;
 use highwater_i18n::Text;
 
@@ -26,8 +26,8 @@ fn finish(session: &mut Session) -> Vec<Instant> {
     frames
 }
 
-fn view(session: &Session) -> Snapshot {
-    Snapshot::new(&session.result().run, session.playhead(), COLUMNS)
+fn view(session: &Session) -> ClusterSnapshot {
+    ClusterSnapshot::new(&session.result().run, session.playhead(), COLUMNS)
 }
 
 fn controls(session: &Session, node: Node) -> Vec<Control> {

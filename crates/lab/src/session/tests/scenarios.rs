@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::Action;
-use highwater_diagram::cluster::{COLUMNS, Parts, Snapshot, labels};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Parts, labels};
 use highwater_i18n::Text;
 
 use super::{at, open, set};
@@ -15,8 +15,8 @@ const TRAFFIC: [&str; 3] = [
     "rolling-restart-traffic",
 ];
 
-fn snapshot(session: &Session) -> Snapshot {
-    Snapshot::new(&session.result().run, session.playhead(), COLUMNS)
+fn snapshot(session: &Session) -> ClusterSnapshot {
+    ClusterSnapshot::new(&session.result().run, session.playhead(), COLUMNS)
 }
 
 /// The time from send to acknowledgment of each record, in ms.

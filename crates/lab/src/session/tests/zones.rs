@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
-use highwater_diagram::cluster::{COLUMNS, Parts, Row, Snapshot};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Parts, Row};
 use highwater_i18n::Text;
 
 use crate::controls::Controls;
@@ -22,9 +22,9 @@ fn loses_controller(result: &RunResult) -> bool {
         .any(|step| step.action == Action::KillController)
 }
 
-fn at_end(session: &Session) -> Snapshot {
+fn at_end(session: &Session) -> ClusterSnapshot {
     let result = session.result();
-    Snapshot::with_zones(&result.script, &result.run, result.end(), COLUMNS)
+    ClusterSnapshot::with_zones(&result.script, &result.run, result.end(), COLUMNS)
 }
 
 #[test]
