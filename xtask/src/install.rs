@@ -14,6 +14,8 @@ pub struct Tool<'a> {
     pub version: &'a str,
     /// Whether a build from source needs the package's default features.
     pub default_features: bool,
+    /// Whether a build from source is optimized. For Trunk that would take a quarter of an hour on two cores.
+    pub optimized: bool,
 }
 
 impl Tool<'_> {
@@ -29,7 +31,8 @@ impl Tool<'_> {
             return Ok(found);
         }
         let folder = tools_folder(sh)?;
-        let name = format!("{package}-{version}");
+        let suffix = if self.optimized { "-optimized" } else { "" };
+        let name = format!("{package}-{version}{suffix}");
         // micromamba refuses a folder that another installer has written to.
         let (cargo_root, conda_root) = (folder.join(&name), folder.join("conda"));
         let conda_prefix = conda_root.join("envs").join(&name);
@@ -102,9 +105,11 @@ impl Tool<'_> {
             sh,
             "cargo install {package}@{version} --locked --force {features...} --bin {program} --root {root}"
         );
-        // An optimized build of Trunk alone takes a quarter of an hour on two cores.
         command
-            .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0")
+            .env(
+                "CARGO_PROFILE_RELEASE_OPT_LEVEL",
+                if self.optimized { "2" } else { "0" },
+            )
             .env("CARGO_PROFILE_RELEASE_LTO", "off")
             .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16")
     }
@@ -141,6 +146,7 @@ mod tests {
         program: "demo",
         version: "1.2.3",
         default_features: false,
+        optimized: false,
     };
     const CARGO_ROOT: &str = "tools/demo-cli-1.2.3";
     const CONDA_PREFIX: &str = "tools/conda/envs/demo-cli-1.2.3";

@@ -1,6 +1,7 @@
 //! Development commands. `cargo xtask help` lists them.
 
 mod bench;
+mod bindgen_cache;
 mod browser;
 mod build;
 mod evidence;
@@ -88,7 +89,11 @@ struct Forwarded {
 }
 
 fn main() -> ExitCode {
-    match run(Command::parse()) {
+    let result = match bindgen_cache::real_program() {
+        Some(program) => bindgen_cache::run(&program, &Vec::from_iter(std::env::args_os().skip(1))),
+        None => run(Command::parse()),
+    };
+    match result {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("error: {error:#}");

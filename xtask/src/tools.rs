@@ -8,6 +8,7 @@ use anyhow::{Context, Result, bail};
 use xshell::{Cmd, Shell, cmd};
 
 use crate::install::Tool;
+use crate::{bindgen_cache, paths};
 
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 const TRUNK_VERSION: &str = "0.21.14";
@@ -16,41 +17,65 @@ const SEMVER_CHECKS_VERSION: &str = "0.51.0";
 /// Trunk and the wasm-bindgen that matches `Cargo.lock`.
 pub struct Trunk {
     program: PathBuf,
-    /// PATH with wasm-bindgen's folder first, so that Trunk downloads nothing.
+    bindgen: PathBuf,
+    /// PATH with a folder first that has a wasm-bindgen, so that Trunk downloads nothing.
     path: OsString,
 }
 
 impl Trunk {
+    /// The tools for a single build.
     pub fn find_or_install(sh: &Shell) -> Result<Trunk> {
+        Trunk::with_bindgen(sh, false)
+    }
+
+    /// The tools for `--watch`, where wasm-bindgen's speed matters more than the time to install it.
+    pub fn for_watching(sh: &Shell) -> Result<Trunk> {
+        let trunk = Trunk::with_bindgen(sh, true)?;
+        let folder = paths::target().join("watch-tools");
+        bindgen_cache::install(&folder)?;
+        let path = path_with(sh, folder)?;
+        Ok(Trunk { path, ..trunk })
+    }
+
+    fn with_bindgen(sh: &Shell, optimized: bool) -> Result<Trunk> {
         let id = cmd!(sh, "cargo pkgid --locked wasm-bindgen").read()?;
         let (_, version) = id
             .rsplit_once('@')
             .context("Cargo.lock has no wasm-bindgen version")?;
         // The default features of both tools are TLS and an update check.
-        let tool = |package, program, version| Tool {
+        let tool = |package, program, version, optimized| Tool {
             package,
             program,
             version,
             default_features: false,
+            optimized,
         };
-        let mut bindgen = tool("wasm-bindgen-cli", "wasm-bindgen", version).find_or_install(sh)?;
-        bindgen.pop();
-        let path = env::join_paths(
-            [bindgen]
-                .into_iter()
-                .chain(env::split_paths(&sh.var("PATH")?)),
-        )?;
-        let program = tool("trunk", "trunk", TRUNK_VERSION).find_or_install(sh)?;
-        Ok(Trunk { program, path })
+        let bindgen =
+            tool("wasm-bindgen-cli", "wasm-bindgen", version, optimized).find_or_install(sh)?;
+        let path = path_with(sh, bindgen.with_file_name(""))?;
+        let program = tool("trunk", "trunk", TRUNK_VERSION, false).find_or_install(sh)?;
+        Ok(Trunk {
+            program,
+            bindgen,
+            path,
+        })
     }
 
     pub fn command<'a>(&self, sh: &'a Shell) -> Cmd<'a> {
         sh.cmd(&self.program)
             .arg("--skip-version-check")
             .env("PATH", &self.path)
+            .env(bindgen_cache::PROGRAM, &self.bindgen)
             // Trunk rejects the usual NO_COLOR=1.
             .env_remove("NO_COLOR")
     }
+}
+
+fn path_with(sh: &Shell, first: PathBuf) -> Result<OsString> {
+    let path = sh.var("PATH")?;
+    Ok(env::join_paths(
+        [first].into_iter().chain(env::split_paths(&path)),
+    )?)
 }
 
 pub fn semver_checks(sh: &Shell) -> Result<PathBuf> {
@@ -59,6 +84,7 @@ pub fn semver_checks(sh: &Shell) -> Result<PathBuf> {
         program: "cargo-semver-checks",
         version: SEMVER_CHECKS_VERSION,
         default_features: true,
+        optimized: false,
     };
     tool.find_or_install(sh)
 }

@@ -1,0 +1,94 @@
+//! Skips wasm-bindgen for a module that has not changed.
+//!
+//! Trunk runs wasm-bindgen on every module after every edit, even that of a style sheet, and debug modules are large.
+//! Under `--watch`, a copy of this program takes wasm-bindgen's place on Trunk's PATH.
+
+use std::env;
+use std::ffi::OsString;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::{Context, Result, ensure};
+
+const NAME: &str = "wasm-bindgen";
+/// The variable that tells the copy where the real program is.
+pub const PROGRAM: &str = "HIGHWATER_WASM_BINDGEN";
+
+/// Copies this program into `folder` under wasm-bindgen's name.
+pub fn install(folder: &Path) -> Result<()> {
+    fs::create_dir_all(folder)?;
+    let copy = folder.join(NAME).with_extension(env::consts::EXE_EXTENSION);
+    fs::copy(env::current_exe()?, copy)?;
+    Ok(())
+}
+
+/// The real wasm-bindgen, if this process is the copy.
+pub fn real_program() -> Option<PathBuf> {
+    let is_copy = env::current_exe().ok()?.file_stem()? == NAME;
+    env::var_os(PROGRAM).filter(|_| is_copy).map(PathBuf::from)
+}
+
+/// Runs `program`, unless its output was made from the same module.
+pub fn run(program: &Path, arguments: &[OsString]) -> Result<()> {
+    let bind = || {
+        let status = Command::new(program).args(arguments).status()?;
+        ensure!(status.success(), "{NAME} ended with {status}");
+        Ok(())
+    };
+    let Some((input, output)) = files(arguments) else {
+        return bind();
+    };
+    // Cargo relinks a module even if an edit does not affect it, so the content decides.
+    let module = fs::read(input).with_context(|| format!("cannot read {}", input.display()))?;
+    let last_input = output.with_extension("input");
+    let modified = |path: &Path| fs::metadata(path).and_then(|file| file.modified()).ok();
+    // A plain `trunk build` writes the same output, and leaves it newer than the saved input.
+    let is_ours = modified(&output).is_some_and(|time| Some(time) <= modified(&last_input));
+    if !(is_ours && fs::read(&last_input)? == module) {
+        bind()?;
+        fs::write(last_input, module)?;
+    }
+    Ok(())
+}
+
+/// The module that wasm-bindgen reads, and the one that it writes.
+fn files(arguments: &[OsString]) -> Option<(&Path, PathBuf)> {
+    let words = || arguments.iter().filter_map(|word| word.to_str());
+    let value = |flag| words().find_map(|word| word.strip_prefix(flag));
+    let input = words().find(|word| word.ends_with(".wasm"))?;
+    let output = Path::new(value("--out-dir=")?).join(format!("{}_bg.wasm", value("--out-name=")?));
+    Some((Path::new(input), output))
+}
+
+#[cfg(test)]
+#[cfg(unix)]
+mod tests {
+    use xshell::Shell;
+
+    use super::*;
+
+    #[test]
+    fn only_a_changed_module_or_a_missing_output_is_bound_again() {
+        let temporary = Shell::new().unwrap().create_temp_dir().unwrap();
+        let folder = temporary.path().to_str().unwrap();
+        let [input, output, log] =
+            ["a.wasm", "a_bg.wasm", "log"].map(|name| format!("{folder}/{name}"));
+        let script = format!("cp {input} {output}; cat {input} >> {log}");
+        let arguments = [
+            "-c",
+            &script,
+            &format!("--out-dir={folder}"),
+            "--out-name=a",
+            &input,
+        ];
+        let bind = |module: &str| {
+            fs::write(&input, module).unwrap();
+            run(Path::new("sh"), &arguments.map(OsString::from)).unwrap();
+        };
+        ["1", "1", "2", "2", "1"].into_iter().for_each(bind);
+        fs::remove_file(&output).unwrap();
+        bind("1");
+        assert_eq!(fs::read_to_string(&log).unwrap(), "1211");
+    }
+}
