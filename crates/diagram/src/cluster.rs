@@ -16,7 +16,7 @@ mod zones;
 pub use clients::{Consumer, Records, SendState, Sent};
 pub use drawing::figure;
 pub use log::{Cell, CellState};
-pub use network::{Flight, FlightState, Link, LinkState, Motion};
+pub use network::{Flight, FlightState, Link, LinkState, Motion, port_offset};
 pub use parts::{Parts, UnknownPart};
 pub use snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};
 pub use zones::{Zone, Zones};

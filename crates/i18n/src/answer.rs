@@ -88,7 +88,10 @@ pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
                 .unwrap_or_default();
         }
         _ if words.severity == Severity::Good && answer.copies.is_some() => {
-            words.note = std::mem::replace(&mut words.value, say!(text, TableAcked));
+            words.value = say!(text, TableAcked);
+            if answer.severity(Part::Copies) == Severity::Warning {
+                (words.note, words.severity) = (say!(text, TableOneCopy), Severity::Warning);
+            }
         }
         _ => {}
     }

@@ -31,7 +31,7 @@ fn marks_view(marks: Vec<Mark>) -> impl IntoView {
             .map_or(0, |next| next.column - mark.column);
         view! {
             <div class=format!("cl-{}", mark.term) style=format!("--span:{span}")>
-                <span data-term=mark.term>{mark.text.clone()}</span>
+                <span data-term=mark.term class:cl-shared=mark.is_shared>{mark.name}<b>{format!(" {}", mark.offset)}</b></span>
             </div>
         }
     });

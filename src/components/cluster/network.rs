@@ -1,7 +1,7 @@
 //! Connections and the messages that travel along them.
 
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::{Flight, FlightState, Row, labels};
+use highwater_diagram::cluster::{Flight, FlightState, Row, labels, port_offset};
 use highwater_i18n::say;
 use leptos::prelude::*;
 
@@ -30,7 +30,8 @@ pub fn Network(board: Board) -> impl IntoView {
     let text = use_text();
     let flows = board.select(move |snapshot, parts| labels::flows(text, snapshot, parts));
     let flow = move |flow: labels::Flow| {
-        let style = |node| Some(format!("grid-row:{}", board.row(Row::Node(node))?));
+        let lower = lower(flow.at, flow.to);
+        let style = |node| Some(format!("grid-row:{};{lower}", board.row(Row::Node(node))?));
         view! {
             <span class="cl-flow" style=style(flow.at) aria-hidden="true">{flow.text}</span>
             <i class="cl-flow-arrow" style=style(flow.to) />
@@ -40,12 +41,17 @@ pub fn Network(board: Board) -> impl IntoView {
     (wires, flows, messages)
 }
 
+fn lower(from: Node, to: Node) -> String {
+    format!("--lower:{}px", port_offset(from, to))
+}
+
 /// The style of a wire between two nodes, if both are shown.
 fn route(board: Board, from: Node, to: Node) -> Option<String> {
+    let lower = lower(from, to);
     let (from, to) = (board.row(Row::Node(from))?, board.row(Row::Node(to))?);
     let (span, upwards) = (from.abs_diff(to), u8::from(to < from));
     Some(format!(
-        "grid-row:{}/span {span};--span:{span};--up:{upwards}",
+        "grid-row:{}/span {span};--span:{span};--up:{upwards};{lower}",
         from.min(to)
     ))
 }

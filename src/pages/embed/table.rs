@@ -54,7 +54,7 @@ fn TableRow(widget: Widget, index: usize, row: Row, cells: Vec<PartText>) -> imp
         <div role="row" on:click=move |_| widget.toggle_row(index)>
             <div role="rowheader">
                 <button type="button" aria-expanded=move || is_open().to_string()>{row.label(text)}</button>
-                " "<span>{row.isr()}</span>
+                " "<span>{row.isr(text)}</span>
             </div>
             {cells.into_iter().map(cell).collect_view()}
         </div>

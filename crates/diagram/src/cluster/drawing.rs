@@ -10,6 +10,7 @@ use highwater_i18n::arg::millis;
 use highwater_i18n::{Text, say};
 
 use super::labels::{self, Label, Mark};
+use super::network::port_offset;
 use super::parts::Parts;
 use super::snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};
 use super::zones::Zone;
@@ -173,7 +174,11 @@ impl Canvas<'_> {
         }
         let baseline = top + CELL_HEIGHT + 15;
         let marks = labels::marks(replica, self.parts);
-        let room = |mark: &Mark| text_width(12, &mark.text) + MARK_GAP;
+        let label = |mark: &Mark| match mark.is_shared {
+            true => format!("{} =", mark.name),
+            false => format!("{} {}", mark.name, mark.offset),
+        };
+        let room = |mark: &Mark| text_width(12, &label(mark)) + MARK_GAP;
         // A label starts at its line, unless the one before it or the card's edge is in the way.
         let (mut free, mut needed) = (left, marks.iter().map(room).sum::<i32>());
         for mark in &marks {
@@ -185,7 +190,7 @@ impl Canvas<'_> {
                 self.rect(&class, [line - 1, top - 3, 3, CELL_HEIGHT + 7], 1);
             }
             let x = line.min(self.width - needed).max(free);
-            self.write(&class, x, baseline, &mark.text);
+            self.write(&class, x, baseline, &label(mark));
             (free, needed) = (x + room(mark), needed - room(mark));
         }
         baseline + 6
@@ -195,29 +200,28 @@ impl Canvas<'_> {
         let Canvas { snapshot, left, .. } = *self;
         let route = |from: Node, to: Node| {
             let row = |node| ports.iter().position(|(other, _)| *other == node);
+            let lower = port_offset(from, to);
             let (from, to) = (row(from)?, row(to)?);
-            let x = left - left * (3 + from.abs_diff(to).min(6) as i32) / 10;
-            Some((x, ports[from].1, ports[to].1))
+            let x = left - left * (62 + 8 * from.abs_diff(to) as i32).min(96) / 100;
+            Some((x, ports[from].1 + lower, ports[to].1 + lower))
         };
         for link in &snapshot.links {
             if let Some(route) = route(link.from, link.to) {
                 self.wire(labels::link_class(link.state), route);
             }
         }
-        let port = |node| {
-            ports
-                .iter()
-                .find(|(other, _)| *other == node)
-                .map(|(_, y)| *y)
-        };
         for flow in labels::flows(self.text, snapshot, self.parts) {
+            let port = |node| {
+                let (_, y) = ports.iter().find(|(other, _)| *other == node)?;
+                Some(y + port_offset(flow.at, flow.to))
+            };
             let (Some(y), Some(to)) = (port(flow.at), port(flow.to)) else {
                 continue;
             };
             let width = text_width(11, &flow.text) + 2;
-            let x = left - 10 - width;
-            self.rect("x-paper", [x, y - 8, width, 16], 0);
-            self.write("cl-flow", x + width / 2, y + 4, &flow.text);
+            let x = (left - 4 - width).max(0);
+            self.rect("x-paper", [x, y + 3, width, 15], 0);
+            self.write("cl-flow", x + width / 2, y + 15, &flow.text);
             self.arrow(to);
         }
         let flights = snapshot

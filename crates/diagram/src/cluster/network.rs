@@ -49,6 +49,16 @@ impl Link {
     }
 }
 
+/// How far below the ports of two nodes their wire attaches, in px. The producer's wire stays apart from the others, so
+/// that it does not seem to lead to the followers.
+pub fn port_offset(from: Node, to: Node) -> i32 {
+    if [from, to].contains(&Node::Producer) {
+        0
+    } else {
+        12
+    }
+}
+
 fn is_stalled(simulation: &Simulation, from: Node, to: Node) -> bool {
     matches!(from, Node::Broker(id) if simulation.is_blackholed(id))
         || matches!(to, Node::Broker(id) if simulation.is_unresponsive(id))

@@ -5,7 +5,7 @@ use highwater_core::kafka::event::{EventKind, TransactionState};
 use highwater_core::kafka::ids::{BrokerId, LeaderEpoch, Millis, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::partition::PartitionState;
-use highwater_core::kafka::settings::FetchMode;
+use highwater_core::kafka::settings::{FetchMode, Isolation};
 use highwater_core::scenario::Script;
 use highwater_core::sim::{Instant, Run, Simulation};
 
@@ -119,6 +119,10 @@ pub struct ClusterSnapshot {
     pub partition: PartitionState,
     /// Whether the controller is running.
     pub controller_up: bool,
+    /// The topic's `min.insync.replicas`, according to the controller.
+    pub min_isr: u32,
+    /// Whether the consumer reads with `read_committed`.
+    pub reads_committed: bool,
     /// The replicas. Their order never changes during a run.
     pub brokers: Vec<Replica>,
     /// The brokers that hold no replica.
@@ -200,6 +204,8 @@ impl ClusterSnapshot {
             at: instant.at,
             partition: partition.clone(),
             controller_up: cluster.controller.running,
+            min_isr: cluster.controller.config.min_insync_replicas,
+            reads_committed: cluster.settings.isolation == Isolation::ReadCommitted,
             brokers: brokers.collect(),
             spare_brokers: cluster
                 .brokers

@@ -10,6 +10,7 @@ const GAP: u32 = 3;
 const PADDING: u32 = 5;
 /// Below this width, a run's label is above its cells.
 const LABEL_BESIDE: u32 = 560;
+const LABEL_SHARE: u32 = 38;
 const SMALL: TextStyle = TextStyle::new("x-text", 11, false);
 
 /// One run of a table.
@@ -34,12 +35,13 @@ pub fn share(part: Part) -> u32 {
 
 /// Draws a row for each run, under the headings of the columns.
 pub fn outcomes(columns: &[(Part, String)], runs: &[Outcome], width: u32) -> Figure {
+    let shares = || columns.iter().map(|(part, _)| share(*part));
+    let label_percent = (100 * LABEL_SHARE / (LABEL_SHARE + shares().sum::<u32>())).max(30);
     let left = if width >= LABEL_BESIDE {
-        width * 3 / 10
+        width * label_percent / 100
     } else {
         0
     };
-    let shares = || columns.iter().map(|(part, _)| share(*part));
     let available = width + GAP - left - columns.len() as u32 * GAP;
     let widths: Vec<u32> = shares()
         .map(|share| available * share / shares().sum::<u32>())

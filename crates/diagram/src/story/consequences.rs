@@ -12,6 +12,7 @@ use highwater_i18n::because::Narrator;
 use highwater_i18n::{Arg, Text, say, step};
 use highwater_summary::Faults;
 
+use super::isr;
 use super::rows::Frame;
 use crate::scenes::{LONG_PAUSE, Opening, Scene};
 use crate::steps::labels::duration;
@@ -48,6 +49,16 @@ fn line(text: &Text, phrases: Vec<String>) -> String {
 fn phrases(text: &Text, run: &Run, scene: &Scene, events: &[Event], with_isr: bool) -> Vec<String> {
     let mut phrases = Vec::from_iter(failed_step(text, run, scene));
     phrases.extend(quorum_change(text, run, scene));
+    if isr::is_removal(run, scene) {
+        let limit = run.scenario.settings.replica_lag_time_max;
+        let lagged = say!(text, SceneLagged, time = duration(limit));
+        phrases.push(say!(
+            text,
+            LimitChecked,
+            limit = lagged,
+            time = duration(Millis(limit.0 / 2))
+        ));
+    }
     let (election, isr) = partition_changes(text, run, scene, events);
     let has_election = election.is_some();
     phrases.extend(election);

@@ -8,18 +8,16 @@ use highwater_i18n::arg::isr_change;
 use super::rows::Frame;
 use crate::scenes::{Opening, Scene};
 
-/// Whether one of the scenes opens with a leader's removal of a follower that lags.
-pub fn is_subject(run: &Run, scenes: &[Scene]) -> bool {
-    scenes.iter().any(|scene| {
-        let Opening::Timer(event) = scene.opening else {
-            return false;
-        };
-        matches!(
-            &run.events[event.0 as usize].kind,
-            EventKind::PartitionChanged { before, after, reason: ChangeReason::AlterPartition(_), .. }
-                if !before.isr.minus(&after.isr).is_empty()
-        )
-    })
+/// Whether the scene opens with a leader's removal of a follower that lags.
+pub fn is_removal(run: &Run, scene: &Scene) -> bool {
+    let Opening::Timer(event) = scene.opening else {
+        return false;
+    };
+    matches!(
+        &run.events[event.0 as usize].kind,
+        EventKind::PartitionChanged { before, after, reason: ChangeReason::AlterPartition(_), .. }
+            if !before.isr.minus(&after.isr).is_empty()
+    )
 }
 
 /// The ISR before and after a scene. Empty if it did not change, except in the first row.

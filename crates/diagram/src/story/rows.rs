@@ -134,7 +134,9 @@ fn rows(
     let first = scenes[..count - 1].partition_point(|scene| scene.end.at < from);
     let is_spoiler_free = until.is_some_and(|until| until < scenes[scenes.len() - 1].end);
     let places: Vec<Place> = of.scenes.places().collect();
-    let follows_isr = isr::is_subject(run, &scenes[..count]);
+    let follows_isr = scenes[..count]
+        .iter()
+        .any(|scene| isr::is_removal(run, scene));
 
     let mut rows: Vec<(Place, Row)> = Vec::new();
     let (mut previous, mut expected) = (None, first);

@@ -11,7 +11,7 @@ pub fn figure(text: &Text, rows: &[Row], width: u32) -> (Figure, Vec<String>) {
     let table = Table::new(text, rows);
     let outcome = |row: &Row| Outcome {
         label: row.label(text),
-        isr: row.isr(),
+        isr: row.isr(text),
         cells: table.cells(text, row),
     };
     let outcomes: Vec<_> = rows.iter().map(outcome).collect();

@@ -151,11 +151,16 @@ impl Row {
     }
 
     /// The ISR at the start of the run, and at its end if it differs.
-    pub fn isr(&self) -> String {
+    pub fn isr(&self, text: &Text) -> String {
         let run = &self.session.result.run;
-        let [first, last] = [Instant::default(), run.end()]
-            .map(|at| run.at(at).cluster().controller.partition.isr.clone());
-        isr_change(&first, &last)
+        let partition = |at| run.at(at).cluster().controller.partition.clone();
+        let [first, last] = [Instant::default(), run.end()].map(partition);
+        let isr = isr_change(&first.isr, &last.isr);
+        match last.leader {
+            Some(_) => isr,
+            // Without ELR, the last member stays in the ISR while it is down.
+            None => say!(text, AnswerNotes, a = isr, b = say!(text, ClusterNoLeader)),
+        }
     }
 
     /// One part of the row's answer.
@@ -245,7 +250,7 @@ mod tests {
                 .cells(&text, row)
                 .into_iter()
                 .map(|cell| cell.full_value(&text));
-            [row.isr()]
+            [row.isr(&text)]
                 .into_iter()
                 .chain(cells)
                 .collect::<Vec<_>>()
@@ -264,7 +269,7 @@ mod tests {
             [
                 "Copies at ack | Writes",
                 "ISR {1} | no ack | rejected (NOT_ENOUGH_REPLICAS)",
-                "ISR {1, 2, 3} → {1} | 1 of 3 | acknowledged (never stopped)",
+                "ISR {1, 2, 3} → {1} | 1 of 3 | acknowledged (with one copy, so one failure can lose it)",
                 "Every row – Data: nothing lost; Reads: never stopped."
             ]
         );

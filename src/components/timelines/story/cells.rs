@@ -24,7 +24,7 @@ fn with_flash<T: Clone + PartialEq + Send + Sync + 'static>(
 }
 
 #[component]
-pub fn ClientView(class: &'static str, cell: Signal<ClientCell>) -> impl IntoView {
+pub fn ClientView(class: &'static str, name: String, cell: Signal<ClientCell>) -> impl IntoView {
     let cell = with_flash(cell);
     move || {
         let (ClientCell { labels, is_offline }, flash) = cell.get();
@@ -34,7 +34,7 @@ pub fn ClientView(class: &'static str, cell: Signal<ClientCell>) -> impl IntoVie
             view! { <p>{(!strong.is_empty()).then(|| view! { <b class=tone_class(tone)>{strong}</b>" " })}<span>{rest}</span></p> }
         };
         let offline = if is_offline { "st-offline" } else { "" };
-        view! { <div class=format!("{class} {offline} {flash}") role="cell">{labels.into_iter().map(label).collect_view()}</div> }
+        view! { <div class=format!("{class} {offline} {flash}") data-name=name.clone() role="cell">{labels.into_iter().map(label).collect_view()}</div> }
     }
 }
 

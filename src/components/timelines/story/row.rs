@@ -84,13 +84,13 @@ pub(super) fn SceneRow(board: Board, index: usize) -> impl IntoView {
                 <button type="button" aria-expanded=move || is_open.get().to_string() on:keydown=move_focus>{words}</button>
             </div>
             <Show when=move || shown(Panel::Acks)>
-                <ClientView class="st-producer" cell=Signal::derive(move || row.read().producer.clone()) />
+                <ClientView class="st-producer" name=say!(text, ClusterProducer) cell=Signal::derive(move || row.read().producer.clone()) />
             </Show>
             <For each=move || 0..logs.get() key=|column| *column let:column>
                 <ReplicaView cell=Signal::derive(move || row.read().replicas.get(column).cloned().unwrap_or_default()) />
             </For>
             <Show when=move || shown(Panel::Visibility)>
-                <ClientView class="st-consumer" cell=Signal::derive(move || row.read().consumer.clone()) />
+                <ClientView class="st-consumer" name=say!(text, ClusterConsumer) cell=Signal::derive(move || row.read().consumer.clone()) />
             </Show>
         </div>
         <Show when=move || is_open.get()><SceneSteps board row /></Show>

@@ -1,5 +1,6 @@
 //! The text of a replica's log: its cells, their legend and a description for screen readers.
 
+use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::record::Payload;
 use highwater_i18n::arg::list;
 use highwater_i18n::{Arg, Text, say};
@@ -84,8 +85,12 @@ fn cell_name(cell: &Cell) -> String {
 /// An offset that is named under a log or beside it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// Such as "HW 4".
-    pub text: String,
+    /// Such as "HW".
+    pub name: &'static str,
+    /// The offset.
+    pub offset: Offset,
+    /// Whether the next mark has the same offset, so that a row of labels can read "HW = LEO 4".
+    pub is_shared: bool,
     /// Its glossary entry, and the suffix of its CSS class.
     pub term: &'static str,
     /// The number of cells before it.
@@ -106,7 +111,9 @@ pub fn marks(replica: &Replica, parts: Parts) -> Vec<Mark> {
     ];
     let shown = all.into_iter().filter(|(shown, ..)| *shown);
     let mark = |(_, name, term, offset)| Mark {
-        text: format!("{name} {offset}"),
+        name,
+        offset,
+        is_shared: term == "hw" && parts.leo && offset == replica.leo,
         term,
         column: replica.column(offset),
     };
@@ -206,7 +213,7 @@ pub fn describe_log(text: &Text, replica: &Replica, parts: Parts) -> String {
     groups.push((&[CellState::Removed], say!(text, ClusterKeyRemoved)));
     let markers: Vec<_> = marks(replica, parts)
         .into_iter()
-        .map(|mark| mark.text)
+        .map(|mark| format!("{} {}", mark.name, mark.offset))
         .collect();
     let mut clauses = Vec::from_iter((!markers.is_empty()).then(|| markers.join(", ")));
     for (states, meaning) in groups {

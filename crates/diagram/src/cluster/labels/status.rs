@@ -10,10 +10,13 @@ use highwater_i18n::{Text, say};
 use super::{Label, Tone, broker_set, isr, name, records};
 use crate::cluster::{ClusterSnapshot, Parts, Records, Replica, SendState, Sent, Zone};
 
-/// The roles that the controller gives a broker, shown next to its name.
+/// The labels next to a name: the roles that the controller gives a broker, or the consumer's isolation level.
 pub fn roles(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> Vec<Label> {
     let Node::Broker(id) = node else {
-        return Vec::new();
+        let reads_committed = node == Node::Consumer && snapshot.reads_committed;
+        return Vec::from_iter(
+            reads_committed.then(|| Tone::Warning.label("read_committed").term("lso")),
+        );
     };
     let partition = &snapshot.partition;
     let mut labels = Vec::new();
@@ -174,6 +177,7 @@ fn controller_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> V
                 .label(isr(text, partition.isr.iter()))
                 .term("isr"),
         );
+        labels.push(Tone::Quiet.label(say!(text, ClusterMinIsr, n = snapshot.min_isr)));
     }
     if !partition.elr.is_empty() {
         labels.push(

@@ -192,7 +192,7 @@ fn the_view_matches_the_engine_at_every_event_of_every_built_in_scenario() {
 }
 
 #[test]
-fn messages_show_what_they_carry_and_an_idle_fetch_waits_at_the_leader() {
+fn messages_show_what_they_carry_and_idle_connections_what_they_are_for() {
     let run = simulate("at 100ms produce");
     let at = |ms| checked(&run, end_of(Millis(ms)));
     let flights = |ms| -> Vec<_> {
@@ -202,10 +202,19 @@ fn messages_show_what_they_carry_and_an_idle_fetch_waits_at_the_leader() {
             .map(|flight| labels::flight(&Text::english(), flight, Parts::ALL).text)
             .collect()
     };
-    assert_eq!(
-        status(&at(99), Node::Broker(BrokerId(1))),
-        ["idle fetch from 2, 3, consumer"]
-    );
+    let flows = |ms| -> Vec<_> {
+        let flows = labels::flows(&Text::english(), &at(ms), Parts::ALL).into_iter();
+        flows.map(|flow| (flow.text, flow.to)).collect()
+    };
+    let broker = |id| Node::Broker(BrokerId(id));
+    let idle = [
+        ("replicate", broker(2)),
+        ("replicate", broker(3)),
+        ("write", broker(1)),
+        ("read", Node::Consumer),
+    ];
+    assert_eq!(flows(99), idle.map(|(text, to)| (text.to_owned(), to)));
+    assert_eq!(flows(100), []);
     assert_eq!(flights(100), ["m1"]);
     assert_eq!(flights(101), ["m1, HW 0", "m1, HW 0"]);
     assert_eq!(status(&at(101), Node::Consumer), ["m1 not visible yet"]);
