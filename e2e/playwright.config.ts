@@ -21,6 +21,7 @@ const args = [
 ];
 
 const skipped = process.env.HIGHWATER_FULL ? [] : [/@full/];
+const skippedOnDesktop = process.env.HIGHWATER_FULL ? [] : [/@full/, /@phone/];
 
 export default defineConfig({
   testDir: "tests",
@@ -43,9 +44,9 @@ export default defineConfig({
     screenshot: "only-on-failure",
     launchOptions: { executablePath: process.env.HIGHWATER_CHROMIUM, args },
   },
-  // Every test runs at desktop size. Title tags: @phone also runs at phone size, @mobile only there, @full only with --full.
+  // Title tags: @phone runs at phone size, and with --full at desktop size too; @mobile only at phone size; @full only with --full.
   projects: [
-    { name: "desktop", use: { viewport: { width: 1440, height: 900 } }, grepInvert: [/@mobile/, ...skipped] },
+    { name: "desktop", use: { viewport: { width: 1440, height: 900 } }, grepInvert: [/@mobile/, ...skippedOnDesktop] },
     {
       name: "phone",
       use: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
