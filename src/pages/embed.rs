@@ -4,6 +4,7 @@ mod errors;
 mod state;
 mod table;
 
+use highwater_diagram::cluster::Parts;
 use highwater_i18n::say;
 use highwater_i18n::warnings::Severity;
 use highwater_lab::export::main_settings;
@@ -100,7 +101,7 @@ fn Content(widget: Widget) -> impl IntoView {
         <RunWarnings only=Severity::Warning />
         {options.answer.then(Verdict)}
         <div class="widget-diagrams" class:widget-pair=move || lab.run_b.read().is_some()>
-            {options.cluster.then(|| view! { <ClusterView /> })}
+            {options.cluster.then(|| view! { <ClusterView parts=Parts::ALL.without(&options.hide) /> })}
             {options.messages.then(|| view! { <Diagrams /> })}
             {(options.show.contains(&true) && !options.messages).then(|| view! { <Timelines panels=options.show compact has_switch=widget.expanded /> })}
         </div>

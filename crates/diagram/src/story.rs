@@ -4,8 +4,8 @@
 
 mod clients;
 mod consequences;
-mod isr;
 mod log;
+mod partition;
 mod replica;
 mod rows;
 #[cfg(test)]
@@ -84,8 +84,8 @@ pub struct Heading {
     pub title: String,
     /// What follows from it. May be empty.
     pub consequences: String,
-    /// The ISR's change, such as "ISR {1, 2, 3} → {1, 2}". Empty unless a follower is removed for lagging in the run.
-    pub isr: String,
+    /// The changes of the ISR and of the leader's HW, such as "ISR {1, 2, 3} → {1, 2}". Only some stories have them.
+    pub changes: Vec<String>,
     /// The scene's part in the answer.
     pub role: Role,
 }
@@ -202,8 +202,9 @@ impl Story {
         let mentions = |word: &str| {
             let mut headings = self.rows.iter().map(|row| &row.heading);
             headings.any(|h| {
-                [&h.title, &h.consequences, &h.isr]
-                    .iter()
+                [&h.title, &h.consequences]
+                    .into_iter()
+                    .chain(&h.changes)
                     .any(|words| words.contains(word))
             })
         };
@@ -301,7 +302,7 @@ impl Row {
         let mut lines = vec![
             self.heading.describe(text),
             self.heading.consequences.clone(),
-            self.heading.isr.clone(),
+            self.heading.changes.join("; "),
         ];
         lines.extend(client(say!(text, PanelAcks), &self.producer));
         let replicas = brokers.iter().zip(&self.replicas);

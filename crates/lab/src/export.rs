@@ -57,7 +57,7 @@ impl Export {
             settings = shared_settings(&session);
         } else {
             let sentences;
-            (drawing, sentences) = table::figure(text, options.rows, width);
+            (drawing, sentences) = table::figure(text, options.rows, options.hide, width);
             (title, about) = (name.clone(), sentences.join(" "));
             alt = alt::join(&with_colon(&name), sentences);
             settings = common_settings(options.rows);

@@ -15,7 +15,7 @@ use crate::i18n::use_text;
 #[component]
 pub fn Table(widget: Widget) -> impl IntoView {
     let (text, rows) = (use_text(), widget.rows.read_value());
-    let table = outcomes::Table::new(text, &rows);
+    let table = outcomes::Table::new(text, &rows, &widget.options.read_value().hide);
     let heading = |(_, name)| view! { <div role="columnheader">{name}</div> };
     let row = |(index, row): (usize, Row)| {
         let cells = table.cells(text, &row);

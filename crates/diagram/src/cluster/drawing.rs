@@ -32,9 +32,10 @@ pub fn figure(
     script: &Script,
     run: &Run,
     instant: Instant,
+    parts: Parts,
     width: u32,
 ) -> (Figure, String) {
-    let (width, parts) = (width.clamp(280, 4000) as i32, Parts::ALL);
+    let width = width.clamp(280, 4000) as i32;
     let left = if parts.messages {
         GUTTER.min(width / 4)
     } else {
@@ -124,19 +125,16 @@ impl Canvas<'_> {
         let name = labels::name(text, node);
         self.write("cl-name", left + PADDING, top + PORT + 4, &name);
         let after_name = left + 2 * PADDING + text_width(14, &name);
+        let roles = labels::roles(text, snapshot, node, parts);
         let status = labels::status(text, snapshot, node, parts);
         let replica = snapshot.replica(node);
         let bottom = 4 + match replica {
             Some(replica) => {
-                self.pills(
-                    &labels::roles(text, snapshot, node, parts),
-                    after_name,
-                    top + 8,
-                );
+                self.pills(&roles, after_name, top + 8);
                 let y = self.log(replica, top + 12 + LINE);
                 self.pills(&status, left + PADDING, y)
             }
-            None => self.pills(&status, after_name, top + 8),
+            None => self.pills(&[roles, status].concat(), after_name, top + 8),
         };
 
         // The background must precede the content in the SVG, but its height depends on the content, so insert it now.

@@ -19,6 +19,8 @@ const INSET: u32 = 10;
 const MIN_LANE: u32 = 84;
 /// The width that a title beside the lanes needs.
 const MIN_TITLE: u32 = 170;
+/// Below this width, a title is above the lanes.
+const TITLE_BESIDE: u32 = 480;
 const STRONG: TextStyle = TextStyle::new("x-ink", 12, true);
 const QUIET: TextStyle = TextStyle::new("x-text", 11, false);
 const AMBER: TextStyle = TextStyle::new("x-behind", 11, true);
@@ -53,8 +55,10 @@ impl Grid {
             .chain(consumer)
             .collect();
         let needed = all.len() as u32 * MIN_LANE;
-        let title = if needed + MIN_TITLE <= width {
-            MIN_TITLE.max(width / 4).min(width - needed)
+        let title = if width >= TITLE_BESIDE && needed + MIN_TITLE <= width {
+            MIN_TITLE
+                .max(2 * width / (all.len() as u32 + 2))
+                .min(width - needed)
         } else {
             0
         };
@@ -218,11 +222,18 @@ fn title(heading: &Heading, width: u32) -> Figure {
         (AMBER, &heading.pause),
         (STRONG, &heading.title),
         (QUIET, &heading.consequences),
-        (TextStyle::chip("x-hw"), &heading.isr),
     ];
     let words = lines.map(|(style, words)| Figure::paragraph(style, words, width - indent));
+    let mut changes = Flow::new(width - indent);
+    for change in &heading.changes {
+        changes.push(TextStyle::chip("x-hw"), change);
+    }
     let mut figure = number.finish();
-    figure.place(&Figure::column(0, words), indent, 0);
+    figure.place(
+        &Figure::column(0, words.into_iter().chain([changes.finish()])),
+        indent,
+        0,
+    );
     figure
 }
 

@@ -12,7 +12,7 @@ use highwater_i18n::because::Narrator;
 use highwater_i18n::{Arg, Text, say, step};
 use highwater_summary::Faults;
 
-use super::isr;
+use super::partition;
 use super::rows::Frame;
 use crate::scenes::{LONG_PAUSE, Opening, Scene};
 use crate::steps::labels::duration;
@@ -26,6 +26,7 @@ pub fn consequences(text: &Text, run: &Run, scene: &Scene) -> String {
     line(text, phrases(text, run, scene, events, true))
 }
 
+/// The line of a row. `with_isr` lists the ISR's members, for a row that does not show them separately.
 pub(super) fn of_frame(frame: &Frame<'_>, scene: &Scene, with_isr: bool) -> String {
     let mut all = Vec::from_iter(script_wait(frame, scene));
     all.extend(phrases(
@@ -35,6 +36,14 @@ pub(super) fn of_frame(frame: &Frame<'_>, scene: &Scene, with_isr: bool) -> Stri
         frame.events(),
         with_isr,
     ));
+    if !with_isr {
+        all.extend(partition::rejoined(
+            frame.text,
+            frame.run(),
+            scene,
+            frame.events.end,
+        ));
+    }
     line(frame.text, all)
 }
 
@@ -49,7 +58,7 @@ fn line(text: &Text, phrases: Vec<String>) -> String {
 fn phrases(text: &Text, run: &Run, scene: &Scene, events: &[Event], with_isr: bool) -> Vec<String> {
     let mut phrases = Vec::from_iter(failed_step(text, run, scene));
     phrases.extend(quorum_change(text, run, scene));
-    if isr::is_removal(run, scene) {
+    if partition::is_removal(run, scene) {
         let limit = run.scenario.settings.replica_lag_time_max;
         let lagged = say!(text, SceneLagged, time = duration(limit));
         phrases.push(say!(

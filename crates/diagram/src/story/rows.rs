@@ -8,7 +8,7 @@ use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::sim::{Instant, Run};
 use highwater_i18n::{Text, say};
 
-use super::{Heading, Row, Story, StorySource, clients, consequences, isr, replica, title};
+use super::{Heading, Row, Story, StorySource, clients, consequences, partition, replica, title};
 use crate::scenes::{LONG_PAUSE, Role, Scene};
 use crate::steps::labels::duration;
 use crate::timeline::{Lane, Mark, Span, SpanKind, Timeline};
@@ -134,9 +134,8 @@ fn rows(
     let first = scenes[..count - 1].partition_point(|scene| scene.end.at < from);
     let is_spoiler_free = until.is_some_and(|until| until < scenes[scenes.len() - 1].end);
     let places: Vec<Place> = of.scenes.places().collect();
-    let follows_isr = scenes[..count]
-        .iter()
-        .any(|scene| isr::is_removal(run, scene));
+    let mut tracker =
+        partition::Tracker::for_scenes(run, &scenes[..count], run.events_before(limit));
 
     let mut rows: Vec<(Place, Row)> = Vec::new();
     let (mut previous, mut expected) = (None, first);
@@ -169,15 +168,9 @@ fn rows(
             run: "",
             pause: pause(text, scene, index),
             title: title(text, run, scene, end),
-            consequences: consequences::of_frame(&frame, scene, !follows_isr),
-            isr: match follows_isr {
-                true => isr::change(
-                    &frame,
-                    &state.cluster().controller.partition.isr,
-                    rows.is_empty(),
-                ),
-                false => String::new(),
-            },
+            consequences: consequences::of_frame(&frame, scene, tracker.is_none()),
+            changes: (tracker.as_mut())
+                .map_or_else(Vec::new, |tracker| tracker.changes(text, state.cluster())),
             role: if is_spoiler_free {
                 Role::Context
             } else {
@@ -264,7 +257,7 @@ fn looks_same(a: &Row, b: &Row) -> bool {
             row.heading.pause.clone(),
             row.heading.title.clone(),
             row.heading.consequences.clone(),
-            row.heading.isr.clone(),
+            row.heading.changes.clone(),
         )
     };
     (&a.producer, &a.replicas, &a.consumer) == (&b.producer, &b.replicas, &b.consumer)

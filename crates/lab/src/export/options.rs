@@ -37,6 +37,8 @@ pub struct ExportOptions<'a> {
     pub without_answer: bool,
     /// The runs of a table of outcomes. If there are any, the table is the whole drawing.
     pub rows: &'a [Row],
+    /// The parts of the cluster view and the columns of a table to leave out.
+    pub hide: &'a [String],
 }
 
 impl<'a> ExportOptions<'a> {
@@ -50,6 +52,7 @@ impl<'a> ExportOptions<'a> {
             heading: &options.heading,
             without_answer: !options.answer,
             rows,
+            hide: &options.hide,
             ..ExportOptions::default()
         }
     }

@@ -7,8 +7,8 @@ use highwater_i18n::{Text, say};
 use crate::session::outcomes::{Row, Table};
 
 /// Draws the rows. Also returns a sentence for each, for screen readers.
-pub fn figure(text: &Text, rows: &[Row], width: u32) -> (Figure, Vec<String>) {
-    let table = Table::new(text, rows);
+pub fn figure(text: &Text, rows: &[Row], hide: &[String], width: u32) -> (Figure, Vec<String>) {
+    let table = Table::new(text, rows, hide);
     let outcome = |row: &Row| Outcome {
         label: row.label(text),
         isr: row.isr(text),

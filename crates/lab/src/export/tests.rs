@@ -221,6 +221,17 @@ fn widget_parameters_select_what_is_drawn() {
 }
 
 #[test]
+fn hidden_parts_of_the_cluster_are_not_drawn() {
+    let link = "?scenario=leo-6-4-5&show=cluster&answer=off&at=2200";
+    let draw = |hide| export_widget(&Text::english(), &format!("{link}&hide={hide}"), 358);
+    let (whole, stripped) = (draw(""), draw("controller,messages"));
+    for words in ["Controller", "replicate"] {
+        assert!(draws(&whole, words) && !draws(&stripped, words), "{words}");
+    }
+    assert!(draws(&stripped, "follower") && draws(&stripped, "HW = LEO 4"));
+}
+
+#[test]
 fn a_question_is_asked_but_not_answered() {
     for view in ["view=steps", "view=charts", "b.acks=all"] {
         let query = format!("?{view}&question=lost:Which+is+gone%3F&v=1");

@@ -18,7 +18,24 @@ pub const THEMES: &[&str] = &["auto", "light", "dark"];
 /// The parameters that only widgets accept.
 pub const NAMES: &[&str] = &[
     "show", "controls", "start", "end", "question", "caption", "theme", "autoplay", "height",
-    "load", "heading", "answer", "rows",
+    "load", "heading", "answer", "rows", "hide",
+];
+/// The valid values of the `hide` attribute: parts of the cluster view, then the columns of a table.
+pub const HIDEABLE: &[&str] = &[
+    "producer",
+    "followers",
+    "messages",
+    "leo",
+    "hw",
+    "isr",
+    "epochs",
+    "controller",
+    "consumer",
+    "legend",
+    "data",
+    "copies",
+    "writes",
+    "reads",
 ];
 /// The values of the `load` attribute. This module only validates them; the widget's boot script applies them.
 const LOADS: &[&str] = &["near", "touch"];
@@ -93,6 +110,8 @@ pub struct Options {
     pub answer: bool,
     /// The runs of a table of outcomes, as written. If not empty, the table replaces the diagrams.
     pub rows: String,
+    /// The parts of the cluster view and the columns of a table that are left out, from [`HIDEABLE`].
+    pub hide: Vec<String>,
     /// The caption below the diagram.
     pub caption: String,
     /// The colour scheme: `auto`, `light` or `dark`.
@@ -120,6 +139,7 @@ impl Default for Options {
             heading: String::new(),
             answer: true,
             rows: String::new(),
+            hide: Vec::new(),
             caption: String::new(),
             theme: "auto",
             autoplay: false,
@@ -244,6 +264,14 @@ fn set_attribute(options: &mut Options, name: &str, word: &str) {
                 let [timelines @ .., cluster, messages] = show;
                 options.show = timelines.map(|shown| shown || messages);
                 (options.cluster, options.messages) = (cluster, messages);
+            }
+        }
+        "hide" => {
+            for word in words(word) {
+                match HIDEABLE.contains(&word) {
+                    true => options.hide.push(word.to_owned()),
+                    false => reject(options, name, word, Expected::OneOf(HIDEABLE)),
+                }
             }
         }
         "controls" => {

@@ -61,12 +61,17 @@ pub struct Table {
 }
 
 impl Table {
-    /// Chooses the columns for `rows`.
-    pub fn new(text: &Text, rows: &[Row]) -> Table {
+    /// Chooses the columns for `rows`. The parts named in `hide` are left out, unless none would remain.
+    pub fn new(text: &Text, rows: &[Row], hide: &[String]) -> Table {
         let is_alike = |part: &Part| {
             (rows.windows(2)).all(|pair| pair[0].cell(text, *part) == pair[1].cell(text, *part))
         };
-        let (mut alike, mut columns): (Vec<_>, Vec<_>) = Part::ALL.into_iter().partition(is_alike);
+        let mut parts = Part::ALL.to_vec();
+        parts.retain(|part| !hide.iter().any(|hidden| hidden == name(*part)));
+        if parts.is_empty() {
+            parts = Part::ALL.to_vec();
+        }
+        let (mut alike, mut columns): (Vec<_>, Vec<_>) = parts.into_iter().partition(is_alike);
         if columns.is_empty() {
             std::mem::swap(&mut alike, &mut columns);
         }
@@ -89,6 +94,15 @@ impl Table {
             .iter()
             .map(|(part, _)| row.cell(text, *part))
             .collect()
+    }
+}
+
+fn name(part: Part) -> &'static str {
+    match part {
+        Part::Data => "data",
+        Part::Copies => "copies",
+        Part::Writes => "writes",
+        Part::Reads => "reads",
     }
 }
 
@@ -243,7 +257,7 @@ mod tests {
     /// The table as text: its headings, a line for each row, and what the rows have in common.
     fn lines(written: &str) -> Vec<String> {
         let (text, (rows, _)) = (Text::english(), table(written));
-        let table = Table::new(&text, &rows);
+        let table = Table::new(&text, &rows, &[]);
         let headings: Vec<_> = table.columns.iter().map(|(_, name)| name.clone()).collect();
         let line = |row: &Row| {
             let cells = table
@@ -273,6 +287,18 @@ mod tests {
                 "Every row – Data: nothing lost; Reads: never stopped."
             ]
         );
+    }
+
+    #[test]
+    fn hidden_columns_are_left_out_unless_none_would_remain() {
+        let (rows, _) = table("scenario=state-a | scenario=state-e unclean=on");
+        let columns = |hide: &str| -> Vec<Part> {
+            let options = link::widget::read(&format!("?hide={hide}"));
+            let table = Table::new(&Text::english(), &rows, &options.hide);
+            table.columns.into_iter().map(|(part, _)| part).collect()
+        };
+        assert_eq!(columns("copies,reads,legend"), [Part::Data, Part::Writes]);
+        assert_eq!(columns("data,copies,writes,reads"), Part::ALL);
     }
 
     #[test]

@@ -49,6 +49,8 @@ pub struct EmbedForm {
     pub playhead: Option<Playhead>,
     /// The runs of a table, as in the `rows` attribute.
     pub rows: String,
+    /// The parts that a ready figure leaves out, as in the `hide` attribute.
+    pub hide: String,
     /// Which of the settings in [`TOGGLES`] the reader can change.
     pub toggles: [bool; 4],
     /// The outcome that readers are asked to predict, such as `lost`. Empty if the widget asks no question.
@@ -90,6 +92,7 @@ impl EmbedForm {
             style: Style::Story,
             playhead: None,
             rows: String::new(),
+            hide: String::new(),
             toggles: [true; 4],
             question: "",
             start: String::new(),
@@ -126,6 +129,7 @@ impl EmbedForm {
             answer: options.answer,
             heading: options.heading,
             rows: options.rows,
+            hide: options.hide.join(","),
             caption: options.caption,
             start: typed("start"),
             end: typed("end"),
@@ -148,6 +152,7 @@ impl EmbedForm {
     pub fn choose(&mut self, kind: Kind, session: &Session) {
         let only = |place| std::array::from_fn(|index| index == place);
         self.kind = kind;
+        self.hide.clear();
         self.views = match kind {
             Kind::Story | Kind::Charts | Kind::Table => TIMELINES,
             Kind::Requests => only(MESSAGES),
@@ -246,6 +251,7 @@ impl EmbedForm {
                 "controls",
                 has_other_toggles.then(|| list(TOGGLES, &self.toggles)),
             ),
+            ("hide", typed(&self.hide)),
             ("answer", (!self.answer).then(|| "off".to_owned())),
             ("question", typed(self.question)),
             ("start", typed(&self.start)),

@@ -94,6 +94,10 @@ fn invalid_attributes_get_a_suggestion() {
         [error("theme", "drak", Some("dark"))]
     );
     assert_eq!(mistakes("?autoplay=yes"), [error("autoplay", "yes", None)]);
+    assert_eq!(
+        mistakes("?hide=hw,controler"),
+        [error("hide", "controler", Some("controller"))]
+    );
     assert_eq!(mistakes("?answer=no"), [error("answer", "no", Some("on"))]);
     for heights in ["400,9", "400,500,600", ",400"] {
         let expected = [error("height", heights, Some("auto"))];
