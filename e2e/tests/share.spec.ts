@@ -131,7 +131,7 @@ test("a ready figure is four clicks from the front page, and its rows open their
 
   expect(await shiftOfLateLoad(page, site, snippet)).toBeLessThan(0.05);
   const row = (name: string) => widget(page).getByRole("row", { name: new RegExp(`^${name}`) });
-  await expect(row("Healthy, min ISR 1")).toContainText("3 of 3");
+  await expect(row("Healthy")).toContainText("3 of 3");
   await expect(row("Two brokers down, min ISR 1")).toContainText(/ISR \{1\}\s*1 of 3\s*acknowledged/);
   await expect(row("Two brokers down, min ISR 2")).toContainText(/rejected NOT_.ENOUGH_.REPLICAS/);
   await row("Two brokers down, min ISR 2").getByRole("button").click();

@@ -84,8 +84,8 @@ pub struct Heading {
     pub title: String,
     /// What follows from it. May be empty.
     pub consequences: String,
-    /// The changes of the ISR and of the leader's HW, such as "ISR {1, 2, 3} → {1, 2}". Only some stories have them.
-    pub changes: Vec<String>,
+    /// The ISR if it is new, such as "ISR {1, 2, 3} → {1, 2}". Only a story that turns on it names it.
+    pub isr: String,
     /// The scene's part in the answer.
     pub role: Role,
 }
@@ -110,6 +110,8 @@ pub struct ReplicaCell {
     pub blocks: Vec<Block>,
     /// Its role or fault, if that changed in this scene.
     pub role: String,
+    /// Its LEO and HW if they are new, in a story that names the ISR.
+    pub offsets: String,
     /// How late its HW was.
     pub lag: Option<Lag>,
 }
@@ -202,9 +204,8 @@ impl Story {
         let mentions = |word: &str| {
             let mut headings = self.rows.iter().map(|row| &row.heading);
             headings.any(|h| {
-                [&h.title, &h.consequences]
-                    .into_iter()
-                    .chain(&h.changes)
+                [&h.title, &h.consequences, &h.isr]
+                    .iter()
                     .any(|words| words.contains(word))
             })
         };
@@ -283,7 +284,9 @@ impl ReplicaCell {
             log.push(say!(text, StoryEmptyLog));
         }
         let lag = self.lag.iter().map(|lag| lag.text.clone());
-        let parts = [log.join(" "), self.role.clone()].into_iter().chain(lag);
+        let parts = [log.join(" "), self.offsets.clone(), self.role.clone()]
+            .into_iter()
+            .chain(lag);
         parts
             .filter(|part| !part.is_empty())
             .collect::<Vec<_>>()
@@ -302,7 +305,7 @@ impl Row {
         let mut lines = vec![
             self.heading.describe(text),
             self.heading.consequences.clone(),
-            self.heading.changes.join("; "),
+            self.heading.isr.clone(),
         ];
         lines.extend(client(say!(text, PanelAcks), &self.producer));
         let replicas = brokers.iter().zip(&self.replicas);

@@ -65,11 +65,12 @@ pub fn part(text: &Text, answer: &Answer, part: Part) -> PartText {
 }
 
 /// A part for a table of runs. A table has no time axis and no cause line, so Writes says what the producer got, and
-/// why, in place of when a stop began.
+/// why, in place of when a stop began. Where a copy of a lost record remains is left to the run's story.
 pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     let mut words = part(text, answer, of);
     let is_endless = |of: Availability| of.stop.is_some_and(|stop| stop.end.is_none());
-    if of == Part::Reads && is_endless(answer.reads) {
+    let is_lost = matches!(answer.data, Data::Lost { .. });
+    if (of == Part::Reads && is_endless(answer.reads)) || (of == Part::Data && is_lost) {
         words.note.clear();
     }
     if of != Part::Writes {
@@ -80,6 +81,9 @@ pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     match (is_endless(answer.writes), answer.rejection) {
         (true, Some(error)) => {
             (words.value, words.note) = (say!(text, TableRejected), error.name().to_owned())
+        }
+        (true, None) => {
+            (words.value, words.note) = (say!(text, TableUnavailable), why.unwrap_or_default())
         }
         _ if why.is_some() => {
             let notes = why.into_iter().chain(failed);

@@ -188,7 +188,16 @@ impl Canvas<'_> {
                 self.rect(&class, [line - 1, top - 3, 3, CELL_HEIGHT + 7], 1);
             }
             let x = line.min(self.width - needed).max(free);
-            self.write(&class, x, baseline, &label(mark));
+            // Text is measured in the widest font, so "HW =" is set against the label that it continues in.
+            match mark.is_shared {
+                true => self.write(
+                    &format!("{class} cl-shared"),
+                    x + room(mark) - 4,
+                    baseline,
+                    &label(mark),
+                ),
+                false => self.write(&class, x, baseline, &label(mark)),
+            }
             (free, needed) = (x + room(mark), needed - room(mark));
         }
         baseline + 6

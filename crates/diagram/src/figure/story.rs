@@ -222,18 +222,11 @@ fn title(heading: &Heading, width: u32) -> Figure {
         (AMBER, &heading.pause),
         (STRONG, &heading.title),
         (QUIET, &heading.consequences),
+        (TextStyle::chip("x-hw"), &heading.isr),
     ];
     let words = lines.map(|(style, words)| Figure::paragraph(style, words, width - indent));
-    let mut changes = Flow::new(width - indent);
-    for change in &heading.changes {
-        changes.push(TextStyle::chip("x-hw"), change);
-    }
     let mut figure = number.finish();
-    figure.place(
-        &Figure::column(0, words.into_iter().chain([changes.finish()])),
-        indent,
-        0,
-    );
+    figure.place(&Figure::column(0, words), indent, 0);
     figure
 }
 
@@ -262,7 +255,15 @@ fn replica(cell: &ReplicaCell, width: u32) -> Figure {
     for block in &cell.blocks {
         log.push(block_style(block.kind), &block.name);
     }
-    let mut parts = vec![log.finish(), Figure::paragraph(QUIET, &cell.role, width)];
+    let mut parts = vec![
+        log.finish(),
+        Figure::paragraph(
+            TextStyle::new("x-hw", 11, false),
+            &cell.offsets,
+            width + PADDING,
+        ),
+        Figure::paragraph(QUIET, &cell.role, width),
+    ];
     if let Some(lag) = &cell.lag {
         let mut bar = Figure {
             width,
@@ -296,7 +297,9 @@ fn legend(text: &Text, story: &Story, panels: [bool; 3], width: u32) -> Figure {
         .collect();
     entries
         .extend((has_logs && legend.has_offsets).then(|| entry(None, say!(text, StoryKeyOffsets))));
-    entries.extend((has_logs && legend.has_lag).then(|| entry(None, say!(text, StoryKeyLag))));
+    entries.extend(
+        (has_logs && legend.has_lag).then(|| entry(Some((AMBER, "—")), say!(text, StoryKeyLag))),
+    );
     entries.extend((legend.terms.iter()).map(|(_, key)| entry(None, text.fill(*key, &[]))));
     entries.extend(legend.has_cause.then(|| {
         entry(

@@ -1,9 +1,11 @@
-//! Follows the ISR and the leader's HW through a story that turns on them.
+//! Follows the ISR and the replicas' offsets through a story that turns on them.
 
+use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::{ChangeReason, EventKind};
-use highwater_core::kafka::ids::{BrokerSet, Offset};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Offset};
+use highwater_core::kafka::map::Map;
 use highwater_core::sim::Run;
 use highwater_i18n::arg::{broker_list, isr_change};
 use highwater_i18n::{Text, say};
@@ -26,7 +28,7 @@ pub fn is_removal(run: &Run, scene: &Scene) -> bool {
 #[derive(Default)]
 pub struct Tracker {
     isr: Option<BrokerSet>,
-    hw: Option<Offset>,
+    offsets: Map<BrokerId, (Offset, Offset)>,
 }
 
 impl Tracker {
@@ -40,23 +42,22 @@ impl Tracker {
             .then(Tracker::default)
     }
 
-    /// Names the values that are new at the end of the next row.
-    pub fn changes(&mut self, text: &Text, cluster: &Cluster) -> Vec<String> {
-        let mut changes = Vec::new();
+    /// Names the ISR at the end of the next row. Empty if it has not changed.
+    pub fn isr(&mut self, cluster: &Cluster) -> String {
         let isr = &cluster.controller.partition.isr;
         match self.isr.replace(isr.clone()) {
-            Some(before) if before == *isr => {}
-            before => changes.push(isr_change(before.as_ref().unwrap_or(isr), isr)),
+            Some(before) if before == *isr => String::new(),
+            before => isr_change(before.as_ref().unwrap_or(isr), isr),
         }
-        if let Some(hw) = cluster.acting_leader().map(|leader| leader.hw()) {
-            let value = match self.hw.replace(hw) {
-                Some(before) if before == hw => return changes,
-                Some(before) => format!("{before} → {hw}"),
-                None => hw.to_string(),
-            };
-            changes.push(say!(text, StoryLeaderHw, value = value));
+    }
+
+    /// Names a running broker's LEO and HW at the end of the next row. Empty if neither has changed.
+    pub fn offsets(&mut self, broker: &Broker) -> String {
+        let (leo, hw) = (broker.leo(), broker.hw());
+        if !broker.is_up() || self.offsets.insert(broker.id, (leo, hw)) == Some((leo, hw)) {
+            return String::new();
         }
-        changes
+        format!("LEO {leo}, HW {hw}")
     }
 }
 

@@ -78,6 +78,7 @@ fn cell(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> ReplicaCell {
         },
         blocks: log::blocks(frame, cluster, broker),
         role,
+        offsets: String::new(),
         lag: lag(frame, broker.id),
     }
 }

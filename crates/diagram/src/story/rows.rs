@@ -160,7 +160,15 @@ fn rows(
             is_last: index + 1 == count,
         };
         let state = run.at(end);
-        let replicas = replica::cells(&frame, state.cluster(), brokers, &mut previous);
+        let mut replicas = replica::cells(&frame, state.cluster(), brokers, &mut previous);
+        let mut isr = String::new();
+        if let Some(tracker) = &mut tracker {
+            isr = tracker.isr(state.cluster());
+            for (cell, id) in replicas.iter_mut().zip(brokers) {
+                let broker = state.cluster().broker(*id);
+                cell.offsets = broker.map_or_else(String::new, |broker| tracker.offsets(broker));
+            }
+        }
         let was_offline = rows.last().is_some_and(|(_, row)| row.producer.is_offline);
         let [producer, consumer] = clients::cells(&frame, state.cluster(), was_offline);
         let heading = Heading {
@@ -169,8 +177,7 @@ fn rows(
             pause: pause(text, scene, index),
             title: title(text, run, scene, end),
             consequences: consequences::of_frame(&frame, scene, tracker.is_none()),
-            changes: (tracker.as_mut())
-                .map_or_else(Vec::new, |tracker| tracker.changes(text, state.cluster())),
+            isr,
             role: if is_spoiler_free {
                 Role::Context
             } else {
@@ -257,7 +264,7 @@ fn looks_same(a: &Row, b: &Row) -> bool {
             row.heading.pause.clone(),
             row.heading.title.clone(),
             row.heading.consequences.clone(),
-            row.heading.changes.clone(),
+            row.heading.isr.clone(),
         )
     };
     (&a.producer, &a.replicas, &a.consumer) == (&b.producer, &b.replicas, &b.consumer)

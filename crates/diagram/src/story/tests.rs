@@ -99,8 +99,8 @@ fn scenes_name_waits_gaps_and_rigged_sends() {
         ),
         (
             "set acks=1 / at 0 pause-fetch 3 / at 1s produce / at 50s resume-fetch 3",
-            "stops fetching | ISR {1, 2, 3}; leader's HW 0 \
-             … from the ISR | Not caught up for over 30 s, checked every 15 s | ISR {1, 2, 3} → {1, 2}; leader's HW 0 → 1 \
+            "stops fetching | ISR {1, 2, 3} … LEO 0, HW 0 … Send m1 … Broker 1: m1 (not committed); LEO 1, HW 0 \
+             … from the ISR | Not caught up for over 30 s, checked every 15 s | ISR {1, 2, 3} → {1, 2} … LEO 1, HW 1 \
              … again | Broker 3 catches up and joins the ISR | ISR {1, 2} → {1, 2, 3}",
         ),
         ("title Empty", "Nothing has happened yet"),

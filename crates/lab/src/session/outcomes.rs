@@ -1,5 +1,6 @@
 //! The table of outcomes: a few runs, each with its answer. A widget's `rows` attribute lists them.
 
+use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Expected;
 use highwater_core::sim::Instant;
 use highwater_i18n::answer::{self, Part, PartText};
@@ -167,12 +168,18 @@ impl Row {
     /// The ISR at the start of the run, and at its end if it differs.
     pub fn isr(&self, text: &Text) -> String {
         let run = &self.session.result.run;
-        let partition = |at| run.at(at).cluster().controller.partition.clone();
-        let [first, last] = [Instant::default(), run.end()].map(partition);
-        let isr = isr_change(&first.isr, &last.isr);
+        let states = [Instant::default(), run.end()].map(|at| run.at(at));
+        let [first, last] = states
+            .each_ref()
+            .map(|state| &state.cluster().controller.partition);
+        let mut isr = isr_change(&first.isr, &last.isr);
+        // Without ELR, the last member stays in the ISR while it is down.
+        let is_down = |id| !states[1].cluster().is_up(Node::Broker(id));
+        if !last.isr.is_empty() && last.isr.iter().all(is_down) {
+            isr = say!(text, TableAllDown, value = isr);
+        }
         match last.leader {
             Some(_) => isr,
-            // Without ELR, the last member stays in the ISR while it is down.
             None => say!(text, AnswerNotes, a = isr, b = say!(text, ClusterNoLeader)),
         }
     }
@@ -286,6 +293,19 @@ mod tests {
                 "ISR {1, 2, 3} → {1} | 1 of 3 | acknowledged (with one copy, so one failure can lose it)",
                 "Every row – Data: nothing lost; Reads: never stopped."
             ]
+        );
+    }
+
+    #[test]
+    fn a_partition_without_a_leader_says_so() {
+        let line = &lines("scenario=state-e")[1];
+        assert!(
+            line.starts_with("ISR {1, 2} → {1} (down), no leader"),
+            "{line}"
+        );
+        assert!(
+            line.contains("unavailable (no replica can be elected)"),
+            "{line}"
         );
     }
 

@@ -52,6 +52,7 @@ pub fn ReplicaView(cell: Signal<ReplicaCell>) -> impl IntoView {
         view! {
             <div class=format!("st-log {} {flash}", cell_class(cell.line, cell.fill)) role="cell" aria-label=description>
                 <p class="st-blocks">{blocks.collect_view()}</p>
+                {(!cell.offsets.is_empty()).then(|| view! { <p class="st-role st-offsets">{cell.offsets}</p> })}
                 {(!cell.role.is_empty()).then(|| view! { <p class="st-role">{cell.role}</p> })}
                 {lag}
             </div>

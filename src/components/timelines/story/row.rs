@@ -64,7 +64,7 @@ pub(super) fn SceneRow(board: Board, index: usize) -> impl IntoView {
             <span class="st-number">{heading.number}{heading.run}</span>
             <span>
                 <time>{heading.pause}</time>" "<b>{heading.title}</b>" "<small>{heading.consequences}</small>
-                {heading.changes.into_iter().map(|change| view! { " "<small class="st-change">{change}</small> }).collect_view()}
+                {(!heading.isr.is_empty()).then(|| view! { " "<small class="st-isr">{heading.isr}</small> })}
                 <span class="unseen">{is_cause.then(|| format!(" ({})", say!(text, StoryKeyCause)))}</span>
             </span>
         }
