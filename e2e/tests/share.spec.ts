@@ -141,6 +141,11 @@ test("a ready figure is four clicks from the front page, and its rows open their
   await expectAccessible(page);
 });
 
+test("the gallery's three logs end at 6, 4 and 5", async ({ request }) => {
+  const picture = await (await request.get("gallery/en/logs-6-4-5.svg")).text();
+  expect(picture.match(/(?<=>LEO )\d(?=<)/g)).toEqual(["6", "4", "5"]);
+});
+
 for (const language of ["en", "ko", "zh"]) {
   test(`every figure of gallery/${language}/ is valid and has about its reserved height @phone @full`, async ({ page }) => {
     test.slow();
