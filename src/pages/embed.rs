@@ -19,7 +19,7 @@ use crate::components::playback::Playback;
 use crate::components::question::Question;
 use crate::components::records::RecordsTable;
 use crate::components::run_warnings::RunWarnings;
-use crate::components::timelines::Timelines;
+use crate::components::timelines::{HiddenMarks, Timelines};
 use crate::components::toggles::Toggles;
 use crate::components::verdict::Verdict;
 use crate::i18n::{Localized, use_language, use_text};
@@ -41,6 +41,7 @@ pub fn EmbedPage(
     widget.connect();
     let language = use_language();
     let options = widget.options.get_value();
+    provide_context(HiddenMarks(options.hide.clone()));
     let is_table = !widget.rows.read_value().is_empty();
     let title = Memo::new(
         move |_| match widget.options.read_value().heading.as_str() {

@@ -194,6 +194,22 @@ pub struct Legend {
 }
 
 impl Story {
+    /// Removes the marks that `names` lists: `lateness` for the followers' late HWs, and `causes` for the filled numbers.
+    pub fn without(mut self, names: &[String]) -> Story {
+        let [lateness, causes] =
+            ["lateness", "causes"].map(|mark| names.iter().any(|name| name == mark));
+        for row in self.rows.iter_mut().filter(|_| lateness || causes) {
+            let row = Arc::make_mut(row);
+            for cell in &mut row.replicas {
+                cell.lag.take_if(|_| lateness);
+            }
+            if causes && row.heading.role != Role::Loss {
+                row.heading.role = Role::Context;
+            }
+        }
+        self
+    }
+
     /// The marks in use.
     pub fn legend(&self) -> Legend {
         use BlockKind::*;

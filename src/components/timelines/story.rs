@@ -22,6 +22,10 @@ use fit::Folding;
 pub use legend::StoryLegend;
 use row::SceneRow;
 
+/// The marks that stories leave out, for [`Story::without`]. Provide it as context.
+#[derive(Clone, Default)]
+pub struct HiddenMarks(pub Vec<String>);
+
 /// The state that the rows share.
 #[derive(Clone, Copy)]
 struct Board {
@@ -42,9 +46,11 @@ struct Board {
 pub fn use_story(models: Models, options: Memo<Options>) -> Memo<Arc<Story>> {
     let (lab, text) = (use_lab(), use_text());
     let range = Memo::new(move |_| options.read().range);
+    let hidden = use_context::<HiddenMarks>().unwrap_or_default();
     shared_memo(move || {
         let (models, _) = (models.get(), range.get());
-        Arc::new(lab.peek(|session| query::story_of(text, session, &models)))
+        let story = lab.peek(|session| query::story_of(text, session, &models));
+        Arc::new(story.without(&hidden.0))
     })
 }
 

@@ -10,6 +10,7 @@ use highwater_i18n::{Text, say};
 
 use super::{Heading, Row, Story, StorySource, clients, consequences, partition, replica, title};
 use crate::scenes::{LONG_PAUSE, Role, Scene};
+use crate::steps::Fill;
 use crate::steps::labels::duration;
 use crate::timeline::{Lane, Mark, Span, SpanKind, Timeline};
 
@@ -165,8 +166,12 @@ fn rows(
         if let Some(tracker) = &mut tracker {
             isr = tracker.isr(state.cluster());
             for (cell, id) in replicas.iter_mut().zip(brokers) {
-                let broker = state.cluster().broker(*id);
-                cell.offsets = broker.map_or_else(String::new, |broker| tracker.offsets(broker));
+                let (broker, is_stalled) = (
+                    state.cluster().broker(*id),
+                    cell.fill == Some(Fill::Stalled),
+                );
+                cell.offsets =
+                    broker.map_or_else(String::new, |broker| tracker.offsets(broker, is_stalled));
             }
         }
         let was_offline = rows.last().is_some_and(|(_, row)| row.producer.is_offline);

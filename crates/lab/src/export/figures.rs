@@ -83,7 +83,7 @@ pub fn draw(
         Style::Story => {
             blocks.push(figure::story(
                 text,
-                &query::story(text, session),
+                &query::story(text, session).without(options.hide),
                 panels,
                 width,
             ));

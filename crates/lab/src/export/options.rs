@@ -37,7 +37,7 @@ pub struct ExportOptions<'a> {
     pub without_answer: bool,
     /// The runs of a table of outcomes. If there are any, the table is the whole drawing.
     pub rows: &'a [Row],
-    /// The parts of the cluster view and the columns of a table to leave out.
+    /// The parts to leave out, as in a widget's `hide` attribute.
     pub hide: &'a [String],
 }
 

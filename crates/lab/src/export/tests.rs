@@ -232,6 +232,18 @@ fn hidden_parts_of_the_cluster_are_not_drawn() {
 }
 
 #[test]
+fn hidden_marks_of_a_story_are_not_drawn() {
+    let link = "?scenario=leo-6-4-5&view=story&answer=off";
+    let draw = |hide| export_widget(&Text::english(), &format!("{link}&hide={hide}"), 668);
+    for (hide, words) in [("lateness", "ms late"), ("causes", "led to the result")] {
+        assert!(
+            draws(&draw(""), words) && !draws(&draw(hide), words),
+            "{hide}"
+        );
+    }
+}
+
+#[test]
 fn a_question_is_asked_but_not_answered() {
     for view in ["view=steps", "view=charts", "b.acks=all"] {
         let query = format!("?{view}&question=lost:Which+is+gone%3F&v=1");

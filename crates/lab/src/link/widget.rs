@@ -20,7 +20,7 @@ pub const NAMES: &[&str] = &[
     "show", "controls", "start", "end", "question", "caption", "theme", "autoplay", "height",
     "load", "heading", "answer", "rows", "hide",
 ];
-/// The valid values of the `hide` attribute: parts of the cluster view, then the columns of a table.
+/// The valid values of the `hide` attribute: parts of the cluster view, marks of a story, and columns of a table.
 pub const HIDEABLE: &[&str] = &[
     "producer",
     "followers",
@@ -32,6 +32,8 @@ pub const HIDEABLE: &[&str] = &[
     "controller",
     "consumer",
     "legend",
+    "lateness",
+    "causes",
     "data",
     "copies",
     "writes",
@@ -110,7 +112,7 @@ pub struct Options {
     pub answer: bool,
     /// The runs of a table of outcomes, as written. If not empty, the table replaces the diagrams.
     pub rows: String,
-    /// The parts of the cluster view and the columns of a table that are left out, from [`HIDEABLE`].
+    /// The parts of the diagrams that are left out, from [`HIDEABLE`].
     pub hide: Vec<String>,
     /// The caption below the diagram.
     pub caption: String,
