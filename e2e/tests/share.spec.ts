@@ -132,9 +132,9 @@ test("a ready figure is four clicks from the front page, and its rows open their
   expect(await shiftOfLateLoad(page, site, snippet)).toBeLessThan(0.05);
   const row = (name: string) => widget(page).getByRole("row", { name: new RegExp(`^${name}`) });
   await expect(row("Either value")).toContainText("3 of 3");
-  await expect(row("min ISR 1")).toContainText(/ISR \{1\}\s*1 of 3\s*acknowledged/);
-  await expect(row("min ISR 2")).toContainText(/rejected NOT_.ENOUGH_.REPLICAS/);
-  await row("min ISR 2").getByRole("button").click();
+  await expect(row("min.insync.replicas=1")).toContainText(/ISR \{1\}\s*1 of 3\s*acknowledged/);
+  await expect(row("min.insync.replicas=2")).toContainText(/rejected NOT_.ENOUGH_.REPLICAS/);
+  await row("min.insync.replicas=2").getByRole("button").click();
   await expect(widget(page).getByRole("table", { name: "Story" })).toContainText("1 in sync, 2 required");
   await expect(widget(page).getByRole("link", { name: "Open in the lab" })).toHaveAttribute("href", /script=.*down/);
   await fits(page);
