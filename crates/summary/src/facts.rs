@@ -15,6 +15,11 @@ use crate::interval::Interval;
 /// replication.
 pub const NOTICEABLE: Millis = Millis(100);
 
+/// How often a leader checks its followers against `replica.lag.time.max.ms`.
+pub fn lag_check_period(settings: &Settings) -> Millis {
+    Millis(settings.replica_lag_time_max.0 / 2)
+}
+
 #[derive(Clone, Copy)]
 pub struct Facts<'a> {
     pub run: &'a Run,

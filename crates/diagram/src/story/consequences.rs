@@ -10,7 +10,7 @@ use highwater_core::sim::Run;
 use highwater_i18n::arg::broker_list;
 use highwater_i18n::because::Narrator;
 use highwater_i18n::{Arg, Text, say, step};
-use highwater_summary::Faults;
+use highwater_summary::{Faults, lag_check_period};
 
 use super::partition;
 use super::rows::Frame;
@@ -65,7 +65,7 @@ fn phrases(text: &Text, run: &Run, scene: &Scene, events: &[Event], with_isr: bo
             text,
             LimitChecked,
             limit = lagged,
-            time = duration(Millis(limit.0 / 2))
+            time = duration(lag_check_period(&run.scenario.settings))
         ));
     }
     let (election, isr) = partition_changes(text, run, scene, events);

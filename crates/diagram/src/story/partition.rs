@@ -54,7 +54,7 @@ impl Tracker {
     /// Names a running broker's LEO and HW at the end of the next row. Empty if neither has changed, unless the
     /// broker is stalled, which is then the point.
     pub fn offsets(&mut self, broker: &Broker, is_stalled: bool) -> String {
-        let (leo, hw) = (broker.leo(), broker.hw());
+        let (leo, hw) = (broker.leo(), broker.hw().min(broker.leo()));
         let is_known = self.offsets.insert(broker.id, (leo, hw)) == Some((leo, hw));
         if !broker.is_up() || (is_known && !is_stalled) {
             return String::new();

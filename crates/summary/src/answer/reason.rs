@@ -8,7 +8,7 @@ use super::copies::WeakestAck;
 use super::{Answer, Data, Part};
 use crate::availability::{deciding_intervals, main_causes, stopped_consumer};
 use crate::cause::{Cause, explain};
-use crate::facts::Facts;
+use crate::facts::{Facts, lag_check_period};
 use crate::finding::{Finding, LONG_WAIT, Severity};
 use crate::interval::{Interval, Stop};
 
@@ -229,7 +229,7 @@ fn limit(facts: Facts<'_>, finding: &Finding) -> Option<Limit> {
     let (value, checked_every) = match setting {
         "broker.session.timeout.ms" => (session, Some(Millis(session.0 / 8))),
         "zookeeper.session.timeout.ms" => (session, None),
-        "replica.lag.time.max.ms" => (lag, Some(Millis(lag.0 / 2))),
+        "replica.lag.time.max.ms" => (lag, Some(lag_check_period(settings))),
         "unclean.leader.election.interval.ms" => (settings.unclean_election_interval, None),
         "request.timeout.ms" => (settings.request_timeout, None),
         "consumer.request.timeout.ms" => (settings.consumer_request_timeout, None),
