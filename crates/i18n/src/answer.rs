@@ -55,20 +55,28 @@ pub fn part(text: &Text, answer: &Answer, part: Part) -> PartText {
         Part::Writes => (say!(text, AnswerWrites), writes(text, answer)),
         Part::Reads => (say!(text, AnswerReads), reads(text, answer)),
     };
-    let notes = (notes.into_iter()).reduce(|a, b| say!(text, AnswerNotes, a = a, b = b));
     PartText {
         name,
         value,
-        note: notes.unwrap_or_default(),
+        note: join_notes(text, notes),
         severity: answer.severity(part),
     }
+}
+
+fn join_notes(text: &Text, notes: impl IntoIterator<Item = String>) -> String {
+    let joined = (notes.into_iter()).reduce(|a, b| say!(text, AnswerNotes, a = a, b = b));
+    joined.unwrap_or_default()
+}
+
+fn failures(text: &Text, answer: &Answer) -> Option<String> {
+    (answer.failed > 0).then(|| say!(text, AnswerFailed, n = answer.failed))
 }
 
 /// A part for a table of runs. A table has no time axis and no cause line, so Writes says what the producer got, and
 /// why, in place of when a stop began. Where a copy of a lost record remains is left to the run's story.
 pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     let mut words = part(text, answer, of);
-    let is_endless = |of: Availability| of.stop.is_some_and(|stop| stop.end.is_none());
+    let is_endless = |of: Availability| of.is_still_stopped() && !answer.cut_off;
     let is_lost = matches!(answer.data, Data::Lost { .. });
     if (of == Part::Reads && is_endless(answer.reads)) || (of == Part::Data && is_lost) {
         words.note.clear();
@@ -77,7 +85,6 @@ pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
         return words;
     }
     let why = (answer.writes_blocked_by.as_ref()).map(|by| blocker(text, by));
-    let failed = (answer.failed > 0).then(|| say!(text, AnswerFailed, n = answer.failed));
     match (is_endless(answer.writes), answer.rejection) {
         (true, Some(error)) => {
             (words.value, words.note) = (say!(text, TableRejected), error.name().to_owned())
@@ -86,10 +93,7 @@ pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
             (words.value, words.note) = (say!(text, TableUnavailable), why.unwrap_or_default())
         }
         _ if why.is_some() => {
-            let notes = why.into_iter().chain(failed);
-            words.note = notes
-                .reduce(|a, b| say!(text, AnswerNotes, a = a, b = b))
-                .unwrap_or_default();
+            words.note = join_notes(text, why.into_iter().chain(failures(text, answer)));
         }
         _ if words.severity == Severity::Good && answer.copies.is_some() => {
             words.value = say!(text, TableAcked);
@@ -139,9 +143,11 @@ pub fn saving(text: &Text, before: &Answer, after: &Answer) -> Option<String> {
     }
     let delay = |of: Part, [old, new]: [Availability; 2], forever: Key, limited: Key| {
         let value = part(text, after, of).value;
-        (new.delay() > old.delay() && before.differs(after, of)).then(|| match new.stop {
-            Some(stop) if stop.end.is_none() => text.fill(forever, &[]),
-            _ => text.fill(limited, &[(slot::value, Arg::from(&value))]),
+        (new.delay() > old.delay() && before.differs(after, of)).then(|| {
+            match new.is_still_stopped() {
+                true => text.fill(forever, &[]),
+                false => text.fill(limited, &[(slot::value, Arg::from(&value))]),
+            }
         })
     };
     let writes = delay(
@@ -156,13 +162,11 @@ pub fn saving(text: &Text, before: &Answer, after: &Answer) -> Option<String> {
         Key::ChangeReadsForever,
         Key::ChangeReads,
     );
-    let never_resumes = |of: Availability| of.stop.is_some_and(|stop| stop.end.is_none());
     let mut costs: Vec<String> = writes.into_iter().chain(reads).collect();
-    if costs.len() == 2 && never_resumes(after.writes) && never_resumes(after.reads) {
+    if costs.len() == 2 && after.writes.is_still_stopped() && after.reads.is_still_stopped() {
         costs = vec![say!(text, ChangeBothForever)];
     }
-    costs
-        .extend((after.failed > before.failed).then(|| say!(text, AnswerFailed, n = after.failed)));
+    costs.extend(failures(text, after).filter(|_| after.failed > before.failed));
     let cost = if costs.is_empty() {
         say!(text, ChangeIsFree)
     } else {
@@ -271,7 +275,7 @@ fn writes(text: &Text, answer: &Answer) -> Words {
         None => say!(text, AnswerAcksPending),
     });
     let (value, mut notes) = availability(text, answer, answer.writes, late);
-    match (answer.failed > 0).then(|| say!(text, AnswerFailed, n = answer.failed)) {
+    match failures(text, answer) {
         Some(failed) if leads_with_failure(answer) => (failed, vec![value]),
         failed => {
             notes.extend(failed);

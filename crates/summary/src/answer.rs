@@ -43,7 +43,7 @@ pub struct Answer {
     pub reads: Availability,
     /// The number of records whose send ended in an error.
     pub failed: u64,
-    /// The error that a broker returned for the last send that it rejected for good.
+    /// The error for the last send that was rejected, if the run ends with writes still stopped for that reason.
     pub rejection: Option<KafkaError>,
     /// What held writes back for the longest part of their stop.
     pub writes_blocked_by: Option<Blocker>,
@@ -129,6 +129,15 @@ fn latest_arrival(facts: Facts<'_>) -> Option<Period> {
         .max_by_key(|period| period.length())
 }
 
+fn last_rejection(facts: Facts<'_>, since: Millis) -> Option<KafkaError> {
+    let is_recent = |write: &&Write| write.ack.as_ref().and_then(|wait| wait.end) >= Some(since);
+    let mut recent = facts.impact.writes.iter().rev().filter(is_recent);
+    recent.find_map(|write| match write.delivery {
+        Delivery::Failed(Outcome::Refused(error)) => Some(error),
+        _ => None,
+    })
+}
+
 fn new_leader(facts: Facts<'_>) -> Option<BrokerId> {
     let leader = facts.final_cluster().acting_leader()?.id;
     let has_moved = facts.run.events.iter().any(|event| {
@@ -151,6 +160,11 @@ impl Availability {
             }),
             longest_wait,
         }
+    }
+
+    /// Whether the longest stop outlasts the run.
+    pub fn is_still_stopped(self) -> bool {
+        self.stop.is_some_and(|stop| stop.end.is_none())
     }
 
     /// The longest wait, if it is long enough to mention and no stop accounts for it.
@@ -212,10 +226,8 @@ impl Answer {
                 .map(|ack| (ack.record, ack.acks)),
             writes: Availability::new(write_stop, slowest.map(Period::from)),
             reads: Availability::new(read_stop, latest_arrival(facts)),
-            rejection: writes.clone().rev().find_map(|write| match write.delivery {
-                Delivery::Failed(Outcome::Refused(error)) => Some(error),
-                _ => None,
-            }),
+            rejection: (write_stop.filter(|stop| stop.end().is_none() && !facts.run.cut_off))
+                .and_then(|stop| last_rejection(facts, stop.intervals().last()?.start)),
             writes_blocked_by: write_stop
                 .and_then(|stop| stop.intervals().iter().max_by_key(|part| part.length()))
                 .map(|part| part.by.clone()),
