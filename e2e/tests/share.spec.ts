@@ -114,13 +114,13 @@ test("each platform saves the picture that its snippet names, and a long URL is 
   await expect(snippet).toBeHidden();
 });
 
-test("a ready figure is four clicks from the front page, and its rows open their stories @phone", async ({ page, site, context }) => {
+test("a ready figure is four clicks from the front page, and its results open their stories @phone", async ({ page, site, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await open(page);
   await page.getByRole("link", { name: /in the lab/ }).click();
   await button(page, "Share").click();
   await page.getByRole("link", { name: "Ready figures" }).click();
-  const figure = page.getByRole("region", { name: "min.insync.replicas: 2 against 1" });
+  const figure = page.getByRole("region", { name: "min.insync.replicas 2 or 1" });
   await button(figure, "Copy embed").click();
   await expect(button(figure, "Copied")).toBeVisible();
   const snippet = await page.evaluate(() => navigator.clipboard.readText());
@@ -130,15 +130,47 @@ test("a ready figure is four clicks from the front page, and its rows open their
   await expect(page.getByRole("radio", { name: "Table of settings" })).toBeChecked();
 
   expect(await shiftOfLateLoad(page, site, snippet)).toBeLessThan(0.05);
-  const row = (name: string) => widget(page).getByRole("row", { name: new RegExp(`^${name}`) });
-  await expect(row("Either value")).toContainText("3 of 3");
-  await expect(row("min.insync.replicas=1")).toContainText(/ISR \{1\}\s*1 of 3\s*acknowledged/);
-  await expect(row("min.insync.replicas=2")).toContainText(/rejected NOT_.ENOUGH_.REPLICAS/);
-  await row("min.insync.replicas=2").getByRole("button").click();
-  await expect(widget(page).getByRole("table", { name: "Story" })).toContainText("1 in sync, 2 required");
+  const inside = widget(page);
+  await expect(inside.getByRole("columnheader").last()).toHaveText("Two brokers down ISR {1}");
+  const cells = (name: string) => inside.getByRole("row", { name }).getByRole("cell");
+  await expect(cells("min.insync.replicas=2")).toContainText(["3 of 3", /rejected NOT_.ENOUGH_.REPLICAS/]);
+  await expect(cells("min.insync.replicas=1")).toContainText(["3 of 3", /acknowledged.*1 of 3/]);
+  const story = inside.getByRole("table", { name: "Story" });
+  await cells("min.insync.replicas=2").getByRole("button", { name: "acknowledged" }).click();
+  await expect(story).toContainText("m1 acked");
+  await inside.getByRole("button", { name: "rejected" }).press("Enter");
+  await expect(story).toContainText("1 in sync, 2 required");
+  await expect(inside.getByRole("button", { expanded: true })).toHaveText(["Writes: rejected"]);
   await expect(widget(page).getByRole("link", { name: "Open in the lab" })).toHaveAttribute("href", /script=.*down/);
   await fits(page);
   await expectAccessible(page);
+});
+
+test("a row of a table opens and closes its story", async ({ page }) => {
+  await open(page, "embed.html?scenario=state-c&rows=min.insync.replicas=1|min.insync.replicas=2&v=1");
+  const story = page.getByRole("table", { name: "Story" });
+  await page.getByRole("cell", { name: /^rejected/ }).click();
+  await expect(story).toContainText("1 in sync, 2 required");
+  await page.getByRole("button", { name: "min.insync.replicas=2" }).press("Enter");
+  await expect(story).toHaveCount(0);
+});
+
+test("More leaves parts out of a figure, and makes a grid of a table", async ({ page }) => {
+  const dialog = await openShare(page);
+  const preview = dialog.locator("iframe").first().contentFrame();
+  await dialog.getByRole("radio", { name: "Cluster at a moment" }).check();
+  await expect(preview.getByText("Controller", { exact: true })).toBeVisible();
+  await more(dialog);
+  await dialog.getByRole("group", { name: "Parts to show" }).getByLabel("Controller").uncheck();
+  await expect(dialog.getByRole("textbox", { name: "Snippet" })).toHaveValue(/hide="controller"/);
+  await snippetOf(dialog);
+  await expect(preview.getByText("Producer", { exact: true })).toBeVisible();
+  await expect(preview.getByText("Controller", { exact: true })).toHaveCount(0);
+
+  await dialog.getByRole("radio", { name: "Table of settings" }).check();
+  await dialog.getByLabel("Columns for a grid").fill("acks=1 | acks=all");
+  await expect(preview.getByRole("columnheader")).toHaveText(["Run", /^acks=1/, /^acks=all/]);
+  expect(await snippetOf(dialog)).not.toContain("hide=");
 });
 
 test("the gallery's three logs end at 6, 4 and 5", async ({ request }) => {

@@ -139,7 +139,7 @@ test("a question shows the settings that decide its answer", async ({ page }) =>
   for (const unclean of [true, false]) {
     await open(page, `embed.html?scenario=state-e&unclean=${unclean}&show=cluster&controls=none&question=lost&v=1`);
     const settings = page.getByRole("list", { name: "Settings of this run" });
-    await expect(settings.getByText(`unclean.leader.election.enable=${unclean}`)).toBeInViewport();
+    await expect(settings.getByText(`Unclean election ${unclean ? "on" : "off"}`)).toBeInViewport();
   }
 });
 

@@ -25,7 +25,6 @@ use crate::store::{shared_memo, use_lab};
 use charts::ChartsView;
 pub use step_editor::StepEditor;
 use steps::StepsView;
-pub use story::HiddenMarks;
 use story::{StoryLegend, StoryView, use_story};
 
 /// The timeline of run A, and of run B during a comparison.

@@ -13,13 +13,14 @@ use highwater_lab::question;
 use highwater_lab::session::{Session, naming};
 use leptos::prelude::*;
 
+use crate::components::Hidden;
 use crate::components::cluster::ClusterView;
 use crate::components::messages::Diagrams;
 use crate::components::playback::Playback;
 use crate::components::question::Question;
 use crate::components::records::RecordsTable;
 use crate::components::run_warnings::RunWarnings;
-use crate::components::timelines::{HiddenMarks, Timelines};
+use crate::components::timelines::Timelines;
 use crate::components::toggles::Toggles;
 use crate::components::verdict::Verdict;
 use crate::i18n::{Localized, use_language, use_text};
@@ -41,8 +42,8 @@ pub fn EmbedPage(
     widget.connect();
     let language = use_language();
     let options = widget.options.get_value();
-    provide_context(HiddenMarks(options.hide.clone()));
-    let is_table = !widget.rows.read_value().is_empty();
+    provide_context(Hidden(options.hide.clone()));
+    let is_table = widget.outcomes.read_value().is_some();
     let title = Memo::new(
         move |_| match widget.options.read_value().heading.as_str() {
             "" => widget
@@ -134,7 +135,7 @@ fn Release() -> impl IntoView {
 fn Settings() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let items = move || {
-        let pairs = main_settings(&lab.run.read().run.scenario);
+        let pairs = main_settings(text, &lab.run.read().run.scenario);
         pairs
             .into_iter()
             .map(|pair| view! { <li>{pair}</li> })

@@ -11,7 +11,8 @@ use highwater_i18n::{Locale, Text};
 use highwater_lab::export::{Export, ExportOptions, WIDTHS};
 use highwater_lab::link::widget::{self, Options as Widget};
 use highwater_lab::link::{self, LinkError, query};
-use highwater_lab::session::{Command, Session, outcomes};
+use highwater_lab::session::outcomes::Outcomes;
+use highwater_lab::session::{Command, Session};
 use highwater_raster::Rasterizer;
 use include_dir::{Dir, include_dir};
 
@@ -62,7 +63,7 @@ impl Args {
         let mut session = open(&link)?;
         // `start` and `end` can only be checked against the run.
         session.finish_widget(&mut widget);
-        let rows = outcomes::rows(&session, &mut widget);
+        let outcomes = Outcomes::new(&session, &mut widget);
         check_widget_options(&widget, &original)?;
         let locale = link::read(&link)
             .view
@@ -72,7 +73,7 @@ impl Args {
             width: self.width,
             theme: self.theme.or(Theme::of(widget.theme)).unwrap_or_default(),
             page: link.split_once('?').map_or("", |(page, _)| page),
-            ..ExportOptions::of_widget(&widget, &rows)
+            ..ExportOptions::of_widget(&widget, outcomes.as_ref())
         };
         Ok(Export::of(
             &session,

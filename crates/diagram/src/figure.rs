@@ -12,7 +12,7 @@ use std::fmt::Write;
 pub use answer::answer;
 use flow::Flow;
 pub use flow::TextStyle;
-pub use outcomes::{Outcome, outcomes, share};
+pub use outcomes::outcomes;
 pub use steps::{Highlight, steps};
 pub use story::story;
 pub use wrap::{Font, wrap};

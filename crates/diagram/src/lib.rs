@@ -2,8 +2,8 @@
 //!
 //! [`timeline`] models a run's producer acks, follower HW lag and consumer visibility. [`story`] shows these three
 //! timelines with a row for each of the [`scenes`], [`steps`] with a row for each change, and [`charts`] on a linear
-//! time axis. [`messages`] is a sequence diagram and [`cluster`] shows one instant. [`figure`], [`file`](mod@file) and
-//! [`style`] write exported pictures.
+//! time axis. [`messages`] is a sequence diagram, [`cluster`] shows one instant and [`outcomes`] compares a few runs.
+//! [`figure`], [`file`](mod@file) and [`style`] write exported pictures.
 
 pub mod charts;
 pub mod clock;
@@ -11,6 +11,7 @@ pub mod cluster;
 pub mod figure;
 pub mod file;
 pub mod messages;
+pub mod outcomes;
 mod pause;
 pub mod scenes;
 pub mod steps;

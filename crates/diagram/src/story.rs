@@ -50,6 +50,8 @@ pub struct Story {
     pub log_titles: Vec<String>,
     /// The rows in order. In a comparison, a scene that differs has a row for A and then one for B.
     pub rows: Vec<Arc<Row>>,
+    /// Whether the followers' late HWs are left out, and with them their heading.
+    pub hides_lateness: bool,
 }
 
 /// One scene of one run, or of both if it is the same in both.
@@ -198,6 +200,7 @@ impl Story {
     pub fn without(mut self, names: &[String]) -> Story {
         let [lateness, causes] =
             ["lateness", "causes"].map(|mark| names.iter().any(|name| name == mark));
+        self.hides_lateness = lateness;
         for row in self.rows.iter_mut().filter(|_| lateness || causes) {
             let row = Arc::make_mut(row);
             for cell in &mut row.replicas {
@@ -239,7 +242,8 @@ impl Story {
                 .collect(),
             has_offsets: blocks().any(|block| block.name.starts_with('#')),
             has_stall: cells().any(|cell| cell.fill == Some(Fill::Stalled)),
-            has_cause: self.rows.iter().any(|row| row.heading.role >= Role::Cause),
+            has_cause: (self.rows.iter())
+                .any(|row| matches!(row.heading.role, Role::Cause | Role::AckOfLost)),
         }
     }
 

@@ -254,6 +254,11 @@ pub fn isr_change(before: &BrokerSet, after: &BrokerSet) -> String {
     }
 }
 
+/// Lets a browser wrap Kafka's long error names after their underscores.
+pub fn breakable(words: &str) -> String {
+    words.replace('_', "_\u{200b}")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -15,7 +15,6 @@ use highwater_diagram::file::File;
 use highwater_i18n::{Text, say};
 
 pub use self::options::{ExportOptions, WIDTH, WIDTH_OF_TWO, WIDTHS};
-use crate::session::outcomes::Row;
 use crate::session::{Session, describe, naming};
 use crate::toggle::Toggle;
 
@@ -49,18 +48,19 @@ impl Export {
             heading => heading.to_owned(),
         };
         let (drawing, settings, title, mut about, alt);
-        if options.rows.is_empty() {
+        if let Some(outcomes) = options.outcomes {
+            let sentences;
+            (drawing, sentences) = table::figure(text, outcomes, options.hide, width);
+            (title, about) = (name.clone(), sentences.join(" "));
+            alt = alt::join(&with_colon(&name), sentences);
+            settings = common_settings(text, outcomes.scenarios());
+        } else {
             let legend;
             (drawing, legend) = figures::draw(&session, text, options, width);
             (title, about) = describe(&session, text, &name, legend, options.without_answer);
             alt = alt::of_run(text, &session, &title, options);
-            settings = shared_settings(&session);
-        } else {
-            let sentences;
-            (drawing, sentences) = table::figure(text, options.rows, options.hide, width);
-            (title, about) = (name.clone(), sentences.join(" "));
-            alt = alt::join(&with_colon(&name), sentences);
-            settings = common_settings(options.rows);
+            let compared = session.compared().map(|b| &b.result.run.scenario);
+            settings = common_settings(text, [&**session.scenario()].into_iter().chain(compared));
         }
         if !options.caption.is_empty() {
             about = format!("{about} {}", options.caption);
@@ -73,7 +73,7 @@ impl Export {
         let width = drawing.width;
         let heading = [
             Figure::paragraph(TextStyle::TITLE, &name, width),
-            Figure::paragraph(TextStyle::NOTE, &settings.join(" · "), width),
+            Figure::paragraph(TextStyle::NOTE, &settings.join("\u{a0}· "), width),
         ];
         let mut blocks = vec![Figure::column(0, heading), drawing];
         blocks.push(Figure::paragraph(TextStyle::BODY, options.caption, width));
@@ -153,41 +153,24 @@ fn describe(
     (format!("{name} {verdicts}"), format!("{about} {verdicts}"))
 }
 
-/// Lists the main settings that the release has and every other non-default setting, each as `name=value`.
-pub fn main_settings(scenario: &Scenario) -> Vec<String> {
-    let toggles = Toggle::ALL
-        .into_iter()
-        .filter(|toggle| toggle.exists_in(&scenario.settings));
-    let mut pairs: Vec<String> = toggles
-        .map(|toggle| format!("{}={}", toggle.name(), toggle.value(&scenario.settings)))
-        .collect();
+/// Lists the toggles that the release has, as their controls name them, and every other non-default setting.
+pub fn main_settings(text: &Text, scenario: &Scenario) -> Vec<String> {
+    let toggles = (Toggle::ALL.into_iter())
+        .filter(|toggle| toggle.exists_in(&scenario.settings))
+        .map(|toggle| toggle.describe(text, &scenario.settings));
     let script = print(scenario);
     let set_lines = script.lines().filter_map(|line| line.strip_prefix("set "));
-    for pair in set_lines.flat_map(str::split_whitespace) {
-        if !pairs.iter().any(|known| known == pair) {
-            pairs.push(pair.to_owned());
-        }
-    }
-    pairs
+    let is_toggle = |pair: &str| pair.split('=').next().and_then(Toggle::from_name).is_some();
+    let others = (set_lines.flat_map(str::split_whitespace)).filter(|pair| !is_toggle(pair));
+    toggles.chain(others.map(str::to_owned)).collect()
 }
 
-/// The result of `main_settings`, without the settings in which runs A and B differ.
-fn shared_settings(session: &Session) -> Vec<String> {
-    let scenario = session.scenario();
-    let mut pairs = main_settings(scenario);
-    for (name, ..) in session
-        .compared()
-        .iter()
-        .flat_map(|b| b.changed(&session.result().script))
-    {
-        pairs.retain(|pair| pair.split('=').next() != Some(name));
-    }
-    pairs
-}
-
-/// The result of `main_settings` that every row of a table has.
-pub fn common_settings(rows: &[Row]) -> Vec<String> {
-    let mut each = rows.iter().map(|row| main_settings(row.session.scenario()));
+/// The entries of [`main_settings`] that all the scenarios have.
+pub fn common_settings<'a>(
+    text: &Text,
+    scenarios: impl Iterator<Item = &'a Scenario>,
+) -> Vec<String> {
+    let mut each = scenarios.map(|scenario| main_settings(text, scenario));
     let mut common = each.next().unwrap_or_default();
     for settings in each {
         common.retain(|pair| settings.contains(pair));

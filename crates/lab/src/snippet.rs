@@ -3,6 +3,7 @@
 mod code;
 mod form;
 pub mod kind;
+mod parts;
 mod platform;
 #[cfg(test)]
 mod tests;
@@ -17,7 +18,8 @@ pub use platform::Platform;
 
 use crate::export::{Export, ExportOptions, name_suffix};
 use crate::link::{self, query, widget};
-use crate::session::{Session, naming, outcomes};
+use crate::session::outcomes::Outcomes;
+use crate::session::{Session, naming};
 
 /// The widths of a typical blog column and of a phone's, in px.
 pub const COLUMNS: [u32; 2] = [700, 358];
@@ -124,8 +126,8 @@ impl Embed {
         let mut options = widget::read(&self.widget_url(self.form.attributes()));
         let mut session = session.with_view(&options.link);
         session.finish_widget(&mut options);
-        let rows = outcomes::rows(&session, &mut options);
-        let mut export = ExportOptions::of_widget(&options, &rows);
+        let outcomes = Outcomes::new(&session, &mut options);
+        let mut export = ExportOptions::of_widget(&options, outcomes.as_ref());
         (export.page, export.width) = (&self.site, Some(self.picture_width() - 2 * MARGIN));
         // A PNG cannot follow its reader, and would otherwise get the theme of the author's system.
         if export.theme == Theme::Auto && !self.is_svg() {

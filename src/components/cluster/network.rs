@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::message::Node;
 use highwater_diagram::cluster::{Flight, FlightState, Row, labels, port_offset};
-use highwater_i18n::say;
+use highwater_i18n::{arg, say};
 use leptos::prelude::*;
 
 use super::board::Board;
@@ -83,8 +83,7 @@ fn Message(board: Board, flight: Flight, route: String) -> impl IntoView {
         <div class=wire style=route>
             <span class=format!("cl-message {}", label.tone.class()) style=position>
                 <span class="unseen">{endpoints}" "</span>
-                // Lets Kafka's long error names wrap.
-                {label.text.replace('_', "_\u{200b}")}
+                {arg::breakable(&label.text)}
             </span>
         </div>
     }

@@ -10,6 +10,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use crate::browser::observe::use_width;
+use crate::components::Hidden;
 use crate::components::timelines::{Models, scroll, use_models};
 use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
@@ -139,9 +140,10 @@ fn use_diagram(
     width: Memo<u32>,
 ) -> Memo<Arc<Diagram>> {
     let (lab, text) = (use_lab(), use_text());
+    let Hidden(hide) = use_context().unwrap_or_default();
     let layout = lab.select(move |session| Layout {
         idle: idle.get(),
-        ..query::message_layout(session, width.get())
+        ..query::message_layout(session, width.get(), &hide)
     });
     let clock = shared_memo(move || lab.with(|session| session.clock().clone()));
     shared_memo(move || {

@@ -26,8 +26,10 @@ pub fn MoreOptions() -> impl IntoView {
         </div>
         <div class="share-fields" hidden=move || form.read().kind != Kind::Table>
             <TextField label=say!(text, EmbedRows) field=|form| &mut form.rows />
+            <TextField label=say!(text, EmbedColumns) field=|form| &mut form.columns />
         </div>
         <div class="share-fields" hidden=move || !form.read().has_diagram_options()><DiagramOptions /></div>
+        <Parts />
         <div class="share-pair">
             <Dropdown
                 label=say!(text, Language)
@@ -49,6 +51,21 @@ pub fn MoreOptions() -> impl IntoView {
         <div class="share-fields" hidden=move || !form.read().platform.runs_scripts()>
             <Switch label=say!(text, EmbedPicture) field=|form| &mut form.picture />
             <Switch label=say!(text, EmbedTouch) field=|form| &mut form.load_on_touch />
+        </div>
+    }
+}
+
+#[component]
+fn Parts() -> impl IntoView {
+    let (form, text) = (use_share().form, use_text());
+    let parts = Memo::new(move |_| form.read().parts(text));
+    let part = move |(name, label): (&'static str, String)| {
+        let checked = Signal::derive(move || !form.read().hide.iter().any(|hidden| hidden == name));
+        view! { <Checkbox label checked on_change=move |on| form.write().set_part(name, on) /> }
+    };
+    view! {
+        <div class="share-fields" hidden=move || parts.read().is_empty()>
+            <fieldset><legend>{say!(text, EmbedParts)}</legend>{move || parts.get().into_iter().map(part).collect_view()}</fieldset>
         </div>
     }
 }

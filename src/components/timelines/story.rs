@@ -16,15 +16,12 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::{Models, StepEditor, scroll};
+use crate::components::Hidden;
 use crate::i18n::use_text;
 use crate::store::{Lab, shared_memo, use_lab};
 use fit::Folding;
 pub use legend::StoryLegend;
 use row::SceneRow;
-
-/// The marks that stories leave out, for [`Story::without`]. Provide it as context.
-#[derive(Clone, Default)]
-pub struct HiddenMarks(pub Vec<String>);
 
 /// The state that the rows share.
 #[derive(Clone, Copy)]
@@ -46,11 +43,11 @@ struct Board {
 pub fn use_story(models: Models, options: Memo<Options>) -> Memo<Arc<Story>> {
     let (lab, text) = (use_lab(), use_text());
     let range = Memo::new(move |_| options.read().range);
-    let hidden = use_context::<HiddenMarks>().unwrap_or_default();
+    let Hidden(hide) = use_context().unwrap_or_default();
     shared_memo(move || {
         let (models, _) = (models.get(), range.get());
         let story = lab.peek(|session| query::story_of(text, session, &models));
-        Arc::new(story.without(&hidden.0))
+        Arc::new(story.without(&hide))
     })
 }
 
@@ -122,10 +119,15 @@ pub fn StoryView(
     };
     let log_headings = move || {
         let heading = |(index, title): (usize, String)| {
+            let (name, log) = match story.read_untracked().hides_lateness {
+                true => (title, None),
+                false => (Panel::Lag.title(text), Some(title)),
+            };
+            let is_repeated = index > 0 && log.is_some();
             view! {
                 <div class="st-log" role="columnheader">
-                    <b class:unseen={index > 0}>{Panel::Lag.title(text)}</b>" "
-                    <span>{title}</span>
+                    <b class:unseen=is_repeated>{name}</b>" "
+                    <span>{log}</span>
                 </div>
             }
         };

@@ -4,7 +4,7 @@ use highwater_i18n::Locale;
 use highwater_lab::link::message::Request;
 use highwater_lab::link::widget::Height;
 use highwater_lab::question::Response;
-use highwater_lab::session::outcomes::{self, Row};
+use highwater_lab::session::outcomes::Outcomes;
 use highwater_lab::session::widget::{Options, Prompt};
 use highwater_lab::session::{Command, Session};
 use leptos::prelude::*;
@@ -25,9 +25,10 @@ pub struct Widget {
     pub(super) response: RwSignal<Option<Response>>,
     /// Whether the reader has chosen "Show all".
     pub(super) expanded: RwSignal<bool>,
-    /// The runs of a table of outcomes. Empty for other widgets.
-    pub(super) rows: StoredValue<Vec<Row>>,
-    pub(super) open_row: RwSignal<Option<usize>>,
+    /// The runs of a table of outcomes. `None` for other widgets.
+    pub(super) outcomes: StoredValue<Option<Outcomes>>,
+    /// The run of the table whose story is shown.
+    pub(super) open_run: RwSignal<Option<usize>>,
 }
 
 impl Widget {
@@ -40,14 +41,14 @@ impl Widget {
         if needs_recording && load_error.is_none() {
             lab.update(|session| session.finish_widget(&mut options));
         }
-        let rows = lab.peek(|session| outcomes::rows(session, &mut options));
-        if let Some(first) = rows.first() {
-            lab.update(|session| session.clone_from(&first.session));
+        let outcomes = lab.peek(|session| Outcomes::new(session, &mut options));
+        if let Some(outcomes) = &outcomes {
+            lab.update(|session| session.clone_from(&outcomes.runs[0]));
         }
         Widget {
             lab,
-            rows: StoredValue::new(rows),
-            open_row: RwSignal::new(None),
+            outcomes: StoredValue::new(outcomes),
+            open_run: RwSignal::new(None),
             options: StoredValue::new(options),
             load_error: StoredValue::new(load_error),
             prompt: RwSignal::new(lab.peek(|session| session.question().cloned())),
@@ -78,15 +79,14 @@ impl Widget {
         options.collapsed_heights().map(fill)
     }
 
-    /// Opens a row of the table, or closes it. The open row's run is the widget's session.
-    pub(super) fn toggle_row(self, index: usize) {
-        let opens = self.open_row.get_untracked() != Some(index);
-        if opens {
-            let rows = self.rows.read_value();
+    /// Opens a run of the table, or closes it. The open run is the widget's session.
+    pub(super) fn toggle_run(self, index: usize) {
+        let opens = self.open_run.get_untracked() != Some(index);
+        if opens && let Some(outcomes) = &*self.outcomes.read_value() {
             self.lab
-                .update(|session| session.clone_from(&rows[index].session));
+                .update(|session| session.clone_from(&outcomes.runs[index]));
         }
-        self.open_row.set(opens.then_some(index));
+        self.open_run.set(opens.then_some(index));
     }
 
     fn follow_answer(self) {

@@ -1,10 +1,8 @@
-//! A table of outcomes. Each row opens to the story of its run.
+//! A table of outcomes. Each run opens to its story.
 
-use highwater_diagram::figure::share;
-use highwater_i18n::answer::{self, PartText};
-use highwater_i18n::say;
+use highwater_diagram::outcomes::{Cell, Heading, Tone};
+use highwater_i18n::{answer, arg, say};
 use highwater_lab::export::common_settings;
-use highwater_lab::session::outcomes::{self, Row};
 use leptos::prelude::*;
 
 use super::state::Widget;
@@ -14,54 +12,96 @@ use crate::i18n::use_text;
 
 #[component]
 pub fn Table(widget: Widget) -> impl IntoView {
-    let (text, rows) = (use_text(), widget.rows.read_value());
-    let table = outcomes::Table::new(text, &rows, &widget.options.read_value().hide);
-    let heading = |(_, name)| view! { <div role="columnheader">{name}</div> };
-    let row = |(index, row): (usize, Row)| {
-        let cells = table.cells(text, &row);
-        view! { <TableRow widget index row cells /> }
-    };
-    let shares = table
+    let (text, outcomes) = (use_text(), widget.outcomes.read_value());
+    let outcomes = outcomes.as_ref()?;
+    let table = outcomes.table(text, &widget.options.read_value().hide);
+    let settings = common_settings(text, outcomes.scenarios());
+    let is_grid = table.is_grid;
+    let shares: String = table
         .columns
         .iter()
-        .map(|(part, _)| format!(" {}fr", share(*part)));
-    view! {
-        <div class="outcomes" style=format!("--columns:{}", shares.collect::<String>()) role="table" aria-label=say!(text, KindTable)>
+        .map(|(_, share)| format!(" {share}fr"))
+        .collect();
+    let column =
+        |(heading, _)| view! { <div role="columnheader"><Title widget heading run=None /></div> };
+    let row = |(heading, cells)| view! { <Row widget heading cells is_grid /> };
+    let hint = if is_grid {
+        say!(text, TableHintCell)
+    } else {
+        say!(text, TableHint)
+    };
+    Some(view! {
+        <div class="outcomes" class:outcomes-grid=is_grid style=format!("--columns:{shares}") role="table" aria-label=say!(text, KindTable)>
             <div class="outcomes-head" role="row">
                 <div role="columnheader"><span class="unseen">{say!(text, TableRun)}</span></div>
-                {table.columns.iter().cloned().map(heading).collect_view()}
+                {table.columns.into_iter().map(column).collect_view()}
             </div>
-            {rows.iter().cloned().enumerate().map(row).collect_view()}
+            {table.rows.into_iter().map(row).collect_view()}
         </div>
-        <p class="outcomes-note">{table.common.clone()}" "{say!(text, TableHint)}" "<span>{common_settings(&rows).join(" · ")}</span></p>
-    }
+        <p class="outcomes-note">{table.common}" "{hint}" "<span>{settings.join(" · ")}</span></p>
+    })
 }
 
 #[component]
-fn TableRow(widget: Widget, index: usize, row: Row, cells: Vec<PartText>) -> impl IntoView {
-    let text = use_text();
-    let is_open = move || widget.open_row.get() == Some(index);
-    let cause = answer::cause(text, row.session.result().answer());
-    let columns = cells.len() + 1;
-    let cell = |part: PartText| {
-        // Lets Kafka's long error names wrap.
-        let note = part.note.replace('_', "_\u{200b}");
+fn Row(widget: Widget, heading: Heading, cells: Vec<Cell>, is_grid: bool) -> impl IntoView {
+    let (text, columns) = (use_text(), cells.len() + 1);
+    let runs = cells[0].run..=cells[cells.len() - 1].run;
+    let run = (!is_grid).then_some(*runs.start());
+    let is_open = move || {
+        widget
+            .open_run
+            .get()
+            .is_some_and(|open| runs.contains(&open))
+    };
+    let cause = move || answer::cause(text, widget.lab.run.read().answer());
+    let cell = |Cell {
+                    run,
+                    value,
+                    notes,
+                    tone,
+                }| {
+        let class = match tone {
+            Tone::Of(severity) => tone_class(severity),
+            Tone::Rejected => "rejected",
+        };
+        let note = |note: String| view! { " "<small>{arg::breakable(&note)}</small> };
         view! {
-            <div role="cell" class=tone_class(part.severity)><strong>{part.value}</strong>" "<small>{note}</small></div>
+            <div role="cell" class=class on:click=move |_| widget.toggle_run(run)>
+                <Label widget words=value run=is_grid.then_some(run) />
+                {notes.into_iter().map(note).collect_view()}
+            </div>
         }
     };
     view! {
-        <div role="row" on:click=move |_| widget.toggle_row(index)>
-            <div role="rowheader">
-                <button type="button" aria-expanded=move || is_open().to_string()>{row.label(text)}</button>
-                " "<span>{row.isr(text)}</span>
-            </div>
+        <div role="row">
+            <div role="rowheader" on:click=move |_| if let Some(run) = run { widget.toggle_run(run) }><Title widget heading run /></div>
             {cells.into_iter().map(cell).collect_view()}
         </div>
         <Show when=is_open>
             <div class="outcomes-story" role="row">
-                <div role="cell" aria-colspan=columns><p>{cause.clone()}</p><Timelines has_switch=false /></div>
+                <div role="cell" aria-colspan=columns><p>{cause}</p><Timelines has_switch=false /></div>
             </div>
         </Show>
+    }
+}
+
+#[component]
+fn Title(widget: Widget, heading: Heading, run: Option<usize>) -> impl IntoView {
+    view! {
+        <Label widget words=heading.label run />
+        " "<span class="outcomes-isr">{heading.isr}</span>
+        " "<span class="outcomes-settings">{heading.settings}</span>
+    }
+}
+
+/// The first words of a cell or heading. With a `run` they are its button, whose clicks the parent handles.
+#[component]
+fn Label(widget: Widget, words: String, run: Option<usize>) -> impl IntoView {
+    let is_open = move || (widget.open_run.get() == run).to_string();
+    match run {
+        Some(_) => {
+            view! { <button type="button" aria-expanded=is_open>{words}</button> }.into_any()
+        }
+        None => view! { <strong>{words}</strong> }.into_any(),
     }
 }

@@ -1,5 +1,7 @@
 //! Selects the parts of the cluster view, so that a lesson can introduce them one at a time.
 
+use highwater_core::kafka::message::Node;
+
 /// The parts of the cluster view to draw. The leader's log is always drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Parts {
@@ -70,6 +72,16 @@ impl Parts {
             *shown &= !names.iter().any(|name| name == field);
         }
         self
+    }
+
+    /// Whether a node is drawn. Any broker may be the leader, so each counts.
+    pub fn has_node(self, node: Node) -> bool {
+        match node {
+            Node::Producer => self.producer,
+            Node::Consumer => self.consumer,
+            Node::Controller => self.controller,
+            Node::Broker(_) => true,
+        }
     }
 
     fn fields(&mut self) -> [(&'static str, &mut bool); 10] {

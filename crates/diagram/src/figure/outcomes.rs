@@ -1,51 +1,30 @@
-//! Draws a table of runs, with parts of each answer.
-
-use highwater_i18n::answer::{Part, PartText};
+//! Draws a table of outcomes.
 
 use super::answer::classes;
 use super::flow::Flow;
 use super::{Figure, TextStyle};
+use crate::outcomes::{Cell, Heading, Table, Tone};
 
 const GAP: u32 = 3;
 const PADDING: u32 = 5;
-/// Below this width, a run's label is above its cells.
+/// Below this width, a row's heading is above its cells.
 const LABEL_BESIDE: u32 = 560;
 const LABEL_SHARE: u32 = 38;
+const STRONG: TextStyle = TextStyle::new("x-ink", 12, true);
 const SMALL: TextStyle = TextStyle::new("x-text", 11, false);
 
-/// One run of a table.
-pub struct Outcome {
-    /// The run's name.
-    pub label: String,
-    /// Its ISR, such as "ISR {1, 2}".
-    pub isr: String,
-    /// A cell for each column.
-    pub cells: Vec<PartText>,
-}
-
-/// The relative width of a part's column, on the page and in pictures.
-pub fn share(part: Part) -> u32 {
-    match part {
-        Part::Data => 28,
-        Part::Copies => 17,
-        Part::Writes => 34,
-        Part::Reads => 21,
-    }
-}
-
-/// Draws a row for each run, under the headings of the columns.
-pub fn outcomes(columns: &[(Part, String)], runs: &[Outcome], width: u32) -> Figure {
-    let shares = || columns.iter().map(|(part, _)| share(*part));
-    let label_percent = (100 * LABEL_SHARE / (LABEL_SHARE + shares().sum::<u32>())).max(30);
+/// Draws the rows under the headings of the columns.
+pub fn outcomes(table: &Table, width: u32) -> Figure {
+    let shares = || table.columns.iter().map(|(_, share)| share);
+    let total: u32 = shares().sum();
+    let label_percent = (100 * LABEL_SHARE / (LABEL_SHARE + total)).max(30);
     let left = if width >= LABEL_BESIDE {
         width * label_percent / 100
     } else {
         0
     };
-    let available = width + GAP - left - columns.len() as u32 * GAP;
-    let widths: Vec<u32> = shares()
-        .map(|share| available * share / shares().sum::<u32>())
-        .collect();
+    let available = width + GAP - left - table.columns.len() as u32 * GAP;
+    let widths: Vec<u32> = shares().map(|share| available * share / total).collect();
     // Puts the label and the cells on one line, or on two. Each cell has a background class or none.
     let line = |label: Figure, cells: Vec<(Option<&str>, Figure)>| {
         let (top, beside) = if left > 0 {
@@ -71,11 +50,13 @@ pub fn outcomes(columns: &[(Part, String)], runs: &[Outcome], width: u32) -> Fig
         }
     };
     let inner = || widths.iter().map(|width| width - 2 * PADDING);
-    let head = (columns.iter().zip(inner()))
-        .map(|((_, name), width)| (None, Figure::paragraph(SMALL, name, width)));
-    let rows = runs.iter().map(|run| {
-        let label = label(run, if left > 0 { left - 2 * PADDING } else { width });
-        line(label, run.cells.iter().zip(inner()).map(cell).collect())
+    let style = if table.is_grid { STRONG } else { SMALL };
+    let head = (table.columns.iter().zip(inner()))
+        .map(|((words, _), width)| (None, heading(style, words, width)));
+    let rows = table.rows.iter().map(|(words, cells)| {
+        let width = if left > 0 { left - 2 * PADDING } else { width };
+        let cells = cells.iter().zip(inner()).map(cell).collect();
+        line(heading(STRONG, words, width), cells)
     });
     let gap = if left > 0 { GAP } else { 2 * GAP };
     Figure::column(
@@ -86,19 +67,22 @@ pub fn outcomes(columns: &[(Part, String)], runs: &[Outcome], width: u32) -> Fig
     )
 }
 
-fn label(run: &Outcome, width: u32) -> Figure {
+fn heading(style: TextStyle, heading: &Heading, width: u32) -> Figure {
     let mut flow = Flow::new(width);
-    let words: Vec<_> = run.label.split_ascii_whitespace().collect();
-    flow.push(TextStyle::new("x-ink", 12, true), &words.join(" "));
-    flow.push(TextStyle::chip("x-hw"), &run.isr);
-    flow.finish()
+    let words: Vec<_> = heading.label.split_ascii_whitespace().collect();
+    flow.push(style, &words.join(" "));
+    flow.push(TextStyle::chip("x-hw"), &heading.isr);
+    let settings = Figure::paragraph(TextStyle::new("x-ink", 12, false), &heading.settings, width);
+    Figure::column(0, [flow.finish(), settings])
 }
 
-fn cell((part, width): (&PartText, u32)) -> (Option<&'static str>, Figure) {
-    let (ground, ink) = classes(part.severity);
-    let lines = [
-        Figure::paragraph(TextStyle::new(ink, 12, true), &part.value, width),
-        Figure::paragraph(SMALL, &part.note, width),
-    ];
+fn cell((cell, width): (&Cell, u32)) -> (Option<&'static str>, Figure) {
+    let (ground, ink) = match cell.tone {
+        Tone::Of(severity) => classes(severity),
+        Tone::Rejected => ("x-panel", "x-rejected"),
+    };
+    let value = Figure::paragraph(TextStyle::new(ink, 12, true), &cell.value, width);
+    let notes = (cell.notes.iter()).map(|note| Figure::paragraph(SMALL, note, width));
+    let lines = [value].into_iter().chain(notes);
     (Some(ground), Figure::column(0, lines))
 }

@@ -21,6 +21,7 @@ const MIN_LANE: u32 = 84;
 const MIN_TITLE: u32 = 170;
 /// Below this width, a title is above the lanes.
 const TITLE_BESIDE: u32 = 480;
+const SWATCH: u32 = 14;
 const STRONG: TextStyle = TextStyle::new("x-ink", 12, true);
 const QUIET: TextStyle = TextStyle::new("x-text", 11, false);
 const AMBER: TextStyle = TextStyle::new("x-behind", 11, true);
@@ -128,6 +129,9 @@ pub fn story(text: &Text, story: &Story, panels: [bool; 3], width: u32) -> Figur
         let (title, subtitle) = match column {
             Column::Producer => (Panel::Acks.title(text), String::new()),
             Column::Consumer => (Panel::Visibility.title(text), String::new()),
+            Column::Replica(index) if story.hides_lateness => {
+                (story.log_titles[index].clone(), String::new())
+            }
             Column::Replica(index) => (
                 if index == 0 {
                     Panel::Lag.title(text)
@@ -138,7 +142,7 @@ pub fn story(text: &Text, story: &Story, panels: [bool; 3], width: u32) -> Figur
             ),
         };
         // The heading of the logs runs on over the other brokers' columns.
-        let span = if matches!(column, Column::Replica(0)) {
+        let span = if matches!(column, Column::Replica(0)) && !story.hides_lateness {
             story.brokers.len().min(2) as u32
         } else {
             1
@@ -301,6 +305,17 @@ fn legend(text: &Text, story: &Story, panels: [bool; 3], width: u32) -> Figure {
         (has_logs && legend.has_lag).then(|| entry(Some((AMBER, "—")), say!(text, StoryKeyLag))),
     );
     entries.extend((legend.terms.iter()).map(|(_, key)| entry(None, text.fill(*key, &[]))));
+    entries.extend((has_logs && legend.has_stall).then(|| {
+        let mut entry = Figure::default();
+        entry.rect("x-stalled x-rule", [0, 2, SWATCH, SWATCH], 0);
+        let meaning = say!(text, StoryKeyStalled);
+        entry.place(
+            &Figure::paragraph(QUIET, &meaning, QUIET.font.width(&meaning)),
+            SWATCH + PADDING,
+            0,
+        );
+        entry
+    }));
     entries.extend(legend.has_cause.then(|| {
         entry(
             Some((number_style(Role::Cause), "n")),

@@ -9,7 +9,7 @@ use super::changes::Roles;
 use super::idle::MessageIndex;
 use super::rows::{Arrow, Kind, Row, rows};
 use crate::clock::Clock;
-use crate::cluster::labels;
+use crate::cluster::{Parts, labels};
 use crate::figure::{Font, wrap};
 use crate::view::Source;
 
@@ -39,6 +39,8 @@ pub struct Layout {
     pub range: Option<(Millis, Millis)>,
     /// Messages that arrive or are lost after this instant are not drawn.
     pub until: Option<Instant>,
+    /// The messages of the producer, the consumer or the controller are left out if it is not among these.
+    pub parts: Parts,
 }
 
 #[derive(Clone, Debug)]

@@ -134,7 +134,7 @@ pub fn rows(
         latest: from,
         idle: Vec::new(),
     };
-    // Whether the last message to arrive is idle. Such a message has no effects worth a note.
+    // Whether the last message to arrive is idle or left out. If it is a fetch, its wait gets no note.
     let mut after_idle = false;
     let events = &run.events[..known.min(run.events.partition_point(|event| event.at <= to))];
     for (place, event) in events.iter().enumerate() {
@@ -143,6 +143,11 @@ pub fn rows(
         if event.at < from {
             start.clone_from(roles);
         } else if let Some((record, end)) = ending(run, event) {
+            let ends = [record.message.from, record.message.to];
+            if !ends.into_iter().all(|node| layout.parts.has_node(node)) {
+                after_idle = true;
+                continue;
+            }
             after_idle = index.is_idle(record.id);
             if after_idle && !layout.idle && !list.is_expanded(event.at) {
                 list.idle.push(None);

@@ -12,6 +12,7 @@ use super::idle::{MessageIndex, loss};
 use super::layout::{BOLD, FONT};
 use super::*;
 use crate::clock::Clock;
+use crate::cluster::Parts;
 use crate::timeline::Timeline;
 use crate::view::Source;
 
@@ -27,6 +28,7 @@ const WIDE: Layout = Layout {
     record: None,
     range: None,
     until: None,
+    parts: Parts::ALL,
 };
 
 fn of(script: &str) -> (Run, MessageIndex) {
@@ -269,6 +271,26 @@ fn the_batches_of_one_fetch_share_a_note() {
         notes.iter().all(|note| note.matches("LEO").count() == 1),
         "{notes:?}"
     );
+}
+
+#[test]
+fn a_hidden_client_loses_its_lane_its_messages_and_their_notes() {
+    let (run, _) = of(PIGGYBACK);
+    let parts = Parts::ALL.without(&["consumer".to_owned()]);
+    let range = Some((Millis(0), Millis(20)));
+    let all = diagram(&run, Layout { range, ..WIDE });
+    let some = diagram(
+        &run,
+        Layout {
+            parts,
+            range,
+            ..WIDE
+        },
+    );
+    let mut expected = lines(&all);
+    expected.retain(|line| !line.contains("Consumer") && line != "1: fetch waits");
+    assert_eq!(lines(&some), expected);
+    assert_eq!((all.lanes.len(), some.lanes.len()), (4, 3));
 }
 
 #[test]

@@ -110,6 +110,7 @@ impl Story {
             log_titles: brokers.iter().map(log_title).collect(),
             rows: rows.into_iter().map(Arc::new).collect(),
             brokers,
+            hides_lateness: false,
         }
     }
 }

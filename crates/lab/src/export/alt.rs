@@ -1,12 +1,11 @@
 //! Builds the alt text of an exported picture.
 
 use highwater_core::kafka::event::{Event, EventKind};
-use highwater_core::kafka::message::Node;
 
 use super::{ExportOptions, with_colon};
 use crate::session::Session;
 use highwater_core::sim::{Instant, Run};
-use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Parts, labels};
 use highwater_i18n::Text;
 use highwater_i18n::arg::millis;
 use highwater_i18n::because::Narrator;
@@ -40,7 +39,7 @@ pub(super) fn of_run(
         .marked_instant()
         .filter(|_| session.until().is_none());
     let moment = options.cluster.then(|| session.playhead()).or(marked);
-    let logs = moment.map(|moment| logs(text, run, moment));
+    let logs = moment.map(|moment| logs(text, run, moment, Parts::ALL.without(options.hide)));
     // The cluster alone shows nothing of what happens later.
     let (seen, known) = if options.without_answer && !options.has_diagram() {
         (run.events_before(session.playhead()), 0)
@@ -76,14 +75,16 @@ pub(super) fn join(title: &str, sentences: impl IntoIterator<Item = String>) -> 
     alt
 }
 
-/// The offsets of each broker at an instant, in one sentence.
-fn logs(text: &Text, run: &Run, instant: Instant) -> String {
+/// The drawn offsets of each drawn broker at an instant, in one sentence.
+fn logs(text: &Text, run: &Run, instant: Instant, parts: Parts) -> String {
     let snapshot = ClusterSnapshot::new(run, instant, COLUMNS);
-    let brokers = snapshot.brokers.iter().map(|replica| {
-        let name = labels::name(text, Node::Broker(replica.id));
-        let lso = (replica.lso < replica.hw).then(|| format!(", LSO {}", replica.lso));
-        let (leo, hw, lso) = (replica.leo, replica.hw, lso.unwrap_or_default());
-        format!("{name} LEO {leo}, HW {hw}{lso}")
+    let nodes = snapshot.rows(parts).into_iter();
+    let brokers = nodes.filter_map(|node| {
+        let marks = labels::marks(snapshot.replica(node)?, parts).into_iter();
+        let marks = marks
+            .rev()
+            .map(|mark| format!(" {} {}", mark.name, mark.offset));
+        Some(labels::name(text, node) + &marks.collect::<Vec<_>>().join(","))
     });
     let brokers = brokers.collect::<Vec<_>>().join("; ");
     say!(

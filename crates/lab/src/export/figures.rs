@@ -64,7 +64,8 @@ pub fn draw(
     match query::style(session) {
         _ if !options.has_diagram() => {}
         _ if session.messages => blocks.push(each_run(&mut |side| {
-            let (figure, description) = messages::figure(text, session, side, run_width);
+            let (figure, description) =
+                messages::figure(text, session, side, options.hide, run_width);
             descriptions[side].push(description);
             figure
         })),

@@ -11,12 +11,18 @@ use crate::session::{Session, query};
 const MAX_ROWS: usize = 200;
 
 /// Draws the messages of run A (`side` 0) or run B (`side` 1). Also returns a text description of the drawing.
-pub fn figure(text: &Text, session: &Session, side: usize, width: u32) -> (Figure, String) {
+pub fn figure(
+    text: &Text,
+    session: &Session,
+    side: usize,
+    hide: &[String],
+    width: u32,
+) -> (Figure, String) {
     let timelines = query::timelines(session);
     let source = &query::sources(session, &timelines)[side];
     let (index, layout) = (
         MessageIndex::new(source.run),
-        query::message_layout(session, width),
+        query::message_layout(session, width, hide),
     );
     let mut diagram = Diagram::new(text, source, &index, session.clock(), layout);
     let all = diagram.arrows().count();

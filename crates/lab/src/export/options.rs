@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use highwater_diagram::style::Theme;
 
 use crate::link::widget;
-use crate::session::outcomes::Row;
+use crate::session::outcomes::Outcomes;
 
 /// The default width of an exported picture of one run's timelines, in pixels.
 pub const WIDTH: u32 = 1072;
@@ -35,15 +35,18 @@ pub struct ExportOptions<'a> {
     pub heading: &'a str,
     /// Whether to omit the run's answer.
     pub without_answer: bool,
-    /// The runs of a table of outcomes. If there are any, the table is the whole drawing.
-    pub rows: &'a [Row],
+    /// The runs of a table of outcomes. The table is then the whole drawing.
+    pub outcomes: Option<&'a Outcomes>,
     /// The parts to leave out, as in a widget's `hide` attribute.
     pub hide: &'a [String],
 }
 
 impl<'a> ExportOptions<'a> {
     /// The options that draw what a widget shows.
-    pub fn of_widget(options: &'a widget::Options, rows: &'a [Row]) -> ExportOptions<'a> {
+    pub fn of_widget(
+        options: &'a widget::Options,
+        outcomes: Option<&'a Outcomes>,
+    ) -> ExportOptions<'a> {
         ExportOptions {
             theme: Theme::of(options.theme).unwrap_or_default(),
             hidden: options.show.map(|shown| !shown),
@@ -51,7 +54,7 @@ impl<'a> ExportOptions<'a> {
             caption: &options.caption,
             heading: &options.heading,
             without_answer: !options.answer,
-            rows,
+            outcomes,
             hide: &options.hide,
             ..ExportOptions::default()
         }

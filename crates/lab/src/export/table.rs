@@ -1,41 +1,35 @@
 //! Draws a table of outcomes for an exported picture.
 
-use highwater_diagram::figure::{self, Figure, Outcome, TextStyle};
-use highwater_i18n::answer::{Part, Severity};
+use highwater_diagram::figure::{self, Figure, TextStyle};
+use highwater_i18n::answer::{self, Part, Severity};
 use highwater_i18n::{Text, say};
 
-use crate::session::outcomes::{Row, Table};
+use crate::session::Session;
+use crate::session::outcomes::Outcomes;
 
-/// Draws the rows. Also returns a sentence for each, for screen readers.
-pub fn figure(text: &Text, rows: &[Row], hide: &[String], width: u32) -> (Figure, Vec<String>) {
-    let table = Table::new(text, rows, hide);
-    let outcome = |row: &Row| Outcome {
-        label: row.label(text),
-        isr: row.isr(text),
-        cells: table.cells(text, row),
-    };
-    let outcomes: Vec<_> = rows.iter().map(outcome).collect();
+/// Draws the table. Also returns a sentence for each run, for screen readers.
+pub fn figure(
+    text: &Text,
+    outcomes: &Outcomes,
+    hide: &[String],
+    width: u32,
+) -> (Figure, Vec<String>) {
+    let table = outcomes.table(text, hide);
     let blocks = [
-        figure::outcomes(&table.columns, &outcomes, width),
+        figure::outcomes(&table, width),
         Figure::paragraph(TextStyle::BODY, &table.common, width),
     ];
-    (
-        Figure::column(4, blocks),
-        rows.iter().map(|row| describe(text, row)).collect(),
-    )
+    let runs = outcomes.labels(text).into_iter().zip(&outcomes.runs);
+    let sentences = runs.map(|(label, run)| describe(text, &label, run));
+    (Figure::column(4, blocks), sentences.collect())
 }
 
-/// The row's label, its Data part, and each other part that is a warning.
-fn describe(text: &Text, row: &Row) -> String {
-    let [data, others @ ..] = Part::ALL.map(|part| row.cell(text, part));
+/// The run's label, its Data part, and each other part that is a warning.
+fn describe(text: &Text, label: &str, run: &Session) -> String {
+    let [data, others @ ..] = Part::ALL.map(|part| answer::cell(text, run.result().answer(), part));
     let warnings = others.iter().filter(|p| p.severity >= Severity::Warning);
     let lines = warnings.map(|part| say!(text, AnswerLine, name = part.name, value = part.value));
     let parts: Vec<String> = [data.value].into_iter().chain(lines).collect();
-    let sentence = say!(
-        text,
-        AnswerLine,
-        name = row.label(text),
-        value = parts.join("; ")
-    );
+    let sentence = say!(text, AnswerLine, name = label, value = parts.join("; "));
     say!(text, FullStop, sentence = sentence)
 }

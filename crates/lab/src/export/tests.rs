@@ -121,7 +121,7 @@ fn export_widget(text: &Text, query: &str, width: u32) -> Export {
     assert_eq!(widget.mistakes, [], "{query}");
     let options = ExportOptions {
         width: Some(width),
-        ..ExportOptions::of_widget(&widget, &[])
+        ..ExportOptions::of_widget(&widget, None)
     };
     let export = Export::of(&session, text, &options);
     well_formed(&export.svg);
@@ -235,12 +235,63 @@ fn hidden_parts_of_the_cluster_are_not_drawn() {
 fn hidden_marks_of_a_story_are_not_drawn() {
     let link = "?scenario=leo-6-4-5&view=story&answer=off";
     let draw = |hide| export_widget(&Text::english(), &format!("{link}&hide={hide}"), 668);
-    for (hide, words) in [("lateness", "ms late"), ("causes", "led to the result")] {
+    for (hide, words) in [
+        ("lateness", "ms late"),
+        ("lateness", "Follower HW lag"),
+        ("causes", "led to the result"),
+    ] {
         assert!(
             draws(&draw(""), words) && !draws(&draw(hide), words),
             "{hide}"
         );
     }
+}
+
+#[test]
+fn a_storys_legend_has_the_marks_in_use() {
+    let draw = |query| export_widget(&Text::english(), &format!("?view=story&{query}"), 668);
+    assert!(draws(
+        &draw("scenario=stalled-follower"),
+        "stalled or cut off"
+    ));
+    assert!(!draws(&draw("script=0_produce&v=1"), "stalled or cut off"));
+    // The scene of a loss keeps its own mark.
+    assert!(!draws(
+        &draw("scenario=four-toggles&hide=causes"),
+        "led to the result"
+    ));
+}
+
+#[test]
+fn the_alt_text_has_only_the_offsets_that_are_drawn() {
+    let link = "?scenario=leo-6-4-5&show=cluster&answer=off&at=1902";
+    let alt = |hide| export_widget(&Text::english(), &format!("{link}&hide={hide}"), 668).alt;
+    assert!(
+        alt("").contains("Broker 1 LEO 6, HW 4; Broker 2 LEO 4"),
+        "{}",
+        alt("")
+    );
+    assert!(
+        alt("followers,hw").contains(": Broker 1 LEO 6."),
+        "{}",
+        alt("followers,hw")
+    );
+}
+
+#[test]
+fn a_picture_names_the_toggles_as_their_controls_do() {
+    let export = export_widget(
+        &Text::english(),
+        "?scenario=state-e&unclean=on&b.acks=1",
+        668,
+    );
+    assert!(draws(
+        &export,
+        "min.insync.replicas=2 · Unclean election on · ELR"
+    ));
+    // Kafka has no setting of this name.
+    assert!(!draws(&export, "eligible.leader.replicas"));
+    assert!(!draws(&export, "acks=all ·"));
 }
 
 #[test]

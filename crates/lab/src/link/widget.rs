@@ -18,7 +18,7 @@ pub const THEMES: &[&str] = &["auto", "light", "dark"];
 /// The parameters that only widgets accept.
 pub const NAMES: &[&str] = &[
     "show", "controls", "start", "end", "question", "caption", "theme", "autoplay", "height",
-    "load", "heading", "answer", "rows", "hide",
+    "load", "heading", "answer", "rows", "columns", "hide",
 ];
 /// The valid values of the `hide` attribute: parts of the cluster view, marks of a story, and columns of a table.
 pub const HIDEABLE: &[&str] = &[
@@ -112,6 +112,8 @@ pub struct Options {
     pub answer: bool,
     /// The runs of a table of outcomes, as written. If not empty, the table replaces the diagrams.
     pub rows: String,
+    /// The changes that each row is run with, as written. If not empty, the table is a grid of runs.
+    pub columns: String,
     /// The parts of the diagrams that are left out, from [`HIDEABLE`].
     pub hide: Vec<String>,
     /// The caption below the diagram.
@@ -141,6 +143,7 @@ impl Default for Options {
             heading: String::new(),
             answer: true,
             rows: String::new(),
+            columns: String::new(),
             hide: Vec::new(),
             caption: String::new(),
             theme: "auto",
@@ -206,9 +209,13 @@ pub fn read(address: &str) -> Options {
                 options.heading = truncate(&mut options, name, &query::plain(address, name))
             }
             "rows" => options.rows = query::plain(address, name).trim().to_owned(),
+            "columns" => options.columns = query::plain(address, name).trim().to_owned(),
             "question" => set_question(&mut options, &query::plain(address, name)),
             _ => set_attribute(&mut options, name, &value.trim().to_ascii_lowercase()),
         }
+    }
+    if options.rows.is_empty() {
+        options.rows = std::mem::take(&mut options.columns);
     }
     // A table shows every answer at once, so there is nothing to predict.
     options.question.take_if(|_| !options.rows.is_empty());

@@ -89,7 +89,7 @@ fn moves_visit_every_drawn_message_in_both_directions() {
         source,
         &MessageIndex::new(&run),
         session.clock(),
-        query::message_layout(&session, 1072),
+        query::message_layout(&session, 1072, &[]),
     );
     let go = |step: Move, from| step.target(&run, &diagram, from, Millis(522));
     let walk =

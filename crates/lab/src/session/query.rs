@@ -1,6 +1,7 @@
 //! Builds the timeline views of a session.
 
 use highwater_diagram::charts::Charts;
+use highwater_diagram::cluster::Parts;
 use highwater_diagram::messages::Layout;
 use highwater_diagram::steps::Steps;
 use highwater_diagram::story::{Story, StorySource};
@@ -105,14 +106,16 @@ pub fn charts(text: &Text, session: &Session, panels: [bool; 3]) -> Charts {
     )
 }
 
-/// The layout options of the sequence diagram (the Messages view), for a `width` in px.
-pub fn message_layout(session: &Session, width: u32) -> Layout {
+/// The layout options of the sequence diagram (the Messages view), for a `width` in px. `hide` is the widget's
+/// attribute.
+pub fn message_layout(session: &Session, width: u32, hide: &[String]) -> Layout {
     Layout {
         width,
         idle: false,
         record: session.selected(),
         range: session.shown(),
         until: session.until(),
+        parts: Parts::ALL.without(hide),
     }
 }
 

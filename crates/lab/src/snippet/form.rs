@@ -12,10 +12,12 @@ use crate::toggle::Toggle;
 
 /// The views that a widget shows if it has no `show` attribute: the three timelines.
 const TIMELINES: [bool; 5] = [true, true, true, false, false];
+/// The place of the brokers' timeline in [`VIEWS`].
+pub(super) const LAG: usize = 1;
 /// The place of the cluster view in [`VIEWS`].
-const CLUSTER: usize = 3;
+pub(super) const CLUSTER: usize = 3;
 /// The place of the sequence diagram in [`VIEWS`].
-const MESSAGES: usize = 4;
+pub(super) const MESSAGES: usize = 4;
 
 /// The lesson step that the dialog was opened from.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,8 +51,10 @@ pub struct EmbedForm {
     pub playhead: Option<Playhead>,
     /// The runs of a table, as in the `rows` attribute.
     pub rows: String,
-    /// The parts that a ready figure leaves out, as in the `hide` attribute.
-    pub hide: String,
+    /// The columns that make the table a grid, as in the `columns` attribute.
+    pub columns: String,
+    /// The parts that the figure leaves out, as in the `hide` attribute.
+    pub hide: Vec<String>,
     /// Which of the settings in [`TOGGLES`] the reader can change.
     pub toggles: [bool; 4],
     /// The outcome that readers are asked to predict, such as `lost`. Empty if the widget asks no question.
@@ -92,7 +96,8 @@ impl EmbedForm {
             style: Style::Story,
             playhead: None,
             rows: String::new(),
-            hide: String::new(),
+            columns: String::new(),
+            hide: Vec::new(),
             toggles: [true; 4],
             question: "",
             start: String::new(),
@@ -129,7 +134,8 @@ impl EmbedForm {
             answer: options.answer,
             heading: options.heading,
             rows: options.rows,
-            hide: options.hide.join(","),
+            columns: options.columns,
+            hide: options.hide,
             caption: options.caption,
             start: typed("start"),
             end: typed("end"),
@@ -153,6 +159,7 @@ impl EmbedForm {
         let only = |place| std::array::from_fn(|index| index == place);
         self.kind = kind;
         self.hide.clear();
+        self.columns.clear();
         self.views = match kind {
             Kind::Story | Kind::Charts | Kind::Table => TIMELINES,
             Kind::Requests => only(MESSAGES),
@@ -243,6 +250,7 @@ impl EmbedForm {
         [
             ("heading", typed(&self.heading)),
             ("rows", typed(&self.rows)),
+            ("columns", typed(&self.columns)),
             (
                 "show",
                 (self.views != TIMELINES).then(|| list(VIEWS, &self.views)),
@@ -251,7 +259,7 @@ impl EmbedForm {
                 "controls",
                 has_other_toggles.then(|| list(TOGGLES, &self.toggles)),
             ),
-            ("hide", typed(&self.hide)),
+            ("hide", typed(&self.hide.join(","))),
             ("answer", (!self.answer).then(|| "off".to_owned())),
             ("question", typed(self.question)),
             ("start", typed(&self.start)),

@@ -6,7 +6,8 @@ use std::fs;
 use anyhow::{Context, Result, ensure};
 use highwater_i18n::Text;
 use highwater_lab::link::{query, script};
-use highwater_lab::session::{Session, outcomes};
+use highwater_lab::session::Session;
+use highwater_lab::session::outcomes::Outcomes;
 use highwater_lab::snippet::{Embed, EmbedForm};
 use serde::Deserialize;
 
@@ -23,26 +24,32 @@ struct Entry {
     script: Option<String>,
     query: String,
     #[serde(default)]
-    rows: Vec<Row>,
+    rows: Vec<Variant>,
+    #[serde(default)]
+    columns: Vec<Variant>,
     #[serde(flatten)]
     languages: BTreeMap<String, Words>,
 }
 
-/// A run of a table.
+/// A row or column of a table.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Row {
-    script: String,
+struct Variant {
+    script: Option<String>,
     #[serde(default)]
     settings: String,
 }
 
-impl Row {
-    /// The row as the `rows` attribute has it.
+impl Variant {
+    /// The variant as the `rows` and `columns` attributes have it.
     fn written(&self, label: &str) -> String {
-        let mut row = format!("{label}: script=");
-        query::encode(&mut row, &script::shorten(&self.script));
-        format!("{row} {}", self.settings).trim_end().to_owned()
+        let mut written = format!("{label}: ");
+        if let Some(script) = &self.script {
+            written.push_str("script=");
+            query::encode(&mut written, &script::shorten(script));
+            written.push(' ');
+        }
+        (written + &self.settings).trim_end().to_owned()
     }
 }
 
@@ -79,13 +86,16 @@ impl Figure {
     fn new(entry: &Entry, text: &Text) -> Result<Figure> {
         let words = entry.languages.get(text.locale().folder());
         let words = words.context("the translation is missing")?;
-        let (found, expected) = (words.labels.len(), entry.rows.len());
+        let variants = entry.rows.iter().chain(&entry.columns);
+        let (found, expected) = (words.labels.len(), variants.clone().count());
         ensure!(
             found == expected,
             "found {found} labels, expected {expected}"
         );
-        let rows = words.labels.iter().zip(&entry.rows);
-        let rows: Vec<_> = rows.map(|(label, row)| row.written(label)).collect();
+        let written: Vec<_> = (variants.zip(&words.labels))
+            .map(|(variant, label)| variant.written(label))
+            .collect();
+        let (rows, columns) = written.split_at(entry.rows.len());
         // The title names the run in the lab.
         let script = entry.script.as_ref();
         let script =
@@ -95,6 +105,7 @@ impl Figure {
             ("script", &script.unwrap_or_default()),
             ("heading", &words.heading),
             ("rows", &rows.join(" | ")),
+            ("columns", &columns.join(" | ")),
             ("caption", &words.caption),
             ("height", &words.height),
         ] {
@@ -106,7 +117,7 @@ impl Figure {
         query.push_str("&v=1");
 
         let (widget, mut options) = Session::of_widget(&query);
-        outcomes::rows(&widget, &mut options);
+        Outcomes::new(&widget, &mut options);
         ensure!(options.mistakes.is_empty(), "{:?}", options.mistakes);
         ensure!(widget.errors().is_empty(), "{:?}", widget.errors());
         let (session, form) = EmbedForm::of_widget(&query, text.locale());

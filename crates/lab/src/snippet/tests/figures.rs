@@ -127,3 +127,31 @@ fn a_ready_figure_keeps_its_options_in_the_form() {
         assert_eq!(Embed::new(&opened, &text, SITE, form).frame_url(), url);
     }
 }
+
+#[test]
+fn share_offers_every_part_that_can_be_hidden_and_each_changes_the_picture() {
+    let (text, session) = (
+        Text::english(),
+        Session::from_link("?scenario=four-toggles&at=520"),
+    );
+    let mut offered = Vec::new();
+    for kind in [Kind::Cluster, Kind::Story, Kind::Table] {
+        let mut form = EmbedForm::new(text.locale());
+        form.choose(kind, &session);
+        let draw = |form: &EmbedForm| {
+            let embed = Embed::new(&session, &text, SITE, form.clone());
+            assert_eq!(Session::of_widget(&embed.frame_url()).1.mistakes, []);
+            embed.picture(&session, &text).svg
+        };
+        let whole = draw(&form);
+        for (name, _) in form.parts(&text) {
+            form.set_part(name, false);
+            assert_ne!(draw(&form), whole, "{name}");
+            form.set_part(name, true);
+            offered.push(name);
+        }
+        assert_eq!(draw(&form), whole);
+    }
+    offered.sort_by_key(|name| widget::HIDEABLE.iter().position(|known| known == name));
+    assert_eq!(offered, widget::HIDEABLE);
+}

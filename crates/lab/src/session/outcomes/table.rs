@@ -1,0 +1,185 @@
+//! Puts the runs of a table into words. A part of the answer that is alike in all of them is stated once.
+
+use highwater_core::kafka::message::Node;
+use highwater_core::sim::Instant;
+use highwater_diagram::outcomes::{Cell, Heading, Table, Tone};
+use highwater_i18n::answer::{self, Answer, Part, Severity};
+use highwater_i18n::arg::isr_change;
+use highwater_i18n::{Text, say};
+
+use super::{Outcomes, Variant};
+use crate::session::Session;
+
+/// The relative width of a column of runs.
+const GRID_SHARE: u32 = 44;
+
+impl Outcomes {
+    /// The text of the table. The parts named in `hide` are left out, unless none would remain.
+    pub fn table(&self, text: &Text, hide: &[String]) -> Table {
+        let words = |run: &Session, part| answer::cell(text, run.result.answer(), part);
+        let is_alike = |part: &Part| {
+            (self.runs.windows(2)).all(|pair| words(&pair[0], *part) == words(&pair[1], *part))
+        };
+        let mut parts = Part::ALL.to_vec();
+        parts.retain(|part| !hide.iter().any(|hidden| hidden == name(*part)));
+        if parts.is_empty() {
+            parts = Part::ALL.to_vec();
+        }
+        let (mut alike, mut shown): (Vec<_>, Vec<_>) = parts.into_iter().partition(is_alike);
+        if shown.is_empty() {
+            std::mem::swap(&mut alike, &mut shown);
+        }
+        let lines = (alike.iter()).map(|part| words(&self.runs[0], *part).line(text));
+        let common = lines.reduce(|a, b| say!(text, SceneAlso, a = a, b = b));
+        let table = match self.columns.is_empty() {
+            true => self.list(text, &shown),
+            false => self.grid(text, shown),
+        };
+        Table {
+            common: common.map_or_else(String::new, |list| say!(text, TableEveryRun, list = list)),
+            ..table
+        }
+    }
+
+    /// A row for each run, and a column for each part.
+    fn list(&self, text: &Text, parts: &[Part]) -> Table {
+        let row = |(run, (row, session)): (usize, (&Variant, &Session))| {
+            let heading = Heading {
+                label: row.label(text),
+                settings: String::new(),
+                isr: isr(text, session),
+            };
+            let cell = |part: &Part| cell(text, run, session.result.answer(), *part);
+            (heading, parts.iter().map(cell).collect())
+        };
+        let column = |part: &Part| {
+            let heading = Heading {
+                label: title(text, *part),
+                ..Heading::default()
+            };
+            (heading, share(*part))
+        };
+        Table {
+            is_grid: false,
+            columns: parts.iter().map(column).collect(),
+            rows: (self.rows.iter().zip(&self.runs).enumerate().map(row)).collect(),
+            common: String::new(),
+        }
+    }
+
+    /// A cell for each run. The ISR goes to the columns' headings or the rows', if it depends on those alone.
+    fn grid(&self, text: &Text, mut parts: Vec<Part>) -> Table {
+        // The copies qualify an ack, so they follow it.
+        parts.sort_by_key(|part| *part == Part::Copies);
+        let width = self.columns.len();
+        let isrs: Vec<String> = self.runs.iter().map(|run| isr(text, run)).collect();
+        let by_column = isrs.chunks(width).all(|row| *row == isrs[..width]);
+        let by_row =
+            !by_column && (isrs.chunks(width)).all(|row| row.iter().all(|isr| *isr == row[0]));
+        let heading = |variant: &Variant, isr: Option<&String>| Heading {
+            label: variant.label(text),
+            settings: match variant.label.is_empty() {
+                true => String::new(),
+                false => variant.changes(text).join(" · "),
+            },
+            isr: isr.cloned().unwrap_or_default(),
+        };
+        let cell = |run: usize| {
+            let mut cell = merged(text, run, self.runs[run].result.answer(), &parts);
+            (cell.notes).extend((!by_column && !by_row).then(|| isrs[run].clone()));
+            cell
+        };
+        let row = |(row, first): (&Variant, usize)| {
+            let cells = (first..first + width).map(cell).collect();
+            (heading(row, by_row.then_some(&isrs[first])), cells)
+        };
+        let column = |(column, isr)| (heading(column, by_column.then_some(isr)), GRID_SHARE);
+        Table {
+            is_grid: true,
+            columns: self.columns.iter().zip(&isrs).map(column).collect(),
+            rows: (self.rows.iter().zip((0..).step_by(width)).map(row)).collect(),
+            common: String::new(),
+        }
+    }
+}
+
+/// One part of an answer.
+fn cell(text: &Text, run: usize, answer: &Answer, part: Part) -> Cell {
+    let words = answer::cell(text, answer, part);
+    Cell {
+        run,
+        value: words.value,
+        notes: Vec::from_iter(Some(words.note).filter(|note| !note.is_empty())),
+        tone: match part == Part::Writes && answer.rejection.is_some() {
+            true => Tone::Rejected,
+            false => Tone::Of(words.severity),
+        },
+    }
+}
+
+/// Some parts of an answer in one cell. The first of the worst leads, and gives the cell its colour.
+fn merged(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> Cell {
+    let weight = |part: &&Part| {
+        answer::cell(text, answer, **part)
+            .severity
+            .max(Severity::Good)
+    };
+    let lead = parts.iter().rev().max_by_key(weight);
+    let lead = lead.copied().unwrap_or(Part::Data);
+    let line = |part, value: &str| say!(text, AnswerLine, name = title(text, part), value = value);
+    let mut cell = cell(text, run, answer, lead);
+    cell.value = line(lead, &cell.value);
+    let others = (parts.iter().copied())
+        .filter(|part| *part != lead && (*part != Part::Copies || answer.copies.is_some()));
+    let other = |part| line(part, &answer::cell(text, answer, part).value);
+    cell.notes.extend(others.map(other));
+    cell
+}
+
+/// The part's name in the `hide` attribute.
+fn name(part: Part) -> &'static str {
+    match part {
+        Part::Data => "data",
+        Part::Copies => "copies",
+        Part::Writes => "writes",
+        Part::Reads => "reads",
+    }
+}
+
+fn title(text: &Text, part: Part) -> String {
+    match part {
+        Part::Data => say!(text, AnswerData),
+        Part::Copies => say!(text, TableCopies),
+        Part::Writes => say!(text, AnswerWrites),
+        Part::Reads => say!(text, AnswerReads),
+    }
+}
+
+/// The relative width of a part's column.
+fn share(part: Part) -> u32 {
+    match part {
+        Part::Data => 28,
+        Part::Copies => 17,
+        Part::Writes => 34,
+        Part::Reads => 21,
+    }
+}
+
+/// The ISR at the start of a run, and at its end if it differs.
+fn isr(text: &Text, session: &Session) -> String {
+    let run = &session.result.run;
+    let states = [Instant::default(), run.end()].map(|at| run.at(at));
+    let [first, last] = states
+        .each_ref()
+        .map(|state| &state.cluster().controller.partition);
+    let mut isr = isr_change(&first.isr, &last.isr);
+    // Without ELR, the last member stays in the ISR while it is down.
+    let is_down = |id| !states[1].cluster().is_up(Node::Broker(id));
+    if !last.isr.is_empty() && last.isr.iter().all(is_down) {
+        isr = say!(text, TableAllDown, value = isr);
+    }
+    match last.leader {
+        Some(_) => isr,
+        None => say!(text, AnswerNotes, a = isr, b = say!(text, ClusterNoLeader)),
+    }
+}

@@ -1,0 +1,61 @@
+//! The parts that an author can leave out of a figure.
+
+use highwater_diagram::view::Style;
+use highwater_i18n::{Key, Text};
+
+use super::form::{CLUSTER, EmbedForm, LAG, MESSAGES};
+use super::kind::Kind;
+
+/// Parts of one diagram, each with its name in the `hide` attribute and its label.
+type Parts = &'static [(&'static str, Key)];
+
+const NODES: Parts = &[
+    ("producer", Key::ClusterProducer),
+    ("consumer", Key::ClusterConsumer),
+    ("controller", Key::ClusterController),
+];
+const OF_CLUSTER: Parts = &[
+    ("followers", Key::PartFollowers),
+    ("messages", Key::PartMessages),
+    ("leo", Key::PartLeo),
+    ("hw", Key::PartHw),
+    ("isr", Key::PartIsr),
+    ("epochs", Key::PartEpochs),
+    ("legend", Key::PartLegend),
+];
+const OF_STORY: Parts = &[("lateness", Key::PartLateness), ("causes", Key::PartCauses)];
+const OF_TABLE: Parts = &[
+    ("data", Key::AnswerData),
+    ("copies", Key::TableCopies),
+    ("writes", Key::AnswerWrites),
+    ("reads", Key::AnswerReads),
+];
+
+impl EmbedForm {
+    /// The parts of the chosen diagrams, each with its name in the `hide` attribute and its label.
+    pub fn parts(&self, text: &Text) -> Vec<(&'static str, String)> {
+        let is_run = self.has_diagram_options();
+        let diagrams = [
+            (
+                is_run && (self.views[CLUSTER] || self.views[MESSAGES]),
+                NODES,
+            ),
+            (is_run && self.views[CLUSTER], OF_CLUSTER),
+            (
+                is_run && self.views[LAG] && self.style == Style::Story,
+                OF_STORY,
+            ),
+            (self.kind == Kind::Table, OF_TABLE),
+        ];
+        (diagrams.into_iter().filter(|(is_shown, _)| *is_shown))
+            .flat_map(|(_, parts)| parts)
+            .map(|(name, label)| (*name, text.fill(*label, &[])))
+            .collect()
+    }
+
+    /// Shows or hides one of [`EmbedForm::parts`].
+    pub fn set_part(&mut self, name: &str, shown: bool) {
+        self.hide.retain(|hidden| hidden != name);
+        self.hide.extend((!shown).then(|| name.to_owned()));
+    }
+}
