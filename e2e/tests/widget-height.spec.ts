@@ -88,6 +88,7 @@ test("a long run stays short after Show all, and A/B charts can show B @mobile",
   await expect(inside.getByText("B: acks=1")).toBeHidden();
   await inside.getByRole("radio", { name: "B", exact: true }).check();
   await expect(inside.getByText("B: acks=1")).toBeInViewport();
+  await expect(inside.getByRole("slider", { name: /^Charts/ })).toBeInViewport({ ratio: 0.99 });
   await inside.getByRole("button", { name: "Show all" }).click();
   await inside.getByRole("radio", { name: "Steps" }).check();
   await expect(inside.getByRole("button", { name: "Show less" })).toBeVisible();
