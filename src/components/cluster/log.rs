@@ -35,7 +35,7 @@ fn marks_view(marks: Vec<Mark>) -> impl IntoView {
             </div>
         }
     });
-    view! { <div class="cl-marks" style=format!("--span:{first}")>{line("lso")}{line("hw")}{labels.collect_view()}</div> }
+    view! { <div class="cl-marks" style=format!("--span:{first}")>{line("leo")}{line("lso")}{line("hw")}{labels.collect_view()}</div> }
 }
 
 #[component]

@@ -172,6 +172,9 @@ impl Canvas<'_> {
         }
         let baseline = top + CELL_HEIGHT + 15;
         let marks = labels::marks(replica, self.parts);
+        if marks.is_empty() {
+            return top + CELL_HEIGHT + 4;
+        }
         let label = |mark: &Mark| match mark.is_shared {
             true => format!("{} =", mark.name),
             false => format!("{} {}", mark.name, mark.offset),
@@ -184,8 +187,13 @@ impl Canvas<'_> {
                 left + mark.column as i32 * pitch,
                 format!("cl-{}", mark.term),
             );
-            if mark.term != "leo" {
-                self.rect(&class, [line - 1, top - 3, 3, CELL_HEIGHT + 7], 1);
+            let is_covered = marks
+                .iter()
+                .any(|other| other.is_shared && other.column == mark.column);
+            match mark.term {
+                "leo" if is_covered => {}
+                "leo" => self.rect(&class, [line, top - 3, 1, CELL_HEIGHT + 7], 0),
+                _ => self.rect(&class, [line - 1, top - 3, 3, CELL_HEIGHT + 7], 1),
             }
             let x = line.min(self.width - needed).max(free);
             // Text is measured in the widest font, so "HW =" is set against the label that it continues in.

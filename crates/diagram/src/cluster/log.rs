@@ -39,6 +39,8 @@ pub struct Cell {
     pub epoch: Option<LeaderEpoch>,
     /// Whether the cell is a single record of an aborted transaction.
     pub aborted: bool,
+    /// Whether the cell begins and ends in a transaction that has no marker in this log yet.
+    pub in_transaction: bool,
 }
 
 impl Cell {
@@ -72,6 +74,7 @@ impl Cell {
             aborted: last == Some(first)
                 && !matches!(first.payload, Payload::Marker { .. })
                 && log.producers().is_aborted(&first),
+            in_transaction: last.is_some_and(|last| is_open(log, &first) && is_open(log, &last)),
             offsets,
         }
     }
@@ -88,6 +91,12 @@ impl Cell {
             _ => None,
         }
     }
+}
+
+fn is_open(log: &Log, batch: &Batch) -> bool {
+    let stamp = batch.producer.filter(|stamp| stamp.transactional);
+    let since = stamp.and_then(|stamp| log.producers().entry(stamp.id)?.open);
+    since.is_some_and(|since| (since..log.leo()).contains(&batch.base))
 }
 
 /// Splits the offsets that the logs hold, or once held, into `wanted` columns. Uses more if needed to put every HW,

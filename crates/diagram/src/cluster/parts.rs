@@ -25,6 +25,10 @@ pub struct Parts {
     pub consumer: bool,
     /// Whether to draw the legend for the log cells.
     pub legend: bool,
+    /// Whether to show the topic's min ISR. It is in the controller's box or, without one, in the leader's.
+    pub topic: bool,
+    /// Whether to draw the empty cells of a log.
+    pub slots: bool,
 }
 
 /// A name that is not a field of [`Parts`].
@@ -50,10 +54,12 @@ impl Parts {
             controller: shown,
             consumer: shown,
             legend: shown,
+            topic: shown,
+            slots: true,
         }
     }
 
-    /// Shows only the parts in `names`, which are field names of [`Parts`].
+    /// Shows only the parts in `names`, which are field names of [`Parts`]. The controller brings `topic` along.
     pub fn from_names(
         names: impl IntoIterator<Item = impl AsRef<str>>,
     ) -> Result<Parts, UnknownPart> {
@@ -63,6 +69,7 @@ impl Parts {
             let field = parts.fields().into_iter().find(|(known, _)| *known == name);
             *field.ok_or_else(|| UnknownPart(name.to_owned()))?.1 = true;
         }
+        parts.topic |= parts.controller;
         Ok(parts)
     }
 
@@ -84,7 +91,7 @@ impl Parts {
         }
     }
 
-    fn fields(&mut self) -> [(&'static str, &mut bool); 10] {
+    fn fields(&mut self) -> [(&'static str, &mut bool); 12] {
         [
             ("producer", &mut self.producer),
             ("followers", &mut self.followers),
@@ -96,6 +103,8 @@ impl Parts {
             ("controller", &mut self.controller),
             ("consumer", &mut self.consumer),
             ("legend", &mut self.legend),
+            ("topic", &mut self.topic),
+            ("slots", &mut self.slots),
         ]
     }
 }

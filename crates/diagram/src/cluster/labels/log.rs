@@ -50,11 +50,14 @@ pub fn cells(
             .map(|epoch| format!("e{epoch}")),
         tooltip: cell_tooltip(text, cell, parts),
         class: match cell.state {
+            CellState::Empty if !parts.slots => "cl-empty cl-blank",
             CellState::Empty => "cl-empty",
             CellState::Removed => "cl-removed",
             CellState::Expired => "cl-expired",
             _ if cell.aborted => "cl-aborted",
             _ if !parts.hw => "cl-stored",
+            CellState::Committed if cell.in_transaction => "cl-committed cl-undecided",
+            CellState::Uncommitted if cell.in_transaction => "cl-uncommitted cl-undecided",
             CellState::Committed => "cl-committed",
             CellState::Uncommitted => "cl-uncommitted",
         },
@@ -153,6 +156,11 @@ pub fn legend(
             any(|cell| cell.state == CellState::Expired),
             Some("cl-expired"),
             say!(text, ClusterKeyExpired),
+        ),
+        (
+            parts.hw && any(|cell| cell.in_transaction),
+            Some("cl-undecided"),
+            say!(text, ClusterKeyOpen),
         ),
         (
             any(|cell| cell.aborted),

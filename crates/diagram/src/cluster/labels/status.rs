@@ -177,7 +177,8 @@ fn controller_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> V
                 .label(isr(text, partition.isr.iter()))
                 .term("isr"),
         );
-        labels.push(Tone::Quiet.label(say!(text, ClusterMinIsr, n = snapshot.min_isr)));
+        let min_isr = say!(text, ClusterMinIsr, n = snapshot.min_isr);
+        labels.extend(parts.topic.then(|| Tone::Quiet.label(min_isr)));
     }
     if !partition.elr.is_empty() {
         labels.push(
@@ -212,6 +213,10 @@ fn broker_status(
         );
     } else if parts.isr && !partition.isr.contains(replica.id) {
         labels.push(Tone::Warning.label(say!(text, ClusterOutOfIsr)).term("isr"));
+    }
+    if parts.topic && parts.isr && !parts.controller && partition.leader == Some(replica.id) {
+        let (replicas, min) = (partition.replicas.len(), snapshot.min_isr);
+        labels.push(Tone::Info.label(say!(text, ClusterTopic, n = replicas, min = min)));
     }
     if replica.frozen {
         labels.push(Tone::Bad.label(say!(text, ClusterFrozen)));

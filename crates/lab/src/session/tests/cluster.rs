@@ -349,3 +349,49 @@ fn the_hw_of_a_broker_that_lost_records_is_within_its_log() {
         "in the log: m1; removed: m2"
     );
 }
+
+#[test]
+fn the_leader_shows_the_topics_settings_only_in_place_of_the_controller() {
+    let run = simulate("produce");
+    let snapshot = ClusterSnapshot::new(&run, run.end(), COLUMNS);
+    let words = |parts| labels::describe(&Text::english(), &snapshot, parts);
+    let without = |names: &[&str]| {
+        Parts::ALL.without(&Vec::from_iter(names.iter().map(|name| name.to_string())))
+    };
+    assert!(words(without(&["controller"])).contains("leader; ISR; topic: 3 replicas, min ISR 2"));
+    for (parts, count) in [
+        (Parts::ALL, 1),
+        (without(&["controller"]), 1),
+        (without(&["controller", "topic"]), 0),
+        (Parts::from_names(["isr", "controller"]).unwrap(), 1),
+        (Parts::from_names(["isr"]).unwrap(), 0),
+    ] {
+        assert_eq!(
+            words(parts).matches("min ISR 2").count(),
+            count,
+            "{parts:?}"
+        );
+    }
+}
+
+#[test]
+fn only_the_records_of_an_open_transaction_are_marked() {
+    let steps = "set client=java\nbegin-transaction\nproduce transactional\ncommit-transaction\n\
+        begin-transaction\nproduce 2 transactional\nproduce\nat 5s commit-transaction";
+    let run = simulate(steps);
+    let marked = |instant| {
+        let snapshot = ClusterSnapshot::new(&run, instant, COLUMNS);
+        let cells = snapshot.brokers[0].cells.iter();
+        Vec::from_iter(
+            cells
+                .filter(|cell| cell.in_transaction)
+                .filter_map(|cell| cell.record()),
+        )
+    };
+    let before_commit = Instant {
+        at: Millis(4_900),
+        position: 0,
+    };
+    assert_eq!(marked(before_commit), [2, 3]);
+    assert_eq!(marked(run.end()), [0_u64; 0]);
+}
