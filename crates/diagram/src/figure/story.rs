@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use highwater_i18n::{Text, say};
+use highwater_i18n::{Key, Text, say};
 
 use super::flow::{Flow, LINE_HEIGHT};
 use super::steps::{HATCH, background, style};
@@ -40,6 +40,8 @@ struct Grid {
     /// The width of the title beside the first line. Zero puts it above.
     title: u32,
     lines: Vec<Vec<Column>>,
+    /// Whether the clients are under the logs. They would pass for brokers there, so each cell is named.
+    names_clients: bool,
 }
 
 impl Grid {
@@ -63,8 +65,9 @@ impl Grid {
         } else {
             0
         };
+        let names_clients = title == 0 && shown(Panel::Lag);
         let mut lines = vec![all];
-        if needed > width {
+        if names_clients {
             let replicas: Vec<Column> = replicas.collect();
             lines = replicas
                 .chunks((width / MIN_LANE).max(1) as usize)
@@ -76,6 +79,7 @@ impl Grid {
             width,
             title,
             lines,
+            names_clients,
         }
     }
 
@@ -127,6 +131,7 @@ pub fn story(text: &Text, story: &Story, panels: [bool; 3], width: u32) -> Figur
     let grid = Grid::new(story.brokers.len(), panels, width);
     let heading = |column, width| {
         let (title, subtitle) = match column {
+            Column::Producer | Column::Consumer if grid.names_clients => return Figure::default(),
             Column::Producer => (Panel::Acks.title(text), String::new()),
             Column::Consumer => (Panel::Visibility.title(text), String::new()),
             Column::Replica(index) if story.hides_lateness => {
@@ -162,7 +167,7 @@ pub fn story(text: &Text, story: &Story, panels: [bool; 3], width: u32) -> Figur
                 width,
             ));
         }
-        blocks.push(scene(&grid, row));
+        blocks.push(scene(text, &grid, row));
     }
     let mut figure = Figure::column(
         PADDING,
@@ -175,11 +180,15 @@ pub fn story(text: &Text, story: &Story, panels: [bool; 3], width: u32) -> Figur
     figure
 }
 
-fn scene(grid: &Grid, row: &Row) -> Figure {
+fn scene(text: &Text, grid: &Grid, row: &Row) -> Figure {
+    let name = |key| match grid.names_clients {
+        true => say!(text, AnswerLine, name = text.fill(key, &[]), value = ""),
+        false => String::new(),
+    };
     let content = |column, width| match column {
-        Column::Producer => client(&row.producer, width),
+        Column::Producer => client(&name(Key::ClusterProducer), &row.producer, width),
         Column::Replica(index) => replica(&row.replicas[index], width),
-        Column::Consumer => client(&row.consumer, width),
+        Column::Consumer => client(&name(Key::ClusterConsumer), &row.consumer, width),
     };
     let paint = |figure: &mut Figure, column, area| match column {
         Column::Replica(index) => background(
@@ -234,8 +243,11 @@ fn title(heading: &Heading, width: u32) -> Figure {
     figure
 }
 
-fn client(cell: &ClientCell, width: u32) -> Figure {
+fn client(name: &str, cell: &ClientCell, width: u32) -> Figure {
     let mut flow = Flow::new(width);
+    if !cell.labels.is_empty() {
+        flow.push(TextStyle::NOTE, name.trim_end());
+    }
     for label in &cell.labels {
         flow.push(style(label.tone), &label.strong);
         flow.push(QUIET, &label.rest);

@@ -116,7 +116,12 @@ fn producer(frame: &Frame<'_>) -> Vec<Label> {
             Key::StoryRecords,
             say!(text, TimelineNoAck),
         ),
-        lost.label(frame, Tone::Lost, Key::TimelineLost, String::new()),
+        lost.label(
+            frame,
+            Tone::Lost,
+            Key::TimelineLost,
+            say!(text, StorySilently),
+        ),
         waits,
     ];
     labels.into_iter().flatten().collect()
