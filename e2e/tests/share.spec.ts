@@ -155,7 +155,7 @@ test("a row of a table opens and closes its story", async ({ page }) => {
   await expect(story).toHaveCount(0);
 });
 
-test("More leaves parts out of a figure, and makes a grid of a table", async ({ page }) => {
+test("More leaves parts out of a figure, and makes a grid of a table @phone", async ({ page }) => {
   const dialog = await openShare(page);
   const preview = dialog.locator("iframe").first().contentFrame();
   await dialog.getByRole("radio", { name: "Cluster at a moment" }).check();
@@ -168,6 +168,10 @@ test("More leaves parts out of a figure, and makes a grid of a table", async ({ 
   await expect(preview.getByText("Controller", { exact: true })).toHaveCount(0);
 
   await dialog.getByRole("radio", { name: "Table of settings" }).check();
+  await dialog.getByLabel("Columns for a grid").fill("acks=1 | acks=al");
+  await expect(dialog.getByRole("alert")).toContainText("columns[2] acks: found `al`");
+  await expect(dialog.getByRole("alert")).toBeInViewport();
+  for (const name of ["Copy embed", "Save picture"]) await expect(button(dialog, name)).toBeDisabled();
   await dialog.getByLabel("Columns for a grid").fill("acks=1 | acks=all");
   await expect(preview.getByRole("columnheader")).toHaveText(["Run", /^acks=1/, /^acks=all/]);
   expect(await snippetOf(dialog)).not.toContain("hide=");

@@ -23,6 +23,9 @@ use more::MoreOptions;
 use output::Output;
 use preview::Preview;
 
+/// A figure is checked and previewed once typing has paused for this long.
+const DEBOUNCE_MS: u32 = 200;
+
 /// The state that the parts of the dialog share, as context.
 #[derive(Clone, Copy)]
 struct Share {

@@ -71,6 +71,8 @@ impl Export {
             session.link(Some(text.locale().tag()))
         );
         let width = drawing.width;
+        // The line wraps only between settings.
+        let settings = Vec::from_iter(settings.iter().map(|one| one.replace(' ', "\u{a0}")));
         let heading = [
             Figure::paragraph(TextStyle::TITLE, &name, width),
             Figure::paragraph(TextStyle::NOTE, &settings.join("\u{a0}· "), width),

@@ -8,6 +8,7 @@ mod platform;
 #[cfg(test)]
 mod tests;
 
+use highwater_core::scenario::Expected;
 use highwater_diagram::file::MARGIN;
 use highwater_diagram::style::Theme;
 use highwater_i18n::{Text, say};
@@ -17,7 +18,7 @@ pub use kind::Kind;
 pub use platform::Platform;
 
 use crate::export::{Export, ExportOptions, name_suffix};
-use crate::link::{self, query, widget};
+use crate::link::{self, LinkError, query, widget};
 use crate::session::outcomes::Outcomes;
 use crate::session::{Session, naming};
 
@@ -121,12 +122,33 @@ impl Embed {
         format!("{}-{}.{extension}", self.file_stem, name_suffix(&view))
     }
 
-    /// Draws `session` as the widget will show it.
-    pub fn picture(&self, session: &Session, text: &Text) -> Export {
-        let mut options = widget::read(&self.widget_url(self.form.attributes()));
+    /// The errors that the widget of `session` would report.
+    pub fn errors(&self, session: &Session, text: &Text) -> Vec<String> {
+        if self.form.kind.is_lesson() {
+            return Vec::new();
+        }
+        let (_, mut options, outcomes) = self.run(session);
+        if self.form.kind == Kind::Table && outcomes.is_none() && options.mistakes.is_empty() {
+            let error = LinkError::new("rows", 0, "", Expected::NameAndValue);
+            options.mistakes.push(error);
+        }
+        widget::errors(text, &options.mistakes)
+    }
+
+    /// Runs `session` as the widget will.
+    fn run(&self, session: &Session) -> (Session, widget::Options, Option<Outcomes>) {
+        let mut attributes = self.form.attributes();
+        attributes.extend(self.typed_height().map(|height| ("height", height)));
+        let mut options = widget::read(&self.widget_url(attributes));
         let mut session = session.with_view(&options.link);
         session.finish_widget(&mut options);
         let outcomes = Outcomes::new(&session, &mut options);
+        (session, options, outcomes)
+    }
+
+    /// Draws `session` as the widget will show it.
+    pub fn picture(&self, session: &Session, text: &Text) -> Export {
+        let (session, options, outcomes) = self.run(session);
         let mut export = ExportOptions::of_widget(&options, outcomes.as_ref());
         (export.page, export.width) = (&self.site, Some(self.picture_width() - 2 * MARGIN));
         // A PNG cannot follow its reader, and would otherwise get the theme of the author's system.

@@ -9,14 +9,12 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use leptos::{ev, html};
 
-use super::{picture, use_share};
+use super::{DEBOUNCE_MS, picture, use_share};
 use crate::browser::observe::{on_window, use_width};
 use crate::browser::{host, root};
 use crate::components::segmented::Segmented;
 use crate::i18n::use_text;
 
-/// A preview is redone once typing has paused for this long.
-const DEBOUNCE_MS: u32 = 200;
 /// If the widget has not reported its height after this long, the snippet gets the default one.
 const PATIENCE_MS: u32 = 15_000;
 

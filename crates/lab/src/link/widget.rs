@@ -1,10 +1,13 @@
 //! Parses the query of `embed.html`, which holds a lab link's parameters and the attributes of `<highwater-lab>`. Those
 //! attributes are a public interface.
 
+mod errors;
+
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Counted, Expected, names, nearest, time};
 
 use super::{LinkError, query};
+pub use errors::errors;
 
 /// The valid values of the widget's `show` attribute: the three timelines from left to right, the cluster view and the
 /// sequence diagram.
@@ -32,6 +35,8 @@ pub const HIDEABLE: &[&str] = &[
     "controller",
     "consumer",
     "legend",
+    "topic",
+    "slots",
     "lateness",
     "causes",
     "data",

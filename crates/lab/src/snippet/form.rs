@@ -30,7 +30,7 @@ pub struct LessonStep {
     pub has_question: bool,
 }
 
-/// The choices that make a figure. Text is kept as typed; the widget itself reports invalid values.
+/// The choices that make a figure. Text is kept as typed; see [`Embed::errors`](super::Embed::errors).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EmbedForm {
     /// The kind of figure. [`EmbedForm::choose`] sets it.
@@ -49,7 +49,7 @@ pub struct EmbedForm {
     pub style: Style,
     /// The moment of the cluster view, of Steps and of a question. `None` leaves it to the widget.
     pub playhead: Option<Playhead>,
-    /// The runs of a table, as in the `rows` attribute.
+    /// The runs of a table, as in the `rows` attribute. They are kept while another kind is chosen.
     pub rows: String,
     /// The columns that make the table a grid, as in the `columns` attribute.
     pub columns: String,
@@ -159,7 +159,6 @@ impl EmbedForm {
         let only = |place| std::array::from_fn(|index| index == place);
         self.kind = kind;
         self.hide.clear();
-        self.columns.clear();
         self.views = match kind {
             Kind::Story | Kind::Charts | Kind::Table => TIMELINES,
             Kind::Requests => only(MESSAGES),
@@ -177,11 +176,10 @@ impl EmbedForm {
             }
             _ => [false; 4],
         };
-        self.rows = match kind {
-            Kind::Table => kind::compared_rows(session)
-                .unwrap_or_else(|| kind::rows_of(kind::deciding_toggle(session), session)),
-            _ => String::new(),
-        };
+        if kind == Kind::Table && self.rows.trim().is_empty() {
+            self.rows = kind::compared_rows(session)
+                .unwrap_or_else(|| kind::rows_of(kind::deciding_toggle(session), session));
+        }
         self.playhead = (self.views[CLUSTER] || session.is_positioned())
             .then(|| kind::playhead_at(session, kind::first_moment(session)));
         if !self.has_diagram_options() {
@@ -246,11 +244,12 @@ impl EmbedForm {
             }
         };
         let typed = |value: &str| Some(value.trim().to_owned()).filter(|value| !value.is_empty());
-        let has_other_toggles = self.toggles.contains(&false) && self.kind != Kind::Table;
+        let is_table = self.kind == Kind::Table;
+        let has_other_toggles = self.toggles.contains(&false) && !is_table;
         [
             ("heading", typed(&self.heading)),
-            ("rows", typed(&self.rows)),
-            ("columns", typed(&self.columns)),
+            ("rows", typed(&self.rows).filter(|_| is_table)),
+            ("columns", typed(&self.columns).filter(|_| is_table)),
             (
                 "show",
                 (self.views != TIMELINES).then(|| list(VIEWS, &self.views)),

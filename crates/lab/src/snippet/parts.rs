@@ -21,6 +21,8 @@ const OF_CLUSTER: Parts = &[
     ("hw", Key::PartHw),
     ("isr", Key::PartIsr),
     ("epochs", Key::PartEpochs),
+    ("topic", Key::PartTopic),
+    ("slots", Key::PartSlots),
     ("legend", Key::PartLegend),
 ];
 const OF_STORY: Parts = &[("lateness", Key::PartLateness), ("causes", Key::PartCauses)];
@@ -53,9 +55,12 @@ impl EmbedForm {
             .collect()
     }
 
-    /// Shows or hides one of [`EmbedForm::parts`].
+    /// Shows or hides one of [`EmbedForm::parts`]. A table keeps its last one.
     pub fn set_part(&mut self, name: &str, shown: bool) {
         self.hide.retain(|hidden| hidden != name);
-        self.hide.extend((!shown).then(|| name.to_owned()));
+        let is_gone = |part: &str| part == name || self.hide.iter().any(|hidden| hidden == part);
+        if !shown && !OF_TABLE.iter().all(|(part, _)| is_gone(part)) {
+            self.hide.push(name.to_owned());
+        }
     }
 }

@@ -3,7 +3,7 @@
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::Instant;
 use highwater_diagram::outcomes::{Cell, Heading, Table, Tone};
-use highwater_i18n::answer::{self, Answer, Part, Severity};
+use highwater_i18n::answer::{self, Answer, Part};
 use highwater_i18n::arg::isr_change;
 use highwater_i18n::{Text, say};
 
@@ -69,8 +69,10 @@ impl Outcomes {
 
     /// A cell for each run. The ISR goes to the columns' headings or the rows', if it depends on those alone.
     fn grid(&self, text: &Text, mut parts: Vec<Part>) -> Table {
-        // The copies qualify an ack, so they follow it.
-        parts.sort_by_key(|part| *part == Part::Copies);
+        // The same part leads in every cell: the most serious one in which the runs really differ.
+        let first = self.runs[0].result.answer();
+        let differs = |part| (self.runs.iter()).any(|run| run.result.answer().differs(first, part));
+        parts.sort_by_key(|part| (!differs(*part), *part == Part::Copies));
         let width = self.columns.len();
         let isrs: Vec<String> = self.runs.iter().map(|run| isr(text, run)).collect();
         let by_column = isrs.chunks(width).all(|row| *row == isrs[..width]);
@@ -117,15 +119,9 @@ fn cell(text: &Text, run: usize, answer: &Answer, part: Part) -> Cell {
     }
 }
 
-/// Some parts of an answer in one cell. The first of the worst leads, and gives the cell its colour.
+/// Some parts of an answer in one cell. The first gives the cell its colour.
 fn merged(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> Cell {
-    let weight = |part: &&Part| {
-        answer::cell(text, answer, **part)
-            .severity
-            .max(Severity::Good)
-    };
-    let lead = parts.iter().rev().max_by_key(weight);
-    let lead = lead.copied().unwrap_or(Part::Data);
+    let lead = parts[0];
     let line = |part, value: &str| say!(text, AnswerLine, name = title(text, part), value = value);
     let mut cell = cell(text, run, answer, lead);
     cell.value = line(lead, &cell.value);

@@ -160,7 +160,10 @@ fn a_grid_names_an_isr_only_where_every_run_has_it() {
     );
     // A loss outweighs the stop of writes.
     assert_eq!(cells[1].tone, Tone::Of(Severity::Loss));
-    assert!(cells[1].value.starts_with("Data: "), "{cells:?}");
+    assert!(
+        cells.iter().all(|cell| cell.value.starts_with("Data: ")),
+        "{cells:?}"
+    );
 }
 
 #[test]

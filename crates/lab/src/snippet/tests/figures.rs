@@ -155,3 +155,37 @@ fn share_offers_every_part_that_can_be_hidden_and_each_changes_the_picture() {
     offered.sort_by_key(|name| widget::HIDEABLE.iter().position(|known| known == name));
     assert_eq!(offered, widget::HIDEABLE);
 }
+
+#[test]
+fn typed_rows_outlive_another_kind_and_their_errors_are_reported() {
+    let (text, session) = (Text::english(), Session::from_link("?scenario=state-c"));
+    let mut form = EmbedForm::new(text.locale());
+    let errors =
+        |form: &EmbedForm| Embed::new(&session, &text, SITE, form.clone()).errors(&session, &text);
+    form.choose(Kind::Table, &session);
+    assert_eq!(errors(&form), [""; 0]);
+    form.rows = "acks=1 | acks=al".to_owned();
+    form.choose(Kind::Story, &session);
+    assert_eq!(errors(&form), [""; 0]);
+    form.choose(Kind::Table, &session);
+    let [error, syntax] = &errors(&form)[..] else {
+        panic!("{:?}", errors(&form));
+    };
+    assert!(error.starts_with("rows[2] acks: found `al`") && syntax.contains("acks=1 | acks=all"));
+    form.rows.clear();
+    assert!(errors(&form)[0].starts_with("rows: "));
+
+    form.choose(Kind::Story, &session);
+    (form.height, form.start) = ("tall".to_owned(), "soon".to_owned());
+    assert_eq!(errors(&form).len(), 2);
+}
+
+#[test]
+fn a_table_keeps_its_last_part() {
+    let (text, mut form) = (Text::english(), EmbedForm::new(Locale::default()));
+    form.choose(Kind::Table, &Session::from_link("?scenario=state-c"));
+    for (name, _) in form.parts(&text) {
+        form.set_part(name, false);
+    }
+    assert_eq!(form.hide, ["data", "copies", "writes"]);
+}
