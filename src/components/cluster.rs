@@ -6,9 +6,9 @@
 mod actions;
 mod board;
 mod card;
+mod headings;
 mod log;
 mod network;
-mod zone;
 
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
@@ -20,8 +20,8 @@ use leptos::prelude::*;
 
 use self::board::Board;
 use self::card::Card;
+use self::headings::{TopicHeading, ZoneHeading};
 use self::network::Network;
-use self::zone::ZoneHeading;
 use super::term::Term;
 use crate::i18n::use_text;
 use crate::store::use_lab;
@@ -123,6 +123,7 @@ fn Nodes(board: Board, is_b: bool) -> impl IntoView {
     };
     let row = move |row| match row {
         Row::Node(node) => view! { <Card board node /> }.into_any(),
+        Row::Topic => view! { <TopicHeading board /> }.into_any(),
         Row::Zone(index) => view! { <ZoneHeading board index /> }.into_any(),
     };
     let wired = move || board.parts.get().messages;

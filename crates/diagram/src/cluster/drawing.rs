@@ -13,7 +13,6 @@ use super::labels::{self, Label, Mark};
 use super::network::port_offset;
 use super::parts::Parts;
 use super::snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};
-use super::zones::Zone;
 use crate::figure::{Figure, Font};
 use crate::svg::escape;
 
@@ -64,7 +63,16 @@ pub fn figure(
     let mut ports = Vec::new();
     for row in snapshot.grouped_rows(parts) {
         y = match row {
-            Row::Zone(index) => canvas.zone(&snapshot.zones.all[index], y),
+            Row::Topic => canvas.heading(
+                &say!(text, ClusterTopic),
+                &labels::topic(text, &snapshot),
+                y,
+            ),
+            Row::Zone(index) => {
+                let zone = &snapshot.zones.all[index];
+                let name = say!(text, ClusterZone, name = zone.name);
+                canvas.heading(&name, &labels::zone_voters(text, zone), y)
+            }
             Row::Node(node) => {
                 ports.push((node, y + PORT));
                 canvas.card(node, y) + PADDING
@@ -104,12 +112,10 @@ struct Canvas<'a> {
 }
 
 impl Canvas<'_> {
-    /// Draws the heading of a zone and returns its bottom edge.
-    fn zone(&mut self, zone: &Zone, top: i32) -> i32 {
-        let name = say!(self.text, ClusterZone, name = zone.name);
-        self.write("cl-name", self.left, top + 14, &name);
-        let after_name = self.left + PADDING + text_width(14, &name);
-        self.pills(&labels::zone_voters(self.text, zone), after_name, top)
+    /// Draws a heading above some brokers, and returns its bottom edge.
+    fn heading(&mut self, name: &str, labels: &[Label], top: i32) -> i32 {
+        self.write("cl-name", self.left, top + 14, name);
+        self.pills(labels, self.left + PADDING + text_width(14, name), top)
     }
 
     /// Draws a node and returns its bottom edge.

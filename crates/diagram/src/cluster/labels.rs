@@ -16,7 +16,7 @@ use super::snapshot::ClusterSnapshot;
 
 pub use log::{CellLabel, Mark, cells, describe_log, legend, marks};
 pub use message::flight;
-pub use status::{roles, status, zone_voters};
+pub use status::{roles, status, topic, zone_voters};
 
 /// The colour of a label, by meaning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -133,20 +133,28 @@ pub fn flows(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Flow>
 
 /// Describes the whole cluster view for screen readers.
 pub fn describe(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> String {
-    text.sentences(snapshot.rows(parts).into_iter().map(|node| {
-        let labels = roles(text, snapshot, node, parts)
+    let sentence = |name: String, labels: Vec<Label>, log: Option<String>| {
+        let facts: Vec<_> = labels
             .into_iter()
-            .chain(status(text, snapshot, node, parts));
-        let log = snapshot
-            .replica(node)
-            .map(|replica| describe_log(text, replica, parts));
-        let facts: Vec<_> = labels.map(|label| label.text).chain(log).collect();
+            .map(|label| label.text)
+            .chain(log)
+            .collect();
         say!(
             text,
             FullStop,
-            sentence = format!("{}: {}", name(text, node), facts.join("; "))
+            sentence = format!("{name}: {}", facts.join("; "))
         )
-    }))
+    };
+    let of_topic = (parts.has_topic_heading())
+        .then(|| sentence(say!(text, ClusterTopic), topic(text, snapshot), None));
+    let of_nodes = snapshot.rows(parts).into_iter().map(|node| {
+        let labels = [roles, status].map(|labels| labels(text, snapshot, node, parts));
+        let log = snapshot
+            .replica(node)
+            .map(|replica| describe_log(text, replica, parts));
+        sentence(name(text, node), labels.concat(), log)
+    });
+    text.sentences(of_topic.into_iter().chain(of_nodes))
 }
 
 fn isr(text: &Text, members: impl Iterator<Item = BrokerId>) -> String {

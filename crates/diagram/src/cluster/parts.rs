@@ -25,7 +25,7 @@ pub struct Parts {
     pub consumer: bool,
     /// Whether to draw the legend for the log cells.
     pub legend: bool,
-    /// Whether to show the topic's min ISR. It is in the controller's box or, without one, in the leader's.
+    /// Whether to show the topic's settings.
     pub topic: bool,
     /// Whether to draw the empty cells of a log.
     pub slots: bool,
@@ -79,6 +79,11 @@ impl Parts {
             *shown &= !names.iter().any(|name| name == field);
         }
         self
+    }
+
+    /// Whether the topic's settings have a heading above the brokers. Otherwise the controller's box has its min ISR.
+    pub fn has_topic_heading(self) -> bool {
+        self.topic && !self.controller
     }
 
     /// Whether a node is drawn. Any broker may be the leader, so each counts.

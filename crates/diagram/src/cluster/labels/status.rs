@@ -47,6 +47,16 @@ pub fn roles(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) 
     labels
 }
 
+/// The topic's replication factor and min ISR.
+pub fn topic(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
+    let replicas = say!(text, ClusterReplicas, n = snapshot.partition.replicas.len());
+    let min_isr = say!(text, ClusterMinIsr, n = snapshot.min_isr);
+    vec![
+        Tone::Info.label(replicas).term("replica"),
+        Tone::Info.label(min_isr),
+    ]
+}
+
 /// One label for each separate controller in a zone.
 pub fn zone_voters(text: &Text, zone: &Zone) -> Vec<Label> {
     let label = |works: &bool| match works {
@@ -213,10 +223,6 @@ fn broker_status(
         );
     } else if parts.isr && !partition.isr.contains(replica.id) {
         labels.push(Tone::Warning.label(say!(text, ClusterOutOfIsr)).term("isr"));
-    }
-    if parts.topic && parts.isr && !parts.controller && partition.leader == Some(replica.id) {
-        let (replicas, min) = (partition.replicas.len(), snapshot.min_isr);
-        labels.push(Tone::Info.label(say!(text, ClusterTopic, n = replicas, min = min)));
     }
     if replica.frozen {
         labels.push(Tone::Bad.label(say!(text, ClusterFrozen)));

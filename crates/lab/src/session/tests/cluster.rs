@@ -6,7 +6,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::scenario::parse;
 use highwater_core::sim::{Instant, Run, run, verdict};
 use highwater_diagram::cluster::{
-    COLUMNS, CellState, ClusterSnapshot, FlightState, Parts, SendState, labels,
+    COLUMNS, CellState, ClusterSnapshot, FlightState, Parts, Row, SendState, labels,
 };
 use highwater_i18n::Text;
 
@@ -351,14 +351,16 @@ fn the_hw_of_a_broker_that_lost_records_is_within_its_log() {
 }
 
 #[test]
-fn the_leader_shows_the_topics_settings_only_in_place_of_the_controller() {
+fn the_topic_has_a_heading_only_in_place_of_the_controller() {
     let run = simulate("produce");
     let snapshot = ClusterSnapshot::new(&run, run.end(), COLUMNS);
     let words = |parts| labels::describe(&Text::english(), &snapshot, parts);
     let without = |names: &[&str]| {
         Parts::ALL.without(&Vec::from_iter(names.iter().map(|name| name.to_string())))
     };
-    assert!(words(without(&["controller"])).contains("leader; ISR; topic: 3 replicas, min ISR 2"));
+    assert!(words(without(&["controller"])).starts_with("Topic: 3 replicas; min ISR 2."));
+    let rows = snapshot.grouped_rows(without(&["controller"]));
+    assert_eq!(rows[..2], [Row::Node(Node::Producer), Row::Topic]);
     for (parts, count) in [
         (Parts::ALL, 1),
         (without(&["controller"]), 1),
