@@ -23,9 +23,6 @@ use more::MoreOptions;
 use output::Output;
 use preview::Preview;
 
-/// A figure is checked and previewed once typing has paused for this long.
-const DEBOUNCE_MS: u32 = 200;
-
 /// The state that the parts of the dialog share, as context.
 #[derive(Clone, Copy)]
 struct Share {
@@ -39,6 +36,8 @@ struct Share {
     heights: RwSignal<[Option<u32>; 2]>,
     /// Whether the preview has yet to report them.
     measuring: RwSignal<bool>,
+    /// The errors in the options.
+    errors: RwSignal<Vec<String>>,
 }
 
 fn use_share() -> Share {
@@ -70,6 +69,7 @@ pub fn ShareDialog(
         embed: Memo::new(move |_| Embed::new(&session.read_value(), text.get(), &site, form.get())),
         heights: RwSignal::new([None; 2]),
         measuring: RwSignal::new(false),
+        errors: RwSignal::new(Vec::new()),
     });
     view! {
         <Dialog title=say!(use_text(), ShareButton) kind="share" on_close>

@@ -8,7 +8,7 @@ use highwater_diagram::cluster::Parts;
 use highwater_i18n::say;
 use highwater_i18n::warnings::Severity;
 use highwater_lab::export::main_settings;
-use highwater_lab::link::widget::Height;
+use highwater_lab::link::widget::{Height, caption_lines};
 use highwater_lab::question;
 use highwater_lab::session::{Session, naming};
 use leptos::prelude::*;
@@ -61,11 +61,14 @@ pub fn EmbedPage(
             view! { <Content widget /> }.into_any()
         };
         let caption = widget.options.read_value().caption.clone();
+        let lines = caption_lines(&caption)
+            .into_iter()
+            .map(|line| view! { <p>{line}</p> });
         view! {
             <h1>{title}<Release /></h1>
             {body}
             <Footer expanded=widget.expanded can_expand=!is_table />
-            {(!caption.is_empty()).then(|| view! { <p class="widget-caption">{caption}</p> })}
+            {(!caption.is_empty()).then(|| view! { <div class="widget-caption">{lines.collect_view()}</div> })}
         }
     };
     view! {

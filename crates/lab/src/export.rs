@@ -15,6 +15,7 @@ use highwater_diagram::file::File;
 use highwater_i18n::{Text, say};
 
 pub use self::options::{ExportOptions, WIDTH, WIDTH_OF_TWO, WIDTHS};
+use crate::link::widget;
 use crate::session::{Session, describe, naming};
 use crate::toggle::Toggle;
 
@@ -78,7 +79,9 @@ impl Export {
             Figure::paragraph(TextStyle::NOTE, &settings.join("\u{a0}· "), width),
         ];
         let mut blocks = vec![Figure::column(0, heading), drawing];
-        blocks.push(Figure::paragraph(TextStyle::BODY, options.caption, width));
+        let caption = widget::caption_lines(options.caption).into_iter();
+        let caption = caption.map(|line| Figure::paragraph(TextStyle::BODY, &line, width));
+        blocks.push(Figure::column(2, caption));
         let invitation = invitation(text, options.page);
         blocks.push(Figure::paragraph(TextStyle::LINK, &invitation, width));
         let file = File {

@@ -1,6 +1,5 @@
 //! The snippet for the chosen platform, with its instructions and picture.
 
-use gloo_timers::callback::Timeout;
 use highwater_i18n::say;
 use highwater_lab::link::LONGEST;
 use highwater_lab::snippet::Platform;
@@ -8,7 +7,7 @@ use leptos::prelude::*;
 
 use super::fields::{Dropdown, TextField};
 use super::picture::SaveButton;
-use super::{DEBOUNCE_MS, use_share};
+use super::use_share;
 use crate::components::copy_button::CopyButton;
 use crate::i18n::use_text;
 
@@ -36,22 +35,6 @@ pub fn Output() -> impl IntoView {
         Some(say!(text, LinkTooLong, n = error.length, max = LONGEST))
     });
     let has_code = move || too_long.read().is_none();
-    let errors = RwSignal::new(Vec::new());
-    Effect::new(move |_| {
-        let embed = embed.get();
-        Timeout::new(DEBOUNCE_MS, move || {
-            errors.set(embed.errors(&share.session.read_value(), text))
-        })
-    });
-    let is_invalid = move || has_code() && !errors.read().is_empty();
-    let problems = move || {
-        let lines = too_long
-            .get()
-            .map_or_else(|| errors.get(), |message| vec![message]);
-        let lines = Some(lines).filter(|lines| !lines.is_empty())?.into_iter();
-        let lines = lines.map(|line| view! { <p>{line}</p> });
-        Some(view! { <div class="share-error" role="alert">{lines.collect_view()}</div> })
-    };
     let setup = Memo::new(move |_| embed.read().setup());
     view! {
         <Dropdown
@@ -60,13 +43,13 @@ pub fn Output() -> impl IntoView {
             selected=Signal::derive(move || Platform::ALL.iter().position(|one| *one == form.read().platform))
             on_change=move |index: usize| form.write().set_platform(Platform::ALL[index])
         />
-        <fieldset class="share-actions" role="none" disabled=is_invalid class:share-picture-first=move || !embed.read().is_live()>
+        <fieldset class="share-actions" role="none" disabled=move || !share.errors.read().is_empty() class:share-picture-first=move || !embed.read().is_live()>
             <fieldset class="share-copy" role="none" disabled=share.measuring hidden=move || !has_code()>
                 <CopyButton content=code label=say!(text, EmbedCopy) />
             </fieldset>
             <SaveButton export label=say!(text, EmbedSavePicture) />
         </fieldset>
-        {problems}
+        {move || too_long.get().map(|message| view! { <p class="share-error" role="alert">{message}</p> })}
         <div class="share-fields share-snippet" hidden=move || !has_code()>
             <p class="quiet" aria-live="polite">{move || embed.read().instructions(text)}</p>
             <div hidden=move || !has_picture.get() || !form.read().platform.uses_picture_url()>

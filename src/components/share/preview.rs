@@ -9,12 +9,14 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use leptos::{ev, html};
 
-use super::{DEBOUNCE_MS, picture, use_share};
+use super::{picture, use_share};
 use crate::browser::observe::{on_window, use_width};
 use crate::browser::{host, root};
 use crate::components::segmented::Segmented;
 use crate::i18n::use_text;
 
+/// A preview is redone once typing has paused for this long.
+const DEBOUNCE_MS: u32 = 200;
 /// If the widget has not reported its height after this long, the snippet gets the default one.
 const PATIENCE_MS: u32 = 15_000;
 
@@ -54,6 +56,7 @@ pub fn Preview() -> impl IntoView {
     };
     view! {
         <div class="share-preview">
+            <Errors />
             <div class="share-tools">
                 <div hidden=move || !is_live.get()>
                     <Segmented
@@ -78,6 +81,28 @@ pub fn Preview() -> impl IntoView {
                 </div>
             </div>
         </div>
+    }
+}
+
+/// The errors in the options. A figure that is too long for a URL has its own message, and can still be saved.
+#[component]
+fn Errors() -> impl IntoView {
+    let (share, text) = (use_share(), use_text());
+    Effect::new(move |_| {
+        let embed = share.embed.get();
+        Timeout::new(DEBOUNCE_MS, move || {
+            share.errors.set(match embed.check_length() {
+                Ok(()) => embed.errors(&share.session.read_value(), text),
+                Err(_) => Vec::new(),
+            })
+        })
+    });
+    move || {
+        let lines = Some(share.errors.get()).filter(|lines| !lines.is_empty())?;
+        let lines = lines.into_iter().map(|line| view! { <p>{line}</p> });
+        Some(
+            view! { <div class="share-error" role="alert" tabindex="0">{lines.collect_view()}</div> },
+        )
     }
 }
 

@@ -71,7 +71,8 @@ pub fn figure(
             Row::Zone(index) => {
                 let zone = &snapshot.zones.all[index];
                 let name = say!(text, ClusterZone, name = zone.name);
-                canvas.heading(&name, &labels::zone_voters(text, zone), y)
+                let voters = parts.controller.then(|| labels::zone_voters(text, zone));
+                canvas.heading(&name, &voters.unwrap_or_default(), y)
             }
             Row::Node(node) => {
                 ports.push((node, y + PORT));

@@ -81,7 +81,8 @@ impl Parts {
         self
     }
 
-    /// Whether the topic's settings have a heading above the brokers. Otherwise the controller's box has its min ISR.
+    /// Whether the topic's settings have a heading above the brokers, and the producer and the leader show how they
+    /// apply. Otherwise the controller's box has the min ISR.
     pub fn has_topic_heading(self) -> bool {
         self.topic && !self.controller
     }

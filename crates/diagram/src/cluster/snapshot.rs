@@ -1,11 +1,12 @@
 //! The values of the cluster view, as a pure function of a run and an instant.
 
 use highwater_core::kafka::broker::{Broker, Process};
+use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::{EventKind, TransactionState};
-use highwater_core::kafka::ids::{BrokerId, LeaderEpoch, Millis, Offset};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::partition::PartitionState;
-use highwater_core::kafka::settings::{FetchMode, Isolation};
+use highwater_core::kafka::settings::{Acks, FetchMode, Isolation};
 use highwater_core::scenario::Script;
 use highwater_core::sim::{Instant, Run, Simulation};
 
@@ -121,6 +122,10 @@ pub struct ClusterSnapshot {
     pub controller_up: bool,
     /// The topic's `min.insync.replicas`, according to the controller.
     pub min_isr: u32,
+    /// The producer's `acks`.
+    pub acks: Acks,
+    /// The in-sync followers that have not confirmed the oldest write that waits at the leader.
+    pub awaited: BrokerSet,
     /// Whether the consumer reads with `read_committed`.
     pub reads_committed: bool,
     /// The replicas. Their order never changes during a run.
@@ -143,6 +148,19 @@ pub struct ClusterSnapshot {
     pub flights: Vec<Flight>,
     /// The zones and voters.
     pub zones: Zones,
+}
+
+fn awaited(cluster: &Cluster) -> Option<BrokerSet> {
+    let partition = &cluster.controller.partition;
+    let leader = cluster.broker(partition.leader?)?.leader()?;
+    let required = leader.parked.first()?.required;
+    let is_behind = |id: &BrokerId| {
+        leader
+            .followers
+            .get(id)
+            .is_some_and(|follower| follower.leo < Some(required))
+    };
+    Some(partition.isr.iter().filter(is_behind).collect())
 }
 
 /// A row of the cluster view.
@@ -207,6 +225,8 @@ impl ClusterSnapshot {
             partition: partition.clone(),
             controller_up: cluster.controller.running,
             min_isr: cluster.controller.config.min_insync_replicas,
+            acks: cluster.settings.acks,
+            awaited: awaited(cluster).unwrap_or_default(),
             reads_committed: cluster.settings.isolation == Isolation::ReadCommitted,
             brokers: brokers.collect(),
             spare_brokers: cluster

@@ -34,6 +34,19 @@ impl Brokers {
         brokers
     }
 
+    /// Whether the message that arrives just before `later` is a fetch that raises the LEO known for its follower.
+    pub fn takes_as_ack(&self, later: &[Event]) -> bool {
+        later.first().is_some_and(|event| match event.kind {
+            EventKind::FollowerStateUpdated {
+                leader,
+                follower,
+                leo,
+                ..
+            } => (self.reported.get(&(leader, follower))).is_some_and(|known| *known < leo),
+            _ => false,
+        })
+    }
+
     /// Applies the next event, which the events in `later` follow. Returns the broker that it changes and a note,
     /// unless the diagram omits the change.
     pub fn apply(

@@ -153,7 +153,8 @@ pub fn rows(
                 list.idle.push(None);
                 continue;
             }
-            let (arrow, label) = arrow(text, record, end, event.at);
+            let is_ack = end == End::Arrived && brokers.takes_as_ack(&events[place + 1..]);
+            let (arrow, label) = arrow(text, record, end, event.at, is_ack);
             let carries = layout
                 .record
                 .is_some_and(|number| index.carries(record.id, number));
@@ -216,9 +217,19 @@ fn ending<'a>(run: &'a Run, event: &Event) -> Option<(&'a MessageRecord, End)> {
     (record.end_event.unwrap_or(record.sent_event) == event.id).then_some((record, end))
 }
 
-fn arrow(text: &Text, record: &MessageRecord, end: End, at: Millis) -> (Arrow, String) {
+fn arrow(
+    text: &Text,
+    record: &MessageRecord,
+    end: End,
+    at: Millis,
+    is_ack: bool,
+) -> (Arrow, String) {
     let message = &record.message;
     let mut label = message::full(text, &message.body);
+    if is_ack {
+        label.text = say!(text, MessagesActsAsAck, message = label.text);
+        label.tone = Tone::Good;
+    }
     if end != End::Arrived {
         label.text = say!(text, ClusterDropped, message = label.text);
         label.tone = Tone::Bad;

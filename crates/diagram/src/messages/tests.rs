@@ -88,7 +88,7 @@ fn the_fetch_offset_acknowledges_and_the_next_response_brings_the_hw() {
             "1: LEO 0 → 1",
             "1 > 2: m1, HW 0",
             "2: LEO 0 → 1",
-            "2 > 1: fetch offset 1",
+            "2 > 1: fetch offset 1 = ack",
             "1: broker 2 has LEO 1 · HW 0 → 1 · fetch waits",
             "1 > Producer: ✓ ack, offset 0",
             "1 > Consumer: m1, HW 1",

@@ -177,6 +177,17 @@ impl Options {
     }
 }
 
+/// Splits a caption that begins with a bullet into its items. Any other caption is one paragraph.
+pub fn caption_lines(caption: &str) -> Vec<String> {
+    match caption.strip_prefix('•') {
+        Some(items) => items
+            .split('•')
+            .map(|item| format!("• {}", item.trim()))
+            .collect(),
+        None => vec![caption.to_owned()],
+    }
+}
+
 /// Resolves a setting's name or alias to its full name.
 fn full_name(name: &str) -> Option<&'static str> {
     names::find(name).map(|setting| setting.name)
@@ -238,7 +249,12 @@ pub fn read(address: &str) -> Options {
 fn reject(options: &mut Options, name: &str, found: &str, expected: Expected) {
     let near = match &expected {
         Expected::OneOf(words) => nearest(found, words.iter().copied()),
-        Expected::Number { .. } => Some("auto"),
+        Expected::Number { .. } => {
+            let number = found.strip_suffix("px").map(str::trim);
+            number
+                .filter(|number| height(number).is_some())
+                .or(Some("auto"))
+        }
         _ => None,
     };
     let instead = near.map(str::to_owned);

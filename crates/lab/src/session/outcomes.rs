@@ -59,6 +59,10 @@ impl Outcomes {
             let ready = sessions.map(|sessions| runs.extend(sessions.into_iter().map(rewound)));
             ready.map_err(|error| mistakes.push(error)).is_ok()
         });
+        // A column that clashes with one row usually clashes with all of them.
+        mistakes.dedup_by(|a, b| {
+            a.expected == Expected::Once && (&a.expected, &a.found) == (&b.expected, &b.found)
+        });
         (!runs.is_empty()).then_some(Outcomes {
             runs,
             rows,

@@ -5,7 +5,9 @@ use std::mem::discriminant;
 use highwater_core::kafka::broker::Process;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
-use highwater_i18n::{Text, say};
+use highwater_core::kafka::settings::Acks;
+use highwater_i18n::arg::broker_list;
+use highwater_i18n::{Arg, Text, say};
 
 use super::{Label, Tone, broker_set, isr, name, records};
 use crate::cluster::{ClusterSnapshot, Parts, Records, Replica, SendState, Sent, Zone};
@@ -72,7 +74,7 @@ pub fn zone_voters(text: &Text, zone: &Zone) -> Vec<Label> {
 /// Labels for a node's current state, shown at the bottom of its box in the cluster view.
 pub fn status(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> Vec<Label> {
     match node {
-        Node::Producer => producer_status(text, snapshot),
+        Node::Producer => producer_status(text, snapshot, parts),
         Node::Consumer => consumer_status(text, snapshot, parts),
         Node::Controller => controller_status(text, snapshot, parts),
         Node::Broker(_) => snapshot.replica(node).map_or_else(Vec::new, |replica| {
@@ -81,8 +83,12 @@ pub fn status(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts)
     }
 }
 
-fn producer_status(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
+fn producer_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
     let mut labels = Vec::new();
+    if parts.has_topic_heading() {
+        let acks = Arg::from(&snapshot.acks).write(text);
+        labels.push(Tone::Info.label(format!("acks={acks}")).term("acks"));
+    }
     if snapshot.earlier_sends {
         labels.push(Tone::Quiet.label("…"));
     }
@@ -224,6 +230,12 @@ fn broker_status(
     } else if parts.isr && !partition.isr.contains(replica.id) {
         labels.push(Tone::Warning.label(say!(text, ClusterOutOfIsr)).term("isr"));
     }
+    if parts.has_topic_heading()
+        && partition.leader == Some(replica.id)
+        && replica.leading.is_some()
+    {
+        labels.extend(ack_rules(text, snapshot));
+    }
     if replica.frozen {
         labels.push(Tone::Bad.label(say!(text, ClusterFrozen)));
     }
@@ -278,6 +290,19 @@ fn broker_status(
         );
     }
     labels
+}
+
+/// How the leader applies the topic's settings to `acks=all`.
+fn ack_rules(text: &Text, snapshot: &ClusterSnapshot) -> impl Iterator<Item = Label> {
+    let needed = snapshot
+        .min_isr
+        .min(snapshot.partition.replicas.len() as u32);
+    let needs = (snapshot.acks == Acks::All)
+        .then(|| Tone::Info.label(say!(text, ClusterNeedsIsr, n = needed)));
+    let brokers = broker_list(&snapshot.awaited);
+    let waits = (!brokers.is_empty())
+        .then(|| Tone::Warning.label(say!(text, ClusterAckWaits, brokers = brokers)));
+    needs.into_iter().chain(waits)
 }
 
 fn leader(text: &Text, leader: Option<BrokerId>) -> String {

@@ -172,3 +172,21 @@ fn an_attribute_overrides_an_alias_in_the_link() {
         assert_eq!(read(query).link, left);
     }
 }
+
+#[test]
+fn only_a_caption_that_begins_with_a_bullet_is_a_list() {
+    assert_eq!(caption_lines("• LEO: a •HW: b"), ["• LEO: a", "• HW: b"]);
+    assert_eq!(caption_lines("Kafka • 4.4"), ["Kafka • 4.4"]);
+}
+
+#[test]
+fn a_height_with_a_unit_suggests_the_number() {
+    let instead = |height| {
+        read(&format!("?height={height}"))
+            .mistakes
+            .remove(0)
+            .instead
+    };
+    assert_eq!(instead("400px").as_deref(), Some("400"));
+    assert_eq!(instead("4px").as_deref(), Some("auto"));
+}

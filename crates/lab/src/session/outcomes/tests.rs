@@ -275,6 +275,13 @@ fn an_invalid_or_overlapping_column_is_named_and_the_rest_runs() {
 }
 
 #[test]
+fn a_column_that_clashes_with_every_row_is_reported_once() {
+    let (outcomes, mistakes) = run("acks=1 | acks=all", "acks=0");
+    assert_eq!(mistakes, [("rows[1] columns[1] acks".into(), "0".into())]);
+    assert!(outcomes.is_none());
+}
+
+#[test]
 fn a_table_has_at_most_twelve_runs_and_three_columns() {
     for (rows, columns, part, found) in [
         (13, 0, "rows", "13"),

@@ -397,3 +397,36 @@ fn only_the_records_of_an_open_transaction_are_marked() {
     assert_eq!(marked(before_commit), [2, 3]);
     assert_eq!(marked(run.end()), [0_u64; 0]);
 }
+
+#[test]
+fn under_the_topics_heading_the_leader_says_whom_an_ack_waits_for() {
+    let parts = Parts::ALL.without(&["controller".to_owned()]);
+    let words = |acks: &str, at: u64| {
+        let steps = "at 0ms pause-fetch 3\nat 1s produce\nat 3s resume-fetch 3\nat 5s check";
+        let run = simulate(&format!("set acks={acks}\n{steps}"));
+        let instant = Instant {
+            at: Millis(at),
+            position: 0,
+        };
+        labels::describe(
+            &Text::english(),
+            &ClusterSnapshot::new(&run, instant, COLUMNS),
+            parts,
+        )
+    };
+    let waiting = words("all", 2_000);
+    assert!(
+        waiting.contains("Producer: acks=all; m1 waiting"),
+        "{waiting}"
+    );
+    assert!(
+        waiting.contains("writes need ISR ≥ 2; ack waits for broker 3;"),
+        "{waiting}"
+    );
+    assert!(!words("all", 4_000).contains("ack waits"));
+    let weak = words("1", 2_000);
+    assert!(
+        !weak.contains("ack waits") && !weak.contains("writes need"),
+        "{weak}"
+    );
+}
