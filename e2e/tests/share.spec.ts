@@ -167,6 +167,9 @@ test("More leaves parts out of a figure, and makes a grid of a table @phone", as
   await expect(preview.getByText("Producer", { exact: true })).toBeVisible();
   await expect(preview.getByText("Controller", { exact: true })).toHaveCount(0);
 
+  await dialog.getByLabel("As a tree").check();
+  await expect(preview.getByRole("group", { name: "Topic settings" })).toContainText("min ISR 2");
+
   await dialog.getByRole("radio", { name: "Table of settings" }).check();
   await dialog.getByLabel("Columns for a grid").fill("acks=1 | acks=al");
   await expect(dialog.getByRole("alert")).toContainText("columns[2] acks: found `al`");

@@ -6,9 +6,10 @@
 mod actions;
 mod board;
 mod card;
-mod headings;
 mod log;
 mod network;
+mod tree;
+mod zone;
 
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
@@ -20,14 +21,15 @@ use leptos::prelude::*;
 
 use self::board::Board;
 use self::card::Card;
-use self::headings::{TopicHeading, ZoneHeading};
 use self::network::Network;
+use self::tree::Tree;
+use self::zone::ZoneHeading;
 use super::term::Term;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Cells per log when two runs share the width.
-const COMPARED_COLUMNS: u64 = 5;
+/// Cells per log when two runs, or the followers of a tree, share the width.
+const HALF_COLUMNS: u64 = 5;
 
 /// What a lesson adds to the cluster views below it. Provide it as context.
 #[derive(Clone, Default)]
@@ -57,8 +59,8 @@ pub fn ClusterView(
     let compared = Memo::new(move |_| lab.run_b.read().is_some());
     let board = move |is_b: bool| {
         let snapshot = Memo::new(move |_| {
-            let columns = if compared.get() {
-                COMPARED_COLUMNS
+            let columns = if compared.get() || parts.get().tree {
+                HALF_COLUMNS
             } else {
                 COLUMNS
             };
@@ -84,7 +86,7 @@ pub fn ClusterView(
             aria-label=say!(text, ClusterName)
         >
             <div class="cl-boards">
-                <Nodes board=a is_b=false />
+                <Show when=move || !parts.get().tree fallback=move || view! { <Tree board=a /> }><Nodes board=a is_b=false /></Show>
                 <Show when=move || compared.get()><Nodes board=b is_b=true /></Show>
             </div>
             <Show when=move || parts.get().legend><Legend board=a /></Show>
@@ -123,7 +125,6 @@ fn Nodes(board: Board, is_b: bool) -> impl IntoView {
     };
     let row = move |row| match row {
         Row::Node(node) => view! { <Card board node /> }.into_any(),
-        Row::Topic => view! { <TopicHeading board /> }.into_any(),
         Row::Zone(index) => view! { <ZoneHeading board index /> }.into_any(),
     };
     let wired = move || board.parts.get().messages;

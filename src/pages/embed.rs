@@ -4,13 +4,12 @@ mod errors;
 mod state;
 mod table;
 
-use highwater_diagram::cluster::Parts;
 use highwater_i18n::say;
 use highwater_i18n::warnings::Severity;
 use highwater_lab::export::main_settings;
 use highwater_lab::link::widget::{Height, caption_lines};
 use highwater_lab::question;
-use highwater_lab::session::{Session, naming};
+use highwater_lab::session::{Session, naming, query};
 use leptos::prelude::*;
 
 use crate::components::Hidden;
@@ -98,6 +97,8 @@ fn Content(widget: Widget) -> impl IntoView {
     let at_question = lab.select(|session| session.until() == Some(session.playhead()));
     let note = Signal::derive(move || at_question.get().then(|| say!(text, LessonWaiting)));
     let has_few_records = move || lab.run.read().verdict.records.len() <= MAX_LISTED_RECORDS;
+    let parts =
+        lab.select(move |session| query::cluster_parts(session, &options.hide, options.tree));
     let asking = lab.select(|session| session.question().is_some());
     view! {
         {move || asking.get().then(Settings)}
@@ -106,7 +107,7 @@ fn Content(widget: Widget) -> impl IntoView {
         <RunWarnings only=Severity::Warning />
         {options.answer.then(Verdict)}
         <div class="widget-diagrams" class:widget-pair=move || lab.run_b.read().is_some()>
-            {options.cluster.then(|| view! { <ClusterView parts=Parts::ALL.without(&options.hide) /> })}
+            {options.cluster.then(|| view! { <ClusterView parts /> })}
             {options.messages.then(|| view! { <Diagrams /> })}
             {(options.show.contains(&true) && !options.messages).then(|| view! { <Timelines panels=options.show compact has_switch=widget.expanded /> })}
         </div>

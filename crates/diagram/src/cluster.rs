@@ -11,6 +11,7 @@ mod log;
 mod network;
 mod parts;
 mod snapshot;
+mod tree;
 mod zones;
 
 pub use clients::{Consumer, Records, SendState, Sent};
@@ -19,4 +20,5 @@ pub use log::{Cell, CellState};
 pub use network::{Flight, FlightState, Link, LinkState, Motion, port_offset};
 pub use parts::{Parts, UnknownPart};
 pub use snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};
+pub use tree::{Branch, tree};
 pub use zones::{Zone, Zones};

@@ -1,7 +1,7 @@
 //! The kind of figure, and the few options that every author needs.
 
 use highwater_i18n::say;
-use highwater_lab::session::naming;
+use highwater_lab::session::{naming, query};
 use highwater_lab::snippet::{Kind, kind};
 use leptos::prelude::*;
 
@@ -80,7 +80,11 @@ fn Moment() -> impl IntoView {
     });
     let on_change =
         move |index: usize| share.form.write().playhead = Some(moments.read_value()[index]);
-    view! { <Dropdown label=say!(text, EmbedMoment) options selected on_change /> }
+    let can_be_tree = query::cluster_parts(&share.session.read_value(), &[], true).tree;
+    view! {
+        <Dropdown label=say!(text, EmbedMoment) options selected on_change />
+        {can_be_tree.then(|| view! { <Switch label=say!(text, EmbedTree) field=|form| &mut form.tree /> })}
+    }
 }
 
 #[component]

@@ -1,5 +1,7 @@
 //! Serializes a [`ClusterSnapshot`] to SVG. Lengths are whole pixels; the classes are in `style/cluster-svg.css`.
 
+mod tree;
+
 use std::fmt::Write;
 
 use highwater_core::kafka::event::EventKind;
@@ -13,6 +15,7 @@ use super::labels::{self, Label, Mark};
 use super::network::port_offset;
 use super::parts::Parts;
 use super::snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};
+use super::zones::Zone;
 use crate::figure::{Figure, Font};
 use crate::svg::escape;
 
@@ -43,7 +46,8 @@ pub fn figure(
     let has_long_names = run.events.iter().any(
         |event| matches!(event.kind, EventKind::ProduceCalled { first_record, count, .. } if first_record + count > 10),
     );
-    let columns = COLUMNS.min((width - left) as u64 / if has_long_names { 44 } else { 38 });
+    let narrowest = if parts.tree { width / 2 } else { width - left };
+    let columns = COLUMNS.min(narrowest as u64 / if has_long_names { 44 } else { 38 });
     let snapshot = ClusterSnapshot::with_zones(script, run, instant, columns);
     let mut canvas = Canvas {
         text,
@@ -59,30 +63,10 @@ pub fn figure(
         14,
         &say!(text, ClusterAt, time = millis(instant.at)),
     );
-    let mut y = LINE;
-    let mut ports = Vec::new();
-    for row in snapshot.grouped_rows(parts) {
-        y = match row {
-            Row::Topic => canvas.heading(
-                &say!(text, ClusterTopic),
-                &labels::topic(text, &snapshot),
-                y,
-            ),
-            Row::Zone(index) => {
-                let zone = &snapshot.zones.all[index];
-                let name = say!(text, ClusterZone, name = zone.name);
-                let voters = parts.controller.then(|| labels::zone_voters(text, zone));
-                canvas.heading(&name, &voters.unwrap_or_default(), y)
-            }
-            Row::Node(node) => {
-                ports.push((node, y + PORT));
-                canvas.card(node, y) + PADDING
-            }
-        };
-    }
-    if parts.messages {
-        canvas.network(&ports);
-    }
+    let mut y = match parts.tree {
+        true => canvas.tree(LINE),
+        false => canvas.rows(LINE),
+    };
     if parts.legend {
         y = canvas.legend(y);
     }
@@ -113,10 +97,31 @@ struct Canvas<'a> {
 }
 
 impl Canvas<'_> {
-    /// Draws a heading above some brokers, and returns its bottom edge.
-    fn heading(&mut self, name: &str, labels: &[Label], top: i32) -> i32 {
-        self.write("cl-name", self.left, top + 14, name);
-        self.pills(labels, self.left + PADDING + text_width(14, name), top)
+    /// Draws a row for each node, with the connections beside them. Returns the bottom edge.
+    fn rows(&mut self, mut y: i32) -> i32 {
+        let (snapshot, mut ports) = (self.snapshot, Vec::new());
+        for row in snapshot.grouped_rows(self.parts) {
+            y = match row {
+                Row::Zone(index) => self.zone(&snapshot.zones.all[index], y),
+                Row::Node(node) => {
+                    ports.push((node, y + PORT));
+                    self.card(node, y) + PADDING
+                }
+            };
+        }
+        if self.parts.messages {
+            self.network(&ports);
+        }
+        y
+    }
+
+    /// Draws the heading of a zone and returns its bottom edge.
+    fn zone(&mut self, zone: &Zone, top: i32) -> i32 {
+        let name = say!(self.text, ClusterZone, name = zone.name);
+        self.write("cl-name", self.left, top + 14, &name);
+        let after_name = self.left + PADDING + text_width(14, &name);
+        let voters = (self.parts.controller).then(|| labels::zone_voters(self.text, zone));
+        self.pills(&voters.unwrap_or_default(), after_name, top)
     }
 
     /// Draws a node and returns its bottom edge.
@@ -137,8 +142,8 @@ impl Canvas<'_> {
         let replica = snapshot.replica(node);
         let bottom = 4 + match replica {
             Some(replica) => {
-                self.pills(&roles, after_name, top + 8);
-                let y = self.log(replica, top + 12 + LINE);
+                let y = self.pills(&roles, after_name, top + 8);
+                let y = self.log(replica, y + 4);
                 self.pills(&status, left + PADDING, y)
             }
             None => self.pills(&[roles, status].concat(), after_name, top + 8),

@@ -145,7 +145,8 @@ pub fn describe(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> String
             sentence = format!("{name}: {}", facts.join("; "))
         )
     };
-    let of_topic = (parts.has_topic_heading())
+    let of_topic = parts
+        .tree
         .then(|| sentence(say!(text, ClusterTopic), topic(text, snapshot), None));
     let of_nodes = snapshot.rows(parts).into_iter().map(|node| {
         let labels = [roles, status].map(|labels| labels(text, snapshot, node, parts));

@@ -25,10 +25,10 @@ pub struct Parts {
     pub consumer: bool,
     /// Whether to draw the legend for the log cells.
     pub legend: bool,
-    /// Whether to show the topic's settings.
-    pub topic: bool,
     /// Whether to draw the empty cells of a log.
     pub slots: bool,
+    /// Whether the nodes form a [tree](super::tree()) instead of rows. [`Parts::as_tree`] sets it.
+    pub tree: bool,
 }
 
 /// A name that is not a field of [`Parts`].
@@ -54,12 +54,12 @@ impl Parts {
             controller: shown,
             consumer: shown,
             legend: shown,
-            topic: shown,
             slots: true,
+            tree: false,
         }
     }
 
-    /// Shows only the parts in `names`, which are field names of [`Parts`]. The controller brings `topic` along.
+    /// Shows only the parts in `names`, which are field names of [`Parts`].
     pub fn from_names(
         names: impl IntoIterator<Item = impl AsRef<str>>,
     ) -> Result<Parts, UnknownPart> {
@@ -69,7 +69,6 @@ impl Parts {
             let field = parts.fields().into_iter().find(|(known, _)| *known == name);
             *field.ok_or_else(|| UnknownPart(name.to_owned()))?.1 = true;
         }
-        parts.topic |= parts.controller;
         Ok(parts)
     }
 
@@ -81,10 +80,18 @@ impl Parts {
         self
     }
 
-    /// Whether the topic's settings have a heading above the brokers, and the producer and the leader show how they
-    /// apply. Otherwise the controller's box has the min ISR.
-    pub fn has_topic_heading(self) -> bool {
-        self.topic && !self.controller
+    /// Arranges the nodes as a tree, if the followers fit side by side on a phone.
+    pub fn as_tree(self, replicas: usize) -> Parts {
+        match replicas {
+            ..=3 => Parts {
+                tree: true,
+                messages: false,
+                controller: false,
+                consumer: false,
+                ..self
+            },
+            _ => self,
+        }
     }
 
     /// Whether a node is drawn. Any broker may be the leader, so each counts.
@@ -97,7 +104,7 @@ impl Parts {
         }
     }
 
-    fn fields(&mut self) -> [(&'static str, &mut bool); 12] {
+    fn fields(&mut self) -> [(&'static str, &mut bool); 11] {
         [
             ("producer", &mut self.producer),
             ("followers", &mut self.followers),
@@ -109,7 +116,6 @@ impl Parts {
             ("controller", &mut self.controller),
             ("consumer", &mut self.consumer),
             ("legend", &mut self.legend),
-            ("topic", &mut self.topic),
             ("slots", &mut self.slots),
         ]
     }

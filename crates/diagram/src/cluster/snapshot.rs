@@ -168,8 +168,6 @@ fn awaited(cluster: &Cluster) -> Option<BrokerSet> {
 pub enum Row {
     /// A client, a broker or the controller.
     Node(Node),
-    /// The settings of the topic, which its brokers follow.
-    Topic,
     /// The heading of the zone with this index, which its brokers follow.
     Zone(usize),
 }
@@ -280,15 +278,11 @@ impl ClusterSnapshot {
 
     /// Like [`ClusterSnapshot::rows`], with the brokers grouped under their zones. Those without a zone come first.
     pub fn grouped_rows(&self, parts: Parts) -> Vec<Row> {
-        let topic = parts.has_topic_heading().then_some(Row::Topic);
-        let headings = topic
-            .into_iter()
-            .chain((0..self.zones.all.len()).map(Row::Zone));
+        let headings = (0..self.zones.all.len()).map(Row::Zone);
         let mut rows = Vec::from_iter(headings.chain(self.rows(parts).into_iter().map(Row::Node)));
         rows.sort_by_key(|row| match *row {
             Row::Node(Node::Producer) => (0, None),
             Row::Node(Node::Broker(broker)) => (1, self.zones.index_of(broker)),
-            Row::Topic => (1, None),
             Row::Zone(index) => (1, Some(index)),
             Row::Node(_) => (2, None),
         });

@@ -1,7 +1,7 @@
 //! Draws the main content of an exported picture: the verdict or question, the cluster view and the diagram.
 
 use highwater_diagram::charts::Drawing;
-use highwater_diagram::cluster::{self, Parts};
+use highwater_diagram::cluster;
 use highwater_diagram::figure::{self, Figure, Highlight, TextStyle};
 use highwater_diagram::view::Style;
 use highwater_i18n::answer::{self, Part};
@@ -53,7 +53,7 @@ pub fn draw(
                 &results[side].script,
                 &results[side].run,
                 session.playhead(),
-                Parts::ALL.without(options.hide),
+                query::cluster_parts(session, options.hide, options.tree),
                 run_width,
             );
             descriptions[side].push(description);

@@ -39,6 +39,8 @@ pub struct ExportOptions<'a> {
     pub outcomes: Option<&'a Outcomes>,
     /// The parts to leave out, as in a widget's `hide` attribute.
     pub hide: &'a [String],
+    /// Whether the cluster view is a tree instead of rows.
+    pub tree: bool,
 }
 
 impl<'a> ExportOptions<'a> {
@@ -56,6 +58,7 @@ impl<'a> ExportOptions<'a> {
             without_answer: !options.answer,
             outcomes,
             hide: &options.hide,
+            tree: options.tree,
             ..ExportOptions::default()
         }
     }

@@ -21,7 +21,7 @@ pub const THEMES: &[&str] = &["auto", "light", "dark"];
 /// The parameters that only widgets accept.
 pub const NAMES: &[&str] = &[
     "show", "controls", "start", "end", "question", "caption", "theme", "autoplay", "height",
-    "load", "heading", "answer", "rows", "columns", "hide",
+    "load", "heading", "answer", "rows", "columns", "hide", "layout",
 ];
 /// The valid values of the `hide` attribute: parts of the cluster view, marks of a story, and columns of a table.
 pub const HIDEABLE: &[&str] = &[
@@ -35,7 +35,6 @@ pub const HIDEABLE: &[&str] = &[
     "controller",
     "consumer",
     "legend",
-    "topic",
     "slots",
     "lateness",
     "causes",
@@ -44,6 +43,8 @@ pub const HIDEABLE: &[&str] = &[
     "writes",
     "reads",
 ];
+/// The valid values of the `layout` attribute, which arranges the cluster view.
+const LAYOUTS: &[&str] = &["rows", "tree"];
 /// The values of the `load` attribute. This module only validates them; the widget's boot script applies them.
 const LOADS: &[&str] = &["near", "touch"];
 /// The longest heading, caption or question, in characters.
@@ -121,6 +122,8 @@ pub struct Options {
     pub columns: String,
     /// The parts of the diagrams that are left out, from [`HIDEABLE`].
     pub hide: Vec<String>,
+    /// Whether the cluster view is a tree instead of rows.
+    pub tree: bool,
     /// The caption below the diagram.
     pub caption: String,
     /// The colour scheme: `auto`, `light` or `dark`.
@@ -150,6 +153,7 @@ impl Default for Options {
             rows: String::new(),
             columns: String::new(),
             hide: Vec::new(),
+            tree: false,
             caption: String::new(),
             theme: "auto",
             autoplay: false,
@@ -328,6 +332,8 @@ fn set_attribute(options: &mut Options, name: &str, word: &str) {
             Some(theme) => options.theme = theme,
             None => reject(options, name, word, Expected::OneOf(THEMES)),
         },
+        "layout" if LAYOUTS.contains(&word) => options.tree = word == "tree",
+        "layout" => reject(options, name, word, Expected::OneOf(LAYOUTS)),
         "load" if LOADS.contains(&word) => {}
         "load" => reject(options, name, word, Expected::OneOf(LOADS)),
         "autoplay" | "answer" => match (name, word) {

@@ -106,6 +106,15 @@ pub fn charts(text: &Text, session: &Session, panels: [bool; 3]) -> Charts {
     )
 }
 
+/// The parts of a figure's cluster view. Two compared runs have no room for a `tree`.
+pub fn cluster_parts(session: &Session, hide: &[String], tree: bool) -> Parts {
+    let parts = Parts::ALL.without(hide);
+    match tree && session.compared().is_none() {
+        true => parts.as_tree(session.scenario().all_replicas().len()),
+        false => parts,
+    }
+}
+
 /// The layout options of the sequence diagram (the Messages view), for a `width` in px. `hide` is the widget's
 /// attribute.
 pub fn message_layout(session: &Session, width: u32, hide: &[String]) -> Layout {

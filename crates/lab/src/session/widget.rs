@@ -200,7 +200,8 @@ fn suggest_attribute(mistake: &LinkError) -> LinkError {
 /// The `<highwater-lab>` attributes that are listed in the error for an unknown name.
 const ATTRIBUTES: &[&str] = &[
     "scenario", "script", "show", "controls", "start", "end", "at", "question", "caption", "lang",
-    "theme", "autoplay", "height", "heading", "answer", "rows", "columns", "hide", "acks",
+    "theme", "autoplay", "height", "heading", "answer", "rows", "columns", "hide", "layout",
+    "acks",
 ];
 
 #[cfg(test)]

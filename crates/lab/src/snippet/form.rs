@@ -55,6 +55,8 @@ pub struct EmbedForm {
     pub columns: String,
     /// The parts that the figure leaves out, as in the `hide` attribute.
     pub hide: Vec<String>,
+    /// Whether the cluster view is a tree instead of rows.
+    pub tree: bool,
     /// Which of the settings in [`TOGGLES`] the reader can change.
     pub toggles: [bool; 4],
     /// The outcome that readers are asked to predict, such as `lost`. Empty if the widget asks no question.
@@ -98,6 +100,7 @@ impl EmbedForm {
             rows: String::new(),
             columns: String::new(),
             hide: Vec::new(),
+            tree: false,
             toggles: [true; 4],
             question: "",
             start: String::new(),
@@ -136,6 +139,7 @@ impl EmbedForm {
             rows: options.rows,
             columns: options.columns,
             hide: options.hide,
+            tree: options.tree,
             caption: options.caption,
             start: typed("start"),
             end: typed("end"),
@@ -158,7 +162,7 @@ impl EmbedForm {
     pub fn choose(&mut self, kind: Kind, session: &Session) {
         let only = |place| std::array::from_fn(|index| index == place);
         self.kind = kind;
-        self.hide.clear();
+        (self.hide, self.tree) = Default::default();
         self.views = match kind {
             Kind::Story | Kind::Charts | Kind::Table => TIMELINES,
             Kind::Requests => only(MESSAGES),
@@ -259,6 +263,7 @@ impl EmbedForm {
                 has_other_toggles.then(|| list(TOGGLES, &self.toggles)),
             ),
             ("hide", typed(&self.hide.join(","))),
+            ("layout", self.tree.then(|| "tree".to_owned())),
             ("answer", (!self.answer).then(|| "off".to_owned())),
             ("question", typed(self.question)),
             ("start", typed(&self.start)),

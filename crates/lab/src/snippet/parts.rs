@@ -21,7 +21,6 @@ const OF_CLUSTER: Parts = &[
     ("hw", Key::PartHw),
     ("isr", Key::PartIsr),
     ("epochs", Key::PartEpochs),
-    ("topic", Key::PartTopic),
     ("slots", Key::PartSlots),
     ("legend", Key::PartLegend),
 ];

@@ -85,7 +85,7 @@ pub fn status(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts)
 
 fn producer_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
     let mut labels = Vec::new();
-    if parts.has_topic_heading() {
+    if parts.tree {
         let acks = Arg::from(&snapshot.acks).write(text);
         labels.push(Tone::Info.label(format!("acks={acks}")).term("acks"));
     }
@@ -193,8 +193,7 @@ fn controller_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> V
                 .label(isr(text, partition.isr.iter()))
                 .term("isr"),
         );
-        let min_isr = say!(text, ClusterMinIsr, n = snapshot.min_isr);
-        labels.extend(parts.topic.then(|| Tone::Quiet.label(min_isr)));
+        labels.push(Tone::Quiet.label(say!(text, ClusterMinIsr, n = snapshot.min_isr)));
     }
     if !partition.elr.is_empty() {
         labels.push(
@@ -230,10 +229,7 @@ fn broker_status(
     } else if parts.isr && !partition.isr.contains(replica.id) {
         labels.push(Tone::Warning.label(say!(text, ClusterOutOfIsr)).term("isr"));
     }
-    if parts.has_topic_heading()
-        && partition.leader == Some(replica.id)
-        && replica.leading.is_some()
-    {
+    if parts.tree && partition.leader == Some(replica.id) && replica.leading.is_some() {
         labels.extend(ack_rules(text, snapshot));
     }
     if replica.frozen {

@@ -6,7 +6,8 @@ use highwater_core::kafka::message::Node;
 use highwater_core::scenario::parse;
 use highwater_core::sim::{Instant, Run, run, verdict};
 use highwater_diagram::cluster::{
-    COLUMNS, CellState, ClusterSnapshot, FlightState, Parts, Row, SendState, labels,
+    Branch, COLUMNS, CellState, ClusterSnapshot, FlightState, LinkState, Parts, SendState, labels,
+    tree,
 };
 use highwater_i18n::Text;
 
@@ -351,29 +352,30 @@ fn the_hw_of_a_broker_that_lost_records_is_within_its_log() {
 }
 
 #[test]
-fn the_topic_has_a_heading_only_in_place_of_the_controller() {
-    let run = simulate("produce");
-    let snapshot = ClusterSnapshot::new(&run, run.end(), COLUMNS);
-    let words = |parts| labels::describe(&Text::english(), &snapshot, parts);
-    let without = |names: &[&str]| {
-        Parts::ALL.without(&Vec::from_iter(names.iter().map(|name| name.to_string())))
+fn the_tree_follows_the_leader() {
+    let levels = |script: &str| {
+        let run = simulate(script);
+        let snapshot = ClusterSnapshot::new(&run, run.end(), COLUMNS);
+        let levels = tree(&Text::english(), &snapshot, Parts::ALL.as_tree(3));
+        let branch = |branch: Branch| (branch.node, branch.arrow.map(|(state, _)| state));
+        levels.map(|level| Vec::from_iter(level.into_iter().map(branch)))
     };
-    assert!(words(without(&["controller"])).starts_with("Topic: 3 replicas; min ISR 2."));
-    let rows = snapshot.grouped_rows(without(&["controller"]));
-    assert_eq!(rows[..2], [Row::Node(Node::Producer), Row::Topic]);
-    for (parts, count) in [
-        (Parts::ALL, 1),
-        (without(&["controller"]), 1),
-        (without(&["controller", "topic"]), 0),
-        (Parts::from_names(["isr", "controller"]).unwrap(), 1),
-        (Parts::from_names(["isr"]).unwrap(), 0),
-    ] {
-        assert_eq!(
-            words(parts).matches("min ISR 2").count(),
-            count,
-            "{parts:?}"
-        );
-    }
+    let (broker, open) = (|id| Some(Node::Broker(BrokerId(id))), Some(LinkState::Open));
+    assert_eq!(
+        levels("produce\nstop 1\nproduce"),
+        [
+            vec![(Some(Node::Producer), open), (None, open)],
+            vec![(broker(2), None)],
+            vec![(broker(1), None), (broker(3), open)]
+        ]
+    );
+    let leaderless = levels("stop 3\nstop 2\nstop 1").concat();
+    assert_eq!(leaderless.len(), 5);
+    assert!(
+        leaderless.iter().all(|(_, arrow)| arrow.is_none()),
+        "{leaderless:?}"
+    );
+    assert_eq!(Parts::ALL.as_tree(4), Parts::ALL);
 }
 
 #[test]
@@ -399,8 +401,8 @@ fn only_the_records_of_an_open_transaction_are_marked() {
 }
 
 #[test]
-fn under_the_topics_heading_the_leader_says_whom_an_ack_waits_for() {
-    let parts = Parts::ALL.without(&["controller".to_owned()]);
+fn in_the_tree_the_leader_says_whom_an_ack_waits_for() {
+    let parts = Parts::ALL.as_tree(3);
     let words = |acks: &str, at: u64| {
         let steps = "at 0ms pause-fetch 3\nat 1s produce\nat 3s resume-fetch 3\nat 5s check";
         let run = simulate(&format!("set acks={acks}\n{steps}"));

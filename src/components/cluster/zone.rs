@@ -1,4 +1,4 @@
-//! The headings above the brokers: the topic and the zones.
+//! The heading of a zone.
 
 use highwater_diagram::cluster::{Row, labels};
 use highwater_i18n::say;
@@ -8,22 +8,6 @@ use super::actions::Actions;
 use super::board::Board;
 use super::card::Badges;
 use crate::i18n::use_text;
-
-#[component]
-pub fn TopicHeading(board: Board) -> impl IntoView {
-    let text = use_text();
-    let (name, labels) = (
-        say!(text, ClusterTopic),
-        board.select(move |snapshot, _| labels::topic(text, snapshot)),
-    );
-    let style = move || format!("grid-row:{}", board.row(Row::Topic).unwrap_or(1));
-    view! {
-        <div class="cl-zone" style=style role="group" aria-label=name.clone()>
-            <b>{name.clone()}</b>
-            <span class="cl-status"><Badges labels /></span>
-        </div>
-    }
-}
 
 /// The name of the zone with this index, its separate controllers, and the controls that fail it.
 #[component]

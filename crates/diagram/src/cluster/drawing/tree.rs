@@ -1,0 +1,85 @@
+//! Draws the cluster as a tree.
+
+use std::fmt::Write;
+
+use highwater_i18n::say;
+
+use super::{Canvas, LINE, PADDING, PORT, text_width};
+use crate::cluster::{Branch, labels, tree};
+
+/// The space for arrows between two levels.
+const ARROW: i32 = 34;
+
+impl Canvas<'_> {
+    /// Returns the bottom edge.
+    pub(super) fn tree(&mut self, top: i32) -> i32 {
+        let [above, leader, below] = tree(self.text, self.snapshot, self.parts);
+        let ends = self.level(&above, top);
+        let middle = ends.iter().map(|(_, y)| y + ARROW).max().unwrap_or(top);
+        for (branch, (x, y)) in above.iter().zip(ends) {
+            self.arrow_down(branch, x, y, middle);
+        }
+        let mut bottom = self
+            .level(&leader, middle)
+            .first()
+            .map_or(middle, |(_, y)| *y);
+        let start = bottom;
+        for (branch, (x, y)) in below.iter().zip(self.level(&below, start + ARROW)) {
+            self.arrow_down(branch, x, start, start + ARROW);
+            bottom = bottom.max(y);
+        }
+        bottom + PADDING
+    }
+
+    /// Draws boxes side by side. Returns where each one's arrow runs, and its bottom edge.
+    fn level(&mut self, branches: &[Branch], top: i32) -> Vec<(i32, i32)> {
+        let whole = (self.left, self.width);
+        let pitch = (self.width - self.left + PADDING) / branches.len().max(1) as i32;
+        let mut draw = |(branch, index): (&Branch, i32)| {
+            self.left = whole.0 + index * pitch;
+            self.width = self.left + pitch - PADDING;
+            let bottom = match branch.node {
+                Some(node) => self.card(node, top),
+                None => self.topic(top),
+            };
+            (self.left + pitch / 3, bottom)
+        };
+        let ends = branches.iter().zip(0..).map(&mut draw).collect();
+        (self.left, self.width) = whole;
+        ends
+    }
+
+    fn topic(&mut self, top: i32) -> i32 {
+        let (start, left) = (self.out.len(), self.left);
+        self.write(
+            "cl-name",
+            left + PADDING,
+            top + PORT + 4,
+            &say!(self.text, ClusterTopic),
+        );
+        let labels = labels::topic(self.text, self.snapshot);
+        let bottom = 4 + self.pills(&labels, left + PADDING, top + 8 + LINE);
+        let content = self.out.split_off(start);
+        self.rect("cl-card", [left, top, self.width - left, bottom - top], 8);
+        self.out.push_str(&content);
+        bottom
+    }
+
+    fn arrow_down(&mut self, branch: &Branch, x: i32, from: i32, to: i32) {
+        let Some((state, label)) = &branch.arrow else {
+            return;
+        };
+        let _ = write!(
+            self.out,
+            r#"<path class="cl-wire {}" d="M{x} {from}V{}"/><path class="cl-arrow" d="M{x} {to}l-5 -8h10z"/>"#,
+            labels::link_class(*state),
+            to - 8
+        );
+        self.write(
+            "cl-flow",
+            x + 8 + text_width(11, label) / 2,
+            to - ARROW / 2 + 3,
+            label,
+        );
+    }
+}

@@ -1,0 +1,43 @@
+//! The cluster as a tree: the producer and the topic's settings above the leader, and the followers below it.
+
+use highwater_core::kafka::message::Node;
+use highwater_i18n::{Text, say};
+
+use super::{ClusterSnapshot, LinkState, Parts};
+
+/// A box of the tree.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Branch {
+    /// Its node, or `None` for the topic's settings.
+    pub node: Option<Node>,
+    /// The state and the label of the arrow between it and the leader. Every arrow points down.
+    pub arrow: Option<(LinkState, String)>,
+}
+
+/// The boxes above the leader, the leader, and those below it. Without a leader, the first replica has its place and
+/// there are no arrows.
+pub fn tree(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> [Vec<Branch>; 3] {
+    let leader = snapshot.partition.leader.map(Node::Broker);
+    let branch = |node: Node, label: String| {
+        let mut links = snapshot.links.iter();
+        let link = links.find(|link| link.from == node && Some(link.to) == leader);
+        Branch {
+            node: Some(node),
+            arrow: link.map(|link| (link.state, label)),
+        }
+    };
+    let topic = Branch {
+        node: None,
+        arrow: leader.map(|_| (LinkState::Open, say!(text, ClusterApplies))),
+    };
+    let producer = (parts.producer).then(|| branch(Node::Producer, say!(text, ClusterWrite)));
+    let mut brokers = snapshot.rows(parts);
+    brokers.retain(|node| matches!(node, Node::Broker(_)));
+    brokers.sort_by_key(|node| Some(*node) != leader);
+    let mut brokers = (brokers.into_iter()).map(|node| branch(node, say!(text, ClusterReplicate)));
+    [
+        producer.into_iter().chain([topic]).collect(),
+        Vec::from_iter(brokers.next()),
+        brokers.collect(),
+    ]
+}

@@ -1,0 +1,38 @@
+//! The cluster as a tree around its leader.
+
+use highwater_diagram::cluster::{Branch, labels, tree};
+use highwater_i18n::say;
+use leptos::prelude::*;
+
+use super::board::Board;
+use super::card::{Badges, Card};
+use crate::i18n::use_text;
+
+#[component]
+pub fn Tree(board: Board) -> impl IntoView {
+    let text = use_text();
+    let levels = board.select(move |snapshot, parts| tree(text, snapshot, parts));
+    let branch = move |Branch { node, arrow }| {
+        let card = match node {
+            Some(node) => view! { <Card board node /> }.into_any(),
+            None => view! { <Topic board /> }.into_any(),
+        };
+        let arrow = arrow
+            .map(|(state, label)| view! { <span class=labels::link_class(state)>{label}</span> });
+        view! { <div>{card}<p class="cl-descent" aria-hidden="true">{arrow}</p></div> }
+    };
+    let level = move |branches: Vec<Branch>| view! { <div>{branches.into_iter().map(branch).collect_view()}</div> };
+    view! { <div class="cl-tree">{move || levels.get().map(level)}</div> }
+}
+
+#[component]
+fn Topic(board: Board) -> impl IntoView {
+    let text = use_text();
+    let labels = board.select(move |snapshot, _| labels::topic(text, snapshot));
+    view! {
+        <div class="cl-card" role="group" aria-label=say!(text, ClusterTopic)>
+            <div class="cl-head"><b>{say!(text, ClusterTopic)}</b></div>
+            <div class="cl-status"><Badges labels /></div>
+        </div>
+    }
+}
