@@ -122,6 +122,8 @@ pub struct ClusterSnapshot {
     pub controller_up: bool,
     /// The topic's `min.insync.replicas`, according to the controller.
     pub min_isr: u32,
+    /// The ISR that a write needs. Newer releases cap `min_isr` at the replication factor.
+    pub needed_isr: u32,
     /// The producer's `acks`.
     pub acks: Acks,
     /// The in-sync followers that have not confirmed the oldest write that waits at the leader.
@@ -223,6 +225,8 @@ impl ClusterSnapshot {
             partition: partition.clone(),
             controller_up: cluster.controller.running,
             min_isr: cluster.controller.config.min_insync_replicas,
+            needed_isr: (cluster.settings)
+                .effective_min_isr(cluster.controller.config.min_insync_replicas),
             acks: cluster.settings.acks,
             awaited: awaited(cluster).unwrap_or_default(),
             reads_committed: cluster.settings.isolation == Isolation::ReadCommitted,

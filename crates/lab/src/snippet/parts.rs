@@ -31,6 +31,7 @@ const OF_TABLE: Parts = &[
     ("writes", Key::AnswerWrites),
     ("reads", Key::AnswerReads),
 ];
+const NOT_IN_TREE: [&str; 3] = ["consumer", "controller", "messages"];
 
 impl EmbedForm {
     /// The parts of the chosen diagrams, each with its name in the `hide` attribute and its label.
@@ -50,6 +51,7 @@ impl EmbedForm {
         ];
         (diagrams.into_iter().filter(|(is_shown, _)| *is_shown))
             .flat_map(|(_, parts)| parts)
+            .filter(|(name, _)| !(self.tree && NOT_IN_TREE.contains(name)))
             .map(|(name, label)| (*name, text.fill(*label, &[])))
             .collect()
     }

@@ -290,11 +290,8 @@ fn broker_status(
 
 /// How the leader applies the topic's settings to `acks=all`.
 fn ack_rules(text: &Text, snapshot: &ClusterSnapshot) -> impl Iterator<Item = Label> {
-    let needed = snapshot
-        .min_isr
-        .min(snapshot.partition.replicas.len() as u32);
     let needs = (snapshot.acks == Acks::All)
-        .then(|| Tone::Info.label(say!(text, ClusterNeedsIsr, n = needed)));
+        .then(|| Tone::Info.label(say!(text, ClusterNeedsIsr, n = snapshot.needed_isr)));
     let brokers = broker_list(&snapshot.awaited);
     let waits = (!brokers.is_empty())
         .then(|| Tone::Warning.label(say!(text, ClusterAckWaits, brokers = brokers)));

@@ -432,3 +432,17 @@ fn in_the_tree_the_leader_says_whom_an_ack_waits_for() {
         "{weak}"
     );
 }
+
+#[test]
+fn the_needed_isr_is_capped_only_in_releases_that_cap_it() {
+    for (version, needed) in [("4.2", 2), ("2.8", 3)] {
+        let run = simulate(&format!(
+            "set version={version} replication.factor=2 min.insync.replicas=3\nproduce"
+        ));
+        assert_eq!(
+            ClusterSnapshot::new(&run, run.end(), COLUMNS).needed_isr,
+            needed
+        );
+        assert_eq!(verdict(&run).records[0].acknowledged.is_some(), needed == 2);
+    }
+}
