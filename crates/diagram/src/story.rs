@@ -261,13 +261,11 @@ impl Story {
             let has_failure = (row.producer.labels.iter())
                 .any(|label| matches!(label.tone, Tone::Rejected | Tone::Unknown));
             let is_before_loss = loss.is_none_or(|loss| index < loss);
-            let mut blocks = row.replicas.iter().flat_map(|cell| &cell.blocks);
-            let drops_records = blocks.any(|block| block.kind == BlockKind::Dropped);
             match row.heading.role {
                 Role::Loss => 5,
                 _ if Some(row.heading.number) == last => 4,
                 Role::AckOfLost => 3,
-                Role::Cause if is_before_loss && drops_records => 3,
+                Role::Cause if is_before_loss && row.drops_records() => 3,
                 // What follows a loss only completes it.
                 Role::Cause if is_before_loss => 2,
                 _ if has_failure && loss.is_none() => 2,
@@ -315,6 +313,12 @@ impl ReplicaCell {
 }
 
 impl Row {
+    /// Whether a broker drops records in this scene.
+    pub fn drops_records(&self) -> bool {
+        let mut blocks = self.replicas.iter().flat_map(|cell| &cell.blocks);
+        blocks.any(|block| block.kind == BlockKind::Dropped)
+    }
+
     /// The row as lines of plain text: its heading, then each cell that is not empty.
     pub fn describe(&self, text: &Text, brokers: &[BrokerId]) -> Vec<String> {
         let client = |name: String, cell: &ClientCell| {

@@ -9,7 +9,7 @@ use super::steps::{HATCH, background, style};
 use super::{Figure, TextStyle};
 use crate::scenes::Role;
 use crate::steps::Fill;
-use crate::story::{BlockKind, ClientCell, Heading, ReplicaCell, Row, Story};
+use crate::story::{BlockKind, ClientCell, ReplicaCell, Row, Story};
 use crate::view::Panel;
 
 const PADDING: u32 = 4;
@@ -24,6 +24,7 @@ const TITLE_BESIDE: u32 = 480;
 const SWATCH: u32 = 14;
 const STRONG: TextStyle = TextStyle::new("x-ink", 12, true);
 const QUIET: TextStyle = TextStyle::new("x-text", 11, false);
+const RED: TextStyle = TextStyle::new("x-bad", 11, true);
 const AMBER: TextStyle = TextStyle::new("x-behind", 11, true);
 
 /// A cell of a row, other than its title.
@@ -204,7 +205,7 @@ fn scene(text: &Text, grid: &Grid, row: &Row) -> Figure {
             area,
         ),
     };
-    let cells = grid.row(|width| title(&row.heading, width), content, paint);
+    let cells = grid.row(|width| title(row, width), content, paint);
     let mut figure = Figure::default();
     if row.heading.role == Role::Loss {
         figure.rect("x-loss", [0, 0, grid.width, cells.height], 0);
@@ -226,7 +227,9 @@ fn number_style(role: Role) -> TextStyle {
     })
 }
 
-fn title(heading: &Heading, width: u32) -> Figure {
+fn title(row: &Row, width: u32) -> Figure {
+    let heading = &row.heading;
+    let effect = if row.drops_records() { RED } else { QUIET };
     let mut number = Flow::new(width);
     let label = format!("{}{}", heading.number, heading.run);
     number.push(number_style(heading.role), &label);
@@ -234,7 +237,7 @@ fn title(heading: &Heading, width: u32) -> Figure {
     let lines = [
         (AMBER, &heading.pause),
         (STRONG, &heading.title),
-        (QUIET, &heading.consequences),
+        (effect, &heading.consequences),
         (TextStyle::chip("x-hw"), &heading.isr),
     ];
     let words = lines.map(|(style, words)| Figure::paragraph(style, words, width - indent));
