@@ -1,7 +1,7 @@
 //! Describes script steps and their outcomes.
 
 use highwater_core::kafka::error::KafkaError;
-use highwater_core::scenario::value::{AWAIT_LIMIT, Produce, StepOutcome};
+use highwater_core::scenario::value::{Produce, StepOutcome};
 use highwater_core::scenario::{Action, ConfigChange, ElectionKind, Scenario, Step};
 use highwater_core::sim::Run;
 
@@ -299,11 +299,10 @@ fn clients(text: &Text, action: &Action) -> String {
     }
 }
 
-/// Describes how a step failed. Returns `None` if it succeeded.
+/// Says why a step failed. A step that stopped waiting, or that a later one interrupted, has not failed.
 pub fn outcome(text: &Text, outcome: &StepOutcome) -> Option<String> {
     match outcome {
-        StepOutcome::Done => None,
-        StepOutcome::NeverHappened => Some(say!(text, OutcomeNeverHappened, wait = AWAIT_LIMIT)),
+        StepOutcome::Done | StepOutcome::NeverHappened => None,
         StepOutcome::Error(KafkaError::UnknownServerError) => Some(say!(text, OutcomeWithoutCode)),
         StepOutcome::Error(error) => Some(say!(text, OutcomeError, error = *error)),
         StepOutcome::Impossible(reason) => Some(say!(

@@ -3,7 +3,6 @@
 use highwater_core::kafka::event::{Election, Event, EventKind, Incident};
 use highwater_core::kafka::partition::PartitionState;
 use highwater_core::scenario::Action;
-use highwater_core::scenario::value::StepOutcome;
 use highwater_i18n::arg::{assignment, set};
 use highwater_i18n::{say, step};
 
@@ -69,12 +68,8 @@ impl Labeller<'_> {
         let outcome = &run.steps[index as usize].outcome;
         // Show a failure only if the step failed immediately. A later failure has not happened yet at this row's time.
         let immediate = run.steps[index as usize].began == run.steps[index as usize].done;
-        if immediate && matches!(outcome, StepOutcome::Impossible(_) | StepOutcome::Error(_)) {
-            return label(
-                Tone::Plain,
-                as_written(),
-                step::outcome(text, outcome).unwrap_or_default(),
-            );
+        if let Some(failure) = step::outcome(text, outcome).filter(|_| immediate) {
+            return label(Tone::Plain, as_written(), failure);
         }
         let phrase = match run.scenario.steps[index as usize].action {
             Action::Stop(broker) => say!(text, TimelineShutsDown, broker = broker),
