@@ -90,6 +90,8 @@ pub struct Heading {
     pub isr: String,
     /// The scene's part in the answer.
     pub role: Role,
+    /// Whether records are lost here, or a broker drops records on the way to that loss.
+    pub is_harmful: bool,
 }
 
 /// The producer's or the consumer's cell.
@@ -110,9 +112,9 @@ pub struct ReplicaCell {
     pub fill: Option<Fill>,
     /// Its log, followed by the records that it dropped in this scene.
     pub blocks: Vec<Block>,
-    /// Its role or fault, if that changed in this scene.
+    /// Its role or fault, if that changed in this scene. A story that names the ISR repeats all but "in sync".
     pub role: String,
-    /// Its LEO and HW if they are new, in a story that names the ISR.
+    /// Its LEO and HW while it runs, in a story that names the ISR.
     pub offsets: String,
     /// How late its HW was.
     pub lag: Option<Lag>,
@@ -185,11 +187,11 @@ pub struct Legend {
     pub blocks: Vec<(BlockKind, Key)>,
     /// Whether a log has records from before the first step, which are named by their offsets.
     pub has_offsets: bool,
-    /// Whether a broker is stalled or cut off.
+    /// Whether a cell shows a stalled or cut off broker without saying so.
     pub has_stall: bool,
     /// Whether a follower's HW was late.
     pub has_lag: bool,
-    /// The abbreviations in the headings, each with its glossary id and its meaning.
+    /// The abbreviations in use, each with its glossary id and its meaning.
     pub terms: Vec<(&'static str, Key)>,
     /// Whether a scene is marked as a cause.
     pub has_cause: bool,
@@ -213,10 +215,10 @@ impl Story {
         self
     }
 
-    /// The marks in use.
-    pub fn legend(&self) -> Legend {
+    /// The marks in use, with or without the brokers' columns.
+    pub fn legend(&self, has_logs: bool) -> Legend {
         use BlockKind::*;
-        let cells = || self.rows.iter().flat_map(|row| &row.replicas);
+        let cells = || (self.rows.iter().filter(|_| has_logs)).flat_map(|row| &row.replicas);
         let blocks = || cells().flat_map(|cell| &cell.blocks);
         let used = [Committed, Unaware, Uncommitted, Dropped].into_iter();
         // An abbreviation is the same in every language.
@@ -232,16 +234,18 @@ impl Story {
             ("ISR", "isr", Key::StoryKeyIsr),
             ("ELR", "elr", Key::StoryKeyElr),
         ];
+        let has_leo = cells().any(|cell| !cell.offsets.is_empty());
         Legend {
             has_lag: cells().any(|cell| cell.lag.is_some()),
             terms: (terms.into_iter())
                 .filter_map(|(word, id, key)| mentions(word).then_some((id, key)))
+                .chain(has_leo.then_some(("leo", Key::StoryKeyLeo)))
                 .collect(),
             blocks: (used.filter(|kind| blocks().any(|block| block.kind == *kind)))
                 .filter_map(|kind| Some((kind, kind.meaning()?)))
                 .collect(),
             has_offsets: blocks().any(|block| block.name.starts_with('#')),
-            has_stall: cells().any(|cell| cell.fill == Some(Fill::Stalled)),
+            has_stall: cells().any(|cell| cell.fill == Some(Fill::Stalled) && cell.role.is_empty()),
             has_cause: (self.rows.iter())
                 .any(|row| matches!(row.heading.role, Role::Cause | Role::AckOfLost)),
         }
@@ -265,7 +269,11 @@ impl Story {
                 Role::Loss => 5,
                 _ if Some(row.heading.number) == last => 4,
                 Role::AckOfLost => 3,
-                Role::Cause if is_before_loss && row.drops_records() => 3,
+                Role::Cause
+                    if is_before_loss && row.replicas.iter().any(ReplicaCell::drops_records) =>
+                {
+                    3
+                }
                 // What follows a loss only completes it.
                 Role::Cause if is_before_loss => 2,
                 _ if has_failure && loss.is_none() => 2,
@@ -289,6 +297,11 @@ impl Heading {
 }
 
 impl ReplicaCell {
+    /// Whether the broker drops records in this scene.
+    fn drops_records(&self) -> bool {
+        (self.blocks.iter()).any(|block| block.kind == BlockKind::Dropped)
+    }
+
     /// The cell as plain text, in which words replace the colours.
     pub fn describe(&self, text: &Text) -> String {
         let block = |block: &Block| match block.kind {
@@ -313,12 +326,6 @@ impl ReplicaCell {
 }
 
 impl Row {
-    /// Whether a broker drops records in this scene.
-    pub fn drops_records(&self) -> bool {
-        let mut blocks = self.replicas.iter().flat_map(|cell| &cell.blocks);
-        blocks.any(|block| block.kind == BlockKind::Dropped)
-    }
-
     /// The row as lines of plain text: its heading, then each cell that is not empty.
     pub fn describe(&self, text: &Text, brokers: &[BrokerId]) -> Vec<String> {
         let client = |name: String, cell: &ClientCell| {

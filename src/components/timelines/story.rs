@@ -32,6 +32,8 @@ struct Board {
     editor: Option<StepEditor>,
     story: Memo<Arc<Story>>,
     panels: Memo<[bool; 3]>,
+    /// The heading of each broker's column.
+    logs: Memo<Vec<String>>,
     /// The number of the scene at the playhead, unless the whole story is shown as finished.
     current: Memo<Option<usize>>,
     /// The index of the row that shows its Steps.
@@ -73,6 +75,7 @@ pub fn StoryView(
         Some(begun.map(|row| row.heading.number).max().unwrap_or(0))
     });
     let opened = RwSignal::new(None);
+    let logs = Memo::new(move |_| story.read().log_titles.clone());
     let board = Board {
         lab,
         models,
@@ -80,6 +83,7 @@ pub fn StoryView(
         editor,
         story,
         panels: Memo::new(move |_| options.read().panels),
+        logs,
         current,
         opened,
         folding: Folding::new(story, scroller, compact, opened),
@@ -100,7 +104,6 @@ pub fn StoryView(
         }
     });
     let count = Memo::new(move |_| story.read().rows.len());
-    let logs = Memo::new(move |_| story.read().log_titles.clone());
     let shown = move |panel: Panel| board.panels.get()[panel.place()];
     let columns = move || {
         let count = if shown(Panel::Lag) {
@@ -140,7 +143,13 @@ pub fn StoryView(
         })
     };
     view! {
-        <div class="timelines-scroll story" class:st-many={move || logs.read().len() > 4} style=columns node_ref=scroller>
+        <div
+            class="timelines-scroll story"
+            class:st-many={move || logs.read().len() > 4}
+            class:st-named=move || story.read().hides_lateness && shown(Panel::Lag)
+            style=columns
+            node_ref=scroller
+        >
             <div role="table" aria-label=say!(text, StoryName)>
                 <div class="st-row st-head" role="row">
                     <div class="st-title" role="columnheader"><span class="unseen">{say!(text, TimelineStory)}</span></div>

@@ -8,7 +8,7 @@ use super::flow::{Flow, LINE_HEIGHT};
 use super::steps::{HATCH, background, style};
 use super::{Figure, TextStyle};
 use crate::scenes::Role;
-use crate::steps::Fill;
+use crate::steps::{Fill, Line};
 use crate::story::{BlockKind, ClientCell, ReplicaCell, Row, Story};
 use crate::view::Panel;
 
@@ -23,6 +23,7 @@ const MIN_TITLE: u32 = 170;
 const TITLE_BESIDE: u32 = 480;
 const SWATCH: u32 = 14;
 const STRONG: TextStyle = TextStyle::new("x-ink", 12, true);
+const LEADS: TextStyle = TextStyle::new("x-ink", 11, true);
 const QUIET: TextStyle = TextStyle::new("x-text", 11, false);
 const RED: TextStyle = TextStyle::new("x-bad", 11, true);
 const AMBER: TextStyle = TextStyle::new("x-behind", 11, true);
@@ -101,7 +102,7 @@ impl Grid {
         let mut top = if self.title > 0 || title.height == 0 {
             0
         } else {
-            row.height
+            row.height + PADDING
         };
         for line in self.lines.iter().filter(|line| !line.is_empty()) {
             let lane = (self.width - self.title) / line.len() as u32;
@@ -130,8 +131,12 @@ impl Grid {
 /// Draws the chosen timelines of a story, with their headings and legend.
 pub fn story(text: &Text, story: &Story, panels: [bool; 3], width: u32) -> Figure {
     let grid = Grid::new(story.brokers.len(), panels, width);
+    // Under a title, a log is far from the heading of its column. Without the lateness, its cell has room for it.
+    let log_names =
+        Some(&story.log_titles[..]).filter(|_| grid.names_clients && story.hides_lateness);
     let heading = |column, width| {
         let (title, subtitle) = match column {
+            _ if log_names.is_some() => return Figure::default(),
             Column::Producer | Column::Consumer if grid.names_clients => return Figure::default(),
             Column::Producer => (Panel::Acks.title(text), String::new()),
             Column::Consumer => (Panel::Visibility.title(text), String::new()),
@@ -168,7 +173,7 @@ pub fn story(text: &Text, story: &Story, panels: [bool; 3], width: u32) -> Figur
                 width,
             ));
         }
-        blocks.push(scene(text, &grid, row));
+        blocks.push(scene(text, &grid, row, log_names));
     }
     let mut figure = Figure::column(
         PADDING,
@@ -181,14 +186,17 @@ pub fn story(text: &Text, story: &Story, panels: [bool; 3], width: u32) -> Figur
     figure
 }
 
-fn scene(text: &Text, grid: &Grid, row: &Row) -> Figure {
+fn scene(text: &Text, grid: &Grid, row: &Row, log_names: Option<&[String]>) -> Figure {
     let name = |key| match grid.names_clients {
         true => say!(text, AnswerLine, name = text.fill(key, &[]), value = ""),
         false => String::new(),
     };
     let content = |column, width| match column {
         Column::Producer => client(&name(Key::ClusterProducer), &row.producer, width),
-        Column::Replica(index) => replica(&row.replicas[index], width),
+        Column::Replica(index) => {
+            let name = log_names.map_or("", |names| &names[index]);
+            replica(name, &row.replicas[index], width)
+        }
         Column::Consumer => client(&name(Key::ClusterConsumer), &row.consumer, width),
     };
     let paint = |figure: &mut Figure, column, area| match column {
@@ -206,11 +214,15 @@ fn scene(text: &Text, grid: &Grid, row: &Row) -> Figure {
         ),
     };
     let cells = grid.row(|width| title(row, width), content, paint);
+    // A scene of several lines needs space around it to read as one.
+    let margin = if grid.title == 0 { PADDING } else { 0 };
     let mut figure = Figure::default();
+    let height = cells.height + 3 * margin;
     if row.heading.role == Role::Loss {
-        figure.rect("x-loss", [0, 0, grid.width, cells.height], 0);
+        figure.rect("x-loss", [0, 0, grid.width, height], 0);
     }
-    figure.place(&cells, 0, 0);
+    figure.place(&cells, 0, margin);
+    figure.height = height;
     let _ = write!(
         figure.markup,
         r#"<path class="x-rule" d="M0 0.5H{}"/>"#,
@@ -229,7 +241,7 @@ fn number_style(role: Role) -> TextStyle {
 
 fn title(row: &Row, width: u32) -> Figure {
     let heading = &row.heading;
-    let effect = if row.drops_records() { RED } else { QUIET };
+    let effect = if heading.is_harmful { RED } else { QUIET };
     let mut number = Flow::new(width);
     let label = format!("{}{}", heading.number, heading.run);
     number.push(number_style(heading.role), &label);
@@ -269,19 +281,25 @@ fn block_style(kind: BlockKind) -> TextStyle {
     }
 }
 
-fn replica(cell: &ReplicaCell, width: u32) -> Figure {
+fn replica(name: &str, cell: &ReplicaCell, width: u32) -> Figure {
     let mut log = Flow::new(width);
     for block in &cell.blocks {
         log.push(block_style(block.kind), &block.name);
     }
+    let role = if cell.line == Some(Line::Leader) {
+        LEADS
+    } else {
+        QUIET
+    };
     let mut parts = vec![
+        Figure::paragraph(QUIET, name, width + PADDING),
         log.finish(),
         Figure::paragraph(
             TextStyle::new("x-hw", 11, false),
             &cell.offsets,
             width + PADDING,
         ),
-        Figure::paragraph(QUIET, &cell.role, width),
+        Figure::paragraph(role, &cell.role, width),
     ];
     if let Some(lag) = &cell.lag {
         let mut bar = Figure {
@@ -303,24 +321,28 @@ fn replica(cell: &ReplicaCell, width: u32) -> Figure {
 }
 
 fn legend(text: &Text, story: &Story, panels: [bool; 3], width: u32) -> Figure {
-    let (legend, has_logs) = (story.legend(), panels[Panel::Lag.place()]);
+    let legend = story.legend(panels[Panel::Lag.place()]);
     let entry = |sample: Option<(TextStyle, &str)>, meaning: String| {
         let mut flow = Flow::new(width.min(QUIET.font.width(&meaning) + 2 * LINE_HEIGHT));
         sample.inspect(|(style, name)| flow.push(*style, name));
         flow.push(QUIET, &meaning);
         flow.finish()
     };
-    let blocks = legend.blocks.iter().filter(|_| has_logs);
-    let mut entries: Vec<Figure> = blocks
+    let mut entries: Vec<Figure> = (legend.blocks.iter())
         .map(|(kind, key)| entry(Some((block_style(*kind), "m")), text.fill(*key, &[])))
         .collect();
-    entries
-        .extend((has_logs && legend.has_offsets).then(|| entry(None, say!(text, StoryKeyOffsets))));
     entries.extend(
-        (has_logs && legend.has_lag).then(|| entry(Some((AMBER, "—")), say!(text, StoryKeyLag))),
+        legend
+            .has_offsets
+            .then(|| entry(None, say!(text, StoryKeyOffsets))),
+    );
+    entries.extend(
+        legend
+            .has_lag
+            .then(|| entry(Some((AMBER, "—")), say!(text, StoryKeyLag))),
     );
     entries.extend((legend.terms.iter()).map(|(_, key)| entry(None, text.fill(*key, &[]))));
-    entries.extend((has_logs && legend.has_stall).then(|| {
+    entries.extend(legend.has_stall.then(|| {
         let mut entry = Figure::default();
         entry.rect("x-stalled x-rule", [0, 2, SWATCH, SWATCH], 0);
         let meaning = say!(text, StoryKeyStalled);

@@ -33,6 +33,11 @@ pub fn cells(frame: &Frame<'_>, cluster: &Cluster, was_offline: bool) -> [Client
     })
 }
 
+/// The acknowledged records that are lost in a scene.
+pub fn lost(frame: &Frame<'_>) -> Vec<u64> {
+    Group::lost(frame).records
+}
+
 /// The records that have one outcome in a scene, and the longest of their waits.
 #[derive(Default)]
 struct Group {
@@ -55,6 +60,12 @@ impl Group {
         group.records.sort();
         group.records.dedup();
         group
+    }
+
+    fn lost(frame: &Frame<'_>) -> Group {
+        Group::of(frame, Lane::Producer, &|kind| {
+            (*kind == MarkKind::Lost).then_some(Millis(0))
+        })
     }
 
     fn label(&self, frame: &Frame<'_>, tone: Tone, key: Key, rest: String) -> Option<Label> {
@@ -84,7 +95,6 @@ fn producer(frame: &Frame<'_>) -> Vec<Label> {
     });
     let [rejected, unknown, unconfirmed] =
         [Missing::Rejected, Missing::Unknown, Missing::NotRequested].map(without_ack);
-    let lost = group(&|kind| (*kind == MarkKind::Lost).then_some(Millis(0)));
     let after = |group: &Group| match group.wait {
         wait if wait < NOTICEABLY_HIDDEN => String::new(),
         wait => say!(text, TimelineAfter, wait = duration(wait)),
@@ -116,7 +126,7 @@ fn producer(frame: &Frame<'_>) -> Vec<Label> {
             Key::StoryRecords,
             say!(text, TimelineNoAck),
         ),
-        lost.label(
+        Group::lost(frame).label(
             frame,
             Tone::Lost,
             Key::TimelineLost,

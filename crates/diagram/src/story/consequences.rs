@@ -12,8 +12,8 @@ use highwater_i18n::because::Narrator;
 use highwater_i18n::{Arg, Text, say, step};
 use highwater_summary::{Faults, lag_check_period};
 
-use super::partition;
 use super::rows::Frame;
+use super::{clients, partition};
 use crate::scenes::{LONG_PAUSE, Opening, Scene};
 use crate::steps::labels::duration;
 
@@ -23,11 +23,12 @@ const MAX_PHRASES: usize = 3;
 /// Describes what followed from a whole scene. May be empty.
 pub fn consequences(text: &Text, run: &Run, scene: &Scene) -> String {
     let events = &run.events[scene.events.start as usize..scene.events.end as usize];
-    line(text, phrases(text, run, scene, events, true))
+    line(text, phrases(text, run, scene, events, true, &[]))
 }
 
-/// The line of a row. `with_isr` lists the ISR's members, for a row that does not show them separately.
-pub(super) fn of_frame(frame: &Frame<'_>, scene: &Scene, with_isr: bool) -> String {
+/// The line of a row. It lists the ISR's members, unless the row shows them separately.
+pub(super) fn of_frame(frame: &Frame<'_>, scene: &Scene) -> String {
+    let with_isr = !frame.has_offsets;
     let mut all = Vec::from_iter(script_wait(frame, scene));
     all.extend(phrases(
         frame.text,
@@ -35,6 +36,7 @@ pub(super) fn of_frame(frame: &Frame<'_>, scene: &Scene, with_isr: bool) -> Stri
         scene,
         frame.events(),
         with_isr,
+        &clients::lost(frame),
     ));
     if !with_isr {
         all.extend(partition::rejoined(
@@ -55,7 +57,14 @@ fn line(text: &Text, phrases: Vec<String>) -> String {
     })
 }
 
-fn phrases(text: &Text, run: &Run, scene: &Scene, events: &[Event], with_isr: bool) -> Vec<String> {
+fn phrases(
+    text: &Text,
+    run: &Run,
+    scene: &Scene,
+    events: &[Event],
+    with_isr: bool,
+    lost: &[u64],
+) -> Vec<String> {
     let mut phrases = Vec::from_iter(failed_step(text, run, scene));
     phrases.extend(quorum_change(text, run, scene));
     if partition::is_removal(run, scene) {
@@ -68,7 +77,7 @@ fn phrases(text: &Text, run: &Run, scene: &Scene, events: &[Event], with_isr: bo
             time = duration(lag_check_period(&run.scenario.settings))
         ));
     }
-    let (election, isr) = partition_changes(text, run, scene, events);
+    let (election, isr) = partition_changes(text, run, scene, events, lost);
     let has_election = election.is_some();
     phrases.extend(election);
     phrases.extend(truncations(text, events));
@@ -190,6 +199,7 @@ fn partition_changes(
     run: &Run,
     scene: &Scene,
     events: &[Event],
+    lost: &[u64],
 ) -> (Option<String>, Option<String>) {
     let mut changes = events.iter().filter_map(|event| match &event.kind {
         EventKind::PartitionChanged {
@@ -212,6 +222,13 @@ fn partition_changes(
             (None, _) => Some(say!(text, SceneNoLeader)),
             (Some(broker), Election::Unclean) => Some(say!(text, SceneUnclean, broker = broker)),
             (Some(broker), Election::FromElr) => Some(say!(text, SceneFromElr, broker = broker)),
+            // An election from the ISR would look harmless.
+            (Some(broker), _) if !lost.is_empty() => Some(say!(
+                text,
+                SceneLeadsWithout,
+                broker = broker,
+                records = Arg::RecordList(lost)
+            )),
             (Some(broker), _) => (!is_in_title).then(|| say!(text, SceneLeads, broker = broker)),
         });
     let first = changes.clone().next();

@@ -1,11 +1,9 @@
-//! Follows the ISR and the replicas' offsets through a story that turns on them.
+//! Follows the ISR through a story that turns on it.
 
-use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::{ChangeReason, EventKind};
-use highwater_core::kafka::ids::{BrokerId, BrokerSet, Offset};
-use highwater_core::kafka::map::Map;
+use highwater_core::kafka::ids::BrokerSet;
 use highwater_core::sim::Run;
 use highwater_i18n::arg::{broker_list, isr_change};
 use highwater_i18n::{Text, say};
@@ -24,11 +22,10 @@ pub fn is_removal(run: &Run, scene: &Scene) -> bool {
     )
 }
 
-/// The values that the rows so far have shown.
+/// The ISR that the rows so far have shown.
 #[derive(Default)]
 pub struct Tracker {
     isr: Option<BrokerSet>,
-    offsets: Map<BrokerId, (Offset, Offset)>,
 }
 
 impl Tracker {
@@ -49,17 +46,6 @@ impl Tracker {
             Some(before) if before == *isr => String::new(),
             before => isr_change(before.as_ref().unwrap_or(isr), isr),
         }
-    }
-
-    /// Names a running broker's LEO and HW at the end of the next row. Empty if neither has changed, unless the
-    /// broker is stalled, which is then the point.
-    pub fn offsets(&mut self, broker: &Broker, is_stalled: bool) -> String {
-        let (leo, hw) = (broker.leo(), broker.hw().min(broker.leo()));
-        let is_known = self.offsets.insert(broker.id, (leo, hw)) == Some((leo, hw));
-        if !broker.is_up() || (is_known && !is_stalled) {
-            return String::new();
-        }
-        format!("LEO {leo}, HW {hw}")
     }
 }
 

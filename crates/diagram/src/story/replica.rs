@@ -34,12 +34,12 @@ pub fn cells(
     let roles = cells.iter().map(|cell| cell.role.clone()).collect();
     let before = previous.replace(roles);
     for (index, cell) in cells.iter_mut().enumerate() {
-        let is_unchanged = match &before {
-            Some(before) => before[index] == cell.role,
-            None => cell.line == Some(Line::InSync) && cell.fill.is_none(),
-        };
+        let is_plain = cell.line == Some(Line::InSync) && cell.fill.is_none();
+        let is_unchanged = (before.as_ref()).map_or(is_plain, |before| before[index] == cell.role);
         // The last row says who leads at the end.
-        if is_unchanged && !(frame.is_last && cell.line == Some(Line::Leader)) {
+        let is_needed =
+            (frame.has_offsets && !is_plain) || (frame.is_last && cell.line == Some(Line::Leader));
+        if is_unchanged && !is_needed {
             cell.role.clear();
         }
     }
@@ -78,7 +78,10 @@ fn cell(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> ReplicaCell {
         },
         blocks: log::blocks(frame, cluster, broker),
         role,
-        offsets: String::new(),
+        offsets: match frame.has_offsets && broker.is_up() {
+            true => format!("LEO {}, HW {}", broker.leo(), broker.hw().min(broker.leo())),
+            false => String::new(),
+        },
         lag: lag(frame, broker.id),
     }
 }

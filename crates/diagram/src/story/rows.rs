@@ -8,9 +8,10 @@ use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::sim::{Instant, Run};
 use highwater_i18n::{Text, say};
 
-use super::{Heading, Row, Story, StorySource, clients, consequences, partition, replica, title};
+use super::{
+    Heading, ReplicaCell, Row, Story, StorySource, clients, consequences, partition, replica, title,
+};
 use crate::scenes::{LONG_PAUSE, Role, Scene};
-use crate::steps::Fill;
 use crate::steps::labels::duration;
 use crate::timeline::{Lane, Mark, Span, SpanKind, Timeline};
 
@@ -28,6 +29,8 @@ pub(super) struct Frame<'a> {
     /// When the next scene opens, unless that is hidden.
     pub next: Option<Millis>,
     pub is_last: bool,
+    /// Whether the story turns on the ISR and the offsets, so that each row states them in full.
+    pub has_offsets: bool,
 }
 
 impl<'a> Frame<'a> {
@@ -135,6 +138,7 @@ fn rows(
     let count = of.scenes.index_at(limit) + 1;
     let first = scenes[..count - 1].partition_point(|scene| scene.end.at < from);
     let is_spoiler_free = until.is_some_and(|until| until < scenes[scenes.len() - 1].end);
+    let has_loss = scenes.iter().any(|scene| scene.role == Role::Loss);
     let places: Vec<Place> = of.scenes.places().collect();
     let mut tracker =
         partition::Tracker::for_scenes(run, &scenes[..count], run.events_before(limit));
@@ -160,35 +164,31 @@ fn rows(
             end,
             next: scenes[..count].get(index + 1).map(|next| next.start.at),
             is_last: index + 1 == count,
+            has_offsets: tracker.is_some(),
         };
         let state = run.at(end);
-        let mut replicas = replica::cells(&frame, state.cluster(), brokers, &mut previous);
-        let mut isr = String::new();
-        if let Some(tracker) = &mut tracker {
-            isr = tracker.isr(state.cluster());
-            for (cell, id) in replicas.iter_mut().zip(brokers) {
-                let (broker, is_stalled) = (
-                    state.cluster().broker(*id),
-                    cell.fill == Some(Fill::Stalled),
-                );
-                cell.offsets =
-                    broker.map_or_else(String::new, |broker| tracker.offsets(broker, is_stalled));
-            }
-        }
+        let replicas = replica::cells(&frame, state.cluster(), brokers, &mut previous);
+        let isr =
+            (tracker.as_mut()).map_or_else(String::new, |tracker| tracker.isr(state.cluster()));
         let was_offline = rows.last().is_some_and(|(_, row)| row.producer.is_offline);
         let [producer, consumer] = clients::cells(&frame, state.cluster(), was_offline);
+        let role = if is_spoiler_free {
+            Role::Context
+        } else {
+            scene.role
+        };
         let heading = Heading {
             number: index + 1,
             run: "",
             pause: pause(text, scene, index),
             title: title(text, run, scene, end),
-            consequences: consequences::of_frame(&frame, scene, tracker.is_none()),
+            consequences: consequences::of_frame(&frame, scene),
             isr,
-            role: if is_spoiler_free {
-                Role::Context
-            } else {
-                scene.role
-            },
+            role,
+            is_harmful: role == Role::Loss
+                || (role == Role::Cause
+                    && has_loss
+                    && replicas.iter().any(ReplicaCell::drops_records)),
         };
         let row = Row {
             heading,
@@ -249,6 +249,7 @@ fn line_up(a: Vec<(Place, Row)>, b: Vec<(Place, Row)>) -> Vec<Row> {
         match (in_a, in_b) {
             (Some(mut in_a), Some(in_b)) if looks_same(&in_a, &in_b) => {
                 in_a.heading.role = in_a.heading.role.max(in_b.heading.role);
+                in_a.heading.is_harmful |= in_b.heading.is_harmful;
                 rows.push(in_a);
             }
             (in_a, in_b) => {

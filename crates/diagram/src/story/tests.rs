@@ -135,6 +135,64 @@ fn scenes_explain_what_would_look_like_a_contradiction() {
     }
 }
 
+const TRUNCATION: &str = "set version=0.10 defaults=kafka acks=all min.insync.replicas=2 unclean=false / at 0ms produce \
+    / at 600ms produce / after 5ms cut 1 3 / after 0ms cut 2 3 / after 600ms stop 1 / at 2s stop 2";
+
+#[test]
+fn a_story_of_a_stale_hw_states_each_replica_in_full() {
+    assert_tells(
+        &[&run(TRUNCATION)],
+        "2. Broker 3 is cut off from brokers 1 and 2 … Broker 1: m1 m2; LEO 2, HW 2; leader \
+         … 3. Broker 1 shuts down … Broker 2: m1 m2; LEO 2, HW 2; leader … m2 (dropped); LEO 1, HW 1 \
+         … 4. Broker 2 shuts down | Broker 3 is elected leader without m2 \
+         … Broker 1: m1 m2; down | Broker 2: m1 m2; down | Broker 3: m1; LEO 1, HW 1; leader",
+    );
+}
+
+#[test]
+fn only_a_loss_and_the_truncations_behind_it_are_harmful() {
+    let harmful = |script| {
+        let rows = story_in(&Text::english(), &[&run(script)], None).rows;
+        let mut cells = rows.iter().flat_map(|row| &row.replicas);
+        assert!(cells.any(ReplicaCell::drops_records), "{script}");
+        let headings = rows.iter().map(|row| &row.heading);
+        Vec::from_iter(headings.filter_map(|h| h.is_harmful.then_some(h.number)))
+    };
+    assert_eq!(harmful(TRUNCATION), [3, 4]);
+    let unacknowledged = "isolate 1 / after 1s produce to=1 / after 20s heal 1";
+    assert_eq!(harmful(unacknowledged), [0; 0]);
+}
+
+#[test]
+fn cuts_share_a_title_only_if_they_share_a_broker() {
+    for (script, title) in [
+        ("cut 2 3", "The link between brokers 2 and 3 breaks"),
+        (
+            "cut 2 1 / after 0 cut 3 2",
+            "Broker 2 is cut off from brokers 1 and 3",
+        ),
+        (
+            "set rf=4 / cut 1 2 / after 0 cut 3 4",
+            "Cut the link between broker 1 and broker 2 and",
+        ),
+    ] {
+        assert_tells(&[&run(script)], title);
+    }
+}
+
+#[test]
+fn a_step_that_the_next_one_interrupts_has_not_failed() {
+    let story = lines(
+        &[&run("stop 2 / stop 3 / at 9s start 2 / at 9s start 3")],
+        None,
+    );
+    let last = story.last().unwrap();
+    assert!(
+        last.contains("2 and 3 restart | In sync: brokers 1, 2 and 3"),
+        "{last}"
+    );
+}
+
 #[test]
 fn the_causes_of_a_result_are_folded_last() {
     let kept = |run: &Run, count: usize| {

@@ -46,6 +46,7 @@ pub fn title(text: &Text, run: &Run, scene: &Scene, until: Instant) -> String {
                 step == first || (has_begun(step) && is_alike)
             });
             of_sends(text, run, scene, &steps, until)
+                .or_else(|| of_cuts(text, run, &steps))
                 .or_else(|| of_brokers(text, run, &steps))
                 .unwrap_or_else(|| as_written(text, run, &steps))
         }
@@ -87,6 +88,23 @@ fn of_sends(
     })
 }
 
+/// "Broker 3 is cut off from brokers 1 and 2", if the steps cut links of one broker to others.
+fn of_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
+    let link = |step: &u32| match run.scenario.steps[*step as usize].action {
+        Action::Cut(Node::Broker(a), Node::Broker(b)) => Some([a, b]),
+        _ => None,
+    };
+    let links: Vec<[BrokerId; 2]> = steps.iter().map(link).collect::<Option<_>>()?;
+    if let [only] = links[..] {
+        return Some(say!(text, SceneCut, brokers = only.to_vec()));
+    }
+    let is_in_all = |id: &BrokerId| links.iter().all(|link| link.contains(id));
+    let broker = links.first()?.iter().copied().find(is_in_all)?;
+    let ends = links.iter().flatten().copied();
+    let others = broker_list(&ends.filter(|id| *id != broker).collect());
+    Some(say!(text, SceneCutFrom, broker = broker, brokers = others))
+}
+
 /// "Brokers 2 and 3 restart", if the steps have such a phrase and all took effect.
 fn of_brokers(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
     let (mut brokers, mut phrase) = (BrokerSet::new(), None);
@@ -102,9 +120,6 @@ fn of_brokers(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
             Action::KillController => return Some(say!(text, SceneControllerDown)),
             Action::StartController => return Some(say!(text, SceneControllerUp)),
             Action::HealAll => return Some(say!(text, SceneHealAll)),
-            Action::Cut(Node::Broker(a), Node::Broker(b)) if steps.len() == 1 => {
-                return Some(say!(text, SceneCut, brokers = vec![a, b]));
-            }
             _ => {}
         }
         let (broker, mut key) = broker_phrase(action)?;

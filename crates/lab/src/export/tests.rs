@@ -248,13 +248,28 @@ fn hidden_marks_of_a_story_are_not_drawn() {
 }
 
 #[test]
+fn a_narrow_story_without_lateness_names_the_logs_in_each_scene() {
+    let names = |hide, width| {
+        let link = format!("?scenario=four-toggles&view=story&answer=off&hide={hide}");
+        let svg = export_widget(&Text::english(), &link, width).svg;
+        svg.matches("Broker 3").count() - svg.matches("Broker 3 ").count()
+    };
+    assert_eq!(names("lateness", 358), 8);
+    assert_eq!((names("", 358), names("lateness", 668)), (1, 1));
+}
+
+#[test]
 fn a_storys_legend_has_the_marks_in_use() {
     let draw = |query| export_widget(&Text::english(), &format!("?view=story&{query}"), 668);
-    assert!(draws(
-        &draw("scenario=stalled-follower"),
-        "stalled or cut off"
-    ));
+    assert!(draws(&draw("scenario=leo-6-4-5"), "stalled or cut off"));
     assert!(!draws(&draw("script=0_produce&v=1"), "stalled or cut off"));
+    // Here every hatched cell names its fault.
+    let offsets = draw("scenario=stalled-follower");
+    assert!(draws(&offsets, "LEO: log end offset") && !draws(&offsets, "stalled or cut off"));
+    assert!(!draws(
+        &draw("scenario=stalled-follower&show=acks"),
+        "LEO: log end offset"
+    ));
     // The scene of a loss keeps its own mark.
     assert!(!draws(
         &draw("scenario=four-toggles&hide=causes"),

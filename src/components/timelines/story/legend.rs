@@ -14,10 +14,10 @@ use crate::i18n::use_text;
 #[component]
 pub fn StoryLegend(story: Memo<Arc<Story>>, panels: Signal<[bool; 3]>) -> impl IntoView {
     let text = use_text();
-    let legend = Memo::new(move |_| story.read().legend());
+    let legend = Memo::new(move |_| story.read().legend(panels.get()[Panel::Lag.place()]));
     let entries = move || {
-        let (legend, has_logs) = (legend.get(), panels.get()[Panel::Lag.place()]);
-        let blocks = legend.blocks.into_iter().filter(|_| has_logs).map(|(kind, key)| {
+        let legend = legend.get();
+        let blocks = legend.blocks.into_iter().map(|(kind, key)| {
             let meaning = text.fill(key, &[]);
             let meaning = match kind {
                 BlockKind::Committed => view! { <Term id="hw">{meaning}</Term> }.into_any(),
@@ -29,10 +29,10 @@ pub fn StoryLegend(story: Memo<Arc<Story>>, panels: Signal<[bool; 3]>) -> impl I
             |(id, key): (&'static str, _)| view! { <li data-term=id>{text.fill(key, &[])}</li> };
         view! {
             {blocks.collect_view()}
-            {(has_logs && legend.has_lag).then(|| view! { <li><i class="st-bar" />{say!(text, StoryKeyLag)}</li> })}
+            {legend.has_lag.then(|| view! { <li><i class="st-bar" />{say!(text, StoryKeyLag)}</li> })}
             {legend.terms.into_iter().map(term).collect_view()}
-            {(has_logs && legend.has_stall).then(|| view! { <li><i class="st-swatch tl-stalled" />{say!(text, StoryKeyStalled)}</li> })}
-            {(has_logs && legend.has_offsets).then(|| view! { <li>{say!(text, StoryKeyOffsets)}</li> })}
+            {legend.has_stall.then(|| view! { <li><i class="st-swatch tl-stalled" />{say!(text, StoryKeyStalled)}</li> })}
+            {legend.has_offsets.then(|| view! { <li>{say!(text, StoryKeyOffsets)}</li> })}
             {legend.has_cause.then(|| view! { <li class="st-cause"><i class="st-number" />{say!(text, StoryKeyCause)}</li> })}
         }
     };

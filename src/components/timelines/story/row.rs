@@ -63,7 +63,7 @@ pub(super) fn SceneRow(board: Board, index: usize) -> impl IntoView {
         view! {
             <span class="st-number">{heading.number}{heading.run}</span>
             <span>
-                <time>{heading.pause}</time>" "<b>{heading.title}</b>" "<small>{heading.consequences}</small>
+                <time>{heading.pause}</time>" "<b>{heading.title}</b>" "<small class:st-harm=heading.is_harmful>{heading.consequences}</small>
                 {(!heading.isr.is_empty()).then(|| view! { " "<small class="st-isr">{heading.isr}</small> })}
                 <span class="unseen">{is_cause.then(|| format!(" ({})", say!(text, StoryKeyCause)))}</span>
             </span>
@@ -87,7 +87,10 @@ pub(super) fn SceneRow(board: Board, index: usize) -> impl IntoView {
                 <ClientView class="st-producer" name=say!(text, ClusterProducer) cell=Signal::derive(move || row.read().producer.clone()) />
             </Show>
             <For each=move || 0..logs.get() key=|column| *column let:column>
-                <ReplicaView cell=Signal::derive(move || row.read().replicas.get(column).cloned().unwrap_or_default()) />
+                <ReplicaView
+                    name=Signal::derive(move || board.logs.read().get(column).cloned().unwrap_or_default())
+                    cell=Signal::derive(move || row.read().replicas.get(column).cloned().unwrap_or_default())
+                />
             </For>
             <Show when=move || shown(Panel::Visibility)>
                 <ClientView class="st-consumer" name=say!(text, ClusterConsumer) cell=Signal::derive(move || row.read().consumer.clone()) />
