@@ -135,7 +135,7 @@ pub fn rows(
         idle: Vec::new(),
     };
     // Whether the last message to arrive is idle or left out. If it is a fetch, its wait gets no note.
-    let mut after_idle = false;
+    let mut is_quiet = false;
     let events = &run.events[..known.min(run.events.partition_point(|event| event.at <= to))];
     for (place, event) in events.iter().enumerate() {
         let note = brokers.apply(text, event, &events[place + 1..]);
@@ -145,11 +145,11 @@ pub fn rows(
         } else if let Some((record, end)) = ending(run, event) {
             let ends = [record.message.from, record.message.to];
             if !ends.into_iter().all(|node| layout.parts.has_node(node)) {
-                after_idle = true;
+                is_quiet = true;
                 continue;
             }
-            after_idle = index.is_idle(record.id);
-            if after_idle && !layout.idle && !list.is_expanded(event.at) {
+            is_quiet = index.is_idle(record.id);
+            if is_quiet && !layout.idle && !list.is_expanded(event.at) {
                 list.idle.push(None);
                 continue;
             }
@@ -160,7 +160,7 @@ pub fn rows(
                 .is_some_and(|number| index.carries(record.id, number));
             let row = Row::new(
                 Kind::Message(Arrow {
-                    idle: after_idle,
+                    idle: is_quiet,
                     carries,
                     ..arrow
                 }),
@@ -168,7 +168,7 @@ pub fn rows(
                 event,
                 roles,
             );
-            match after_idle && !layout.idle {
+            match is_quiet && !layout.idle {
                 true => list.idle.push(Some(row)),
                 false => list.push(row),
             }
@@ -181,7 +181,7 @@ pub fn rows(
             list.push(Row::new(Kind::Step, parts.join(" · "), event, roles));
         } else if let Some((broker, note)) = note {
             list.push(Row::new(Kind::Note(broker), note, event, roles));
-        } else if let (EventKind::FetchParked { broker, .. }, false) = (&event.kind, after_idle) {
+        } else if let (EventKind::FetchParked { broker, .. }, false) = (&event.kind, is_quiet) {
             list.push(Row::new(
                 Kind::Note(*broker),
                 say!(text, MessagesParked),
