@@ -54,14 +54,18 @@ impl Export {
             (drawing, sentences) = table::figure(text, outcomes, options.hide, width);
             (title, about) = (name.clone(), sentences.join(" "));
             alt = alt::join(&with_colon(&name), sentences);
-            settings = common_settings(text, outcomes.scenarios());
+            settings = settings_line(text, outcomes.scenarios(), options.hide);
         } else {
             let legend;
             (drawing, legend) = figures::draw(&session, text, options, width);
             (title, about) = describe(&session, text, &name, legend, options.without_answer);
             alt = alt::of_run(text, &session, &title, options);
             let compared = session.compared().map(|b| &b.result.run.scenario);
-            settings = common_settings(text, [&**session.scenario()].into_iter().chain(compared));
+            settings = settings_line(
+                text,
+                [&**session.scenario()].into_iter().chain(compared),
+                options.hide,
+            );
         }
         if !options.caption.is_empty() {
             about = format!("{about} {}", options.caption);
@@ -170,12 +174,17 @@ pub fn main_settings(text: &Text, scenario: &Scenario) -> Vec<String> {
     toggles.chain(others.map(str::to_owned)).collect()
 }
 
-/// The entries of [`main_settings`] that all the scenarios have.
-pub fn common_settings<'a>(
+/// The entries of [`main_settings`] that all the scenarios have. If `hide` names `settings`, only an older release.
+pub fn settings_line<'a>(
     text: &Text,
     scenarios: impl Iterator<Item = &'a Scenario>,
+    hide: &[String],
 ) -> Vec<String> {
-    let mut each = scenarios.map(|scenario| main_settings(text, scenario));
+    let is_hidden = hide.iter().any(|name| name == "settings");
+    let mut each = scenarios.map(|scenario| match is_hidden {
+        true => Vec::from_iter(naming::older_release(&scenario.settings)),
+        false => main_settings(text, scenario),
+    });
     let mut common = each.next().unwrap_or_default();
     for settings in each {
         common.retain(|pair| settings.contains(pair));

@@ -2,7 +2,7 @@
 
 use highwater_diagram::outcomes::{Cell, Heading, Tone};
 use highwater_i18n::{answer, arg, say};
-use highwater_lab::export::common_settings;
+use highwater_lab::export::settings_line;
 use leptos::prelude::*;
 
 use super::state::Widget;
@@ -14,8 +14,9 @@ use crate::i18n::use_text;
 pub fn Table(widget: Widget) -> impl IntoView {
     let (text, outcomes) = (use_text(), widget.outcomes.read_value());
     let outcomes = outcomes.as_ref()?;
-    let table = outcomes.table(text, &widget.options.read_value().hide);
-    let settings = common_settings(text, outcomes.scenarios());
+    let hide = &widget.options.read_value().hide;
+    let table = outcomes.table(text, hide);
+    let settings = settings_line(text, outcomes.scenarios(), hide);
     let is_grid = table.is_grid;
     let shares: String = table
         .columns

@@ -8,7 +8,6 @@ use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Script;
 use highwater_core::sim::{Instant, Run};
-use highwater_i18n::arg::millis;
 use highwater_i18n::{Text, say};
 
 use super::labels::{self, Label, Mark};
@@ -57,15 +56,9 @@ pub fn figure(
         width,
         out: String::new(),
     };
-    canvas.write(
-        "cl-name",
-        left,
-        14,
-        &say!(text, ClusterAt, time = millis(instant.at)),
-    );
     let mut y = match parts.tree {
-        true => canvas.tree(LINE),
-        false => canvas.rows(LINE),
+        true => canvas.tree(1),
+        false => canvas.rows(1),
     };
     if parts.legend {
         y = canvas.legend(y);
@@ -149,14 +142,12 @@ impl Canvas<'_> {
             None => self.pills(&[roles, status].concat(), after_name, top + 8),
         };
 
-        // The background must precede the content in the SVG, but its height depends on the content, so insert it now.
-        let content = self.out.split_off(start);
         let class = if replica.is_none_or(Replica::is_up) {
             "cl-card"
         } else {
             "cl-card cl-down"
         };
-        self.rect(class, [left, top, self.width - left, bottom - top], 8);
+        self.background(start, class, top, bottom);
         if let Some(replica) = replica {
             self.rect(
                 &format!("cl-hue-{}", replica.hue),
@@ -164,8 +155,18 @@ impl Canvas<'_> {
                 2,
             );
         }
-        self.out.push_str(&content);
         bottom
+    }
+
+    /// Inserts a box behind the markup from `start` on, whose height was unknown until it was written.
+    fn background(&mut self, start: usize, class: &str, top: i32, bottom: i32) {
+        let content = self.out.split_off(start);
+        self.rect(
+            class,
+            [self.left, top, self.width - self.left, bottom - top],
+            8,
+        );
+        self.out.push_str(&content);
     }
 
     fn log(&mut self, replica: &Replica, top: i32) -> i32 {

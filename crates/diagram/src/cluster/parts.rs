@@ -41,6 +41,8 @@ impl Parts {
     pub const ALL: Parts = Parts::uniform(true);
     /// Shows only the leader's log.
     pub const NONE: Parts = Parts::uniform(false);
+    /// The names of the parts that a tree has no place for.
+    pub const NOT_IN_TREE: [&str; 3] = ["consumer", "controller", "messages"];
 
     const fn uniform(shown: bool) -> Parts {
         Parts {
@@ -85,10 +87,7 @@ impl Parts {
         match replicas {
             ..=3 => Parts {
                 tree: true,
-                messages: false,
-                controller: false,
-                consumer: false,
-                ..self
+                ..self.without(&Parts::NOT_IN_TREE.map(String::from))
             },
             _ => self,
         }

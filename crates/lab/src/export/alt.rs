@@ -3,7 +3,7 @@
 use highwater_core::kafka::event::{Event, EventKind};
 
 use super::{ExportOptions, with_colon};
-use crate::session::Session;
+use crate::session::{Session, query};
 use highwater_core::sim::{Instant, Run};
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Parts, labels};
 use highwater_i18n::Text;
@@ -39,7 +39,8 @@ pub(super) fn of_run(
         .marked_instant()
         .filter(|_| session.until().is_none());
     let moment = options.cluster.then(|| session.playhead()).or(marked);
-    let logs = moment.map(|moment| logs(text, run, moment, Parts::ALL.without(options.hide)));
+    let parts = query::cluster_parts(session, options.hide, options.tree);
+    let logs = moment.map(|moment| logs(text, run, moment, parts));
     // The cluster alone shows nothing of what happens later.
     let (seen, known) = if options.without_answer && !options.has_diagram() {
         (run.events_before(session.playhead()), 0)

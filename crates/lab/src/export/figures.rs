@@ -5,6 +5,7 @@ use highwater_diagram::cluster;
 use highwater_diagram::figure::{self, Figure, Highlight, TextStyle};
 use highwater_diagram::view::Style;
 use highwater_i18n::answer::{self, Part};
+use highwater_i18n::arg::millis;
 use highwater_i18n::warnings::{Severity, script_warnings};
 use highwater_i18n::{Text, say};
 
@@ -47,6 +48,11 @@ pub fn draw(
         None => each_run(&mut |side| verdict(text, results[side], session.progress(), run_width)),
     }];
     if options.cluster {
+        // The time matters only beside an answer or a diagram, which cover other moments too.
+        let moment = match options.without_answer && !options.has_diagram() {
+            true => String::new(),
+            false => say!(text, ClusterAt, time = millis(session.playhead().at)),
+        };
         blocks.push(each_run(&mut |side| {
             let (figure, description) = cluster::figure(
                 text,
@@ -57,7 +63,13 @@ pub fn draw(
                 run_width,
             );
             descriptions[side].push(description);
-            figure
+            Figure::column(
+                2,
+                [
+                    Figure::paragraph(TextStyle::TITLE, &moment, run_width),
+                    figure,
+                ],
+            )
         }));
     }
     let panels = options.hidden.map(|hidden| !hidden);

@@ -259,6 +259,33 @@ fn a_narrow_story_without_lateness_names_the_logs_in_each_scene() {
 }
 
 #[test]
+fn hidden_settings_leave_only_an_older_release() {
+    let draw = |query| {
+        export_widget(
+            &Text::english(),
+            &format!("?scenario=state-a&answer=off&{query}"),
+            668,
+        )
+    };
+    assert!(draws(&draw(""), "min.insync.replicas=2"));
+    let older = draw("hide=settings&kafka.version=3.6");
+    assert!(draws(&older, "Kafka 3.6") && !draws(&older, "min.insync.replicas=2"));
+}
+
+#[test]
+fn the_cluster_has_its_time_only_beside_other_moments() {
+    let has_time = |query| {
+        let link = format!("?scenario=leo-6-4-5&at=1902&{query}");
+        draws(
+            &export_widget(&Text::english(), &link, 668),
+            "Cluster at 1.902 s",
+        )
+    };
+    assert!(has_time("show=cluster") && has_time("show=cluster,acks&answer=off"));
+    assert!(!has_time("show=cluster&answer=off"));
+}
+
+#[test]
 fn a_storys_legend_has_the_marks_in_use() {
     let draw = |query| export_widget(&Text::english(), &format!("?view=story&{query}"), 668);
     assert!(draws(&draw("scenario=leo-6-4-5"), "stalled or cut off"));

@@ -23,7 +23,8 @@ pub const NAMES: &[&str] = &[
     "show", "controls", "start", "end", "question", "caption", "theme", "autoplay", "height",
     "load", "heading", "answer", "rows", "columns", "hide", "layout",
 ];
-/// The valid values of the `hide` attribute: parts of the cluster view, marks of a story, and columns of a table.
+/// The valid values of the `hide` attribute: parts of the cluster view, marks of a story, columns of a table, and the
+/// line of settings.
 pub const HIDEABLE: &[&str] = &[
     "producer",
     "followers",
@@ -42,6 +43,7 @@ pub const HIDEABLE: &[&str] = &[
     "copies",
     "writes",
     "reads",
+    "settings",
 ];
 /// The valid values of the `layout` attribute, which arranges the cluster view.
 const LAYOUTS: &[&str] = &["rows", "tree"];

@@ -1,6 +1,6 @@
 //! The runs of a table of outcomes, which a widget's `rows` and `columns` attributes list.
 
-mod table;
+pub(crate) mod table;
 #[cfg(test)]
 mod tests;
 

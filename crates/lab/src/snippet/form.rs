@@ -12,8 +12,6 @@ use crate::toggle::Toggle;
 
 /// The views that a widget shows if it has no `show` attribute: the three timelines.
 const TIMELINES: [bool; 5] = [true, true, true, false, false];
-/// The place of the brokers' timeline in [`VIEWS`].
-pub(super) const LAG: usize = 1;
 /// The place of the cluster view in [`VIEWS`].
 pub(super) const CLUSTER: usize = 3;
 /// The place of the sequence diagram in [`VIEWS`].

@@ -1,10 +1,13 @@
 //! The parts that an author can leave out of a figure.
 
-use highwater_diagram::view::Style;
+use highwater_diagram::cluster;
+use highwater_diagram::view::{Panel, Style};
+use highwater_i18n::answer::Part;
 use highwater_i18n::{Key, Text};
 
-use super::form::{CLUSTER, EmbedForm, LAG, MESSAGES};
+use super::form::{CLUSTER, EmbedForm, MESSAGES};
 use super::kind::Kind;
+use crate::session::outcomes::table;
 
 /// Parts of one diagram, each with its name in the `hide` attribute and its label.
 type Parts = &'static [(&'static str, Key)];
@@ -25,18 +28,13 @@ const OF_CLUSTER: Parts = &[
     ("legend", Key::PartLegend),
 ];
 const OF_STORY: Parts = &[("lateness", Key::PartLateness), ("causes", Key::PartCauses)];
-const OF_TABLE: Parts = &[
-    ("data", Key::AnswerData),
-    ("copies", Key::TableCopies),
-    ("writes", Key::AnswerWrites),
-    ("reads", Key::AnswerReads),
-];
-const NOT_IN_TREE: [&str; 3] = ["consumer", "controller", "messages"];
+const OF_ANY: Parts = &[("settings", Key::PartSettings)];
 
 impl EmbedForm {
     /// The parts of the chosen diagrams, each with its name in the `hide` attribute and its label.
     pub fn parts(&self, text: &Text) -> Vec<(&'static str, String)> {
         let is_run = self.has_diagram_options();
+        let of_table = Part::ALL.map(table::names);
         let diagrams = [
             (
                 is_run && (self.views[CLUSTER] || self.views[MESSAGES]),
@@ -44,14 +42,15 @@ impl EmbedForm {
             ),
             (is_run && self.views[CLUSTER], OF_CLUSTER),
             (
-                is_run && self.views[LAG] && self.style == Style::Story,
+                is_run && self.views[Panel::Lag.place()] && self.style == Style::Story,
                 OF_STORY,
             ),
-            (self.kind == Kind::Table, OF_TABLE),
+            (self.kind == Kind::Table, &of_table),
+            (is_run || self.kind == Kind::Table, OF_ANY),
         ];
         (diagrams.into_iter().filter(|(is_shown, _)| *is_shown))
             .flat_map(|(_, parts)| parts)
-            .filter(|(name, _)| !(self.tree && NOT_IN_TREE.contains(name)))
+            .filter(|(name, _)| !(self.tree && cluster::Parts::NOT_IN_TREE.contains(name)))
             .map(|(name, label)| (*name, text.fill(*label, &[])))
             .collect()
     }
@@ -60,7 +59,7 @@ impl EmbedForm {
     pub fn set_part(&mut self, name: &str, shown: bool) {
         self.hide.retain(|hidden| hidden != name);
         let is_gone = |part: &str| part == name || self.hide.iter().any(|hidden| hidden == part);
-        if !shown && !OF_TABLE.iter().all(|(part, _)| is_gone(part)) {
+        if !shown && !Part::ALL.iter().all(|part| is_gone(table::names(*part).0)) {
             self.hide.push(name.to_owned());
         }
     }

@@ -59,9 +59,7 @@ impl Canvas<'_> {
         );
         let labels = labels::topic(self.text, self.snapshot);
         let bottom = 4 + self.pills(&labels, left + PADDING, top + 8 + LINE);
-        let content = self.out.split_off(start);
-        self.rect("cl-card", [left, top, self.width - left, bottom - top], 8);
-        self.out.push_str(&content);
+        self.background(start, "cl-card", top, bottom);
         bottom
     }
 

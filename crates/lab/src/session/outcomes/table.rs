@@ -5,7 +5,7 @@ use highwater_core::sim::Instant;
 use highwater_diagram::outcomes::{Cell, Heading, Table, Tone};
 use highwater_i18n::answer::{self, Answer, Part};
 use highwater_i18n::arg::isr_change;
-use highwater_i18n::{Text, say};
+use highwater_i18n::{Key, Text, say};
 
 use super::{Outcomes, Variant};
 use crate::session::Session;
@@ -21,7 +21,7 @@ impl Outcomes {
             (self.runs.windows(2)).all(|pair| words(&pair[0], *part) == words(&pair[1], *part))
         };
         let mut parts = Part::ALL.to_vec();
-        parts.retain(|part| !hide.iter().any(|hidden| hidden == name(*part)));
+        parts.retain(|part| !hide.iter().any(|hidden| hidden == names(*part).0));
         if parts.is_empty() {
             parts = Part::ALL.to_vec();
         }
@@ -132,23 +132,18 @@ fn merged(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> Cell {
     cell
 }
 
-/// The part's name in the `hide` attribute.
-fn name(part: Part) -> &'static str {
+/// A part's name in the `hide` attribute, and its title.
+pub(crate) const fn names(part: Part) -> (&'static str, Key) {
     match part {
-        Part::Data => "data",
-        Part::Copies => "copies",
-        Part::Writes => "writes",
-        Part::Reads => "reads",
+        Part::Data => ("data", Key::AnswerData),
+        Part::Copies => ("copies", Key::TableCopies),
+        Part::Writes => ("writes", Key::AnswerWrites),
+        Part::Reads => ("reads", Key::AnswerReads),
     }
 }
 
 fn title(text: &Text, part: Part) -> String {
-    match part {
-        Part::Data => say!(text, AnswerData),
-        Part::Copies => say!(text, TableCopies),
-        Part::Writes => say!(text, AnswerWrites),
-        Part::Reads => say!(text, AnswerReads),
-    }
+    text.fill(names(part).1, &[])
 }
 
 /// The relative width of a part's column.

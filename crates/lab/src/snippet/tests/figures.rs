@@ -153,6 +153,7 @@ fn share_offers_every_part_that_can_be_hidden_and_each_changes_the_picture() {
         assert_eq!(draw(&form), whole);
     }
     offered.sort_by_key(|name| widget::HIDEABLE.iter().position(|known| known == name));
+    offered.dedup();
     assert_eq!(offered, widget::HIDEABLE);
 }
 
@@ -187,5 +188,5 @@ fn a_table_keeps_its_last_part() {
     for (name, _) in form.parts(&text) {
         form.set_part(name, false);
     }
-    assert_eq!(form.hide, ["data", "copies", "writes"]);
+    assert_eq!(form.hide, ["data", "copies", "writes", "settings"]);
 }
