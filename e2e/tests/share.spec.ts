@@ -180,6 +180,22 @@ test("More leaves parts out of a figure, and makes a grid of a table @phone", as
   expect(await snippetOf(dialog)).not.toContain("hide=");
 });
 
+test("the gallery says that its buttons ignore a figure's toggles", async ({ page }) => {
+  await open(page, "gallery/en/");
+  const note = (name: RegExp) => page.getByRole("region", { name }).getByText("use the original settings");
+  await expect(note(/Can acks=all lose/)).toHaveCount(1);
+  await expect(note(/Truncating to the HW|States A–E/)).toHaveCount(0);
+});
+
+test("the truncation figure names each log in each scene on a phone @mobile", async ({ page }) => {
+  await page.goto("gallery/en/");
+  const figure = page.getByRole("region", { name: /Truncating to the HW/ });
+  await figure.scrollIntoViewIfNeeded();
+  const loss = figure.frameLocator("iframe").getByRole("row", { name: /elected leader without m2/ });
+  await expect(loss.getByText("Broker 3's log")).toBeVisible();
+  await expect(loss.getByText("down", { exact: true })).toHaveCount(2);
+});
+
 test("the gallery's three logs end at 6, 4 and 5", async ({ request }) => {
   const picture = await (await request.get("gallery/en/logs-6-4-5.svg")).text();
   expect(picture.match(/(?<=>LEO )\d(?=<)/g)).toEqual(["6", "4", "5"]);

@@ -32,6 +32,27 @@ test("the default widget fits in 640 px, leaves scrolling to the page and can sh
   await expect(verdict(inside)).toBeInViewport();
 });
 
+test("an opened scene is not clipped, and closing it restores the height @phone", async ({ page, site }) => {
+  await site.visit(site.lab(`height="520" controls="none" answer="off"`, "?scenario=four-toggles&v=1"), COLUMN);
+  await fits(page);
+  const before = await height(page);
+  const story = widget(page).locator(".story");
+  const scene = story.getByRole("button", { name: /declares broker 1 dead/ });
+  await scene.click();
+  await expect.poll(() => height(page)).toBeGreaterThan(before);
+  await fits(page);
+  expect(await story.evaluate((element) => element.scrollHeight - element.clientHeight)).toBeLessThan(2);
+  await scene.click();
+  await expect.poll(() => height(page)).toBe(before);
+});
+
+test("a tree fits the default height with the toggles and the answer @phone", async ({ page, site }) => {
+  await site.visit(site.lab(`show="cluster" layout="tree"`, "?scenario=input-late-follower&at=200&v=1"), COLUMN);
+  await fits(page);
+  expect(await height(page)).toBe(640);
+  await expect(widget(page).getByText("fetch paused")).toBeInViewport({ ratio: 0.99 });
+});
+
 for (const [attributes, reserved] of [
   ["", 640],
   [`height="520"`, 520],

@@ -1,6 +1,7 @@
 //! The buttons under a figure of the gallery. The rest of that page is static.
 
 use highwater_i18n::say;
+use highwater_lab::link::widget;
 use highwater_lab::snippet::{Embed, EmbedForm};
 use leptos::prelude::*;
 
@@ -23,6 +24,8 @@ pub fn Actions(
     /// The query of the figure's `embed.html`.
     query: String,
 ) -> impl IntoView {
+    let options = widget::read(&query);
+    let has_toggles = options.rows.is_empty() && !options.controls.is_empty();
     let (text, query) = (use_text(), StoredValue::new(query));
     let site = StoredValue::new(
         cfg!(target_arch = "wasm32")
@@ -63,6 +66,7 @@ pub fn Actions(
         <button type="button" class="link" id=button() aria-haspopup="dialog" on:click=move |_| is_open.set(true)>
             {say!(text, GalleryCustomize)}
         </button>
+        {has_toggles.then(|| view! { <p class="quiet">{say!(text, GalleryAsFirstShown)}</p> })}
         {dialog}
     }
 }
