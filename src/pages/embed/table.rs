@@ -32,6 +32,7 @@ pub fn Table(widget: Widget) -> impl IntoView {
         say!(text, TableHint)
     };
     Some(view! {
+        <p class="outcomes-common" hidden=settings.is_empty()>{settings.join(" · ")}</p>
         <div class="outcomes" class:outcomes-grid=is_grid style=format!("--columns:{shares}") role="table" aria-label=say!(text, KindTable)>
             <div class="outcomes-head" role="row">
                 <div role="columnheader"><span class="unseen">{say!(text, TableRun)}</span></div>
@@ -39,7 +40,7 @@ pub fn Table(widget: Widget) -> impl IntoView {
             </div>
             {table.rows.into_iter().map(row).collect_view()}
         </div>
-        <p class="outcomes-note">{table.common}" "{hint}" "<span>{settings.join(" · ")}</span></p>
+        <p class="outcomes-note">{table.common}" "{hint}</p>
     })
 }
 

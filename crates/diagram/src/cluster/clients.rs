@@ -1,7 +1,9 @@
 //! The producer's sends and the consumer's reads up to an instant.
 
-use highwater_core::kafka::cluster::Cluster;
+use std::ops::Range;
 
+use highwater_core::kafka::broker::Broker;
+use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::{Event, EventKind, Outcome};
 use highwater_core::kafka::ids::{BrokerId, Offset};
 use highwater_core::kafka::map::Map;
@@ -167,6 +169,8 @@ pub struct Consumer {
     pub read: Vec<Records>,
     /// The records that the `source` broker holds but does not yet let the consumer read.
     pub hidden: Vec<Records>,
+    /// The offsets that the `source` broker lets the consumer read, and the ones after those.
+    pub offsets: [Range<Offset>; 2],
 }
 
 impl Consumer {
@@ -208,13 +212,16 @@ impl Consumer {
         let serving = source
             .and_then(|id| cluster.broker(id))
             .filter(|broker| broker.is_up());
+        let bound = |broker: &Broker| match read_committed {
+            true => broker.log.lso(),
+            false => broker.hw(),
+        };
+        let offsets = serving.map(|broker| {
+            let bound = bound(broker).min(broker.leo());
+            [broker.log.log_start()..bound, bound..broker.leo()]
+        });
         let hidden = serving.into_iter().flat_map(|broker| {
-            let bound = if read_committed {
-                broker.log.lso()
-            } else {
-                broker.hw()
-            };
-            let bound = bound.max(cluster.consumer.position);
+            let bound = bound(broker).max(cluster.consumer.position);
             broker
                 .log
                 .batches()
@@ -225,6 +232,7 @@ impl Consumer {
             source,
             read: Records::of(read),
             hidden: Records::of(hidden),
+            offsets: offsets.unwrap_or_default(),
         }
     }
 }

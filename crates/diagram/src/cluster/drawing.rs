@@ -177,9 +177,10 @@ impl Canvas<'_> {
         {
             let x = left + column * pitch;
             let detail = format!("{} {}", cell.offset, cell.epoch.unwrap_or_default());
+            let name_y = if detail.trim().is_empty() { 23 } else { 17 };
             self.group(cell.class, |canvas| {
                 canvas.rect("cl-box", [x + 3, top, (pitch - 6).max(1), CELL_HEIGHT], 5);
-                canvas.write("cl-record", x + pitch / 2, top + 17, &cell.name);
+                canvas.write("cl-record", x + pitch / 2, top + name_y, &cell.name);
                 canvas.write("cl-offset", x + pitch / 2, top + 31, detail.trim_end());
             });
         }

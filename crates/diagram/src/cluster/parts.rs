@@ -27,6 +27,8 @@ pub struct Parts {
     pub legend: bool,
     /// Whether to draw the empty cells of a log.
     pub slots: bool,
+    /// Whether the logs and the consumer name records as m1, m2 and so on. Otherwise they show only offsets.
+    pub names: bool,
     /// Whether the nodes form a [tree](super::tree()) instead of rows. [`Parts::as_tree`] sets it.
     pub tree: bool,
 }
@@ -57,6 +59,7 @@ impl Parts {
             consumer: shown,
             legend: shown,
             slots: true,
+            names: true,
             tree: false,
         }
     }
@@ -103,7 +106,7 @@ impl Parts {
         }
     }
 
-    fn fields(&mut self) -> [(&'static str, &mut bool); 11] {
+    fn fields(&mut self) -> [(&'static str, &mut bool); 12] {
         [
             ("producer", &mut self.producer),
             ("followers", &mut self.followers),
@@ -116,6 +119,7 @@ impl Parts {
             ("consumer", &mut self.consumer),
             ("legend", &mut self.legend),
             ("slots", &mut self.slots),
+            ("names", &mut self.names),
         ]
     }
 }

@@ -232,6 +232,16 @@ fn hidden_parts_of_the_cluster_are_not_drawn() {
 }
 
 #[test]
+fn without_names_the_logs_and_the_consumer_use_offsets() {
+    let link = "?scenario=leo-6-4-5&show=cluster&answer=off&at=1902&hide=producer,messages,names";
+    let picture = export_widget(&Text::english(), link, 358);
+    for words in ["can read offsets 0–3", "offsets 4–5 not visible yet"] {
+        assert!(draws(&picture, words), "{words}");
+    }
+    assert!(!draws(&picture, "m4"));
+}
+
+#[test]
 fn hidden_marks_of_a_story_are_not_drawn() {
     let link = "?scenario=leo-6-4-5&view=story&answer=off";
     let draw = |hide| export_widget(&Text::english(), &format!("{link}&hide={hide}"), 668);

@@ -37,6 +37,7 @@ pub const HIDEABLE: &[&str] = &[
     "consumer",
     "legend",
     "slots",
+    "names",
     "lateness",
     "causes",
     "data",

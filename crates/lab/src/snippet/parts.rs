@@ -25,6 +25,7 @@ const OF_CLUSTER: Parts = &[
     ("isr", Key::PartIsr),
     ("epochs", Key::PartEpochs),
     ("slots", Key::PartSlots),
+    ("names", Key::PartNames),
     ("legend", Key::PartLegend),
 ];
 const OF_STORY: Parts = &[("lateness", Key::PartLateness), ("causes", Key::PartCauses)];

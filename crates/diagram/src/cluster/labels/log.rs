@@ -10,7 +10,7 @@ use crate::cluster::{Cell, CellState, ClusterSnapshot, Parts, Replica};
 /// The text and style of one cell: a box that represents one or more offsets of a replica's log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CellLabel {
-    /// The record's name, `C` or `A` for a commit or abort marker, or `⋯` for several offsets.
+    /// The record's name or, without names, its offset; `C` or `A` for a commit or abort marker, or `⋯` for several offsets.
     pub name: String,
     /// The cell's offset or range of offsets, shortened to fit.
     pub offset: String,
@@ -63,7 +63,18 @@ pub fn cells(
         },
         record: cell.record(),
     };
-    replica.cells.iter().map(label).collect()
+    let by_offset = |cell: &Cell| {
+        let mut label = label(cell);
+        let is_record = matches!(
+            cell.payload,
+            Some(Payload::Records { .. } | Payload::Before)
+        );
+        if !parts.names && is_record && cell.count() == 1 {
+            label.name = std::mem::take(&mut label.offset);
+        }
+        label
+    };
+    replica.cells.iter().map(by_offset).collect()
 }
 
 fn cell_tooltip(text: &Text, cell: &Cell, parts: Parts) -> String {
@@ -178,7 +189,7 @@ pub fn legend(
             say!(text, ClusterKeyFolded),
         ),
         (
-            any(|cell| cell.payload == Some(Payload::Before) && cell.count() == 1),
+            parts.names && any(|cell| cell.payload == Some(Payload::Before) && cell.count() == 1),
             None,
             say!(text, ClusterKeyEarlier),
         ),

@@ -1,6 +1,7 @@
 //! The labels for a node's roles and current state.
 
 use std::mem::discriminant;
+use std::ops::Range;
 
 use highwater_core::kafka::broker::Process;
 use highwater_core::kafka::ids::BrokerId;
@@ -137,22 +138,24 @@ fn send(text: &Text, range: Records, state: SendState) -> Label {
 
 fn consumer_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
     let consumer = &snapshot.consumer;
-    let mut labels = Vec::new();
-    if !consumer.read.is_empty() {
-        labels.push(Tone::Info.label(say!(
-            text,
-            ClusterRead,
-            records = records(text, &consumer.read)
-        )));
+    let [read, hidden] = if parts.names {
+        [&consumer.read, &consumer.hidden]
+            .map(|list| (!list.is_empty()).then(|| records(text, list)))
+    } else {
+        consumer.offsets.clone().map(|Range { start: from, end }| {
+            (from < end).then(|| say!(text, TimelineOffsets, offsets = Arg::Offsets { from, end }))
+        })
+    };
+    let mut labels = Vec::from_iter(read.map(|records| {
+        Tone::Info.label(match parts.names {
+            true => say!(text, ClusterRead, records = records),
+            false => say!(text, ClusterCanRead, records = records),
+        })
+    }));
+    if let Some(records) = hidden.filter(|_| parts.hw) {
+        labels.push(Tone::Quiet.label(say!(text, ClusterHidden, records = records)));
     }
-    if parts.hw && !consumer.hidden.is_empty() {
-        labels.push(Tone::Quiet.label(say!(
-            text,
-            ClusterHidden,
-            records = records(text, &consumer.hidden)
-        )));
-    }
-    if labels.is_empty() {
+    if labels.is_empty() && consumer.read.is_empty() {
         labels.push(Tone::Quiet.label(say!(text, ClusterNothingRead)));
     }
     labels

@@ -163,11 +163,11 @@ fn isr(text: &Text, session: &Session) -> String {
     let [first, last] = states
         .each_ref()
         .map(|state| &state.cluster().controller.partition);
-    let mut isr = isr_change(&first.isr, &last.isr);
+    let isr = isr_change(&first.isr, &last.isr);
     // Without ELR, the last member stays in the ISR while it is down.
     let is_down = |id| !states[1].cluster().is_up(Node::Broker(id));
     if !last.isr.is_empty() && last.isr.iter().all(is_down) {
-        isr = say!(text, TableAllDown, value = isr);
+        return say!(text, TableAllDown, value = isr);
     }
     match last.leader {
         Some(_) => isr,

@@ -155,7 +155,7 @@ fn a_grid_names_an_isr_only_where_every_run_has_it() {
     let (heading, cells) = &by_cell.rows[1];
     assert_eq!((&*heading.isr, &*by_cell.columns[0].0.isr), ("", ""));
     assert!(
-        cells[0].notes.last().unwrap().ends_with("no leader"),
+        cells[0].notes.last().unwrap().ends_with("{1} (down)"),
         "{cells:?}"
     );
     // A loss outweighs the stop of writes.
@@ -169,10 +169,7 @@ fn a_grid_names_an_isr_only_where_every_run_has_it() {
 #[test]
 fn a_partition_without_a_leader_says_so() {
     let line = &lines(&table("E: scenario=state-e", ""))[1];
-    assert!(
-        line.starts_with("E, ISR {1, 2} → {1} (down), no leader"),
-        "{line}"
-    );
+    assert!(line.starts_with("E, ISR {1, 2} → {1} (down)"), "{line}");
     assert!(
         line.contains("unavailable; no replica can be elected"),
         "{line}"
