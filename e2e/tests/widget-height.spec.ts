@@ -33,14 +33,17 @@ test("the default widget fits in 640 px, leaves scrolling to the page and can sh
 });
 
 test("an opened scene is not clipped, and closing it restores the height @phone", async ({ page, site }) => {
-  await site.visit(site.lab(`height="520" controls="none" answer="off"`, "?scenario=four-toggles&v=1"), COLUMN);
+  await site.visit(site.lab(`height="520,520" controls="none" answer="off"`, "?scenario=four-toggles&v=1"), COLUMN);
   await fits(page);
   const before = await height(page);
   const story = widget(page).locator(".story");
   const scene = story.getByRole("button", { name: /declares broker 1 dead/ });
+  const top = () => scene.evaluate((element) => element.getBoundingClientRect().top);
+  const place = await top();
   await scene.click();
   await expect.poll(() => height(page)).toBeGreaterThan(before);
   await fits(page);
+  expect(await top()).toBe(place);
   expect(await story.evaluate((element) => element.scrollHeight - element.clientHeight)).toBeLessThan(2);
   await scene.click();
   await expect.poll(() => height(page)).toBe(before);

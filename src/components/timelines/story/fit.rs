@@ -24,7 +24,11 @@ impl Folding {
         let (count, width) = (RwSignal::new(0), use_width(scroller));
         let attempt = StoredValue::new(0_u32);
         Effect::new(move || {
-            let (rows, _, _) = (story.read().rows.len(), width.get(), opened.get());
+            let (rows, _) = (story.read().rows.len(), width.get());
+            // The widget grows for an opened row. Unfolding would move that row away from the pointer.
+            if opened.get().is_some() && compact.get() {
+                return;
+            }
             attempt.update_value(|attempt| *attempt += 1);
             let own = attempt.get_value();
             count.set(0);
