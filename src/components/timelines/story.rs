@@ -32,8 +32,8 @@ struct Board {
     editor: Option<StepEditor>,
     story: Memo<Arc<Story>>,
     panels: Memo<[bool; 3]>,
-    /// The heading of each broker's column.
-    logs: Memo<Vec<String>>,
+    /// The headings that each row repeats on a phone. Only a story without lateness has room for them.
+    log_names: Memo<Vec<String>>,
     /// The number of the scene at the playhead, unless the whole story is shown as finished.
     current: Memo<Option<usize>>,
     /// The index of the row that shows its Steps.
@@ -83,7 +83,10 @@ pub fn StoryView(
         editor,
         story,
         panels: Memo::new(move |_| options.read().panels),
-        logs,
+        log_names: Memo::new(move |_| match story.read().hides_lateness {
+            true => logs.get(),
+            false => Vec::new(),
+        }),
         current,
         opened,
         folding: Folding::new(story, scroller, compact, opened),
@@ -143,13 +146,7 @@ pub fn StoryView(
         })
     };
     view! {
-        <div
-            class="timelines-scroll story"
-            class:st-many={move || logs.read().len() > 4}
-            class:st-named=move || story.read().hides_lateness && shown(Panel::Lag)
-            style=columns
-            node_ref=scroller
-        >
+        <div class="timelines-scroll story" class:st-many={move || logs.read().len() > 4} style=columns node_ref=scroller>
             <div role="table" aria-label=say!(text, StoryName)>
                 <div class="st-row st-head" role="row">
                     <div class="st-title" role="columnheader"><span class="unseen">{say!(text, TimelineStory)}</span></div>

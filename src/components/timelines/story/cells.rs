@@ -39,7 +39,7 @@ pub fn ClientView(class: &'static str, name: String, cell: Signal<ClientCell>) -
 }
 
 #[component]
-pub fn ReplicaView(name: Signal<String>, cell: Signal<ReplicaCell>) -> impl IntoView {
+pub fn ReplicaView(name: Signal<Option<String>>, cell: Signal<ReplicaCell>) -> impl IntoView {
     let (cell, text) = (with_flash(cell), use_text());
     move || {
         let (cell, flash) = cell.get();
@@ -51,7 +51,7 @@ pub fn ReplicaView(name: Signal<String>, cell: Signal<ReplicaCell>) -> impl Into
             .map(|Block { name, kind }| block(kind, name));
         view! {
             <div class=format!("st-log {} {flash}", cell_class(cell.line, cell.fill)) role="cell" aria-label=description>
-                <p class="st-name">{name}</p>
+                {name.get().map(|name| view! { <p class="st-name">{name}</p> })}
                 <p class="st-blocks">{blocks.collect_view()}</p>
                 {(!cell.offsets.is_empty()).then(|| view! { <p class="st-role st-offsets">{cell.offsets}</p> })}
                 {(!cell.role.is_empty()).then(|| view! { <p class="st-role">{cell.role}</p> })}

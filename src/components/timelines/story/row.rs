@@ -88,7 +88,7 @@ pub(super) fn SceneRow(board: Board, index: usize) -> impl IntoView {
             </Show>
             <For each=move || 0..logs.get() key=|column| *column let:column>
                 <ReplicaView
-                    name=Signal::derive(move || board.logs.read().get(column).cloned().unwrap_or_default())
+                    name=Signal::derive(move || board.log_names.read().get(column).cloned())
                     cell=Signal::derive(move || row.read().replicas.get(column).cloned().unwrap_or_default())
                 />
             </For>
