@@ -67,7 +67,7 @@ impl Figure {
     }
 
     /// Draws `other` on top of this figure, which grows to contain it.
-    pub(crate) fn place(&mut self, other: &Figure, x: u32, y: u32) {
+    pub fn place(&mut self, other: &Figure, x: u32, y: u32) {
         if !other.markup.is_empty() {
             let _ = write!(
                 self.markup,

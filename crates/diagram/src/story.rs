@@ -86,7 +86,7 @@ pub struct Heading {
     pub title: String,
     /// What follows from it. May be empty.
     pub consequences: String,
-    /// The ISR if it is new, such as "ISR {1, 2, 3} → {1, 2}". Only a story that turns on it names it.
+    /// The ISR if it is new, such as "ISR {1, 2, 3} → {1, 2}". Only a story that depends on it names it.
     pub isr: String,
     /// The scene's part in the answer.
     pub role: Role,

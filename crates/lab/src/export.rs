@@ -84,7 +84,7 @@ impl Export {
         ];
         let mut blocks = vec![Figure::column(0, heading), drawing];
         let caption = widget::caption_lines(options.caption).into_iter();
-        let caption = caption.map(|line| Figure::paragraph(TextStyle::BODY, &line, width));
+        let caption = caption.map(|line| caption_line(&line, width));
         blocks.push(Figure::column(2, caption));
         let invitation = invitation(text, options.page);
         blocks.push(Figure::paragraph(TextStyle::LINK, &invitation, width));
@@ -117,6 +117,21 @@ impl Export {
             ],
         )
     }
+}
+
+/// A line of a caption. An item of a list has a hanging indent.
+fn caption_line(line: &str, width: u32) -> Figure {
+    const INDENT: u32 = 12;
+    let Some(item) = line.strip_prefix("• ") else {
+        return Figure::paragraph(TextStyle::BODY, line, width);
+    };
+    let mut figure = Figure::paragraph(TextStyle::BODY, "•", width);
+    figure.place(
+        &Figure::paragraph(TextStyle::BODY, item, width - INDENT),
+        INDENT,
+        0,
+    );
+    figure
 }
 
 /// The last line of a picture. It names the host, because some sites remove the link around a picture.

@@ -1,4 +1,4 @@
-//! Follows the ISR through a story that turns on it.
+//! Follows the ISR through a story that depends on it.
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::cluster::Cluster;

@@ -29,7 +29,7 @@ pub(super) struct Frame<'a> {
     /// When the next scene opens, unless that is hidden.
     pub next: Option<Millis>,
     pub is_last: bool,
-    /// Whether the story turns on the ISR and the offsets, so that each row states them in full.
+    /// Whether the story depends on the ISR and the offsets, so that each row states them in full.
     pub has_offsets: bool,
 }
 

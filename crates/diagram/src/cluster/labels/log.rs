@@ -10,7 +10,8 @@ use crate::cluster::{Cell, CellState, ClusterSnapshot, Parts, Replica};
 /// The text and style of one cell: a box that represents one or more offsets of a replica's log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CellLabel {
-    /// The record's name or, without names, its offset; `C` or `A` for a commit or abort marker, or `⋯` for several offsets.
+    /// The record's name (without names, its offset), `C` or `A` for a commit or abort marker, or `⋯` for several
+    /// offsets.
     pub name: String,
     /// The cell's offset or range of offsets, shortened to fit.
     pub offset: String,
