@@ -212,6 +212,7 @@ for (const language of ["en", "ko", "zh"]) {
       await figure.scrollIntoViewIfNeeded();
       await fits(page, nth);
       await expect(widget(page, nth).getByRole("alert")).toHaveCount(0);
+      await expect(widget(page, nth).locator(".st-more")).toHaveCount(0);
       expect(await figure.evaluate((element) => element.clientHeight)).toBeLessThan(reserved + 30);
     }
     await expectAccessible(page);

@@ -109,7 +109,7 @@ fn a_table_has_the_isr_and_only_the_columns_that_differ() {
         [
             "Copies at ack | Writes",
             "min.insync.replicas=2, ISR {1} | no ack | rejected; NOT_ENOUGH_REPLICAS",
-            "Two stop, ISR {1, 2, 3} → {1} | 1 of 3 | acknowledged; but one failure can lose it",
+            "Two stop, ISR {1, 2, 3} → {1} | 1 of 3 | acknowledged; but one failure can lose them",
             "Every run – Data: nothing lost; Reads: never stopped."
         ]
     );
@@ -126,7 +126,7 @@ fn a_grid_tells_a_rejected_write_from_one_that_has_a_single_copy() {
         [
             "Healthy, ISR {1, 2, 3} | Alone, ISR {1}",
             "Strict, min.insync.replicas=2 | Writes: acknowledged; Copies at ack: 3 of 3 | Writes: rejected; NOT_ENOUGH_REPLICAS",
-            "min.insync.replicas=1 | Writes: acknowledged; Copies at ack: 3 of 3 | Writes: acknowledged; but one failure can lose it; Copies at ack: 1 of 3",
+            "min.insync.replicas=1 | Writes: acknowledged; Copies at ack: 3 of 3 | Writes: acknowledged; but one failure can lose them; Copies at ack: 1 of 3",
             "Every run – Data: nothing lost; Reads: never stopped."
         ]
     );
