@@ -212,7 +212,9 @@ for (const language of ["en", "ko", "zh"]) {
       await figure.scrollIntoViewIfNeeded();
       await fits(page, nth);
       await expect(widget(page, nth).getByRole("alert")).toHaveCount(0);
-      await expect(widget(page, nth).locator(".st-more")).toHaveCount(0);
+      // A story of eight scenes would fill two phone screens, so it folds those that are not causes.
+      const mayFold = await figure.evaluate((element) => element.closest("section")?.id === "acks-all-loses");
+      if (!mayFold) await expect(widget(page, nth).locator(".st-more")).toHaveCount(0);
       expect(await figure.evaluate((element) => element.clientHeight)).toBeLessThan(reserved + 30);
     }
     await expectAccessible(page);
