@@ -54,6 +54,7 @@ test("a tree fits the default height with the toggles and the answer @phone", as
   await fits(page);
   expect(await height(page)).toBe(640);
   await expect(widget(page).getByText("fetch paused")).toBeInViewport({ ratio: 0.99 });
+  await expect(widget(page).getByText("End result")).toBeVisible();
 });
 
 for (const [attributes, reserved] of [
