@@ -182,17 +182,6 @@ impl Availability {
         let worst = self.late().or(self.stop);
         worst.map_or(Millis(0), Period::length)
     }
-
-    fn differs_from(self, other: Availability) -> bool {
-        let length = |period: Option<Period>| period.map_or(Millis(0), Period::length);
-        if let (Some(a @ Period { end: None, .. }), Some(b @ Period { end: None, .. })) =
-            (self.stop, other.stop)
-        {
-            return durations_differ(a.start, b.start);
-        }
-        durations_differ(length(self.stop), length(other.stop))
-            || durations_differ(self.delay(), other.delay())
-    }
 }
 
 impl Answer {
@@ -261,16 +250,6 @@ impl Answer {
             Part::Reads if self.reads.delay() >= NOTICEABLE => Severity::Neutral,
             Part::Writes | Part::Reads if self.cut_off => Severity::Neutral,
             Part::Writes | Part::Reads => Severity::Good,
-        }
-    }
-
-    /// Whether a part differs between two runs. Durations within 10 % of each other count as equal.
-    pub fn differs(&self, other: &Answer, part: Part) -> bool {
-        match part {
-            Part::Data => !self.data.is_same_outcome(&other.data),
-            Part::Copies => self.copies != other.copies,
-            Part::Writes => self.writes.differs_from(other.writes) || self.failed != other.failed,
-            Part::Reads => self.reads.differs_from(other.reads),
         }
     }
 }

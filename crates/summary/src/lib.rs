@@ -15,6 +15,7 @@ mod notes;
 mod prominence;
 mod read_stops;
 mod stalls;
+pub mod trial;
 mod write_stops;
 
 use highwater_core::sim::{Impact, Run, Verdict};

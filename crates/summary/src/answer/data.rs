@@ -123,16 +123,6 @@ impl Data {
             _ => Severity::Warning,
         }
     }
-
-    /// Like `==`, but ignores where copies of lost records remain.
-    pub(super) fn is_same_outcome(&self, other: &Data) -> bool {
-        match (self, other) {
-            (Data::Lost { initial: a, .. }, Data::Lost { initial: b, .. }) => {
-                a == b && self.lost() == other.lost()
-            }
-            _ => self == other,
-        }
-    }
 }
 
 fn lost_records_in(log: &Log, lost: &[u64]) -> Records {

@@ -1,0 +1,181 @@
+//! Tries a change of settings, and compares the answers before and after it.
+
+use std::cmp::{Ordering, Reverse};
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::scenario::Script;
+use highwater_core::scenario::check::check;
+use highwater_core::sim;
+
+use crate::answer::{Answer, Availability, Data, Part, Period};
+
+/// New values for some settings, with the names and values that `--set` accepts.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SettingsChange(Vec<(String, String)>);
+
+impl<N: Into<String>, V: Into<String>> FromIterator<(N, V)> for SettingsChange {
+    fn from_iter<I: IntoIterator<Item = (N, V)>>(pairs: I) -> SettingsChange {
+        let own = |(name, value): (N, V)| (name.into(), value.into());
+        SettingsChange(pairs.into_iter().map(own).collect())
+    }
+}
+
+impl SettingsChange {
+    /// Each setting's name and new value.
+    pub fn pairs(&self) -> impl ExactSizeIterator<Item = (&str, &str)> {
+        self.0.iter().map(|(name, value)| (&**name, &**value))
+    }
+
+    /// Applies the change as `--set` does. Returns `None` if a value is invalid, or makes a step invalid.
+    pub fn apply(&self, script: &Script) -> Option<Script> {
+        let mut script = script.clone();
+        script.set_all(&Vec::from_iter(self.pairs())).ok()?;
+        check(script.scenario()).is_empty().then_some(script)
+    }
+}
+
+/// A change of settings that has been run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SettingsTrial {
+    /// The settings that were changed.
+    pub change: SettingsChange,
+    /// The answer with the change.
+    pub answer: Answer,
+    /// How that answer compares with the one before the change.
+    pub diff: AnswerDiff,
+}
+
+impl SettingsTrial {
+    /// Runs `script`, whose answer is `before`, with a change. Returns `None` if the change does not apply to it.
+    pub fn run(script: &Script, before: &Answer, change: SettingsChange) -> Option<SettingsTrial> {
+        let answer = Answer::of(&sim::run(change.apply(script)?.scenario()));
+        Some(SettingsTrial::new(before, change, answer))
+    }
+
+    /// Compares the answer of a change that the caller has run.
+    pub fn new(before: &Answer, change: SettingsChange, answer: Answer) -> SettingsTrial {
+        SettingsTrial {
+            diff: AnswerDiff::new(before, &answer),
+            change,
+            answer,
+        }
+    }
+}
+
+/// How a part of an answer compares with the same part of an earlier one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum PartChange {
+    /// It does less harm.
+    Better,
+    /// It is equal. Durations within 10 % of each other count as equal.
+    Same,
+    /// It does more harm.
+    Worse,
+}
+
+impl PartChange {
+    /// Compares two values of which the greater is the worse.
+    fn of<T: Ord>(before: T, after: T) -> PartChange {
+        match after.cmp(&before) {
+            Ordering::Less => PartChange::Better,
+            Ordering::Equal => PartChange::Same,
+            Ordering::Greater => PartChange::Worse,
+        }
+    }
+
+    /// Compares two durations of which the longer is the worse.
+    pub fn of_durations(before: Millis, after: Millis) -> PartChange {
+        match before.0.abs_diff(after.0) > before.max(after).0 / 10 {
+            true => PartChange::of(before, after),
+            false => PartChange::Same,
+        }
+    }
+
+    /// Compares the waits and stops of writes or of reads. Of two stops without an end, the earlier is the worse.
+    pub fn of_availability(before: Availability, after: Availability) -> PartChange {
+        if let (Some(old @ Period { end: None, .. }), Some(new @ Period { end: None, .. })) =
+            (before.stop, after.stop)
+        {
+            return PartChange::of_durations(new.start, old.start);
+        }
+        let stop = |of: Availability| of.stop.map_or(Millis(0), Period::length);
+        PartChange::of_durations(before.delay(), after.delay())
+            .then(PartChange::of_durations(stop(before), stop(after)))
+    }
+
+    /// Lets `next` decide if this comparison found no difference.
+    fn then(self, next: PartChange) -> PartChange {
+        if self == PartChange::Same { next } else { self }
+    }
+}
+
+/// How each part of an answer compares with an earlier answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct AnswerDiff([PartChange; 4]);
+
+impl AnswerDiff {
+    /// The parts of an answer, the most serious first.
+    pub const BY_WEIGHT: [Part; 4] = [Part::Data, Part::Writes, Part::Reads, Part::Copies];
+
+    /// Compares `after` with `before`.
+    pub fn new(before: &Answer, after: &Answer) -> AnswerDiff {
+        // A run without an ack has promised nothing, so it ranks best.
+        let copies = |of: &Answer| of.copies.map(|c| Reverse((c.fewest, c.replicas)));
+        AnswerDiff(Part::ALL.map(|part| {
+            match part {
+                Part::Data => PartChange::of(damage(&before.data), damage(&after.data)),
+                Part::Copies => PartChange::of(copies(before), copies(after)),
+                Part::Writes => PartChange::of_availability(before.writes, after.writes)
+                    .then(PartChange::of(before.failed, after.failed)),
+                Part::Reads => PartChange::of_availability(before.reads, after.reads),
+            }
+        }))
+    }
+
+    /// How one part compares.
+    pub fn of(self, part: Part) -> PartChange {
+        self.0[part as usize]
+    }
+
+    /// Whether a part is better or worse.
+    pub fn differs(self, part: Part) -> bool {
+        self.of(part) != PartChange::Same
+    }
+
+    /// The most serious part that differs.
+    pub fn leading_part(self) -> Option<Part> {
+        (AnswerDiff::BY_WEIGHT.into_iter()).find(|part| self.differs(*part))
+    }
+
+    /// How the whole answer compares, which its most serious difference decides.
+    pub fn overall(self) -> PartChange {
+        (self.leading_part()).map_or(PartChange::Same, |part| self.of(part))
+    }
+}
+
+/// Ranks what happened to the records: by its kind, then by how many records, then by which. The brokers that still have
+/// a lost record make no difference.
+fn damage(data: &Data) -> (u8, u64, &[u64], usize) {
+    let (kind, records, detail): (u8, &[u64], usize) = match data {
+        Data::Lost {
+            records, initial, ..
+        } => return (9, initial.saturating_add(records.len() as u64), records, 0),
+        Data::Incomplete => (8, &[], 0),
+        Data::Duplicated(records, copies) => (7, records, *copies),
+        Data::Reordered(records) => (6, records, 0),
+        Data::Skipped(records) => (5, records, 0),
+        Data::Unknown(records, found) => (4, records, records.len().saturating_sub(*found)),
+        Data::NothingLostYet => (3, &[], 0),
+        Data::Unconfirmed => (2, &[], 0),
+        Data::NothingLost => (1, &[], 0),
+        Data::NothingSent => (0, &[], 0),
+    };
+    (kind, records.len() as u64, records, detail)
+}
+
+impl Answer {
+    /// Whether a part differs between two runs. See [`AnswerDiff`].
+    pub fn differs(&self, other: &Answer, part: Part) -> bool {
+        AnswerDiff::new(self, other).differs(part)
+    }
+}
