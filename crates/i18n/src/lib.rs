@@ -15,6 +15,7 @@ pub mod glossary;
 pub mod headline;
 pub mod impact;
 pub mod in_force;
+pub mod kafka_names;
 pub mod keys;
 pub mod korean;
 pub mod locale;

@@ -1,0 +1,65 @@
+//! Names a script's settings as Kafka does. Some, such as `eligible.leader.replicas` and `voters`, exist only in scripts.
+
+use highwater_core::clients::Client;
+
+use crate::{Text, say};
+
+const ELR: &str = "eligible.leader.replicas";
+/// The prefixes of the settings that only control the simulation.
+const SIMULATOR: [&str; 8] = [
+    "rule.",
+    "isr",
+    "producer.metadata",
+    "consumer.",
+    "link.latency",
+    "metadata.latency",
+    "record.bytes",
+    "settle",
+];
+
+/// Kafka's name for a setting, or a few words if Kafka has none. `name` is the script's full name for it.
+pub fn name(text: &Text, name: &str) -> String {
+    match name {
+        ELR => format!("{ELR}.version"),
+        "consumer.request.timeout.ms" => say!(text, KafkaNameConsumerTimeout),
+        "replication.factor" => say!(text, KafkaNameReplicationFactor),
+        "replicas" => say!(text, KafkaNameReplicas),
+        "brokers" => say!(text, KafkaNameBrokers),
+        "voters" => say!(text, KafkaNameVoters),
+        "kafka.version" => say!(text, KafkaNameVersion),
+        "rule.controller" => say!(text, KafkaNameController),
+        "client" => say!(text, ClientDefaults),
+        _ if matches!(name, "defaults" | "fetch")
+            || SIMULATOR.iter().any(|prefix| name.starts_with(prefix)) =>
+        {
+            say!(text, KafkaNameOfScript, name = name)
+        }
+        _ => name.to_owned(),
+    }
+}
+
+/// A setting with its value in Kafka's terms, such as `acks=all`, `eligible.leader.replicas.version=1` or "replication
+/// factor 3".
+pub fn setting(text: &Text, script_name: &str, value: &str) -> String {
+    let name = name(text, script_name);
+    match (script_name, value) {
+        (ELR, "on" | "true") => format!("{name}=1"),
+        (ELR, "off" | "false") => format!("{name}=0"),
+        ("kafka.version", _) => format!("Kafka {value}"),
+        ("rule.controller", "kraft") => "KRaft".to_owned(),
+        ("rule.controller", "zookeeper") => "ZooKeeper".to_owned(),
+        ("client", _) => Client::from_id(value)
+            .map_or(value, |client| client.name())
+            .to_owned(),
+        // Kafka's `broker.rack` is one name on each broker, and would take the script's list for a single rack.
+        ("broker.rack", _) => format!("{} {value}", say!(text, KafkaNameRacks)),
+        ("replication.factor" | "replicas" | "brokers" | "voters", _) => format!("{name} {value}"),
+        _ => format!("{name}={value}"),
+    }
+}
+
+/// Several settings in Kafka's terms, separated by commas.
+pub fn settings<'a>(text: &Text, pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> String {
+    let each = |(name, value)| setting(text, name, value);
+    Vec::from_iter(pairs.into_iter().map(each)).join(", ")
+}
