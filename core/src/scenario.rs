@@ -71,7 +71,7 @@ pub use json::{from_json, to_json};
 pub use parser::{Parsed, parse, parse_bytes, parse_with_lines};
 pub use placement::{Placement, Voter};
 pub use printer::{print, print_action, print_step, print_when};
-pub use script::{Script, Statement};
+pub use script::{Script, Statement, StepOrigin};
 pub use value::{
     Action, ConfigChange, ElectionKind, Produce, Scenario, Start, StartReplica, Step, When,
 };

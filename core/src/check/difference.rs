@@ -23,7 +23,7 @@ pub struct Difference {
 /// The time between consecutive counterexample events in an exported scenario. It is longer than each of the
 /// timers for the broker session, the follower lag, the HW checkpoint and the heartbeat.
 pub(super) fn period(settings: &Settings) -> Millis {
-    let session = settings.session_timeout.0 + settings.session_timeout.0 / 8;
+    let session = settings.session_timeout.0 + settings.session_check_period().0;
     let longest = session
         .max(settings.replica_lag_time_max.0)
         .max(settings.hw_checkpoint_interval.0)
@@ -39,10 +39,7 @@ impl Counterexample {
         let period = period(&scenario.settings);
         for (index, snapshot) in self.snapshots.iter().enumerate() {
             let at = Millis(period.0.saturating_mul(index as u64 + 1).saturating_sub(1));
-            let state = run.at(Instant {
-                at,
-                position: u32::MAX,
-            });
+            let state = run.at(Instant::end_of(at));
             let found = state_difference(snapshot, state.cluster());
             if let Some(what) = found.or_else(|| acked_difference(snapshot, run, at)) {
                 return Some(Difference {

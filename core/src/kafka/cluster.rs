@@ -217,8 +217,7 @@ impl Cluster {
                     if context.settings.isr_mode == IsrMode::Auto {
                         b.maybe_shrink_isr(context, sink);
                     }
-                    let half = Millis((context.settings.replica_lag_time_max.0 / 2).max(1));
-                    sink.timer(now.plus(half), timer);
+                    sink.timer(now.plus(context.settings.lag_check_period()), timer);
                 }
             }),
             Timer::FollowerFetch { broker, generation } => {
@@ -276,7 +275,7 @@ impl Cluster {
                     if controller.running {
                         controller.check_sessions(rules, settings, now, sink);
                     }
-                    Millis(settings.session_timeout.0 / 8)
+                    settings.session_check_period()
                 }
                 Timer::UncleanElection => {
                     if controller.running {

@@ -97,9 +97,8 @@ impl Broker {
                     .number(Quantity::Leo(self.id), self.log.leo()),
             )
         });
-        let half = Millis((context.settings.replica_lag_time_max.0 / 2).max(1));
         sink.timer(
-            context.now.plus(half),
+            context.now.plus(context.settings.lag_check_period()),
             Timer::IsrTick {
                 broker: self.id,
                 incarnation: self.incarnation,

@@ -294,6 +294,16 @@ impl Settings {
         }
     }
 
+    /// How often a leader checks its followers against `replica.lag.time.max.ms`: every half of that limit.
+    pub fn lag_check_period(&self) -> Millis {
+        Millis((self.replica_lag_time_max.0 / 2).max(1))
+    }
+
+    /// How often the controller looks for expired broker sessions: every eighth of the session timeout.
+    pub fn session_check_period(&self) -> Millis {
+        Millis((self.session_timeout.0 / 8).max(1))
+    }
+
     /// The name of the chosen release, such as `3.9` or `3.3.2`.
     pub fn release_name(&self) -> String {
         self.release().to_string()

@@ -302,10 +302,7 @@ impl Expander {
             self.simulations = MAX_SIMULATIONS;
             return;
         };
-        let state = run.at(Instant {
-            at,
-            position: u32::MAX,
-        });
+        let state = run.at(Instant::end_of(at));
         self.quorum.stopping = Default::default();
         for broker in voters {
             let host = Host::Broker(broker);

@@ -41,9 +41,6 @@ pub(super) fn resolve(words: &[Word], scenario: &Scenario) -> Option<String> {
         return None;
     }
     let run = sim::run(scenario);
-    let state = run.at(Instant {
-        at: run.steps.last()?.began?,
-        position: u32::MAX,
-    });
+    let state = run.at(Instant::end_of(run.steps.last()?.began?));
     Some(state.cluster().controller.partition.leader?.to_string())
 }

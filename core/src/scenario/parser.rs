@@ -10,9 +10,9 @@ use super::expand::Expander;
 use super::lexer::{Mark, Token, words};
 use super::names;
 use super::placement::ZONE;
-use super::script::{Script, Statement};
+use super::script::{Script, Statement, is_on_controller};
 use super::setup::Setup;
-use super::step_line::{StepLine, TIMES};
+use super::step_line::{StepLine, TIMES, Target};
 use super::value::{Action, Scenario, Start, Step, When};
 use super::verbs::{BROKER_LINE, START};
 use super::words::nearest;
@@ -409,6 +409,11 @@ impl Parser {
             line: token.mark.line,
             steps: first..self.parsed.scenario.steps.len(),
             failed_voters,
+            on_zone: match &line.targets[0] {
+                Target::Zone { action, .. } => Some(action.clone()),
+                Target::Single(_) => None,
+            },
+            on_controller: is_on_controller(line.targets[0].action()),
         });
         Ok(())
     }

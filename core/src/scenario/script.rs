@@ -10,8 +10,9 @@ use super::parser::{self, Parsed};
 use super::placement::Placement;
 use super::printer::{print, print_header, print_when};
 use super::setup::{Setup, placing_pair};
-use super::value::{Scenario, When};
+use super::value::{Action, Scenario, When};
 use crate::clients::Client;
+use crate::kafka::message::Node;
 use crate::kafka::settings::Settings;
 
 /// A parsed script whose settings can be changed. Zones and voters are expanded again after each change.
@@ -48,6 +49,40 @@ pub struct Statement {
     /// The indices of the steps that it expands to. Never empty.
     pub steps: Range<usize>,
     pub(super) failed_voters: u16,
+    /// The action for an arbitrary broker, if the statement's first target is a zone.
+    pub(super) on_zone: Option<Action>,
+    /// Whether the statement itself names an action on the controller or on a link to it.
+    pub(super) on_controller: bool,
+}
+
+/// The reason that a step is part of a script's expanded scenario.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum StepOrigin<'a> {
+    /// Its statement names the action.
+    Written,
+    /// Its statement acts on one whole zone.
+    #[non_exhaustive]
+    Zone {
+        /// The zone's name.
+        name: &'a str,
+        /// The statement's action. The broker in it has no meaning.
+        action: &'a Action,
+    },
+    /// The voters lost or regained their majority, or a broker its link to that majority.
+    Quorum,
+}
+
+/// Whether an action stops or starts the controller, or changes a link to it.
+pub(super) fn is_on_controller(action: &Action) -> bool {
+    match *action {
+        Action::KillController
+        | Action::StartController
+        | Action::CutController(_)
+        | Action::HealController(_) => true,
+        Action::Cut(a, b) | Action::HealLink(a, b) => [a, b].contains(&Node::Controller),
+        _ => false,
+    }
 }
 
 impl Statement {
@@ -62,6 +97,14 @@ impl Statement {
         let (verb, target) = (words.next()?, words.next()?);
         let zone = target.strip_prefix(super::placement::ZONE)?;
         (!zone.contains(',')).then_some((verb, zone))
+    }
+
+    /// The origin of its steps, apart from those that the voters add.
+    pub fn origin(&self) -> StepOrigin<'_> {
+        match (self.zone_action(), &self.on_zone) {
+            (Some((_, name)), Some(action)) => StepOrigin::Zone { name, action },
+            _ => StepOrigin::Written,
+        }
     }
 }
 
@@ -102,6 +145,25 @@ impl Script {
             .statements
             .partition_point(|statement| statement.steps.end <= step);
         (index < self.statements.len()).then_some(index)
+    }
+
+    /// The reason that the scenario has the step with this index, or `None` if there is no such step.
+    ///
+    /// ```
+    /// use highwater_core::scenario::{Script, StepOrigin};
+    ///
+    /// let script = Script::parse("set broker.rack=1:a,2:a,3:b voters=1,2,3\nat 1s kill zone:a").unwrap();
+    /// assert!(matches!(script.origin_of(1), Some(StepOrigin::Zone { name: "a", .. })));
+    /// assert_eq!(script.origin_of(2), Some(StepOrigin::Quorum));
+    /// ```
+    pub fn origin_of(&self, step: usize) -> Option<StepOrigin<'_>> {
+        let statement = &self.statements[self.statement_of(step)?];
+        let is_written = statement.on_controller && statement.steps.contains(&step);
+        let action = &self.scenario().steps.get(step)?.action;
+        if !self.placement().voters().is_empty() && is_on_controller(action) && !is_written {
+            return Some(StepOrigin::Quorum);
+        }
+        Some(statement.origin())
     }
 
     /// Whether the steps depend on the zones or the voters, so that printing the scenario would lose information.
@@ -181,6 +243,8 @@ impl From<Scenario> for Script {
                 line,
                 steps: index..index + 1,
                 failed_voters: 0,
+                on_zone: None,
+                on_controller: is_on_controller(&step.action),
             })
             .collect();
         Script {

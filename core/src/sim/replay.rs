@@ -31,7 +31,7 @@ pub const TICK_PHASES: u64 = 8;
 /// A recording does not show when a broker's `isr-expiration` task ran, yet that decides whether followers leave the
 /// ISR together or one by one. Of the timings tried, the first with the fewest differences is used.
 pub fn report(trace: &Trace) -> Report {
-    let period = (trace.settings.replica_lag_time_max.0 / 2).max(1);
+    let period = trace.settings.lag_check_period().0;
     let with_phase = |index: u64| {
         report_with(
             trace,

@@ -29,6 +29,16 @@ pub struct Instant {
     pub position: u32,
 }
 
+impl Instant {
+    /// The instant after all events of the millisecond `at`.
+    pub const fn end_of(at: Millis) -> Instant {
+        Instant {
+            at,
+            position: u32::MAX,
+        }
+    }
+}
+
 /// A run of a scenario: everything that happened, in order.
 #[derive(Clone, Debug)]
 pub struct Run {
@@ -203,10 +213,7 @@ impl Run {
 
     /// The instant after the last event.
     pub fn end(&self) -> Instant {
-        Instant {
-            at: self.end,
-            position: u32::MAX,
-        }
+        Instant::end_of(self.end)
     }
 
     /// Returns the last event that has happened by `instant`.

@@ -173,7 +173,7 @@ impl Simulation {
                 if simulation.scenario.start.is_some() {
                     establish_leader(cluster, id, began);
                 }
-                let half = Millis((settings.replica_lag_time_max.0 / 2).max(1));
+                let half = settings.lag_check_period();
                 let phase = Millis(settings.isr_tick_phase.0 % half.0);
                 outputs.timer(
                     half.since(phase),
@@ -190,10 +190,7 @@ impl Simulation {
                     },
                 );
             }
-            outputs.timer(
-                Millis((settings.session_timeout.0 / 8).max(1)),
-                Timer::SessionCheck,
-            );
+            outputs.timer(settings.session_check_period(), Timer::SessionCheck);
             outputs.timer(settings.unclean_election_interval, Timer::UncleanElection);
             outputs.timer(
                 settings.leader_imbalance_check_interval,

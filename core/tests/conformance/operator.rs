@@ -83,7 +83,7 @@ fn of_file(
 /// The phase of the ISR timer was not recorded (`replay_best`). Among the phases that fit the trace, this uses the one
 /// that best fits the operator output.
 fn compare(trace: &Trace, steps: &[OperatorStep], name: &str) -> Findings {
-    let half = (trace.settings.replica_lag_time_max.0 / 2).max(1);
+    let half = trace.settings.lag_check_period().0;
     let mut best: Option<Findings> = None;
     for eighth in 0..TICK_PHASES {
         let phase = Millis(half * eighth / TICK_PHASES);

@@ -140,10 +140,7 @@ impl Args {
             }
         }
         let topic = Topic::default();
-        let instant = self.at.map_or(run.end(), |at| sim::Instant {
-            at,
-            position: u32::MAX,
-        });
+        let instant = self.at.map_or(run.end(), |at| sim::Instant::end_of(at));
         let sections = operator::sections(&operator::view(run, instant, &topic), &topic);
         if self.json {
             let origin_name = |section: &Section| section.origin.map(|origin| origin.to_string());

@@ -15,11 +15,6 @@ use crate::interval::Interval;
 /// replication.
 pub const NOTICEABLE: Millis = Millis(100);
 
-/// How often a leader checks its followers against `replica.lag.time.max.ms`.
-pub fn lag_check_period(settings: &Settings) -> Millis {
-    Millis(settings.replica_lag_time_max.0 / 2)
-}
-
 #[derive(Clone, Copy)]
 pub struct Facts<'a> {
     pub run: &'a Run,
@@ -38,10 +33,7 @@ impl<'a> Facts<'a> {
 
     /// The state after all events of a millisecond.
     pub fn state_at(self, at: Millis) -> State {
-        self.run.at(Instant {
-            at,
-            position: u32::MAX,
-        })
+        self.run.at(Instant::end_of(at))
     }
 
     /// The controller's partition state after all events at time `at`. Unlike [`Facts::state_at`], it needs no replay.

@@ -23,7 +23,7 @@ use highwater_core::sim::{Impact, Run, Verdict};
 pub use answer::{Answer, AnswerJson, Part};
 pub use cause::Cause;
 use facts::Facts;
-pub use facts::{NOTICEABLE, lag_check_period};
+pub use facts::NOTICEABLE;
 pub use faults::Faults;
 pub use finding::{Finding, OutageScope, Records, Severity};
 pub use prominence::Prominence;

@@ -8,7 +8,7 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::settings::{Acks, FetchMode};
 use highwater_core::sim::impact::Blocker;
 
-use crate::facts::{Facts, NOTICEABLE, lag_check_period};
+use crate::facts::{Facts, NOTICEABLE};
 use crate::faults::Faults;
 use crate::finding::LONG_WAIT;
 use crate::interval::{Interval, Stop, flatten, overlay};
@@ -37,7 +37,7 @@ pub fn write_stops(facts: Facts<'_>) -> Vec<Stop> {
     // An idle follower stays in the ISR. A write would have ended that within one and a half lag limits.
     let lag_limit = facts.settings().replica_lag_time_max;
     let longest_stall = lag_limit
-        .plus(lag_check_period(facts.settings()))
+        .plus(facts.settings().lag_check_period())
         .plus(NOTICEABLE);
     let mut stalls = faults.clone();
     stalls.retain(|fault| fault.length() <= longest_stall);

@@ -54,10 +54,7 @@ pub fn mark(scenes: &mut Scenes, run: &Run, verdict: &Verdict, answer: &Answer) 
         return;
     }
     let last_event = |at: Millis| {
-        let instant = Instant {
-            at,
-            position: u32::MAX,
-        };
+        let instant = Instant::end_of(at);
         run.last_event(instant).map(|event| event.id)
     };
     for (part, of) in [(Part::Writes, answer.writes), (Part::Reads, answer.reads)] {

@@ -10,7 +10,7 @@ use highwater_core::sim::Run;
 use highwater_i18n::arg::broker_list;
 use highwater_i18n::because::Narrator;
 use highwater_i18n::{Arg, Text, say, step};
-use highwater_summary::{Faults, lag_check_period};
+use highwater_summary::Faults;
 
 use super::rows::Frame;
 use super::{clients, partition};
@@ -74,7 +74,7 @@ fn phrases(
             text,
             LimitChecked,
             limit = lagged,
-            time = duration(lag_check_period(&run.scenario.settings))
+            time = duration(run.scenario.settings.lag_check_period())
         ));
     }
     let (election, isr) = partition_changes(text, run, scene, events, lost);

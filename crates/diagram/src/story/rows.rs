@@ -130,10 +130,7 @@ fn rows(
 ) -> Vec<(Place, Row)> {
     let (run, scenes) = (of.source.run, of.scenes.all());
     let (from, to) = range.unwrap_or((Millis(0), Millis(u64::MAX)));
-    let range_end = Instant {
-        at: to,
-        position: u32::MAX,
-    };
+    let range_end = Instant::end_of(to);
     let limit = until.map_or(range_end, |until| until.min(range_end));
     let count = of.scenes.index_at(limit) + 1;
     let first = scenes[..count - 1].partition_point(|scene| scene.end.at < from);

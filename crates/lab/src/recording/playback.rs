@@ -20,7 +20,7 @@ impl Playback {
     /// A script cannot reproduce the exact waits of `replay`, so it may need a different phase of the ISR timer. The
     /// choice affects only the run that the lab shows, not the reported comparison with the model.
     pub fn of(trace: &Trace) -> Playback {
-        let period = (trace.settings.replica_lag_time_max.0 / 2).max(1);
+        let period = trace.settings.lag_check_period().0;
         let mut best = script(trace, Millis(0), false);
         let mut fewest = best.differences(trace);
         let timings = [false, true].into_iter().flat_map(|short_pauses| {

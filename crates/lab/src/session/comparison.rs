@@ -10,7 +10,6 @@ use highwater_core::sim::compare::{Difference, Kind, Moment, Subject, compare};
 use highwater_core::sim::matrix::Toggles;
 
 use super::command::Command;
-use super::moments::end_of;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session, clock_of};
 use super::{lines, rewrite};
@@ -122,7 +121,7 @@ impl Session {
     /// The latest allowed playhead position: the end of the longer run, limited by the visible time range and any
     /// unanswered question.
     pub(super) fn last(&self) -> Instant {
-        let to = self.window.to.map(end_of);
+        let to = self.window.to.map(Instant::end_of);
         let limits = [to, self.until()].into_iter().flatten();
         limits.fold(self.end(), Instant::min)
     }
@@ -232,7 +231,7 @@ impl Session {
             difference.b.as_ref().zip(other),
         ];
         let instants = moments.into_iter().flatten().map(|(moment, result)| {
-            (moment.event.and_then(|id| result.after(id))).unwrap_or(end_of(moment.at))
+            (moment.event.and_then(|id| result.after(id))).unwrap_or(Instant::end_of(moment.at))
         });
         instants.min().unwrap_or_default()
     }

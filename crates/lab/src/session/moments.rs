@@ -1,6 +1,6 @@
 //! An index of a run's significant events ("moments"), which the user can step through.
 
-use highwater_core::kafka::ids::{EventId, Millis};
+use highwater_core::kafka::ids::EventId;
 use highwater_core::sim::{Instant, Run};
 use highwater_summary::Prominence;
 
@@ -54,13 +54,5 @@ impl Moments {
     /// Whether the run has no significant event.
     pub fn is_empty(&self) -> bool {
         self.list.is_empty()
-    }
-}
-
-/// The instant after every event of a millisecond.
-pub fn end_of(at: Millis) -> Instant {
-    Instant {
-        at,
-        position: u32::MAX,
     }
 }

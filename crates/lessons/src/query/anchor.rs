@@ -19,7 +19,7 @@ pub fn instant(result: &RunResult, text: &str) -> Result<Instant, Mismatch> {
     if let Some((front, after)) = text.rsplit_once('+') {
         let more = time::read(after.trim()).ok_or_else(|| unknown(text))?;
         let at = instant(result, front)?.at.plus(more);
-        return Ok(end_of(at));
+        return Ok(Instant::end_of(at));
     }
     match text {
         "start" => return Ok(Instant::default()),
@@ -27,17 +27,9 @@ pub fn instant(result: &RunResult, text: &str) -> Result<Instant, Mismatch> {
         _ => {}
     }
     if let Some(at) = time::read(text) {
-        return Ok(end_of(at));
+        return Ok(Instant::end_of(at));
     }
     event(result, text).map(|id| result.run.after(id))
-}
-
-/// The instant after all events of a millisecond.
-fn end_of(at: Millis) -> Instant {
-    Instant {
-        at,
-        position: u32::MAX,
-    }
 }
 
 fn unknown(text: &str) -> Mismatch {

@@ -8,7 +8,7 @@ use super::copies::WeakestAck;
 use super::{Answer, Data, Part};
 use crate::availability::{deciding_intervals, main_causes, stopped_consumer};
 use crate::cause::{Cause, explain};
-use crate::facts::{Facts, lag_check_period};
+use crate::facts::Facts;
 use crate::finding::{Finding, LONG_WAIT, Severity};
 use crate::interval::{Interval, Stop};
 
@@ -227,9 +227,9 @@ fn limit(facts: Facts<'_>, finding: &Finding) -> Option<Limit> {
     };
     let (lag, session) = (settings.replica_lag_time_max, settings.session_timeout);
     let (value, checked_every) = match setting {
-        "broker.session.timeout.ms" => (session, Some(Millis(session.0 / 8))),
+        "broker.session.timeout.ms" => (session, Some(settings.session_check_period())),
         "zookeeper.session.timeout.ms" => (session, None),
-        "replica.lag.time.max.ms" => (lag, Some(lag_check_period(settings))),
+        "replica.lag.time.max.ms" => (lag, Some(settings.lag_check_period())),
         "unclean.leader.election.interval.ms" => (settings.unclean_election_interval, None),
         "request.timeout.ms" => (settings.request_timeout, None),
         "consumer.request.timeout.ms" => (settings.consumer_request_timeout, None),

@@ -12,7 +12,6 @@ use highwater_diagram::cluster::{
 use highwater_i18n::Text;
 
 use crate::session::library;
-use crate::session::moments::end_of;
 
 fn simulate(script: &str) -> Run {
     run(&parse(script).unwrap())
@@ -195,7 +194,7 @@ fn the_view_matches_the_engine_at_every_event_of_every_built_in_scenario() {
 #[test]
 fn messages_show_what_they_carry_and_idle_connections_what_they_are_for() {
     let run = simulate("at 100ms produce");
-    let at = |ms| checked(&run, end_of(Millis(ms)));
+    let at = |ms| checked(&run, Instant::end_of(Millis(ms)));
     let flights = |ms| -> Vec<_> {
         at(ms)
             .flights
@@ -237,7 +236,7 @@ fn held_and_lost_messages_are_marked() {
         ),
     ] {
         assert_eq!(
-            checked(&simulate(script), end_of(Millis(ms))).flights[0].state,
+            checked(&simulate(script), Instant::end_of(Millis(ms))).flights[0].state,
             state
         );
     }
@@ -303,7 +302,7 @@ fn a_read_committed_consumer_stops_at_the_lso_and_skips_aborted_records() {
     let run = simulate(
         "set isolation.level=read_committed\nat 0ms begin-transaction\nat 100ms produce transactional\nat 200ms produce\nat 2s abort-transaction",
     );
-    let open = checked(&run, end_of(Millis(1_900)));
+    let open = checked(&run, Instant::end_of(Millis(1_900)));
     assert!(open.in_transaction);
     assert_eq!(status(&open, Node::Consumer), ["m1–m2 not visible yet"]);
     let end = checked(&run, run.end());
