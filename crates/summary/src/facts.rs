@@ -2,13 +2,14 @@
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::cluster::Cluster;
-use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::event::Event;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::partition::PartitionState;
 use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::{Impact, Instant, RecordVerdict, Run, State, Verdict};
 
+use crate::index::RunIndex;
 use crate::interval::Interval;
 
 /// The shortest outage or wait worth reporting. Shorter ones are normal, such as a planned leader change or a round of
@@ -18,6 +19,7 @@ pub const NOTICEABLE: Millis = Millis(100);
 #[derive(Clone, Copy)]
 pub struct Facts<'a> {
     pub run: &'a Run,
+    pub index: &'a RunIndex,
     pub verdict: &'a Verdict,
     pub impact: &'a Impact,
 }
@@ -38,13 +40,7 @@ impl<'a> Facts<'a> {
 
     /// The controller's partition state after all events at time `at`. Unlike [`Facts::state_at`], it needs no replay.
     pub fn partition_at(self, at: Millis) -> &'a PartitionState {
-        let events = &self.run.events;
-        let later = &events[events.partition_point(|event| event.at <= at)..];
-        let before_next_change = later.iter().find_map(|event| match &event.kind {
-            EventKind::PartitionChanged { before, .. } => Some(&**before),
-            _ => None,
-        });
-        before_next_change.unwrap_or(&self.final_cluster().controller.partition)
+        &self.index.at(at).partition
     }
 
     /// The events during one interval of a wait, including those that ended the interval.

@@ -10,6 +10,7 @@ mod durability;
 mod facts;
 mod faults;
 mod finding;
+mod index;
 mod interval;
 mod notes;
 mod prominence;
@@ -26,6 +27,7 @@ use facts::Facts;
 pub use facts::NOTICEABLE;
 pub use faults::Faults;
 pub use finding::{Finding, OutageScope, Records, Severity};
+pub use index::{BrokerFault, ClusterStatus, ReplicaRole, RunIndex, StatusSpan};
 pub use prominence::Prominence;
 
 /// The findings of a run. None occurs twice.
@@ -33,6 +35,8 @@ pub use prominence::Prominence;
 pub struct Summary {
     /// The outcome in four parts, which comes before the findings.
     pub answer: Answer,
+    /// The faults, roles and ISR throughout the run.
+    pub index: RunIndex,
     /// The severity of the worst finding.
     pub severity: Severity,
     /// Whether records were lost, and if none were, the worst other problem.
@@ -44,8 +48,10 @@ pub struct Summary {
 impl Summary {
     /// Summarizes a run, given its verdict and impact.
     pub fn new(run: &Run, verdict: &Verdict, impact: &Impact) -> Summary {
+        let index = RunIndex::new(run);
         let facts = Facts {
             run,
+            index: &index,
             verdict,
             impact,
         };
@@ -112,6 +118,7 @@ impl Summary {
             severity: severity.unwrap_or(Severity::Neutral),
             title,
             details,
+            index,
         }
     }
 }

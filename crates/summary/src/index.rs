@@ -1,0 +1,108 @@
+//! The index of a run's state: the faults, the roles and the ISR after each event.
+//!
+//! It is built in one pass. The answer and every view read it, so that they agree with each other.
+
+mod status;
+#[cfg(test)]
+mod tests;
+
+use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::ids::Millis;
+use highwater_core::sim::Run;
+
+pub use status::{BrokerFault, ClusterStatus, ReplicaRole};
+
+/// The [`ClusterStatus`] at every point of a run. A lookup is a binary search.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RunIndex {
+    /// The initial status, then each change in order.
+    changes: Vec<StatusChange>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct StatusChange {
+    /// The number of events that have happened.
+    events: u32,
+    at: Millis,
+    status: ClusterStatus,
+}
+
+/// A half-open period in which a property of the [`ClusterStatus`] keeps one value.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StatusSpan<T> {
+    /// When the period begins.
+    pub start: Millis,
+    /// When it ends, or `None` if it outlasts the run.
+    pub end: Option<Millis>,
+    /// The property's value.
+    pub value: T,
+}
+
+impl RunIndex {
+    /// Indexes a run.
+    pub fn new(run: &Run) -> RunIndex {
+        let mut status = ClusterStatus::initial(run);
+        let mut changes = vec![StatusChange {
+            events: 0,
+            at: Millis(0),
+            status: status.clone(),
+        }];
+        let (replicas, mut action) = (run.scenario.all_replicas(), None);
+        for event in &run.events {
+            if let EventKind::Step { step } = event.kind {
+                action = Some(&run.scenario.steps[step as usize].action);
+            }
+            if status.apply(&event.kind, action, &replicas)
+                && status != changes[changes.len() - 1].status
+            {
+                changes.push(StatusChange {
+                    events: event.id.0 + 1,
+                    at: event.at,
+                    status: status.clone(),
+                });
+            }
+        }
+        RunIndex { changes }
+    }
+
+    /// The status after the first `events` events.
+    pub fn after(&self, events: u32) -> &ClusterStatus {
+        let count = self.changes.partition_point(|c| c.events <= events);
+        &self.changes[count - 1].status
+    }
+
+    /// The status after all events of the millisecond `at`.
+    pub fn at(&self, at: Millis) -> &ClusterStatus {
+        let count = self.changes.partition_point(|change| change.at <= at);
+        &self.changes[count - 1].status
+    }
+
+    /// The status at the end of the run.
+    pub fn last(&self) -> &ClusterStatus {
+        self.after(u32::MAX)
+    }
+
+    /// The periods in which `property` has a value, in order. Only the last status of each millisecond counts.
+    pub fn spans<T: PartialEq>(
+        &self,
+        property: impl Fn(&ClusterStatus) -> Option<T>,
+    ) -> Vec<StatusSpan<T>> {
+        let mut spans: Vec<StatusSpan<T>> = Vec::new();
+        for changes in self.changes.chunk_by(|a, b| a.at == b.at) {
+            let StatusChange { at, status, .. } = &changes[changes.len() - 1];
+            let value = property(status);
+            if let Some(open) = spans.last_mut().filter(|span| span.end.is_none()) {
+                if value.as_ref() == Some(&open.value) {
+                    continue;
+                }
+                open.end = Some(*at);
+            }
+            spans.extend(value.map(|value| StatusSpan {
+                start: *at,
+                end: None,
+                value,
+            }));
+        }
+        spans
+    }
+}

@@ -1,0 +1,247 @@
+//! The faults, the roles and the ISR at one point in a run, and how each event changes them.
+
+use highwater_core::kafka::event::{EventKind, Incident, LinkState, Stop};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet};
+use highwater_core::kafka::map::Set;
+use highwater_core::kafka::message::Node;
+use highwater_core::kafka::partition::PartitionState;
+use highwater_core::scenario::Action;
+use highwater_core::sim::Run;
+
+/// The faults, the roles and the ISR at one point in a run.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ClusterStatus {
+    /// The partition according to the controller.
+    pub partition: PartitionState,
+    /// The brokers that act as leader. A replaced one does so until it learns otherwise.
+    pub leaders: BrokerSet,
+    /// The ISR as the controller's choice of leader knows it.
+    pub leader_isr: BrokerSet,
+    /// The brokers that the controller replaced as leader, and that have neither learned of it nor restarted.
+    pub replaced: BrokerSet,
+    /// The brokers that are not running.
+    pub down: BrokerSet,
+    /// The brokers that are down without having shut down cleanly in this run.
+    pub crashed: BrokerSet,
+    /// The brokers that still run, but have begun a controlled shutdown.
+    pub stopping: BrokerSet,
+    /// The brokers whose process is paused.
+    pub frozen: BrokerSet,
+    /// The brokers whose network traffic is stalled.
+    pub silent: BrokerSet,
+    /// The brokers whose replica fetching is paused.
+    pub paused: BrokerSet,
+    /// The brokers whose links to the controller and to every other replica are cut.
+    isolated: BrokerSet,
+    /// Both directions of every link that is cut.
+    cuts: Set<(Node, Node)>,
+}
+
+/// A broker's part in the partition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReplicaRole {
+    /// The broker is not running.
+    Down,
+    /// The broker leads, and the controller agrees.
+    Leader,
+    /// The broker acts as leader, but the controller has replaced it.
+    Deposed,
+    /// The broker follows, and is in the controller's ISR.
+    InSync,
+    /// The broker follows, and is not in the controller's ISR.
+    OutOfSync,
+    /// The broker has no replica of the partition.
+    Unassigned,
+}
+
+/// The ways in which a broker can be impaired.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BrokerFault {
+    /// The broker process is not running.
+    Down,
+    /// The broker process is suspended, as in a long GC pause.
+    Frozen,
+    /// The broker can reach neither the other replicas nor the controller.
+    Isolated,
+    /// The broker's link to the leader or to the controller is cut.
+    CutFrom(Node),
+    /// The broker runs, but its replica fetching is paused.
+    Paused,
+}
+
+impl ClusterStatus {
+    /// The role of a broker.
+    pub fn role_of(&self, broker: BrokerId) -> ReplicaRole {
+        let partition = &self.partition;
+        match self.leaders.contains(broker) {
+            _ if self.down.contains(broker) => ReplicaRole::Down,
+            true if partition.leader == Some(broker) => ReplicaRole::Leader,
+            true => ReplicaRole::Deposed,
+            false if !partition.replicas.contains(&broker) => ReplicaRole::Unassigned,
+            false if partition.isr.contains(broker) => ReplicaRole::InSync,
+            false => ReplicaRole::OutOfSync,
+        }
+    }
+
+    /// The most serious fault of a broker.
+    pub fn fault_of(&self, broker: BrokerId) -> Option<BrokerFault> {
+        if self.down.contains(broker) {
+            return Some(BrokerFault::Down);
+        } else if self.frozen.contains(broker) {
+            return Some(BrokerFault::Frozen);
+        } else if self.silent.contains(broker) || self.isolated.contains(broker) {
+            return Some(BrokerFault::Isolated);
+        }
+        // A leader's isolation is its own fault, not a cut link of every follower.
+        let leader = (self.partition.leader).filter(|leader| !self.isolated.contains(*leader));
+        let mut peers = (leader.map(Node::Broker).into_iter()).chain([Node::Controller]);
+        let cut = peers.find(|peer| self.is_cut(Node::Broker(broker), *peer));
+        let is_paused = self.paused.contains(broker) && !self.leaders.contains(broker);
+        cut.map(BrokerFault::CutFrom)
+            .or(is_paused.then_some(BrokerFault::Paused))
+    }
+
+    /// Whether the link between two nodes is cut.
+    pub fn is_cut(&self, a: Node, b: Node) -> bool {
+        self.cuts.contains(&(a, b))
+    }
+
+    /// The status before the first event.
+    pub(super) fn initial(run: &Run) -> ClusterStatus {
+        let before_first_change = run.events.iter().find_map(|event| match &event.kind {
+            EventKind::PartitionChanged { before, .. } => Some(&**before),
+            _ => None,
+        });
+        let partition = before_first_change.unwrap_or(&run.last().cluster().controller.partition);
+        let replicas = run.scenario.start.iter().flat_map(|start| &start.replicas);
+        let down: BrokerSet = replicas.filter(|r| r.down).map(|r| r.broker).collect();
+        ClusterStatus {
+            leaders: BrokerSet::from_iter(partition.leader).minus(&down),
+            leader_isr: partition.isr.clone(),
+            partition: partition.clone(),
+            down,
+            ..ClusterStatus::default()
+        }
+    }
+
+    /// Applies the next event. `action` is the script's latest step, and `replicas` are all that the run ever has.
+    /// Returns false for a kind of event that changes nothing.
+    pub(super) fn apply(
+        &mut self,
+        kind: &EventKind,
+        action: Option<&Action>,
+        replicas: &[BrokerId],
+    ) -> bool {
+        match *kind {
+            EventKind::Step { .. } => match action {
+                // A frozen process does not react to SIGTERM.
+                Some(&Action::Stop(id)) if !self.down.contains(id) && !self.frozen.contains(id) => {
+                    self.stopping.insert(id);
+                }
+                _ => return false,
+            },
+            EventKind::BrokerStopped { broker, how, .. } => {
+                self.down.insert(broker);
+                self.leaders.remove(broker);
+                self.frozen.remove(broker);
+                if how != Stop::Clean {
+                    self.crashed.insert(broker);
+                }
+                // A bounced broker goes on with its shutdown.
+                if how == Stop::Clean || !matches!(action, Some(Action::Bounce { .. })) {
+                    self.stopping.remove(broker);
+                }
+            }
+            EventKind::BrokerStarted { broker, .. } => {
+                self.down.remove(broker);
+                self.crashed.remove(broker);
+                self.replaced.remove(broker);
+            }
+            EventKind::PartitionChanged { ref after, .. } => self.change_partition(after),
+            EventKind::BecameLeader {
+                broker: leader,
+                ref isr,
+                ..
+            }
+            | EventKind::IsrLearned {
+                leader, ref isr, ..
+            }
+            | EventKind::IsrAnswered {
+                leader,
+                result: Ok(ref isr),
+            } => {
+                if matches!(kind, EventKind::BecameLeader { .. }) {
+                    self.leaders.insert(leader);
+                }
+                if self.partition.leader == Some(leader) {
+                    self.leader_isr = isr.clone();
+                }
+            }
+            EventKind::BecameFollower { broker, .. }
+            | EventKind::Incident {
+                broker,
+                what: Incident::ReplicaDeleted,
+            } => {
+                self.leaders.remove(broker);
+                self.replaced.remove(broker);
+            }
+            EventKind::Incident { broker, what } => {
+                return match what {
+                    Incident::Frozen => self.frozen.insert(broker),
+                    Incident::Thawed => self.frozen.remove(broker),
+                    Incident::Blackholed => self.silent.insert(broker),
+                    Incident::Reconnected => self.silent.remove(broker),
+                    _ => false,
+                };
+            }
+            EventKind::LinkChanged { from, to, state } => {
+                // Releasing held messages also reports an open link, but restores none.
+                let is_release = matches!(
+                    action,
+                    Some(Action::Release { .. } | Action::ReleaseAlterPartition(_))
+                );
+                if !is_release {
+                    self.change_link(from, to, state);
+                    self.isolated = self.isolated_among(replicas);
+                }
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    fn change_partition(&mut self, after: &PartitionState) {
+        if after.leader != self.partition.leader {
+            let replaced = self.replaced.iter().chain(self.partition.leader);
+            self.replaced = replaced.filter(|id| Some(*id) != after.leader).collect();
+            self.leader_isr = after.isr.clone();
+        }
+        self.partition = after.clone();
+    }
+
+    fn change_link(&mut self, from: Node, to: Node, state: LinkState) {
+        match (state, from) {
+            (LinkState::FetchPaused, Node::Broker(broker)) => {
+                self.paused.insert(broker);
+            }
+            (LinkState::FetchResumed, Node::Broker(broker)) => {
+                self.paused.remove(broker);
+            }
+            (LinkState::Cut, _) => self.cuts.extend([(from, to), (to, from)]),
+            (LinkState::Open, _) => {
+                self.cuts.remove(&(from, to));
+                self.cuts.remove(&(to, from));
+            }
+            _ => {}
+        }
+    }
+
+    fn isolated_among(&self, replicas: &[BrokerId]) -> BrokerSet {
+        let is_isolated = |broker: &BrokerId| {
+            let others = replicas.iter().filter(|other| *other != broker);
+            let mut peers = others.copied().map(Node::Broker).chain([Node::Controller]);
+            peers.all(|peer| self.is_cut(Node::Broker(*broker), peer))
+        };
+        replicas.iter().copied().filter(is_isolated).collect()
+    }
+}

@@ -1,0 +1,103 @@
+use highwater_core::check::random;
+use highwater_core::kafka::broker::{Broker, Process};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet};
+use highwater_core::kafka::message::Node;
+use highwater_core::scenario::parse;
+use highwater_core::sim;
+
+use super::*;
+
+fn index(script: &str) -> RunIndex {
+    RunIndex::new(&sim::run(&parse(&script.replace(" / ", "\n")).unwrap()))
+}
+
+/// Each span as its start, end and value.
+fn spans<T: PartialEq>(
+    index: &RunIndex,
+    property: impl Fn(&ClusterStatus) -> Option<T>,
+) -> Vec<(u64, Option<u64>, T)> {
+    let parts = |span: StatusSpan<T>| (span.start.0, span.end.map(|end| end.0), span.value);
+    index.spans(property).into_iter().map(parts).collect()
+}
+
+#[test]
+fn a_broker_that_starts_down_is_down_before_the_first_event() {
+    let index =
+        index("start leader=1 isr=1,2 / broker 1 / broker 2 / broker 3 down / at 1s start 3");
+    let roles = [1, 2, 3].map(|id| index.after(0).role_of(BrokerId(id)));
+    assert_eq!(
+        roles,
+        [ReplicaRole::Leader, ReplicaRole::InSync, ReplicaRole::Down]
+    );
+    assert_eq!(index.last().role_of(BrokerId(3)), ReplicaRole::InSync);
+}
+
+#[test]
+fn spans_join_equal_values_and_end_where_the_fault_does() {
+    let index = index("at 1s pause-fetch 3 / at 2s kill 2 / at 3s freeze 3 / at 4s thaw 3");
+    assert_eq!(
+        spans(&index, |status| status.fault_of(BrokerId(3))),
+        [
+            (1_000, Some(3_000), BrokerFault::Paused),
+            (3_000, Some(4_000), BrokerFault::Frozen),
+            (4_000, None, BrokerFault::Paused),
+        ]
+    );
+}
+
+#[test]
+fn a_fault_that_ends_in_its_millisecond_has_no_span() {
+    let index = index("at 1s freeze 3 / at 1s thaw 3");
+    assert_eq!(spans(&index, |status| status.fault_of(BrokerId(3))), []);
+}
+
+#[test]
+fn releasing_held_messages_does_not_heal_a_link() {
+    let index = index("at 1s hold 2 1 / at 2s cut 2 1 / at 3s release 2 1");
+    assert_eq!(
+        index.at(Millis(3_000)).fault_of(BrokerId(2)),
+        Some(BrokerFault::CutFrom(Node::Broker(BrokerId(1))))
+    );
+}
+
+#[test]
+fn an_isolated_leader_is_deposed_until_it_is_healed() {
+    let index = index("at 1s isolate 1 / at 20s heal 1");
+    let (early, late) = (index.at(Millis(2_000)), index.at(Millis(19_000)));
+    assert_eq!(early.fault_of(BrokerId(1)), Some(BrokerFault::Isolated));
+    assert_eq!(early.fault_of(BrokerId(2)), None);
+    assert_eq!(late.role_of(BrokerId(1)), ReplicaRole::Deposed);
+    assert_eq!(late.role_of(BrokerId(2)), ReplicaRole::Leader);
+    assert!(late.replaced.contains(BrokerId(1)) && index.last().replaced.is_empty());
+}
+
+#[test]
+fn the_index_agrees_with_the_simulator_after_every_input() {
+    for seed in 0..150 {
+        let mut expected = Vec::new();
+        let run = sim::run_watched(&random::scenario(seed), 2_000, &mut |state, events| {
+            let brokers = |has: &dyn Fn(&Broker) -> bool| -> BrokerSet {
+                let all = state.cluster.brokers.iter();
+                all.filter(|broker| has(broker)).map(|b| b.id).collect()
+            };
+            let sets = [
+                brokers(&|broker| !broker.is_up()),
+                brokers(&|broker| broker.leader().is_some()),
+                brokers(&|broker| broker.process == Process::ShuttingDown),
+                brokers(&|broker| state.is_frozen(broker.id)),
+                brokers(&|broker| state.is_blackholed(broker.id)),
+            ];
+            let cuts = Vec::from_iter(state.network.cuts());
+            let partition = state.cluster.controller.partition.clone();
+            expected.push((events.len() as u32, sets, cuts, partition));
+        });
+        let index = RunIndex::new(&run);
+        for (events, sets, cuts, partition) in expected {
+            let s = index.after(events);
+            let found = [&s.down, &s.leaders, &s.stopping, &s.frozen, &s.silent];
+            assert_eq!(found, sets.each_ref(), "seed {seed}, event {events}");
+            assert_eq!(s.partition, partition, "seed {seed}, event {events}");
+            assert!(cuts.iter().all(|(a, b)| s.is_cut(*a, *b)), "seed {seed}");
+        }
+    }
+}
