@@ -21,6 +21,7 @@ pub mod korean;
 pub mod locale;
 pub mod mistake;
 pub mod other_clients;
+pub mod prevention;
 #[cfg(test)]
 mod source;
 pub mod step;

@@ -13,6 +13,7 @@ mod finding;
 mod index;
 mod interval;
 mod notes;
+pub mod prevention;
 mod prominence;
 mod read_stops;
 mod stalls;

@@ -1,11 +1,15 @@
 //! Tries a change of settings, and compares the answers before and after it.
 
+mod records;
+
 use std::cmp::{Ordering, Reverse};
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::Script;
 use highwater_core::scenario::check::check;
 use highwater_core::sim;
+
+pub use records::RecordChange;
 
 use crate::answer::{Answer, Availability, Data, Part, Period};
 
@@ -32,6 +36,26 @@ impl SettingsChange {
         script.set_all(&Vec::from_iter(self.pairs())).ok()?;
         check(script.scenario()).is_empty().then_some(script)
     }
+
+    /// The answer of a script with this change. Returns `None` if the change does not apply to it.
+    pub fn answer(&self, script: &Script) -> Option<Answer> {
+        Some(Answer::of(&sim::run(self.apply(script)?.scenario())))
+    }
+
+    fn sets(&self, name: &str) -> bool {
+        self.pairs().any(|(own, _)| own == name)
+    }
+
+    /// Whether this change sets every setting that `other` does.
+    pub(crate) fn covers(&self, other: &SettingsChange) -> bool {
+        other.pairs().all(|(name, _)| self.sets(name))
+    }
+
+    /// Both changes together. Returns `None` if they have a setting in common.
+    pub(crate) fn merged(&self, other: &SettingsChange) -> Option<SettingsChange> {
+        let overlaps = other.pairs().any(|(name, _)| self.sets(name));
+        (!overlaps).then(|| self.pairs().chain(other.pairs()).collect())
+    }
 }
 
 /// A change of settings that has been run.
@@ -48,7 +72,7 @@ pub struct SettingsTrial {
 impl SettingsTrial {
     /// Runs `script`, whose answer is `before`, with a change. Returns `None` if the change does not apply to it.
     pub fn run(script: &Script, before: &Answer, change: SettingsChange) -> Option<SettingsTrial> {
-        let answer = Answer::of(&sim::run(change.apply(script)?.scenario()));
+        let answer = change.answer(script)?;
         Some(SettingsTrial::new(before, change, answer))
     }
 

@@ -1,0 +1,172 @@
+//! Words the changes of settings that prevent a harm, and their costs.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_summary::answer::Data;
+use highwater_summary::prevention::{ChangeCost, Harm, Prevention, Remedy, Slowdown, Traffic};
+use highwater_summary::trial::RecordChange;
+
+use crate::arg::{Arg, list};
+use crate::impact::duration;
+use crate::{Key, Text, kafka_names, say};
+
+/// A setting with its value as the lab's controls name it, such as `acks=1` or "ELR on". `name` is its full name.
+pub fn setting(text: &Text, name: &str, value: &str) -> String {
+    let switch = match name {
+        "eligible.leader.replicas" => "ELR".to_owned(),
+        "unclean.leader.election.enable" => say!(text, SettingUnclean),
+        _ => return kafka_names::setting(text, name, value),
+    };
+    match value {
+        "on" | "true" => format!("{switch} {}", say!(text, SettingOn)),
+        _ => format!("{switch} {}", say!(text, SettingOff)),
+    }
+}
+
+/// The settings that a remedy changes.
+pub fn change(text: &Text, remedy: &Remedy) -> String {
+    let each = |(name, value)| setting(text, name, value);
+    Vec::from_iter(remedy.trial.change.pairs().map(each)).join(" + ")
+}
+
+/// The costs of a remedy in brackets, to follow its [`change`].
+pub fn price(text: &Text, remedy: &Remedy) -> String {
+    let costs = remedy.costs.iter().map(|each| cost(text, each));
+    let costs = costs.reduce(|a, b| say!(text, AnswerNotes, a = a, b = b));
+    let note = costs.unwrap_or_else(|| say!(text, PreventionFree));
+    say!(text, AnswerWithNote, value = "", note = note)
+}
+
+/// Says that no change helps, or that the search ran out of work. `None` if the remedies are all there is to say.
+pub fn shortfall(text: &Text, prevention: &Prevention) -> Option<String> {
+    match (prevention.remedies.is_empty(), prevention.is_complete) {
+        (true, true) => Some(say!(text, PreventionNone)),
+        (true, false) => Some(say!(text, PreventionUnknown)),
+        (false, true) => None,
+        (false, false) => Some(say!(text, PreventionPartial)),
+    }
+}
+
+/// The whole "Prevented by" line.
+pub fn line(text: &Text, prevention: &Prevention) -> String {
+    let remedies = prevention.remedies.iter();
+    let remedies = remedies.map(|remedy| change(text, remedy) + &price(text, remedy));
+    let items = Vec::from_iter(remedies.chain(shortfall(text, prevention)));
+    say!(text, PreventedBy, list = items.join(" · "))
+}
+
+/// Says that a change has just prevented a harm, and at what cost. A record without an ack does not count as saved.
+pub fn prevented(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
+    let (mut saved, mut withheld, mut others) = (harm.records().to_vec(), Vec::new(), Vec::new());
+    for each in costs {
+        let (numbers, records) = match (harm, each) {
+            (Harm::Loss(_), ChangeCost::Refused(numbers) | ChangeCost::Unacknowledged(numbers)) => {
+                (numbers, Arg::RecordList(numbers))
+            }
+            _ => {
+                others.push(cost(text, each));
+                continue;
+            }
+        };
+        saved.retain(|record| numbers.binary_search(record).is_err());
+        withheld.push(match each {
+            ChangeCost::Refused(_) => say!(text, RemarkRefused, records = records),
+            _ => say!(text, RemarkUnacknowledged, records = records),
+        });
+    }
+    let records = Arg::RecordList(&saved);
+    let gain = match harm {
+        Harm::Loss(lost) if lost.is_empty() => Some(say!(text, RemarkNoLoss)),
+        Harm::Loss(_) if saved.is_empty() => None,
+        Harm::Loss(_) => Some(say!(text, RemarkSaved, records = records)),
+        Harm::Duplicate(_) => Some(say!(text, RemarkNoDuplicate, records = records)),
+        Harm::Skip(_) => Some(say!(text, RemarkNoSkip, records = records)),
+        Harm::Stall { writes: true, .. } => Some(say!(text, RemarkWritesResume)),
+        Harm::Stall { reads: true, .. } => Some(say!(text, RemarkReadsResume)),
+        Harm::Stall { .. } => Some(say!(text, RemarkNotHidden)),
+    };
+    let price = match others.is_empty() {
+        true => costs.is_empty().then(|| say!(text, RemarkFree)),
+        false => Some(say!(text, RemarkCosts, list = list(text, others))),
+    };
+    text.sentences(gain.into_iter().chain(withheld).chain(price))
+}
+
+/// Says how a record fares differently although the answer is the same.
+pub fn record_change(text: &Text, change: RecordChange) -> String {
+    let name = |first| Arg::Records { first, count: 1 };
+    let compared = |times| instead_of(text, times);
+    match change {
+        RecordChange::Outcome(record) => say!(text, RemarkOutcome, record = name(record)),
+        RecordChange::Ack(record, times) => {
+            say!(
+                text,
+                RemarkAck,
+                record = name(record),
+                time = compared(times)
+            )
+        }
+        RecordChange::Hidden(record, times) => {
+            say!(
+                text,
+                RemarkHidden,
+                record = name(record),
+                time = compared(times)
+            )
+        }
+    }
+}
+
+fn cost(text: &Text, cost: &ChangeCost) -> String {
+    let names = Arg::RecordList;
+    match cost {
+        ChangeCost::Refused(records) => say!(text, CostRefused, records = names(records)),
+        ChangeCost::Unacknowledged(records) => {
+            say!(text, CostUnacknowledged, records = names(records))
+        }
+        ChangeCost::Data(Data::Duplicated(records, _)) => {
+            say!(text, CostDuplicated, records = names(records))
+        }
+        ChangeCost::Data(Data::Reordered(records)) => {
+            say!(text, CostReordered, records = names(records))
+        }
+        ChangeCost::Data(Data::Skipped(records)) => {
+            say!(text, CostSkipped, records = names(records))
+        }
+        ChangeCost::Data(Data::Lost {
+            records,
+            initial: 0,
+            ..
+        }) => {
+            say!(text, CostLost, records = names(records))
+        }
+        ChangeCost::Data(_) => say!(text, CostLostCommitted),
+        ChangeCost::Slower(traffic, how) => slowdown(text, *traffic, *how),
+        ChangeCost::Hidden => say!(text, CostHidden),
+        ChangeCost::FailedSends(count) => say!(text, CostFailed, n = *count),
+        ChangeCost::FewerCopies(copies) => say!(text, CostCopies, n = copies.fewest),
+    }
+}
+
+fn slowdown(text: &Text, traffic: Traffic, how: Slowdown) -> String {
+    let traffic = Arg::Said(match traffic {
+        Traffic::Writes => Key::CostWrites,
+        Traffic::Reads => Key::CostReads,
+        Traffic::Both => Key::CostBoth,
+    });
+    match how {
+        Slowdown::Endless => say!(text, CostEndless, traffic = traffic),
+        Slowdown::Late(time) => say!(text, CostLate, traffic = traffic, time = duration(time)),
+        Slowdown::Stop { before, after } => {
+            let time = match before.0 {
+                0 => duration(after),
+                _ => instead_of(text, [before, after]),
+            };
+            say!(text, CostStop, traffic = traffic, time = time)
+        }
+    }
+}
+
+fn instead_of(text: &Text, times: [Millis; 2]) -> String {
+    let [before, time] = times.map(duration);
+    say!(text, CostInsteadOf, time = time, before = before)
+}

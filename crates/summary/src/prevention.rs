@@ -1,0 +1,130 @@
+//! Finds the smallest changes of settings that prevent a run's worst harm, by running them.
+
+mod candidates;
+mod cost;
+mod harm;
+mod json;
+
+use std::collections::VecDeque;
+
+use highwater_core::scenario::Script;
+use highwater_core::sim::{self, Run, Verdict};
+
+pub use cost::{ChangeCost, Slowdown, Traffic};
+pub use harm::Harm;
+pub use json::PreventionJson;
+
+use crate::Answer;
+use crate::trial::{SettingsChange, SettingsTrial};
+use candidates::{Candidate, candidates};
+
+/// The most events in one run of a search. A page cannot respond during a run.
+const MAX_RUN_EVENTS: u32 = 60_000;
+/// The most events in all runs of a search.
+const MAX_SEARCH_EVENTS: usize = 600_000;
+
+/// The changes of settings that prevent a run's worst harm.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Prevention {
+    /// The harm that they prevent.
+    pub harm: Harm,
+    /// The smallest changes that prevent it, cheapest first.
+    pub remedies: Vec<Remedy>,
+    /// False if a change was left untried or its run was cut off, so that there may be more.
+    pub is_complete: bool,
+}
+
+/// A change whose run does not have the harm.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Remedy {
+    /// The change and its answer.
+    pub trial: SettingsTrial,
+    /// Everything that the change makes worse.
+    pub costs: Vec<ChangeCost>,
+}
+
+impl Prevention {
+    /// Runs a whole search. `run` and `answer` are those of `script`. Returns `None` if the run did no harm.
+    pub fn of(script: &Script, run: &Run, answer: &Answer) -> Option<Prevention> {
+        let mut search = PreventionSearch::new(script, run, answer)?;
+        while search.result().is_none() {
+            search.step();
+        }
+        Some(search.found)
+    }
+}
+
+/// A search that advances by one run at a time, so that a page can respond in between.
+#[derive(Clone, Debug)]
+pub struct PreventionSearch {
+    script: Script,
+    answer: Answer,
+    verdict: Verdict,
+    pending: VecDeque<Candidate>,
+    events_left: usize,
+    found: Prevention,
+}
+
+impl PreventionSearch {
+    /// Prepares a search without running anything. See [`Prevention::of`].
+    pub fn new(script: &Script, run: &Run, answer: &Answer) -> Option<PreventionSearch> {
+        let harm = Harm::of(run, answer)?;
+        let is_short = run.events.len() < MAX_RUN_EVENTS as usize;
+        Some(PreventionSearch {
+            script: script.clone(),
+            answer: answer.clone(),
+            verdict: sim::verdict(run),
+            pending: match is_short {
+                true => candidates(script.settings(), &harm).into(),
+                false => VecDeque::new(),
+            },
+            events_left: MAX_SEARCH_EVENTS,
+            found: Prevention {
+                harm,
+                remedies: Vec::new(),
+                is_complete: is_short,
+            },
+        })
+    }
+
+    /// The result, once the search has finished.
+    pub fn result(&self) -> Option<&Prevention> {
+        self.pending.is_empty().then_some(&self.found)
+    }
+
+    /// Tries the next change.
+    pub fn step(&mut self) {
+        let Some(Candidate { size, change }) = self.pending.pop_front() else {
+            return;
+        };
+        if let Some(remedy) = self.attempt(change) {
+            // Larger changes, and other values of the same settings, are no longer the smallest.
+            let works = &remedy.trial.change;
+            (self.pending).retain(|next| next.size == size && !next.change.covers(works));
+            self.found.remedies.push(remedy);
+            (self.found.remedies).sort_by_key(|remedy| cost::price(&remedy.costs));
+        }
+        if self.events_left == 0 && !self.pending.is_empty() {
+            self.pending.clear();
+            self.found.is_complete = false;
+        }
+    }
+
+    fn attempt(&mut self, change: SettingsChange) -> Option<Remedy> {
+        let script = change.apply(&self.script)?;
+        let run = sim::run_watched(script.scenario(), MAX_RUN_EVENTS, &mut |_, _| {});
+        self.events_left = self.events_left.saturating_sub(run.events.len());
+        if run.cut_off {
+            self.found.is_complete = false;
+            return None;
+        }
+        let (harm, answer) = (&self.found.harm, Answer::of(&run));
+        harm.is_absent_from(&answer).then(|| Remedy {
+            costs: harm.costs(
+                [&self.answer, &answer],
+                [&self.verdict, &sim::verdict(&run)],
+            ),
+            trial: SettingsTrial::new(&self.answer, change, answer),
+        })
+    }
+}

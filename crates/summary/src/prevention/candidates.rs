@@ -1,0 +1,116 @@
+//! The changes of settings that a search tries.
+
+use highwater_core::kafka::rules::Version;
+use highwater_core::kafka::settings::{Acks, OffsetReset, Settings};
+use highwater_core::scenario::names;
+
+use super::Harm;
+use crate::trial::SettingsChange;
+
+const IDEMPOTENCE: &str = "enable.idempotence";
+
+/// A change to try.
+#[derive(Clone, Debug)]
+pub(super) struct Candidate {
+    /// The number of decisions in the change. A setting counts as one together with its prerequisites.
+    pub size: usize,
+    pub change: SettingsChange,
+}
+
+/// The changes to try, smallest first. Of the values of one setting, the nearest comes first.
+///
+/// Every change is tried alone. Only those that work against this kind of harm are combined.
+pub(super) fn candidates(settings: &Settings, harm: &Harm) -> Vec<Candidate> {
+    let (mut helpful, mut opposite) = (for_durability(settings), for_availability(settings));
+    if matches!(harm, Harm::Stall { .. }) {
+        std::mem::swap(&mut helpful, &mut opposite);
+    }
+    if !settings.elr {
+        helpful.insert(0, one("eligible.leader.replicas", "on"));
+    } else if settings.elr_enabled() {
+        opposite.push(one("eligible.leader.replicas", "off"));
+    }
+    if matches!(harm, Harm::Skip(_) | Harm::Stall { .. })
+        && settings.auto_offset_reset != OffsetReset::Earliest
+    {
+        helpful.push(one("auto.offset.reset", "earliest"));
+    }
+    let newer = Version::ALL.into_iter().filter(|v| *v > settings.version);
+    let releases = Vec::from_iter(newer.map(|version| one("kafka.version", version)));
+
+    let mut combinations = vec![Candidate {
+        size: 0,
+        change: SettingsChange::default(),
+    }];
+    for addition in helpful.iter().chain(releases.last()) {
+        let extend = |base: &Candidate| {
+            let change = base.change.merged(addition)?;
+            let size = base.size + 1;
+            Some(Candidate { size, change })
+        };
+        combinations.extend(Vec::from_iter(combinations.iter().filter_map(extend)));
+    }
+    combinations.retain(|candidate| candidate.size > 1);
+    combinations.sort_by_key(|candidate| candidate.size);
+    let singles = helpful.into_iter().chain(opposite).chain(releases);
+    let singles = singles.map(|change| Candidate { size: 1, change });
+    singles.chain(combinations).collect()
+}
+
+fn one(name: &str, value: impl ToString) -> SettingsChange {
+    SettingsChange::from_iter([(name, value.to_string())])
+}
+
+/// The changes that protect records.
+fn for_durability(settings: &Settings) -> Vec<SettingsChange> {
+    let mut changes = Vec::new();
+    if settings.acks != Acks::All {
+        changes.push(one("acks", "all"));
+    }
+    if settings.unclean_leader_election {
+        changes.push(one("unclean.leader.election.enable", false));
+    }
+    let higher = settings.min_insync_replicas as usize + 1..=settings.replicas.len();
+    changes.extend(higher.map(|min| one("min.insync.replicas", min)));
+    if !settings.idempotence_in_force() {
+        changes.extend(idempotence(settings));
+    }
+    changes
+}
+
+/// The changes that keep a partition writable. `acks=0` is not among them, because it only hides failures.
+fn for_availability(settings: &Settings) -> Vec<SettingsChange> {
+    let min = (settings.min_insync_replicas as usize).min(settings.replicas.len() + 1);
+    let mut changes = Vec::from_iter((1..min).rev().map(|min| one("min.insync.replicas", min)));
+    if !settings.unclean_leader_election {
+        changes.push(one("unclean.leader.election.enable", true));
+    }
+    // A producer with explicit idempotence refuses to start with another acks than all.
+    if settings.acks != Acks::Leader && (!settings.idempotence || settings.idempotence_by_default) {
+        changes.push(one("acks", 1));
+    }
+    changes
+}
+
+/// Idempotence with the prerequisites that these settings lack. `None` if only the release lacks it.
+fn idempotence(settings: &Settings) -> Option<SettingsChange> {
+    let mut enabled = settings.clone();
+    if !settings.idempotence {
+        // Under Kafka's defaults this moves some of the prerequisites too.
+        names::set(&mut enabled, IDEMPOTENCE, "true").ok()?;
+    }
+    let limit = settings.idempotent_in_flight_limit();
+    let needs = [
+        (!settings.idempotence, IDEMPOTENCE, "true"),
+        (enabled.acks != Acks::All, "acks", "all"),
+        (enabled.retries == 0, "retries", "1"),
+        (
+            settings.rules.idempotence && enabled.max_in_flight > limit,
+            "max.in.flight.requests.per.connection",
+            &limit.to_string(),
+        ),
+    ];
+    let lacking = needs.into_iter().filter(|(is_lacking, ..)| *is_lacking);
+    let change = SettingsChange::from_iter(lacking.map(|(_, name, value)| (name, value)));
+    (change != SettingsChange::default()).then_some(change)
+}

@@ -1,0 +1,178 @@
+//! The costs of a change that prevents a harm.
+
+use std::cmp::Reverse;
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::sim::{RecordVerdict, Verdict};
+
+use super::harm::{Harm, hides_records, stays_stopped};
+use crate::Records;
+use crate::answer::{Answer, Availability, Copies, Data, Part, Period};
+use crate::trial::{AnswerDiff, PartChange};
+
+/// Something that a change makes worse.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ChangeCost {
+    /// These records escape the harm only because the brokers refuse them.
+    Refused(Records),
+    /// These records escape the harm, but the producer gets no ack for them.
+    Unacknowledged(Records),
+    /// Records come to another harm. This is the Data part of the new answer.
+    Data(Data),
+    /// Writes, reads or both are served worse.
+    Slower(Traffic, Slowdown),
+    /// A record in the log never becomes readable.
+    Hidden,
+    /// This many other sends fail that did not before.
+    FailedSends(u64),
+    /// A record has fewer copies at its ack.
+    FewerCopies(Copies),
+}
+
+/// The requests that a [`Slowdown`] affects.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Traffic {
+    /// The producer's.
+    Writes,
+    /// The consumer's.
+    Reads,
+    /// Those of both clients.
+    Both,
+}
+
+/// How writes or reads are served worse.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Slowdown {
+    /// They stay stopped.
+    Endless,
+    /// They stop for longer.
+    Stop {
+        /// The longest stop without the change. Zero if there was none.
+        before: Millis,
+        /// The longest stop with it.
+        after: Millis,
+    },
+    /// They take up to this long.
+    Late(Millis),
+}
+
+impl Slowdown {
+    fn of(before: Availability, after: Availability) -> Option<Slowdown> {
+        if PartChange::of_availability(before, after) != PartChange::Worse {
+            return None;
+        }
+        if stays_stopped(after) {
+            return Some(Slowdown::Endless);
+        }
+        let is_longer = |old, new| PartChange::of_durations(old, new) == PartChange::Worse;
+        let late = after.late().and_then(Period::duration);
+        if let Some(late) = late.filter(|late| is_longer(before.delay(), *late)) {
+            return Some(Slowdown::Late(late));
+        }
+        let before = before.stop.map_or(Millis(0), Period::length);
+        let after = after.stop?.duration()?;
+        is_longer(before, after).then_some(Slowdown::Stop { before, after })
+    }
+
+    /// Whether one phrase can describe both.
+    fn resembles(self, other: Slowdown) -> bool {
+        let is_same = |a, b| PartChange::of_durations(a, b) == PartChange::Same;
+        match (self, other) {
+            (Slowdown::Endless, Slowdown::Endless) => true,
+            (Slowdown::Late(a), Slowdown::Late(b)) => is_same(a, b),
+            (
+                Slowdown::Stop { before, after },
+                Slowdown::Stop {
+                    before: b,
+                    after: a,
+                },
+            ) => is_same(before, b) && is_same(after, a),
+            _ => false,
+        }
+    }
+}
+
+impl Harm {
+    /// Lists the costs of a change that prevents this harm, given the answers and verdicts before and after it.
+    pub fn costs(&self, [before, after]: [&Answer; 2], verdicts: [&Verdict; 2]) -> Vec<ChangeCost> {
+        let (refused, unacknowledged) = withheld(self.records(), verdicts);
+        let explained = before.failed + (refused.len() + unacknowledged.len()) as u64;
+        let mut costs = Vec::new();
+        if !refused.is_empty() {
+            costs.push(ChangeCost::Refused(refused));
+        }
+        if !unacknowledged.is_empty() {
+            costs.push(ChangeCost::Unacknowledged(unacknowledged));
+        }
+        let diff = AnswerDiff::new(before, after);
+        let harms_records = matches!(
+            after.data,
+            Data::Lost { .. } | Data::Duplicated(..) | Data::Reordered(_) | Data::Skipped(_)
+        );
+        if harms_records && diff.differs(Part::Data) {
+            costs.push(ChangeCost::Data(after.data.clone()));
+        }
+        match (
+            Slowdown::of(before.writes, after.writes),
+            Slowdown::of(before.reads, after.reads),
+        ) {
+            (Some(writes), Some(reads)) if writes.resembles(reads) => {
+                costs.push(ChangeCost::Slower(Traffic::Both, writes));
+            }
+            (writes, reads) => {
+                costs.extend(writes.map(|how| ChangeCost::Slower(Traffic::Writes, how)));
+                costs.extend(reads.map(|how| ChangeCost::Slower(Traffic::Reads, how)));
+            }
+        }
+        if hides_records(after) && !hides_records(before) && !stays_stopped(after.reads) {
+            costs.push(ChangeCost::Hidden);
+        }
+        if after.failed > explained {
+            costs.push(ChangeCost::FailedSends(after.failed - explained));
+        }
+        // An ack with a single copy is a risk even if the run had no ack before.
+        let fewest_before = before.copies.map_or(2, |copies| copies.fewest);
+        let is_weaker = |copies: &Copies| copies.fewest < fewest_before.min(copies.replicas);
+        costs.extend(after.copies.filter(is_weaker).map(ChangeCost::FewerCopies));
+        costs
+    }
+}
+
+/// The harmed records that are refused after the change, and the others that get no ack.
+fn withheld(harmed: &[u64], [before, after]: [&Verdict; 2]) -> (Records, Records) {
+    let (mut refused, mut unacknowledged) = (Vec::new(), Vec::new());
+    for &record in harmed {
+        let was_acked = find(before, record).is_some_and(|old| old.acknowledged.is_some());
+        match find(after, record) {
+            Some(new) if new.is_refused() => refused.push(record),
+            Some(new) if new.acknowledged.is_some() || (new.in_final_log && !was_acked) => {}
+            _ => unacknowledged.push(record),
+        }
+    }
+    (refused, unacknowledged)
+}
+
+fn find(verdict: &Verdict, record: u64) -> Option<&RecordVerdict> {
+    let index = verdict.records.binary_search_by_key(&record, |r| r.record);
+    verdict.records.get(index.ok()?)
+}
+
+/// A sort key by which the change with the least serious worst cost comes first.
+pub(super) fn price(costs: &[ChangeCost]) -> Vec<(u8, u64)> {
+    let weight = |cost: &ChangeCost| match cost {
+        ChangeCost::Data(data) => (7, data.lost().len() as u64),
+        ChangeCost::Slower(_, Slowdown::Endless) => (6, 0),
+        ChangeCost::Hidden => (5, 0),
+        ChangeCost::Refused(records) | ChangeCost::Unacknowledged(records) => {
+            (4, records.len() as u64)
+        }
+        ChangeCost::FailedSends(count) => (3, *count),
+        ChangeCost::FewerCopies(copies) => (2, (copies.replicas - copies.fewest) as u64),
+        ChangeCost::Slower(_, Slowdown::Stop { after: time, .. } | Slowdown::Late(time)) => {
+            (1, time.0)
+        }
+    };
+    let mut weights = Vec::from_iter(costs.iter().map(weight));
+    weights.sort_by_key(|weight| Reverse(*weight));
+    weights
+}

@@ -1,0 +1,94 @@
+//! The lasting harm of a run.
+
+use highwater_core::sim::{self, Run};
+
+use crate::Records;
+use crate::answer::{Answer, Availability, Data};
+
+/// A harm that outlasts the run. The variants are in order from worst to least.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Harm {
+    /// These records are lost. The list is empty if only records of the initial state are.
+    Loss(Records),
+    /// These records are in the log more than once.
+    Duplicate(Records),
+    /// The consumer passed these records without reading them.
+    Skip(Records),
+    /// Service does not resume. These usually have one cause, so a change must end all that apply.
+    Stall {
+        /// Whether writes stay stopped.
+        writes: bool,
+        /// Whether reads stay stopped.
+        reads: bool,
+        /// Whether a record in the log never becomes readable.
+        hidden: bool,
+    },
+}
+
+impl Harm {
+    /// The worst lasting harm of a run, if it has one.
+    pub fn of(run: &Run, answer: &Answer) -> Option<Harm> {
+        match &answer.data {
+            Data::Lost { records, .. } => Some(Harm::Loss(records.clone())),
+            Data::Duplicated(records, _) => Some(Harm::Duplicate(records.clone())),
+            Data::Skipped(records) => Some(Harm::Skip(records.clone())),
+            _ if answer.cut_off => None,
+            _ => {
+                let (writes, reads) = (stays_stopped(answer.writes), stays_stopped(answer.reads));
+                let hidden = hides_records(answer) && !has_expiring_transaction(run);
+                (writes || reads || hidden).then_some(Harm::Stall {
+                    writes,
+                    reads,
+                    hidden,
+                })
+            }
+        }
+    }
+
+    /// The harmed records that the script sent.
+    pub fn records(&self) -> &[u64] {
+        match self {
+            Harm::Loss(records) | Harm::Duplicate(records) | Harm::Skip(records) => records,
+            Harm::Stall { .. } => &[],
+        }
+    }
+
+    /// Whether another run is known not to have this harm. Its Data part names only the worst outcome, so a worse one
+    /// may conceal this harm.
+    pub fn is_absent_from(&self, other: &Answer) -> bool {
+        match (self, &other.data) {
+            _ if other.cut_off => false,
+            (
+                &Harm::Stall {
+                    writes,
+                    reads,
+                    hidden,
+                },
+                _,
+            ) => {
+                !((writes && other.writes.is_still_stopped())
+                    || (reads && other.reads.is_still_stopped())
+                    || (hidden && hides_records(other)))
+            }
+            (_, Data::Lost { .. })
+            | (Harm::Duplicate(_) | Harm::Skip(_), Data::Duplicated(..))
+            | (Harm::Skip(_), Data::Reordered(_) | Data::Skipped(_)) => false,
+            _ => true,
+        }
+    }
+}
+
+/// Whether a stop never ends.
+pub(super) fn stays_stopped(service: Availability) -> bool {
+    service.is_still_stopped()
+}
+
+/// Whether a record in the log is still unreadable when the run ends.
+pub(super) fn hides_records(answer: &Answer) -> bool {
+    (answer.reads.longest_wait).is_some_and(|wait| wait.end.is_none())
+}
+
+/// Whether the run ends before a transaction's timeout, which would make the records behind it readable.
+fn has_expiring_transaction(run: &Run) -> bool {
+    (sim::impact(run).open_transaction).is_some_and(|open| open.expires.is_some())
+}

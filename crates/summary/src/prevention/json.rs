@@ -1,0 +1,38 @@
+//! An answer with the changes that prevent its harm, as `highwater run` prints it. `docs/run-json.md` describes the
+//! format.
+
+use serde::Serialize;
+
+use super::{Prevention, Remedy};
+use crate::{Answer, AnswerJson};
+
+/// The JSON form of an [`Answer`] and its [`Prevention`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct PreventionJson {
+    #[serde(flatten)]
+    answer: AnswerJson,
+    prevented_by: Vec<RemedyJson>,
+    prevented_by_complete: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+struct RemedyJson {
+    set: Vec<String>,
+    answer: AnswerJson,
+}
+
+impl PreventionJson {
+    /// `prevention` is `None` for a run that did no harm.
+    pub fn new(answer: &Answer, prevention: Option<&Prevention>) -> PreventionJson {
+        let remedy = |Remedy { trial, .. }: &Remedy| RemedyJson {
+            set: Vec::from_iter((trial.change.pairs()).map(|(name, to)| format!("{name}={to}"))),
+            answer: AnswerJson::from(&trial.answer),
+        };
+        let remedies = prevention.into_iter().flat_map(|found| &found.remedies);
+        PreventionJson {
+            answer: AnswerJson::from(answer),
+            prevented_by: remedies.map(remedy).collect(),
+            prevented_by_complete: prevention.is_none_or(|found| found.is_complete),
+        }
+    }
+}

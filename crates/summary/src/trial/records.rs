@@ -1,0 +1,61 @@
+//! Compares two runs record by record. An answer names only the worst of each part, so equal answers can hide these
+//! differences.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::sim::impact::Wait;
+use highwater_core::sim::{Impact, RecordVerdict, Verdict};
+
+use super::PartChange;
+use crate::NOTICEABLE;
+
+/// How a record fares differently after a change. Each variant has the record's number first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RecordChange {
+    /// It has another outcome. For example, it is acknowledged in only one of the runs.
+    Outcome(u64),
+    /// It waits for the result of its send for these times, before and after the change.
+    Ack(u64, [Millis; 2]),
+    /// It is hidden from the consumer for these times, before and after the change.
+    Hidden(u64, [Millis; 2]),
+}
+
+impl RecordChange {
+    /// The first record with another outcome, or else with a noticeably different wait. Each array has the run before
+    /// the change and the run after it.
+    pub fn first(verdicts: [&Verdict; 2], impacts: [&Impact; 2]) -> Option<RecordChange> {
+        let [before, after] = verdicts.map(|verdict| &verdict.records);
+        let other_outcome = (0..before.len().max(after.len()))
+            .find(|&index| before.get(index).map(outcome) != after.get(index).map(outcome));
+        if let Some(index) = other_outcome {
+            return Some(RecordChange::Outcome(index as u64 + 1));
+        }
+        before.iter().map(|r| r.record).find_map(|record| {
+            let (old, new) = (impacts[0].record(record)?, impacts[1].record(record)?);
+            let ack = other_wait(old.ack.as_ref(), new.ack.as_ref());
+            let hidden = other_wait(old.hidden.as_ref(), new.hidden.as_ref());
+            (ack.map(|times| RecordChange::Ack(record, times)))
+                .or(hidden.map(|times| RecordChange::Hidden(record, times)))
+        })
+    }
+}
+
+fn outcome(record: &RecordVerdict) -> [bool; 9] {
+    [
+        record.acknowledged.is_some(),
+        record.visible.is_some(),
+        record.lost.is_some(),
+        record.is_refused(),
+        record.duplicated,
+        record.unknown,
+        record.reordered,
+        record.skipped,
+        record.in_final_log,
+    ]
+}
+
+/// The durations of two waits, if both ended and they differ noticeably.
+fn other_wait(before: Option<&Wait>, after: Option<&Wait>) -> Option<[Millis; 2]> {
+    let (before, after) = (before?.duration()?, after?.duration()?);
+    let differs = PartChange::of_durations(before, after) != PartChange::Same;
+    (differs && before.0.abs_diff(after.0) >= NOTICEABLE.0).then_some([before, after])
+}
