@@ -1,16 +1,14 @@
 //! The kinds of figure that Share offers, and the choices that each starts with.
 
 use highwater_core::kafka::settings::Acks;
-use highwater_core::sim::matrix::Toggles;
-use highwater_core::sim::{self, Instant};
+use highwater_core::sim::Instant;
 use highwater_diagram::view::Style;
 use highwater_i18n::arg::millis;
 use highwater_i18n::{Text, say};
-use highwater_summary::{Answer, Part};
+use highwater_summary::Part;
+use highwater_summary::trial::{AnswerDiff, SettingsChange, SettingsTrial};
 
 use crate::link::Playhead;
-use crate::session::comparison::toggle_values;
-use crate::session::matrix::Matrix;
 use crate::session::{Session, query};
 use crate::toggle::Toggle;
 
@@ -83,29 +81,17 @@ pub(super) fn influence(session: &Session) -> [Option<Part>; 4] {
     if result.run.events.len() > MAX_REPEATED_EVENTS {
         return Toggle::ALL.map(|toggle| toggle.exists_in(settings).then_some(Part::Data));
     }
-    let current = toggle_values(Toggles::of(settings));
-    let mut answers: [Vec<Answer>; 4] = Default::default();
-    for toggles in Matrix::new(session.scenario()).all {
-        let values = toggle_values(toggles);
-        let mut changed = (0..4).filter(|&index| values[index] != current[index]);
-        if let (Some(index), None) = (changed.next(), changed.next()) {
-            let mut scenario = result.run.scenario.clone();
-            toggles.apply(&mut scenario.settings);
-            answers[index].push(Answer::of(&sim::run(&scenario)));
-        }
-    }
-    std::array::from_fn(|index| {
-        let differs = |part: &Part| {
-            let mut others = answers[index].iter();
-            others.any(|other| other.differs(result.answer(), *part))
-        };
-        let exists = Toggle::ALL[index].exists_in(settings);
-        BY_WEIGHT.into_iter().find(differs).filter(|_| exists)
+    Toggle::ALL.map(|toggle| {
+        let mut others = toggle.values(settings);
+        others.retain(|value| toggle.exists_in(settings) && *value != toggle.value(settings));
+        let trials = Vec::from_iter(others.into_iter().filter_map(|value| {
+            let change = SettingsChange::from_iter([(toggle.name(), value)]);
+            SettingsTrial::run(&result.script, result.answer(), change)
+        }));
+        let differs = |part: &Part| trials.iter().any(|trial| trial.diff.differs(*part));
+        AnswerDiff::BY_WEIGHT.into_iter().find(differs)
     })
 }
-
-/// The parts of an answer, the most serious first.
-const BY_WEIGHT: [Part; 4] = [Part::Data, Part::Writes, Part::Reads, Part::Copies];
 
 /// The toggle whose values make the most telling table. A weaker acks changes every run, so acks is chosen only if the
 /// run already has a weak one, or nothing else matters.
@@ -115,7 +101,10 @@ pub(super) fn deciding_toggle(session: &Session) -> Toggle {
     }
     let influence = influence(session);
     let with = |part| (1..4).find(|&index| influence[index] == Some(part));
-    Toggle::ALL[BY_WEIGHT.into_iter().find_map(with).unwrap_or(0)]
+    Toggle::ALL[AnswerDiff::BY_WEIGHT
+        .into_iter()
+        .find_map(with)
+        .unwrap_or(0)]
 }
 
 /// The value of the `rows` attribute that lists every value of a toggle.
