@@ -24,7 +24,7 @@ test("a toggle that saves m2 says so with its cost, in the same rows, and writes
   await open(page);
   const row = await scene(page, "declares broker 1 dead").elementHandle();
   await toggle(page, "Unclean election", "off").check();
-  await expect(verdict(page).getByText("m2 is no longer lost. The cost: writes and reads do not resume")).toBeVisible();
+  await expect(verdict(page).getByText("m2 is no longer lost. The cost: writes and reads stay stopped")).toBeVisible();
   expect(await row?.evaluate((element) => element.isConnected && element.textContent)).toContain("No replica can be elected");
   await expect(page).toHaveURL(/scenario=four-toggles&unclean.leader.election.enable=false/);
   await page.getByRole("link", { name: /^Break it yourself/ }).click();

@@ -2,14 +2,12 @@
 
 use highwater_i18n::answer::{self, Part, PartText, Severity};
 use highwater_i18n::say;
-use highwater_lab::explain::NoEffect;
-use highwater_lab::link::{self, Content};
+use highwater_lab::session::Session;
 use highwater_lab::session::playback::Progress;
-use highwater_lab::session::{Command, Session};
 use leptos::prelude::*;
 
+use super::remark::ChangeRemark;
 use crate::i18n::use_text;
-use crate::route::{Route, use_route};
 use crate::store::use_lab;
 
 /// The answer of run A, lined up with that of run B during a comparison. It is hidden while a question is open.
@@ -18,7 +16,6 @@ pub fn Verdict() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let revealed = lab.select(|session| session.until().is_none());
     let progress = lab.select(Session::progress);
-    let no_effect = lab.select(Session::no_effect);
     let is_comparing = Memo::new(move |_| lab.run_b.read().is_some());
     let content = move || {
         view! {
@@ -29,7 +26,7 @@ pub fn Verdict() -> impl IntoView {
                 <Show when=move || is_comparing.get()><CauseLine is_b=true is_comparing /></Show>
                 <FullVerdict />
             </div>
-            {move || no_effect.get().map(|no_effect| view! { <NoEffectNote no_effect /> })}
+            <ChangeRemark />
         }
     };
     view! {
@@ -95,19 +92,9 @@ fn CauseLine(is_b: bool, is_comparing: Memo<bool>) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let cause = move |is_b| answer::cause(text, lab.result(is_b).answer());
     let is_shared = Memo::new(move |_| !is_comparing.get() || cause(false) == cause(true));
-    let saving = move || {
-        lab.with_content(|session| {
-            answer::saving(
-                text,
-                session.answer_before_toggle()?,
-                session.result().answer(),
-            )
-        })
-    };
     view! {
         <p class="verdict-cause" hidden=move || is_b && is_shared.get()>
             {move || (!is_shared.get()).then(|| view! { <b class="run-letter">{if is_b { "B" } else { "A" }}</b>" " })}
-            {move || saving().filter(|_| !is_comparing.get()).map(|words| view! { <b>{words}</b>" " })}
             {move || cause(is_b)}" "
         </p>
     }
@@ -144,28 +131,5 @@ fn FullVerdict() -> impl IntoView {
             {move || verdict(false)}
             {move || lab.run_b.read().is_some().then(|| verdict(true))}
         </div>
-    }
-}
-
-#[component]
-fn NoEffectNote(no_effect: NoEffect) -> impl IntoView {
-    let (lab, text, route) = (use_lab(), use_text(), use_route());
-    let example = no_effect.toggle.example();
-    let label = say!(text, NoEffectExample);
-    let offer = if route == Route::Lab {
-        let open = move |_| lab.dispatch(Command::LoadScenario(example.to_owned()));
-        view! { <button type="button" class="link" on:click=open>{label}</button> }.into_any()
-    } else {
-        let query = link::write(&link::View {
-            content: Content::Library(example.to_owned()),
-            language: Some(text.locale().tag().to_owned()),
-            ..link::View::default()
-        });
-        view! { <a href=format!("{}{query}", route.root()) target="_blank" rel="noopener">{label}</a> }.into_any()
-    };
-    view! {
-        <p class="verdict-note">
-            <b>{say!(text, NoEffectTitle)}</b>" "{text.fill(no_effect.reason, &[])}" "{offer}
-        </p>
     }
 }

@@ -16,6 +16,7 @@ use crate::components::Hidden;
 use crate::components::cluster::ClusterView;
 use crate::components::messages::Diagrams;
 use crate::components::playback::Playback;
+use crate::components::prevention::PreventedBy;
 use crate::components::question::Question;
 use crate::components::records::RecordsTable;
 use crate::components::run_warnings::RunWarnings;
@@ -105,7 +106,7 @@ fn Content(widget: Widget) -> impl IntoView {
         <Prediction widget />
         {(!options.controls.is_empty()).then(|| view! { <Toggles which=options.controls attr:hidden=asking /> })}
         <RunWarnings only=Severity::Warning />
-        {options.answer.then(Verdict)}
+        {options.answer.then(|| view! { <Verdict /><PreventedBy /> })}
         <div class="widget-diagrams" class:widget-pair=move || lab.run_b.read().is_some()>
             {options.cluster.then(|| view! { <ClusterView parts /> })}
             {options.messages.then(|| view! { <Diagrams /> })}

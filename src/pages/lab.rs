@@ -28,6 +28,7 @@ use leptos::prelude::*;
 
 use crate::browser::root;
 use crate::components::playback::Playback;
+use crate::components::prevention::PreventedBy;
 use crate::components::verdict::Verdict;
 use crate::i18n::{Localized, use_language};
 use crate::store::Lab;
@@ -82,6 +83,7 @@ fn LabLayout() -> impl IntoView {
             <Setup />
             <Notices />
             <Verdict />
+            <PreventedBy />
             <Difference />
             <Workspace />
             <div class="lab-playback"><Playback space_key=true /></div>

@@ -9,10 +9,11 @@ use highwater_core::scenario::file::{self, File};
 use highwater_core::scenario::trace::Trace;
 use highwater_core::scenario::{Script, time};
 use highwater_core::sim::{self, json as run_json, replay};
-use highwater_i18n::answer::{self, Answer, AnswerJson};
+use highwater_i18n::answer::{self, Answer};
 use highwater_i18n::transcript::{Detail, transcript, verdict_text};
 use highwater_i18n::warnings::{Severity, script_warnings, warnings};
-use highwater_i18n::{Locale, Text, other_clients, say};
+use highwater_i18n::{Locale, Text, other_clients, prevention, say};
+use highwater_summary::prevention::{Prevention, PreventionJson};
 use serde_json::{Value, json};
 
 use crate::error::{Error, Result};
@@ -55,7 +56,7 @@ impl Args {
             File::Scenario(_) => self.script(&script),
             File::Trace(mut trace) => {
                 self.overrides.apply(&mut trace.settings)?;
-                self.trace(&script, &trace)
+                self.trace(&trace)
             }
         };
         terminal::print(&output)
@@ -74,22 +75,23 @@ impl Args {
                     terminal::warn(&format!("note: {note}"));
                 }
             }
-            return with_answer(run_json::to_json(&run), &run);
+            return with_answer(run_json::to_json(&run), script, &run);
         }
         self.transcript(script, &run)
     }
 
-    fn trace(&self, script: &Script, trace: &Trace) -> String {
+    fn trace(&self, trace: &Trace) -> String {
         let report = replay::report(trace);
         let mut scenario = trace.scenario();
         scenario.settings.isr_tick_phase = report.isr_tick_phase;
         let run = sim::run(&scenario);
+        let script = &Script::from(scenario);
         if self.operator {
             return self.operator_view(&run);
         }
         if self.json {
             let json = run_json::recording_to_json(&run, trace, &report.comparisons());
-            return with_answer(json, &run);
+            return with_answer(json, script, &run);
         }
         format!(
             "{}\n{}",
@@ -122,6 +124,11 @@ impl Args {
             ));
         }
         out.push_str(&format!("\n{}\n", answer::lines(&text, &answer).join("\n")));
+        if self.story
+            && let Some(found) = Prevention::of(script, run, &answer)
+        {
+            out.push_str(&format!("{}\n", prevention::line(&text, &found)));
+        }
         for warning in script_warnings(&text, script, run) {
             let label = match warning.severity {
                 Severity::Warning => say!(text, RunWarning, text = warning.text),
@@ -162,9 +169,11 @@ impl Args {
 }
 
 /// Adds the `answer` key to a run's JSON object, without parsing it again.
-fn with_answer(mut object: String, run: &sim::Run) -> String {
+fn with_answer(mut object: String, script: &Script, run: &sim::Run) -> String {
     object.pop();
-    let answer = json!(AnswerJson::from(&Answer::of(run)));
+    let answer = Answer::of(run);
+    let prevention = Prevention::of(script, run, &answer);
+    let answer = json!(PreventionJson::new(&answer, prevention.as_ref()));
     format!("{object},\"answer\":{answer}}}\n")
 }
 

@@ -5,11 +5,10 @@ pub use highwater_summary::answer::Limit;
 use highwater_summary::answer::{Availability, Data, Reason};
 pub use highwater_summary::{Answer, AnswerJson, Part, Severity};
 
-use crate::arg::{Arg, broker_list, list};
+use crate::arg::{Arg, broker_list};
 use crate::headline::{clause, sentence};
 use crate::impact::{blocker, duration};
-use crate::keys::slot;
-use crate::{Key, Text, say};
+use crate::{Text, say};
 
 /// One part of the answer in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -133,49 +132,6 @@ pub fn lines(text: &Text, answer: &Answer) -> Vec<String> {
         .into();
     lines.extend(Some(cause(text, answer)).filter(|cause| !cause.is_empty()));
     lines
-}
-
-/// Says which records a change of settings saved, and what that cost. `None` if it saved none.
-pub fn saving(text: &Text, before: &Answer, after: &Answer) -> Option<String> {
-    let saved = before.data.lost();
-    if saved.is_empty() || matches!(after.data, Data::Lost { .. } | Data::Incomplete) {
-        return None;
-    }
-    let delay = |of: Part, [old, new]: [Availability; 2], forever: Key, limited: Key| {
-        let value = part(text, after, of).value;
-        (new.delay() > old.delay() && before.differs(after, of)).then(|| {
-            match new.is_still_stopped() {
-                true => text.fill(forever, &[]),
-                false => text.fill(limited, &[(slot::value, Arg::from(&value))]),
-            }
-        })
-    };
-    let writes = delay(
-        Part::Writes,
-        [before.writes, after.writes],
-        Key::ChangeWritesForever,
-        Key::ChangeWrites,
-    );
-    let reads = delay(
-        Part::Reads,
-        [before.reads, after.reads],
-        Key::ChangeReadsForever,
-        Key::ChangeReads,
-    );
-    let mut costs: Vec<String> = writes.into_iter().chain(reads).collect();
-    if costs.len() == 2 && after.writes.is_still_stopped() && after.reads.is_still_stopped() {
-        costs = vec![say!(text, ChangeBothForever)];
-    }
-    costs.extend(failures(text, after).filter(|_| after.failed > before.failed));
-    let cost = if costs.is_empty() {
-        say!(text, ChangeIsFree)
-    } else {
-        say!(text, ChangeCosts, list = list(text, costs))
-    };
-    Some(text.sentences([
-        say!(text, ChangeSaves, records = Arg::RecordList(saved)),
-        cost,
-    ]))
 }
 
 /// A result and its notes.

@@ -8,7 +8,7 @@ use highwater_core::kafka::message::{Body, Node};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::parse;
 use highwater_core::sim::{self, Run};
-use highwater_i18n::answer::{Answer, lines, saving};
+use highwater_i18n::answer::{Answer, lines};
 use highwater_i18n::{Text, every_language};
 use highwater_summary::answer::Period;
 
@@ -149,24 +149,6 @@ fn featured_answers_fit_their_titles() {
     ] {
         assert_answer(script, "", phrases);
     }
-}
-
-#[test]
-fn a_setting_that_saves_a_record_names_its_cost() {
-    let change = |settings| {
-        let [before, after] = ["", settings].map(|each| Answer::of(&run("four-toggles", each)));
-        saving(&Text::english(), &before, &after)
-    };
-    assert_eq!(change("acks=1"), None);
-    assert!(
-        change("eligible.leader.replicas=on")
-            .unwrap()
-            .ends_with("costs nothing.")
-    );
-    assert_eq!(
-        change("unclean.leader.election.enable=false").unwrap(),
-        "m2 is no longer lost. The cost: writes and reads do not resume."
-    );
 }
 
 fn random_runs() -> impl Iterator<Item = (u64, Run)> {

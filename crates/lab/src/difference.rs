@@ -5,7 +5,8 @@ use highwater_core::sim::compare::{Kind, Moment, Subject};
 use highwater_i18n::because::because;
 use highwater_i18n::difference::sentence;
 use highwater_i18n::impact::blocker;
-use highwater_i18n::{Text, say};
+use highwater_i18n::{Text, answer, say};
+use highwater_summary::trial::AnswerDiff;
 
 use crate::session::RunResult;
 use crate::session::comparison::{ComparedRun, reason};
@@ -30,10 +31,15 @@ pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> Summary {
     let settings =
         changed.map(|(name, a, b)| say!(text, DifferenceOf, subject = name, a = a, b = b));
     let Some(first) = b.comparison.first() else {
-        let title = match differences.len() {
+        let differing = AnswerDiff::new(a.answer(), b.result.answer()).leading_part();
+        let title = match (differing, differences.len()) {
             _ if b.comparison.cut_off => say!(text, ComparisonIncomplete),
-            0 => say!(text, NoDifference),
-            n => say!(text, NoDifferenceTiming, n = n),
+            (Some(part), _) => {
+                let name = answer::part(text, a.answer(), part).name;
+                say!(text, RemarkOnlyPart, name = name)
+            }
+            (None, 0) => say!(text, NoDifference),
+            (None, n) => say!(text, NoDifferenceTiming, n = n),
         };
         return Summary {
             title,

@@ -1,16 +1,27 @@
-//! Explains why changing a toggle (one of the four main settings) did not change the outcome.
+//! Remarks on a change of settings: the harm that it prevented, or why the answer stayed the same.
 
 use std::mem::discriminant;
 
 use highwater_core::kafka::event::{Election, Event, EventKind};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::Run;
-use highwater_core::sim::verdict::{RecordVerdict, Verdict};
 use highwater_i18n::Key;
-use highwater_summary::Part;
+use highwater_summary::prevention::{ChangeCost, Harm};
+use highwater_summary::trial::{AnswerDiff, PartChange, RecordChange};
 
 use crate::session::run_result::RunResult;
 use crate::toggle::Toggle;
+
+/// A remark on a change of settings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Remark {
+    /// The change prevented this harm, at these costs.
+    Prevented(Harm, Vec<ChangeCost>),
+    /// The answer is the same, but a record fares differently.
+    Record(RecordChange),
+    /// Neither the answer nor any record is affected.
+    NoEffect(NoEffect),
+}
 
 /// A change to one of the four main settings that did not change the run's outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,18 +32,37 @@ pub struct NoEffect {
     pub reason: Key,
 }
 
-/// Explains why changing the setting `toggle` had no effect, given the runs before and after the change. Returns `None`
-/// if their outcomes differ or are incomplete.
-pub fn no_effect(toggle: Toggle, before: &RunResult, after: &RunResult) -> Option<NoEffect> {
-    let runs = [&before.run, &after.run];
-    let settings = &after.run.scenario.settings;
-    if toggle.value(&before.run.scenario.settings) == toggle.value(settings)
-        || runs.iter().any(|run| run.cut_off)
-        || !same_outcome(&before.verdict, &after.verdict)
-        || !same_impact(before, after)
+/// The remark on a change that prevented the worst harm of the run `before`.
+pub fn prevented(before: &RunResult, after: &RunResult) -> Option<Remark> {
+    let harm = Harm::of(&before.run, before.answer())?;
+    let answers = [before.answer(), after.answer()];
+    let costs = (harm.is_absent_from(after.answer()))
+        .then(|| harm.costs(answers, [&before.verdict, &after.verdict]))?;
+    Some(Remark::Prevented(harm, costs))
+}
+
+/// The remark on a change of `toggle` that left the answer as it was. Returns `None` if the answers differ or are
+/// incomplete.
+pub fn same_answer(toggle: Toggle, before: &RunResult, after: &RunResult) -> Option<Remark> {
+    let both = [before, after];
+    let [old, new] = both.map(|result| toggle.value(&result.run.scenario.settings));
+    let [was_down, is_down] =
+        both.map(|result| result.verdict.unavailable.as_ref().map(discriminant));
+    if old == new
+        || both.iter().any(|result| result.run.cut_off)
+        || AnswerDiff::new(before.answer(), after.answer()).overall() != PartChange::Same
     {
         return None;
     }
+    match RecordChange::first(both.map(|r| &r.verdict), both.map(|r| &r.impact)) {
+        Some(change) => Some(Remark::Record(change)),
+        None => (was_down == is_down).then(|| Remark::NoEffect(no_effect(toggle, before, after))),
+    }
+}
+
+fn no_effect(toggle: Toggle, before: &RunResult, after: &RunResult) -> NoEffect {
+    let runs = [&before.run, &after.run];
+    let settings = &after.run.scenario.settings;
     let elected = |how| {
         runs.iter()
             .flat_map(|run| &run.events).any(|event| matches!(event.kind, EventKind::PartitionChanged { election, .. } if election == how))
@@ -67,36 +97,7 @@ pub fn no_effect(toggle: Toggle, before: &RunResult, after: &RunResult) -> Optio
         Toggle::Elr if elected(Election::FromElr) => Key::NoEffectElection,
         Toggle::Elr => Key::NoEffectElrUnused,
     };
-    Some(NoEffect { toggle, reason })
-}
-
-/// Whether each record has the same outcome in both runs, and the partition is equally available. Ignores timing.
-fn same_outcome(a: &Verdict, b: &Verdict) -> bool {
-    let fate = |r: &RecordVerdict| {
-        [
-            r.acknowledged.is_some(),
-            r.lost.is_some(),
-            r.is_refused(),
-            r.duplicated,
-            r.unknown,
-            r.reordered,
-            r.skipped,
-        ]
-    };
-    let unacknowledged_survivor = |r: &RecordVerdict| r.unknown && r.in_final_log;
-    let summary = |r| (fate(r), unacknowledged_survivor(r));
-    a.lost_initial == b.lost_initial
-        && a.unavailable.as_ref().map(discriminant) == b.unavailable.as_ref().map(discriminant)
-        && a.records
-            .iter()
-            .map(summary)
-            .eq(b.records.iter().map(summary))
-}
-
-/// Whether two runs have the same answer.
-fn same_impact(a: &RunResult, b: &RunResult) -> bool {
-    let (a, b) = (a.answer(), b.answer());
-    Part::ALL.iter().all(|part| !a.differs(b, *part))
+    NoEffect { toggle, reason }
 }
 
 fn smallest_isr(run: &Run) -> usize {

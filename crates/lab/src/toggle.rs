@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names;
-use highwater_i18n::{Text, say};
+use highwater_i18n::{Text, prevention, say};
 
 /// One of the four main settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,12 +48,7 @@ impl Toggle {
 
     /// The short name with the current value, such as `acks=1` or "ELR on".
     pub fn describe(self, text: &Text, settings: &Settings) -> String {
-        let separator = match self {
-            Toggle::Acks | Toggle::MinIsr => '=',
-            Toggle::Unclean | Toggle::Elr => ' ',
-        };
-        let value = value_label(text, &self.value(settings));
-        format!("{}{separator}{value}", self.label(text))
+        prevention::setting(text, self.name(), &self.value(settings))
     }
 
     /// Whether the scenario's Kafka release has this setting.

@@ -67,6 +67,7 @@ fn story_prints_the_scenes_and_the_answer_in_any_language() {
     ] {
         assert!(out.lines().any(|found| found == line), "{line} in {out}");
     }
+    assert!(out.contains("\nPrevented by: acks=all ("), "{out}");
     assert!(printed(&[&name, "--story", "--lang", "ko"]).contains("4. 브로커 1 비정상 종료"));
     assert!(printed(&[&name, "--lang", "zh"]).contains("写入：中断 9.6 s"));
 }
@@ -84,7 +85,26 @@ fn json_has_the_answer() {
     let expected = serde_json::json!({
         "lost": [2], "fewest_copies": 2, "writes_stopped_ms": 10110, "reads_stopped_ms": 10096, "reads_late_ms": 3
     });
-    assert_eq!(answer(&[]), expected);
+    let mut found = answer(&[]);
+    let keys = found.as_object_mut().unwrap();
+    let docs =
+        std::fs::read_to_string(crate::support::repository().join("docs/run-json.md")).unwrap();
+    let (_, section) = docs.split_once("## Answer").unwrap();
+    let remedy_keys = keys["prevented_by"][0].as_object().unwrap().keys();
+    for key in keys.keys().chain(remedy_keys) {
+        assert!(section.contains(&format!("`{key}`")), "{key}");
+    }
+    assert_eq!(keys.remove("prevented_by_complete").unwrap(), true);
+    let remedies = keys.remove("prevented_by").unwrap();
+    assert_eq!(found, expected);
+    let mut fixed = answer(&["--set", "eligible.leader.replicas=on"]);
+    let keys = fixed.as_object_mut().unwrap();
+    assert_eq!(keys.remove("prevented_by").unwrap(), serde_json::json!([]));
+    keys.remove("prevented_by_complete");
+    assert_eq!(
+        remedies[0],
+        serde_json::json!({ "set": ["eligible.leader.replicas=on"], "answer": fixed })
+    );
     assert!(answer(&["--set", "unclean=false"])["writes_stopped_ms"].is_null());
     assert!(answer(&["--set", "acks=0"])["fewest_copies"].is_null());
 }

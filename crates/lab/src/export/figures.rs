@@ -7,7 +7,8 @@ use highwater_diagram::view::Style;
 use highwater_i18n::answer::{self, Part};
 use highwater_i18n::arg::millis;
 use highwater_i18n::warnings::{Severity, script_warnings};
-use highwater_i18n::{Text, say};
+use highwater_i18n::{Text, prevention, say};
+use highwater_summary::prevention::Prevention;
 
 use super::messages;
 use super::options::ExportOptions;
@@ -45,7 +46,7 @@ pub fn draw(
     let mut blocks = vec![match session.question() {
         Some(question) => Figure::paragraph(TextStyle::TITLE, &question.wording(text), width),
         None if options.without_answer => Figure::default(),
-        None => each_run(&mut |side| verdict(text, results[side], session.progress(), run_width)),
+        None => each_run(&mut |side| verdict(text, session, results[side], run_width)),
     }];
     if options.cluster {
         // The time matters only beside an answer or a diagram, which cover other moments too.
@@ -119,20 +120,26 @@ pub fn draw(
     (Figure::column(GAP, blocks), descriptions[0].join(" "))
 }
 
-fn verdict(text: &Text, result: &RunResult, progress: Progress, width: u32) -> Figure {
+fn verdict(text: &Text, session: &Session, result: &RunResult, width: u32) -> Figure {
     let parts = Part::ALL.map(|part| answer::part(text, result.answer(), part));
     let mut cause = answer::cause(text, result.answer());
     // The cluster view may show an earlier instant.
-    if progress != Progress::Finished {
+    if session.progress() != Progress::Finished {
         cause = format!("{} · {cause}", say!(text, EndResult));
     }
     let warnings = script_warnings(text, &result.script, &result.run).into_iter();
     let warnings = warnings
         .filter(|warning| warning.severity == Severity::Warning && !cause.contains(&warning.text));
     let warnings = text.sentences(warnings.map(|warning| warning.text));
+    // In a comparison, run B is the change that was tried.
+    let prevented_by = (session.compared().is_none())
+        .then(|| Prevention::of(&result.script, &result.run, result.answer()))
+        .flatten()
+        .map_or_else(String::new, |found| prevention::line(text, &found));
     let blocks = [
         figure::answer(&parts, width),
         Figure::paragraph(TextStyle::LEAD, &cause, width),
+        Figure::paragraph(TextStyle::BODY, &prevented_by, width),
         Figure::paragraph(TextStyle::BODY, &warnings, width),
     ];
     Figure::column(6, blocks)

@@ -192,6 +192,21 @@ fn the_default_picture_has_the_answer_and_every_scene() {
 }
 
 #[test]
+fn a_picture_says_what_prevents_the_harm_unless_that_gives_a_question_away() {
+    let has_line = |query: &str| {
+        let link = format!("?scenario=empty-disk{query}");
+        draws(
+            &export_widget(&Text::english(), &link, WIDTH),
+            "Prevented by: ELR on",
+        )
+    };
+    assert!(has_line(""));
+    for query in ["&question=lost", "&answer=off", "&b.acks=1", "&elr=on"] {
+        assert!(!has_line(query), "{query}");
+    }
+}
+
+#[test]
 fn widget_parameters_select_what_is_drawn() {
     let export = |query: &str| export_widget(&Text::english(), query, WIDTH);
     let body = |query| {

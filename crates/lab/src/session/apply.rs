@@ -27,6 +27,7 @@ impl Session {
             Command::LoadScenario(id) => self.load_scenario(&id),
             Command::LoadTrace { id, file } => self.load_trace(&id, &file),
             Command::SetSetting { name, value } => self.set_setting(name, value),
+            Command::ChangeSettings(change) => self.change_settings(&change),
             Command::SetClient(client) => self.set_client(client),
             Command::EditText(text) => self.edit_text(&text),
             Command::AddStep(action) => self.add_step(action),
@@ -104,7 +105,7 @@ impl Session {
                 self.follow_default_focus();
             }
             Command::ShowMatrix(shown) => {
-                self.matrix = shown.then(|| Matrix::new(&self.scenario));
+                self.matrix = shown.then(|| Matrix::new(&self.result.script));
             }
             Command::MatrixStep => {
                 if let Some(matrix) = &mut self.matrix {
@@ -200,7 +201,7 @@ impl Session {
     pub(super) fn begin_edit(&mut self, group: Option<Group>) {
         let before = self.undo_point();
         self.history.record(before, group);
-        (self.no_effect, self.before_toggle) = (None, None);
+        self.remark = None;
         self.error = None;
         self.touched = None;
     }
@@ -225,7 +226,7 @@ impl Session {
     }
 
     fn restore(&mut self, point: UndoPoint) {
-        (self.no_effect, self.before_toggle) = (None, None);
+        self.remark = None;
         self.error = None;
         self.touched = None;
         self.origin = point.origin;
@@ -253,7 +254,7 @@ impl Session {
             self.player.reset(self.player.positioned);
         }
         if let Some(matrix) = &mut self.matrix {
-            matrix.follow(&self.scenario);
+            matrix.follow(&self.result.script);
         }
         self.set_compared(self.compared.as_ref().map(|b| b.overrides.clone()));
         self.selected = self.selected.filter(|record| self.has_record(*record));

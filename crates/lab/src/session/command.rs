@@ -7,6 +7,7 @@ use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::value::Action;
 use highwater_core::sim::Instant;
 use highwater_diagram::view::Style;
+use highwater_summary::trial::SettingsChange;
 
 /// A user action.
 #[derive(Clone, Debug, PartialEq)]
@@ -36,6 +37,8 @@ pub enum Command {
         /// The value, in script syntax.
         value: String,
     },
+    /// Changes several settings as one edit, as `--set` does.
+    ChangeSettings(SettingsChange),
     /// Sets the producer's settings to the defaults of a client library.
     SetClient(Client),
     /// Replaces the script. The last valid run is kept while the text is invalid.

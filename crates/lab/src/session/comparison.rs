@@ -13,7 +13,7 @@ use super::command::Command;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session, clock_of};
 use super::{lines, rewrite};
-use crate::explain::{NoEffect, no_effect};
+use crate::explain::{Remark, same_answer};
 use crate::toggle::Toggle;
 
 pub use super::compared_run::{ComparedRun, Overrides};
@@ -102,12 +102,12 @@ impl Session {
         Some(self.instant_of(self.compared()?.comparison.first()?))
     }
 
-    /// Explains why run B has the same outcome as the run `before`. Applies only if the two runs differ in a single
+    /// Explains why run B has the same answer as the run `before`. Applies only if the two runs differ in a single
     /// setting, and it is one of the four main settings.
-    fn no_effect_on_b(&self, before: &RunResult) -> Option<NoEffect> {
+    fn remark_on_b(&self, before: &RunResult) -> Option<Remark> {
         let b = self.compared()?;
         match b.changed(&before.script).as_slice() {
-            [(name, ..)] => no_effect(Toggle::from_name(name)?, before, &b.result),
+            [(name, ..)] => same_answer(Toggle::from_name(name)?, before, &b.result),
             _ => None,
         }
     }
@@ -193,7 +193,7 @@ impl Session {
             self.begin_edit(None);
             let before = self.compared().map_or(&self.result, |b| &b.result).clone();
             self.set_compared(Some(Arc::new(next)));
-            self.no_effect = self.no_effect_on_b(&before);
+            self.remark = self.remark_on_b(&before);
             if self.first_difference_instant().is_some() {
                 self.seek(self.default_focus().1);
                 self.player.reset(false);

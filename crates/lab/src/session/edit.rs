@@ -6,13 +6,14 @@ use highwater_core::clients::Client;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Action, Scenario, Script, names, parse, print_action};
 use highwater_core::sim::Instant;
+use highwater_summary::trial::SettingsChange;
 
 use super::history::Group;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
 use super::statements::Edit;
 use super::{lines, naming, rewrite, script};
-use crate::explain::no_effect;
+use crate::explain::{prevented, same_answer};
 use crate::toggle::Toggle;
 
 impl Session {
@@ -44,13 +45,7 @@ impl Session {
                 self.take_text(text);
                 return self.run_valid_lines();
             };
-            let (before, playhead) = (self.result.clone(), self.playhead);
-            self.take_script(script, text);
-            self.keep_scene(&before, playhead);
-            self.no_effect = Toggle::from_name(&name)
-                .and_then(|toggle| no_effect(toggle, &before, &self.result));
-            self.before_toggle = Some(before);
-            return;
+            return self.take_changed(script, text, Toggle::from_name(&name));
         }
         // The script is invalid, so apply the setting both to its text and to the last valid scenario.
         let text: Arc<str> = lines::with_setting(&self.text, &name, &value).into();
@@ -62,6 +57,27 @@ impl Session {
                 self.run(script);
             }
         }
+    }
+
+    pub(super) fn change_settings(&mut self, change: &SettingsChange) {
+        let changed = change.apply(&self.result.script);
+        let Some(script) = changed.filter(|_| self.errors.is_empty()) else {
+            self.error = Some(CommandError::InvalidScript);
+            return;
+        };
+        self.begin_edit(None);
+        let text = rewrite::with_settings(&self.text, script.settings());
+        self.take_changed(script, text.into(), None);
+    }
+
+    /// Runs a script whose settings have changed, and remarks on the change.
+    fn take_changed(&mut self, script: Script, text: Arc<str>, toggle: Option<Toggle>) {
+        let (before, playhead) = (self.result.clone(), self.playhead);
+        self.take_script(script, text);
+        self.keep_scene(&before, playhead);
+        // During a comparison, the reader compares A with B and not with its past.
+        let prevented = prevented(&before, &self.result).filter(|_| self.compared.is_none());
+        self.remark = prevented.or_else(|| same_answer(toggle?, &before, &self.result));
     }
 
     /// Moves the playhead to the scene that corresponds to the one at `playhead` in the run `before`.

@@ -1,32 +1,32 @@
 //! The outcome matrix: a script's outcome under every combination of the four main settings (the toggles). Each
 //! combination is one cell, and cells are computed one at a time.
 
-use highwater_core::scenario::value::Scenario;
-use highwater_core::sim;
+use highwater_core::scenario::{Scenario, Script};
 use highwater_core::sim::matrix::{Toggles, combinations};
 use highwater_i18n::Text;
 use highwater_i18n::answer::{self, Answer, Part, Severity};
+use highwater_summary::trial::SettingsChange;
 
+use super::comparison::{TOGGLES, toggle_values};
 use crate::record_table::Tone;
 
 /// The outcome matrix of a script, which may be incomplete.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Matrix {
-    /// The scenario with the four main settings reset, so that changing one of them does not restart the computation.
-    of: Scenario,
+    /// The script that each cell changes.
+    script: Script,
     /// Every combination of the four main settings, in table order.
     pub all: Vec<Toggles>,
-    /// The answers computed so far, in table order.
-    pub done: Vec<Answer>,
+    /// The answers computed so far, in table order. `None` for a combination that the script does not allow.
+    pub done: Vec<Option<Answer>>,
 }
 
 impl Matrix {
     /// Creates a matrix with no cell computed.
-    pub fn new(scenario: &Scenario) -> Matrix {
-        let all = combinations(&scenario.settings);
+    pub fn new(script: &Script) -> Matrix {
         Matrix {
-            of: without_toggles(scenario, &all),
-            all,
+            script: script.clone(),
+            all: combinations(script.settings()),
             done: Vec::new(),
         }
     }
@@ -39,33 +39,34 @@ impl Matrix {
     /// Computes the answer for the next combination of settings.
     pub fn step(&mut self) {
         if let Some(toggles) = self.all.get(self.done.len()) {
-            let mut scenario = self.of.clone();
-            toggles.apply(&mut scenario.settings);
-            self.done.push(Answer::of(&sim::run(&scenario)));
+            let change =
+                SettingsChange::from_iter(TOGGLES.into_iter().zip(toggle_values(*toggles)));
+            self.done.push(change.answer(&self.script));
         }
     }
 
     /// The answer under these settings, once it has been computed.
     pub fn answer(&self, toggles: Toggles) -> Option<&Answer> {
         self.done
-            .get(self.all.iter().position(|other| *other == toggles)?)
+            .get(self.all.iter().position(|other| *other == toggles)?)?
+            .as_ref()
     }
 
-    /// Discards the computed cells if `scenario` has changed in anything but the four main settings.
-    pub fn follow(&mut self, scenario: &Scenario) {
-        let now = Matrix::new(scenario);
-        if now.of != self.of || now.all != self.all {
+    /// Discards the computed cells if `script` has changed in anything but the four main settings.
+    pub fn follow(&mut self, script: &Script) {
+        let now = Matrix::new(script);
+        if now.all != self.all || now.without_toggles() != self.without_toggles() {
             *self = now;
         }
     }
-}
 
-fn without_toggles(scenario: &Scenario, all: &[Toggles]) -> Scenario {
-    let mut scenario = scenario.clone();
-    if let Some(first) = all.first() {
-        first.apply(&mut scenario.settings);
+    fn without_toggles(&self) -> Scenario {
+        let mut scenario = self.script.scenario().clone();
+        if let Some(first) = self.all.first() {
+            first.apply(&mut scenario.settings);
+        }
+        scenario
     }
-    scenario
 }
 
 /// The text of a matrix cell.

@@ -18,13 +18,12 @@ use super::player::{Player, Window};
 use super::prompt::Prompt;
 use super::run_cache::RunCache;
 use super::run_result::RunResult;
-use crate::explain::NoEffect;
+use crate::explain::Remark;
 use crate::recording::Recording;
 use highwater_diagram::clock::Clock;
 use highwater_diagram::view::Style;
 use highwater_i18n::mistake::{expected, mistake, with_instead};
 use highwater_i18n::{Text, say};
-use highwater_summary::Answer;
 
 pub use super::origin::Origin;
 
@@ -92,9 +91,7 @@ pub struct Session {
     pub(super) cache: RunCache,
     pub(super) compared: Option<Arc<ComparedRun>>,
     pub(super) matrix: Option<Matrix>,
-    pub(super) no_effect: Option<NoEffect>,
-    /// The run before the last edit, if that edit changed a setting.
-    pub(super) before_toggle: Option<Arc<RunResult>>,
+    pub(super) remark: Option<Remark>,
     pub(super) hop_by_hop: bool,
     pub(super) history: History,
     pub(super) error: Option<CommandError>,
@@ -159,8 +156,7 @@ impl Session {
             cache,
             compared: None,
             matrix: None,
-            no_effect: None,
-            before_toggle: None,
+            remark: None,
             hop_by_hop: false,
             history: History::default(),
             error: None,
@@ -218,14 +214,9 @@ impl Session {
         &self.result
     }
 
-    /// Why the outcome stayed the same, if the last edit changed one of the four main settings without effect.
-    pub fn no_effect(&self) -> Option<NoEffect> {
-        self.no_effect
-    }
-
-    /// The previous answer, if the last edit changed a setting.
-    pub fn answer_before_toggle(&self) -> Option<&Answer> {
-        self.before_toggle.as_deref().map(RunResult::answer)
+    /// The remark on the last edit, if it changed a setting.
+    pub fn remark(&self) -> Option<&Remark> {
+        self.remark.as_ref()
     }
 
     /// The outcomes under every combination of the four main settings. `None` unless their table is shown.

@@ -1,9 +1,11 @@
 //! The front page, scenario names, and the explanations of the toggles.
 
-use highwater_i18n::{Key, Text};
+use highwater_i18n::{Key, Text, prevention};
 use highwater_summary::Part;
+use highwater_summary::prevention::Prevention;
 
 use super::*;
+use crate::explain::Remark;
 use crate::link::or_front;
 use crate::session::naming;
 use crate::toggle::Toggle;
@@ -22,6 +24,76 @@ fn flips(session: &Session, toggle: Toggle) -> Vec<Session> {
             flipped
         })
         .collect()
+}
+
+/// The reason that the session gives for "Same outcome".
+fn no_effect(session: &Session) -> Option<Key> {
+    match session.remark()? {
+        Remark::NoEffect(note) => Some(note.reason),
+        _ => None,
+    }
+}
+
+#[test]
+fn the_remark_says_what_became_of_the_record() {
+    let text = Text::english();
+    let remark = |mut session: Session, name, value| {
+        session.apply(set(name, value));
+        match session.remark()? {
+            Remark::Prevented(harm, costs) => Some(prevention::prevented(&text, harm, costs)),
+            Remark::Record(change) => Some(prevention::record_change(&text, *change)),
+            Remark::NoEffect(note) => Some(text.fill(note.reason, &[])),
+        }
+    };
+    let front = || Session::new("four-toggles");
+    let failover = open(
+        "set client=java acks=1\nat 0 produce\nat 1.4s produce\nat 2.8s kill 1\nat 12.2s produce\nat 13.6s start 1",
+    );
+    assert_eq!(remark(front(), "acks", "1"), None);
+    assert_eq!(
+        [
+            remark(front(), "elr", "on"),
+            remark(front(), "unclean", "false"),
+            remark(front(), "min.insync.replicas", "3"),
+            remark(Session::new("gc-pause"), "acks", "all"),
+            remark(failover, "min.insync.replicas", "3"),
+        ]
+        .map(Option::unwrap_or_default),
+        [
+            "m2 is no longer lost. In this run it costs nothing.",
+            "m2 is no longer lost. The cost: writes and reads stay stopped.",
+            "m2 is refused, not saved. The cost: writes stay stopped.",
+            "m2 is not acknowledged, so no promise is broken.",
+            "The answer is unchanged, but m3 stays hidden for 1.4 s instead of 2 ms."
+        ]
+    );
+}
+
+#[test]
+fn a_listed_change_applies_as_one_edit_and_gives_the_listed_answer() {
+    let mut applied = 0;
+    for entry in library::entries() {
+        let mut session = Session::new(entry.id);
+        let before = session.result().clone();
+        let found = Prevention::of(&before.script, &before.run, before.answer());
+        for remedy in found.into_iter().flat_map(|found| found.remedies) {
+            session.apply(Command::ChangeSettings(remedy.trial.change));
+            assert!(
+                matches!(session.remark(), Some(Remark::Prevented(_, costs)) if *costs == remedy.costs)
+            );
+            let reopened = Session::from_link(&session.link(None));
+            assert_eq!(
+                *reopened.result().answer(),
+                remedy.trial.answer,
+                "{}",
+                entry.id
+            );
+            session.apply(Command::Undo);
+            assert_eq!(session.result().answer(), before.answer());
+            applied += 1;
+        }
+    }
+    assert!(applied >= 10, "{applied}");
 }
 
 #[test]
@@ -52,7 +124,7 @@ fn every_flip_matters_on_landing_and_in_the_offered_example() {
             let session = Session::new(id);
             assert_eq!(*session.origin(), Origin::Library(id));
             for flipped in flips(&session, toggle) {
-                assert_eq!(flipped.no_effect(), None, "{id}");
+                assert_eq!(no_effect(&flipped), None, "{id}");
             }
         }
     }
@@ -69,12 +141,12 @@ fn every_flip_in_the_library_changes_the_verdict_or_says_why_not() {
                 let after = flipped.result().headline(&text);
                 let answers = [&session, &flipped].map(|each| each.result().answer());
                 assert!(
-                    before != after || answers[0] != answers[1] || flipped.no_effect().is_some(),
+                    before != after || answers[0] != answers[1] || flipped.remark().is_some(),
                     "{} {toggle:?}",
                     entry.id
                 );
                 assert!(
-                    before.title == after.title || flipped.no_effect().is_none(),
+                    before.title == after.title || no_effect(&flipped).is_none(),
                     "{} {toggle:?}",
                     entry.id
                 );
@@ -115,19 +187,11 @@ fn the_reason_for_no_effect_follows_from_the_run() {
     ] {
         let mut session = open(script);
         session.apply(set(name, value));
-        assert_eq!(
-            session.no_effect().map(|note| note.reason),
-            Some(reason),
-            "{script}"
-        );
+        assert_eq!(no_effect(&session), Some(reason), "{script}");
         session.apply(Command::Undo);
-        assert_eq!(session.no_effect(), None);
+        assert_eq!(session.remark(), None);
         session.apply(Command::Compare(vec![(name.into(), value.into())]));
-        assert_eq!(
-            session.no_effect().map(|note| note.reason),
-            Some(reason),
-            "B of {script}"
-        );
+        assert_eq!(no_effect(&session), Some(reason), "B of {script}");
     }
 }
 

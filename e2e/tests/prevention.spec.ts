@@ -1,0 +1,62 @@
+// "Prevented by": the changes of settings that would have prevented a run's harm.
+import type { FrameLocator, Page } from "@playwright/test";
+import { expectAccessible } from "../helpers/axe";
+import { expect, fits, height, test, widget } from "../helpers/blog";
+import { button, LAB, toggle, verdict } from "../helpers/lab";
+import { open } from "../helpers/page";
+
+const COLUMN = { filler: 0, style: "body { max-width: 700px }" };
+const line = (scope: Page | FrameLocator) => scope.locator(".prevention");
+
+test("a click applies a change, and Undo takes it back @phone", async ({ page }) => {
+  await open(page, LAB);
+  await expect(line(page).getByRole("button")).toHaveText(["ELR on", "Unclean election off", "min.insync.replicas=3"]);
+  await expect(line(page)).toContainText("min.insync.replicas=3 (m2 is refused instead, writes stay stopped)");
+  await expectAccessible(page);
+  await button(line(page), "ELR on").click();
+  await expect(toggle(page, "ELR", "on")).toBeChecked();
+  await expect(verdict(page)).toContainText("m2 is no longer lost. In this run it costs nothing.");
+  await expect(line(page)).toBeHidden();
+  await expect(button(verdict(page), "Undo")).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(toggle(page, "ELR", "off")).toBeChecked();
+  await expect(button(line(page), "ELR on")).toBeVisible();
+});
+
+test("it gives away neither the front page's puzzle nor a question", async ({ page, site }) => {
+  await open(page);
+  await expect(verdict(page)).toContainText("m2 lost");
+  await expect(line(page)).toBeHidden();
+  await site.visit(site.lab(`question="lost"`, "?scenario=empty-disk&v=1"), COLUMN);
+  await fits(page);
+  await expect(line(widget(page))).toBeHidden();
+  await expect(line(widget(page)).getByRole("button", { includeHidden: true })).toHaveCount(0);
+});
+
+for (const [scenario, lang, change] of [
+  ["empty-disk", "ko", "ELR 켬"],
+  ["gc-pause", "zh", "acks=all"],
+  ["input-lost-response", "en", "enable.idempotence=true + retries=1"],
+]) {
+  test(`the default widget of ${scenario} names ${change}, and nothing moves @mobile`, async ({ page, site }) => {
+    await site.visit(site.lab(`lang="${lang}"`, `?scenario=${scenario}&v=1`), COLUMN);
+    await fits(page);
+    const found = line(widget(page));
+    await expect(button(found, change)).toBeInViewport({ ratio: 0.99 });
+    expect(await height(page)).toBe(640);
+    const [filled, overflow, empty] = await found.evaluate((element) => {
+      const sizes = [element.clientHeight, element.scrollHeight - element.clientHeight];
+      element.replaceChildren();
+      return [...sizes, element.clientHeight];
+    });
+    expect(overflow).toBeLessThan(2);
+    expect(filled).toBe(empty);
+  });
+}
+
+test("a widget keeps the height that its snippet reserves @mobile", async ({ page, site }) => {
+  await site.visit(site.lab(`height="460,540"`, "?scenario=four-toggles&v=1"), COLUMN);
+  await fits(page);
+  await expect(button(line(widget(page)), "ELR on")).toBeVisible();
+  expect([460, 540]).toContain(await height(page));
+});

@@ -1,0 +1,96 @@
+//! The changes of settings that would have prevented a run's harm.
+
+use gloo_timers::callback::Timeout;
+use highwater_i18n::{kafka_names, prevention, say};
+use highwater_lab::session::playback::Progress;
+use highwater_lab::session::{Command, Session};
+use highwater_summary::prevention::{Harm, Prevention, PreventionSearch, Remedy};
+use leptos::prelude::*;
+
+use super::remark::UNDO_ID;
+use crate::browser::focus;
+use crate::i18n::use_text;
+use crate::store::{Lab, use_lab};
+
+/// The "Prevented by" line. It takes its space with the answer and is filled in later, so that nothing moves. It is
+/// hidden while a question is open, and during a comparison.
+#[component]
+pub fn PreventedBy() -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let is_allowed =
+        lab.select(|session| session.until().is_none() && session.compared().is_none());
+    let has_harm = Memo::new(move |_| {
+        let result = lab.run.read();
+        Harm::of(&result.run, result.answer()).is_some()
+    });
+    let is_shown = Memo::new(move |_| is_allowed.get() && has_harm.get());
+    let progress = lab.select(Session::progress);
+    let found = search(lab, is_shown);
+    let items = move || {
+        let found = found.get()?;
+        let shortfall = prevention::shortfall(text, &found);
+        let remedies = (found.remedies.into_iter()).map(|remedy| view! { <RemedyItem remedy /> });
+        Some(
+            view! { {remedies.collect_view()}{shortfall.map(|words| view! { <span>{words}</span> })} },
+        )
+    };
+    view! {
+        <p
+            class="prevention"
+            class:prevention-waiting=move || progress.get() == Progress::Playing
+            hidden=move || !is_shown.get()
+            aria-busy=move || found.read().is_none().to_string()
+        >
+            <b>{say!(text, PreventedBy, list = "")}</b>{items}
+        </p>
+    }
+}
+
+/// Searches after each new run has been painted, one run per task. The result is `None` until the search has finished.
+fn search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevention>> {
+    let search = RwSignal::new(None::<PreventionSearch>);
+    let is_painted = RwSignal::new(false);
+    Effect::new(move || {
+        lab.run.with(|_| ());
+        search.set(None);
+        is_painted.set(false);
+        // A timeout that starts in an animation frame fires after that frame's paint.
+        request_animation_frame(move || _ = is_painted.try_set(true));
+    });
+    let advance = move |search: &mut Option<PreventionSearch>| match search {
+        Some(search) => search.step(),
+        None => {
+            let result = lab.run.get_untracked();
+            *search = PreventionSearch::new(&result.script, &result.run, result.answer());
+        }
+    };
+    let found = Memo::new(move |_| search.with(|search| search.as_ref()?.result().cloned()));
+    // Each step changes `search`, which schedules the next one. Dropping the timeout cancels it.
+    Effect::new(move |_: Option<Option<Timeout>>| {
+        search.track();
+        let is_due = is_painted.get() && is_wanted.get() && !lab.playing.get();
+        (is_due && found.read().is_none()).then(|| Timeout::new(0, move || search.update(advance)))
+    });
+    found
+}
+
+/// A button that applies a change, and the change's cost.
+#[component]
+fn RemedyItem(remedy: Remedy) -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let (label, price) = (
+        prevention::change(text, &remedy),
+        prevention::price(text, &remedy),
+    );
+    let change = remedy.trial.change;
+    let title = say!(
+        text,
+        PreventionApply,
+        settings = kafka_names::settings(text, change.pairs())
+    );
+    let apply = move |_| {
+        lab.dispatch(Command::ChangeSettings(change.clone()));
+        focus::after_render(UNDO_ID);
+    };
+    view! { <span><button type="button" class="link" title=title on:click=apply>{label}</button>{price}</span>" " }
+}

@@ -1,0 +1,54 @@
+//! The remark on the last change of a setting.
+
+use highwater_i18n::{prevention, say};
+use highwater_lab::explain::{NoEffect, Remark};
+use highwater_lab::link::{self, Content};
+use highwater_lab::session::Command;
+use leptos::prelude::*;
+
+use crate::i18n::use_text;
+use crate::route::{Route, use_route};
+use crate::store::use_lab;
+
+/// The id of the button that takes back a change that prevented a harm.
+pub const UNDO_ID: &str = "undo-change";
+
+/// Says which harm the last change of a setting prevented, or why it left the answer as it was.
+#[component]
+pub fn ChangeRemark() -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let remark = lab.select(|session| session.remark().cloned());
+    let words = move |remark| {
+        match remark {
+        Remark::Prevented(harm, costs) => view! {
+            <b>{prevention::prevented(text, &harm, &costs)}</b>" "
+            <button type="button" class="link" id=UNDO_ID on:click=move |_| lab.dispatch(Command::Undo)>
+                {say!(text, Undo)}
+            </button>
+        }
+        .into_any(),
+        Remark::Record(change) => prevention::record_change(text, change).into_any(),
+        Remark::NoEffect(no_effect) => view! { <NoEffectNote no_effect /> }.into_any(),
+    }
+    };
+    move || (remark.get()).map(|remark| view! { <p class="verdict-note">{words(remark)}</p> })
+}
+
+#[component]
+fn NoEffectNote(no_effect: NoEffect) -> impl IntoView {
+    let (lab, text, route) = (use_lab(), use_text(), use_route());
+    let example = no_effect.toggle.example();
+    let label = say!(text, NoEffectExample);
+    let offer = if route == Route::Lab {
+        let open = move |_| lab.dispatch(Command::LoadScenario(example.to_owned()));
+        view! { <button type="button" class="link" on:click=open>{label}</button> }.into_any()
+    } else {
+        let query = link::write(&link::View {
+            content: Content::Library(example.to_owned()),
+            language: Some(text.locale().tag().to_owned()),
+            ..link::View::default()
+        });
+        view! { <a href=format!("{}{query}", route.root()) target="_blank" rel="noopener">{label}</a> }.into_any()
+    };
+    view! { <b>{say!(text, NoEffectTitle)}</b>" "{text.fill(no_effect.reason, &[])}" "{offer} }
+}
