@@ -1,5 +1,7 @@
 //! Simulates random scenarios, catches panics, and shrinks each failing scenario to a small example.
 
+pub mod prevention;
+
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -13,7 +15,8 @@ const SHRINK_BUDGET: usize = 600;
 /// whose session timeout is shorter than its heartbeat interval. They show nothing new after this many events.
 pub const MOST_EVENTS: u32 = 6_000;
 
-/// Seeds that are multiples of this number are run twice, to check that the simulation is deterministic.
+/// Seeds that are multiples of this number are run twice, to check that the simulation is deterministic. Their
+/// "Prevented by" is checked too, which takes many more runs.
 const TWICE: u64 = 8;
 
 /// A seed whose run fails.
@@ -39,6 +42,8 @@ pub struct Tally {
     pub events: u64,
     /// The number of runs that a limit stopped early.
     pub cut_off: u64,
+    /// The number of changes under "Prevented by" that were checked.
+    pub remedies: u64,
     /// The number of violations of each property that were expected, given the scenario's settings and faults.
     pub findings: BTreeMap<Property, u64>,
     /// The number of runs that failed.
@@ -53,6 +58,7 @@ impl Tally {
         self.runs += other.runs;
         self.events += other.events;
         self.cut_off += other.cut_off;
+        self.remedies += other.remedies;
         for (property, count) in other.findings {
             *self.findings.entry(property).or_default() += count;
         }
@@ -64,15 +70,20 @@ impl Tally {
 fn attempt(scenario: &Scenario, twice: bool, tally: Option<&mut Tally>) -> Option<String> {
     let tried = catch_unwind(AssertUnwindSafe(|| {
         let passed = trial(scenario, MOST_EVENTS)?;
+        let mut remedies = 0;
         if twice {
             same_again(&passed.run, MOST_EVENTS)?;
+            if !passed.run.cut_off {
+                remedies = prevention::check(scenario)?;
+            }
         }
-        Ok(passed)
+        Ok((passed, remedies))
     }));
     match tried {
-        Ok(Ok(passed)) => {
+        Ok(Ok((passed, remedies))) => {
             if let Some(tally) = tally {
                 tally.events += passed.run.events.len() as u64;
+                tally.remedies += remedies;
                 tally.cut_off += u64::from(passed.run.cut_off);
                 for finding in &passed.findings {
                     *tally.findings.entry(finding.property).or_default() += 1;

@@ -21,6 +21,7 @@ fn random_runs_keep_what_any_run_must() {
         .collect();
     assert!(told.is_empty(), "{}", told.join("\n"));
     assert_eq!(total.runs, RUNS);
+    assert!(total.remedies >= RUNS / 50, "{}", total.remedies);
     // Properties that Kafka does not always guarantee must be violated in some run, or the scenarios are too weak.
     let found: PropertySet = total.findings.keys().copied().collect();
     let never = PropertySet::all().minus(found);

@@ -1,0 +1,128 @@
+//! Checks "Prevented by": the run with each printed change has no such harm.
+//!
+//! A run is judged from its records and its final state, not from its answer.
+
+use highwater_core::kafka::settings::Acks;
+use highwater_core::scenario::{Scenario, Script, print};
+use highwater_core::sim::impact::Delivery;
+use highwater_core::sim::verdict::Unavailable;
+use highwater_core::sim::{self, Impact, RecordVerdict, Run, Verdict};
+use highwater_summary::prevention::{Harm, Prevention, PreventionJson};
+use highwater_summary::{Answer, AnswerJson};
+use serde_json::json;
+
+/// Runs every change that the JSON answer of a scenario lists. Returns how many there were.
+///
+/// # Errors
+///
+/// A harm that was overlooked, or a change that is invalid, leaves the harm or has another answer than the printed one.
+pub fn check(scenario: &Scenario) -> Result<u64, String> {
+    let script = Script::parse(&print(scenario)).map_err(|errors| format!("{errors:?}"))?;
+    let run = sim::run(script.scenario());
+    if run.cut_off {
+        return Ok(0);
+    }
+    let answer = Answer::of(&run);
+    let prevention = Prevention::of(&script, &run, &answer);
+    let before = JudgedRun::new(run);
+    let harm = prevention.as_ref().map(|found| &found.harm);
+    let is_ranked_right = match harm {
+        Some(Harm::Loss(_)) => before.loses(),
+        Some(Harm::Duplicate(_)) => !before.loses() && before.duplicates(),
+        _ => !before.loses() && !before.duplicates(),
+    };
+    if !is_ranked_right {
+        return Err(format!("the worst harm is not {harm:?}"));
+    }
+    let printed = json!(PreventionJson::new(&answer, prevention.as_ref()));
+    let remedies = printed["prevented_by"].as_array();
+    let remedies = remedies.ok_or("the answer has no list of changes")?;
+    for remedy in remedies {
+        let set = remedy["set"].as_array().into_iter().flatten();
+        let pairs = Vec::from_iter(set.filter_map(|pair| pair.as_str()?.split_once('=')));
+        let mut changed = script.clone();
+        (changed.set_all(&pairs))
+            .map_err(|errors| format!("--set rejects {pairs:?}: {errors:?}"))?;
+        let after = JudgedRun::new(sim::run(changed.scenario()));
+        if after.run.cut_off || harm.is_none_or(|harm| after.has(harm)) {
+            return Err(format!(
+                "a listed change leaves the harm: {pairs:?}, {harm:?}"
+            ));
+        }
+        if json!(AnswerJson::from(&Answer::of(&after.run))) != remedy["answer"] {
+            return Err(format!("a listed change has another answer: {pairs:?}"));
+        }
+    }
+    Ok(remedies.len() as u64)
+}
+
+struct JudgedRun {
+    run: Run,
+    verdict: Verdict,
+    impact: Impact,
+}
+
+impl JudgedRun {
+    fn new(run: Run) -> JudgedRun {
+        let verdict = sim::verdict(&run);
+        let impact = Impact::new(&run, &verdict);
+        JudgedRun {
+            run,
+            verdict,
+            impact,
+        }
+    }
+
+    fn has(&self, harm: &Harm) -> bool {
+        match *harm {
+            Harm::Loss(_) => self.loses(),
+            Harm::Duplicate(_) => self.duplicates(),
+            Harm::Skip(_) => self.verdict.records.iter().any(|record| record.skipped),
+            Harm::Stall {
+                writes,
+                reads,
+                hidden,
+            } => {
+                (writes && self.refuses_writes())
+                    || (reads && self.lacks_leader())
+                    || (hidden && self.hides())
+            }
+        }
+    }
+
+    fn loses(&self) -> bool {
+        let has_vanished = |record: &RecordVerdict| {
+            let delivery = (self.impact.record(record.record)).map(|write| write.delivery);
+            delivery == Some(Delivery::Unconfirmed)
+                && !record.in_final_log
+                && record.deleted.is_none()
+        };
+        let is_lost = |record: &RecordVerdict| record.lost.is_some() || has_vanished(record);
+        self.verdict.lost_initial_count() > 0 || self.verdict.records.iter().any(is_lost)
+    }
+
+    fn duplicates(&self) -> bool {
+        self.verdict.records.iter().any(|record| record.duplicated)
+    }
+
+    fn lacks_leader(&self) -> bool {
+        matches!(
+            self.verdict.unavailable,
+            Some(Unavailable::NoLeader { .. } | Unavailable::LeaderDown(_))
+        )
+    }
+
+    fn refuses_writes(&self) -> bool {
+        match self.verdict.unavailable {
+            Some(Unavailable::BelowMinIsr { .. }) => self.run.scenario.settings.acks == Acks::All,
+            ref other => other.is_some(),
+        }
+    }
+
+    fn hides(&self) -> bool {
+        self.verdict.records.iter().any(|record| {
+            let is_aborted = (self.impact.record(record.record)).is_some_and(|write| write.aborted);
+            record.in_final_log && record.visible.is_none() && !is_aborted
+        })
+    }
+}
