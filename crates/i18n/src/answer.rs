@@ -1,9 +1,9 @@
 //! Puts a run's [`Answer`] into words.
 
-use highwater_summary::Finding;
-pub use highwater_summary::answer::Limit;
-use highwater_summary::answer::{Availability, Data, Reason};
-pub use highwater_summary::{Answer, AnswerJson, Part, Severity};
+use highwater_core::kafka::ids::Millis;
+use highwater_summary::answer::{Availability, Data};
+pub use highwater_summary::{Answer, AnswerJson, Limit, Part, Severity};
+use highwater_summary::{ServiceStop, UnmetSend};
 
 use crate::arg::{Arg, broker_list};
 use crate::headline::{clause, sentence};
@@ -75,16 +75,15 @@ fn failures(text: &Text, answer: &Answer) -> Option<String> {
 /// why, in place of when a stop began. Where a copy of a lost record remains is left to the run's story.
 pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     let mut words = part(text, answer, of);
-    let is_endless = |of: Availability| of.is_still_stopped() && !answer.cut_off;
     let is_lost = matches!(answer.data, Data::Lost { .. });
-    if (of == Part::Reads && is_endless(answer.reads)) || (of == Part::Data && is_lost) {
+    if (of == Part::Reads && answer.reads.endless) || (of == Part::Data && is_lost) {
         words.note.clear();
     }
     if of != Part::Writes {
         return words;
     }
     let why = (answer.writes_blocked_by.as_ref()).map(|by| blocker(text, by));
-    match (is_endless(answer.writes), answer.rejection) {
+    match (answer.writes.endless, answer.rejection) {
         (true, Some(error)) => {
             (words.value, words.note) = (say!(text, TableRejected), error.name().to_owned())
         }
@@ -122,7 +121,12 @@ pub fn short_line(text: &Text, answer: &Answer, of: Part) -> String {
 
 /// Words the cause of the answer's worst part. It is empty if there is nothing to explain.
 pub fn cause(text: &Text, answer: &Answer) -> String {
-    text.sentences(answer.reasons.iter().map(|r| reason(text, r)))
+    text.sentences(answer.reasons.iter().map(|found| sentence(text, found)))
+}
+
+/// Words the main cause of a stop as a clause, with the setting that decided it.
+pub fn stop_cause(text: &Text, stop: &ServiceStop) -> Option<String> {
+    stop.causes.first().map(|cause| clause(text, cause))
 }
 
 /// The four parts and the cause, one per line.
@@ -171,6 +175,16 @@ fn data(text: &Text, answer: &Answer) -> Words {
             });
             (value, note)
         }
+        &Data::MarkerLost {
+            transaction,
+            commit,
+        } => (
+            match commit {
+                true => say!(text, AnswerCommitMarkerLost),
+                false => say!(text, AnswerAbortMarkerLost),
+            },
+            Some(say!(text, AnswerTransactionHangs, n = transaction)),
+        ),
         Data::Incomplete => (say!(text, AnswerIncomplete), Some(say!(text, AnswerCutOff))),
         Data::Duplicated(records, copies) => (
             say!(text, AnswerDuplicated, records = names(records)),
@@ -257,51 +271,45 @@ fn availability(text: &Text, answer: &Answer, of: Availability, late: Option<Str
         };
         return (value, Vec::new());
     };
-    if let Some(time) = stop.duration() {
+    let other_stops = |n| (n > 0).then(|| say!(text, AnswerOtherStops, n = n));
+    let Some(time) = stop.duration() else {
+        let since = match stop.start.0 {
+            0 => say!(text, AnswerSinceStart),
+            _ => say!(text, AnswerSince, at = duration(stop.start)),
+        };
+        let until = of.endless.then(|| say!(text, AnswerUntilRepaired));
+        let notes = [Some(since), until, other_stops(of.count - 1)];
         return (
-            say!(text, AnswerStopped, time = duration(time)),
-            Vec::from_iter(late),
+            say!(text, AnswerStillStopped),
+            notes.into_iter().flatten().collect(),
         );
-    }
-    let since = match stop.start.0 {
-        0 => say!(text, AnswerSinceStart),
-        _ => say!(text, AnswerSince, at = duration(stop.start)),
     };
-    (say!(text, AnswerStillStopped), vec![since])
-}
-
-fn reason(text: &Text, Reason { finding, limit }: &Reason) -> String {
-    let sentence = match finding {
-        Finding::Because {
-            cause,
-            part: Some(part),
-        } => say!(
-            text,
-            AnswerCausePart,
-            time = duration(*part),
-            cause = clause(text, cause)
+    let (value, others) = match (of.hypothetical, of.count) {
+        (Some(unmet), n) => (
+            unmet_send(text, unmet, time),
+            other_stops(n.saturating_sub(1)),
         ),
-        _ => sentence(text, finding),
+        (None, ..2) => (say!(text, AnswerStopped, time = duration(time)), None),
+        (None, 2) => (say!(text, AnswerStoppedTwice, time = duration(time)), None),
+        (None, n) => (
+            say!(text, AnswerStoppedOften, n = n, time = duration(time)),
+            None,
+        ),
     };
-    match limit {
-        // A setting has the same name in every language.
-        Some(limit) => sentence.replacen(limit.setting, &limit_words(text, limit), 1),
-        None => sentence,
+    let mut words: Vec<String> = [Some(value), others, late].into_iter().flatten().collect();
+    // A wait that has not ended matters more than a stop that has.
+    if of.late().is_some_and(|wait| wait.end.is_none()) {
+        words.rotate_right(1);
     }
+    (words.remove(0), words)
 }
 
-fn limit_words(text: &Text, limit: &Limit) -> String {
-    let mut words = say!(
-        text,
-        LimitPlain,
-        setting = limit.setting,
-        value = duration(limit.value)
-    );
-    if limit.from_heartbeat {
-        words = say!(text, LimitFromHeartbeat, limit = words);
+/// Words a stop of writes that no send met.
+pub(crate) fn unmet_send(text: &Text, unmet: UnmetSend, time: Millis) -> String {
+    let time = duration(time);
+    match unmet {
+        UnmetSend::Waits => say!(text, AnswerWouldWait, time = time),
+        UnmetSend::WaitsLonger => say!(text, AnswerWouldWaitLonger, time = time),
+        UnmetSend::Rejected => say!(text, AnswerWouldBeRejected, time = time),
     }
-    if let Some(time) = limit.checked_every {
-        words = say!(text, LimitChecked, limit = words, time = duration(time));
-    }
-    words
 }

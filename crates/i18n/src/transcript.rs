@@ -125,7 +125,7 @@ pub fn line(narrator: &Narrator<'_>, event: &Event) -> String {
 pub fn verdict_text(text: &Text, run: &Run) -> String {
     let verdict = sim::verdict(run);
     let impact = Impact::new(run, &verdict);
-    let headline = headline(text, &Summary::new(run, &verdict, &impact));
+    let headline = headline(text, &Summary::new(run, &verdict, &impact).answer);
     let records = verdict
         .records
         .iter()

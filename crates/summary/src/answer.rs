@@ -1,29 +1,38 @@
-//! The answer: what a run meant for the application, in four parts and one cause.
+//! The answer: what a run meant for the application, in four parts, their cause and the full verdict.
 
 mod copies;
 mod data;
+mod details;
+mod failures;
+mod harm;
 mod json;
+mod leader_changes;
+mod loss;
+mod notes;
 mod reason;
+mod service;
 
 use highwater_core::kafka::error::KafkaError;
-use highwater_core::kafka::event::{EventKind, Outcome};
+use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Acks;
-use highwater_core::sim::impact::{Blocker, Delivery, Wait, Write};
+use highwater_core::sim::impact::{Blocker, Delivery, Write};
 use highwater_core::sim::{self, Impact, Run};
 
+pub use crate::interval::Period;
 pub use copies::Copies;
 pub use data::Data;
+pub use details::FullVerdict;
 pub use json::AnswerJson;
-pub use reason::{Limit, Reason};
+pub use service::Availability;
 
 use copies::WeakestAck;
+use service::Service;
 
+use crate::cause::Cause;
 use crate::facts::Facts;
 use crate::finding::{Finding, LONG_WAIT, Severity};
-use crate::interval::{Stop, longest};
-use crate::read_stops::{read_stops, read_times};
-use crate::stalls::MIN_STALL;
+use crate::stops::ServiceStop;
 use crate::{NOTICEABLE, Summary};
 
 /// The outcome of a run as the application experiences it.
@@ -51,8 +60,10 @@ pub struct Answer {
     pub only_acks_all: bool,
     /// Whether the run was cut off, so that a stop without an end may still have ended.
     pub cut_off: bool,
-    /// The cause of the worst part. There is a second only if one would mislead.
-    pub reasons: Vec<Reason>,
+    /// The cause of the worst part, and of a stop that outlasts the run.
+    pub reasons: Vec<Finding>,
+    /// Every finding about the run.
+    pub full: FullVerdict,
 }
 
 /// The parts of an [`Answer`].
@@ -70,67 +81,21 @@ impl Part {
     pub const ALL: [Part; 4] = [Part::Data, Part::Copies, Part::Writes, Part::Reads];
 }
 
-/// How well writes or reads were served.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Availability {
-    /// The longest unbroken time without service.
-    pub stop: Option<Period>,
-    /// The longest wait of a record: from its send to its ack, or from its append until the consumer received it.
-    pub longest_wait: Option<Period>,
-}
-
-/// A half-open period of a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Period {
-    /// When it began.
-    pub start: Millis,
-    /// When it ended, or `None` if it outlasts the run.
-    pub end: Option<Millis>,
-}
-
-impl Period {
-    /// The duration, or `None` if the period outlasts the run.
-    pub fn duration(self) -> Option<Millis> {
-        self.end.map(|end| end.since(self.start))
-    }
-
-    /// The duration for comparisons, in which a period without an end is the longest.
-    pub fn length(self) -> Millis {
-        self.duration().unwrap_or(Millis(u64::MAX))
-    }
-}
-
-impl From<&Wait> for Period {
-    fn from(wait: &Wait) -> Period {
-        Period {
-            start: wait.start,
-            end: wait.end,
-        }
-    }
-}
-
-/// The longest time from a record's append until the consumer's first read after it became readable.
-fn latest_arrival(facts: Facts<'_>) -> Option<Period> {
-    let reads = read_times(facts);
-    let kept = facts
+/// The error of the last send that the leader rejected, if writes are still stopped for want of replicas.
+fn last_rejection(facts: Facts<'_>, stop: &ServiceStop) -> Option<KafkaError> {
+    let is_below_min_isr = stop.causes.iter().any(|found| {
+        matches!(
+            found.cause,
+            Cause::SmallIsr { .. } | Cause::ImpossibleMinIsr { .. }
+        )
+    });
+    let outage = facts
         .impact
-        .writes
-        .iter()
-        .filter(|w| w.discarded_at().is_none());
-    let arrival = |hidden: &Wait| Period {
-        start: hidden.start,
-        end: hidden.end.map(|readable| {
-            let next = reads.get(reads.partition_point(|at| *at < readable));
-            next.copied().unwrap_or(readable)
-        }),
-    };
-    kept.flat_map(|write| &write.hidden)
-        .map(arrival)
-        .max_by_key(|period| period.length())
-}
-
-fn last_rejection(facts: Facts<'_>, since: Millis) -> Option<KafkaError> {
-    let is_recent = |write: &&Write| write.ack.as_ref().and_then(|wait| wait.end) >= Some(since);
+        .outages
+        .last()
+        .filter(|_| stop.endless && is_below_min_isr)?;
+    let since = Some(outage.wait.start);
+    let is_recent = |write: &&Write| write.ack.as_ref().and_then(|wait| wait.end) >= since;
     let mut recent = facts.impact.writes.iter().rev().filter(is_recent);
     recent.find_map(|write| match write.delivery {
         Delivery::Failed(Outcome::Refused(error)) => Some(error),
@@ -140,48 +105,9 @@ fn last_rejection(facts: Facts<'_>, since: Millis) -> Option<KafkaError> {
 
 fn new_leader(facts: Facts<'_>) -> Option<BrokerId> {
     let leader = facts.final_cluster().acting_leader()?.id;
-    let has_moved = facts.run.events.iter().any(|event| {
-        matches!(&event.kind, EventKind::PartitionChanged { before, after, .. } if before.leader != after.leader)
-    });
+    let terms = facts.index.spans(|status| Some(status.partition.leader));
+    let has_moved = terms.len() > 1 || facts.index.after(0).partition.leader != Some(leader);
     has_moved.then_some(leader)
-}
-
-/// Whether two durations differ by more than 10 %.
-fn durations_differ(a: Millis, b: Millis) -> bool {
-    a.0.abs_diff(b.0) > a.max(b).0 / 10
-}
-
-impl Availability {
-    fn new(stop: Option<&Stop>, longest_wait: Option<Period>) -> Availability {
-        Availability {
-            stop: stop.map(|stop| Period {
-                start: stop.start(),
-                end: stop.end(),
-            }),
-            longest_wait,
-        }
-    }
-
-    /// Whether the longest stop outlasts the run.
-    pub fn is_still_stopped(self) -> bool {
-        self.stop.is_some_and(|stop| stop.end.is_none())
-    }
-
-    /// The longest wait, if it is long enough to mention and no stop accounts for it.
-    pub fn late(self) -> Option<Period> {
-        let stop = self.stop.map_or(Millis(0), Period::length);
-        self.longest_wait.filter(|wait| {
-            wait.length() >= MIN_STALL
-                && wait.length() > stop
-                && durations_differ(wait.length(), stop)
-        })
-    }
-
-    /// The longer of the stop and the lateness. Zero if there is neither.
-    pub fn delay(self) -> Millis {
-        let worst = self.late().or(self.stop);
-        worst.map_or(Millis(0), Period::length)
-    }
 }
 
 impl Answer {
@@ -191,45 +117,36 @@ impl Answer {
         Summary::new(run, &verdict, &Impact::new(run, &verdict)).answer
     }
 
-    /// `findings` are those of the full verdict, most important first.
-    pub(crate) fn new(facts: Facts<'_>, write_stops: &[Stop], findings: &[&Finding]) -> Answer {
-        let read_stops = read_stops(facts);
-        let (write_stop, read_stop) = (longest(write_stops), longest(&read_stops));
-        let writes = facts.impact.writes.iter();
-        let has_failed =
-            |write: &&Write| matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut);
-        let acked = writes.clone().filter(|write| !has_failed(write));
-        let slowest = acked
-            .flat_map(|write| &write.ack)
-            .max_by_key(|w| w.length());
+    pub(crate) fn new(facts: Facts<'_>) -> Answer {
+        let harms = harm::harms(facts);
+        let data = (harms.first()).map_or_else(|| Data::unharmed(facts), |harm| harm.data.clone());
+        let services = [Service::writes(facts), Service::reads(facts)];
+        let write_stop = services[0].longest_stop();
         let is_during_stop = |at: Millis| {
-            write_stop.is_some_and(|stop| stop.start() < at && stop.end().is_none_or(|e| at < e))
+            write_stop.is_some_and(|stop| stop.period.start < at && at < stop.period.until())
         };
         let mut acks = facts.verdict.records.iter().flat_map(|r| r.acknowledged);
+        let failed = (facts.impact.writes.iter())
+            .filter(|write| matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut));
         let weakest = WeakestAck::of(facts);
-        let mut answer = Answer {
-            data: Data::new(facts),
+        Answer {
             new_leader: new_leader(facts),
             copies: weakest.map(|ack| ack.copies),
             acks_exception: (weakest.filter(|ack| ack.acks != facts.settings().acks))
                 .map(|ack| (ack.record, ack.acks)),
-            writes: Availability::new(write_stop, slowest.map(Period::from)),
-            reads: Availability::new(read_stop, latest_arrival(facts)),
-            rejection: (write_stop.filter(|stop| stop.end().is_none() && !facts.run.cut_off))
-                .and_then(|stop| last_rejection(facts, stop.intervals().last()?.start)),
-            writes_blocked_by: write_stop
-                .and_then(|stop| stop.intervals().iter().max_by_key(|part| part.length()))
-                .map(|part| part.by.clone()),
-            failed: (writes.filter(has_failed))
+            writes: services[0].availability,
+            reads: services[1].availability,
+            rejection: write_stop.and_then(|stop| last_rejection(facts, stop)),
+            writes_blocked_by: write_stop.and_then(|stop| stop.blocker.clone()),
+            failed: failed
                 .map(|write| write.records.end - write.records.start)
                 .sum(),
             only_acks_all: acks.any(|ack| is_during_stop(ack.at)),
             cut_off: facts.run.cut_off,
-            reasons: Vec::new(),
-        };
-        answer.reasons =
-            reason::reasons(facts, &answer, weakest, [write_stop, read_stop], findings);
-        answer
+            reasons: reason::reasons(facts, harms.first(), &services, weakest),
+            full: FullVerdict::new(facts, &data, &harms, &services),
+            data,
+        }
     }
 
     /// How to colour a part.
@@ -238,10 +155,12 @@ impl Answer {
             Part::Data => self.data.severity(),
             Part::Copies => match self.copies {
                 None => Severity::Neutral,
-                Some(copies) if copies.fewest <= 1 && copies.replicas > 1 => Severity::Warning,
+                Some(copies) if copies.is_at_risk() => Severity::Warning,
                 Some(copies) if copies.fewest <= 1 => Severity::Neutral,
                 Some(_) => Severity::Good,
             },
+            Part::Writes if self.writes.endless => Severity::Loss,
+            Part::Reads if self.reads.endless => Severity::Loss,
             Part::Writes if self.failed > 0 || self.writes.delay() >= LONG_WAIT => {
                 Severity::Warning
             }

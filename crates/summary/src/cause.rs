@@ -1,24 +1,27 @@
-//! Explains why a wait lasted as long as it did, and which setting decided that.
+//! The causes of a stop or a wait, with the settings that decided their length.
 
-use highwater_core::kafka::cause::Rule;
-use highwater_core::kafka::event::{ChangeReason, EventKind, IsrChange};
+mod clients;
+mod followers;
+mod leader;
+mod transaction;
+
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
-use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::sim::impact::Blocker;
 
-use crate::facts::{Facts, NOTICEABLE};
-use crate::interval::Interval;
+pub(crate) use clients::{consumer_cause, consumer_fetch_wait};
+pub(crate) use transaction::lost_marker;
 
-/// The reason for an outage or a stall. A `setting` is the name of the timeout that ended it.
+use crate::facts::{Facts, NOTICEABLE};
+use crate::finding::LONG_WAIT;
+use crate::interval::Interval;
+use crate::limit::Limit;
+
+/// The condition that kept a client waiting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the variants' comments cover their fields")]
 pub enum Cause {
     /// The leader was down (if `dead`) or unresponsive until its session expired.
-    LeaderSession {
-        broker: BrokerId,
-        dead: bool,
-        setting: &'static str,
-    },
+    LeaderSession { broker: BrokerId, dead: bool },
     /// The leader was down (if `dead`) or unresponsive, and the wait was not ended by a session timeout.
     LeaderAway { broker: BrokerId, dead: bool },
     /// No controller was running. `quorum` is true under KRaft, where this means that the quorum was lost.
@@ -42,15 +45,16 @@ pub enum Cause {
     ImpossibleMinIsr { replicas: usize, min: u32 },
     /// The HW could not advance, because the ISR was below min ISR.
     HwFrozen { min: u32 },
-    /// The HW waited for these ISR members.
-    SlowFollowers(BrokerSet),
+    /// The HW waited for these ISR members. `removed` is true if a timeout then took them out of the ISR.
+    Followers {
+        brokers: BrokerSet,
+        fault: FollowerFault,
+        removed: bool,
+    },
+    /// The HW waited for these ISR members until they were too many records behind, as before Kafka 0.9.
+    TooFarBehind(BrokerSet),
     /// The HW waited for replicas outside the ISR that count as caught up.
     JoiningFollowers(BrokerSet),
-    /// The HW waited for these ISR members until a timeout removed them.
-    FollowersRemoved {
-        brokers: BrokerSet,
-        setting: &'static str,
-    },
     /// The HW waited for these ISR members, which could not be removed while the controller was down.
     RemovalNeededController(BrokerSet),
     /// A transaction held the LSO at `offset`.
@@ -59,193 +63,188 @@ pub enum Cause {
         offset: Offset,
         timed_out: bool,
     },
+    /// This broker became the leader without the marker that ended a transaction, which left the LSO at `offset`.
+    MarkerLost {
+        number: u32,
+        offset: Offset,
+        broker: BrokerId,
+    },
+    /// The coordinator has ended this transaction, but no marker in the leader's log closes it.
+    HangingTransaction { number: u32, offset: Offset },
     /// The consumer's read replica had not learned the HW yet.
     FollowerHw(BrokerId),
     /// The producer waited for a former leader.
     WrongLeader { broker: BrokerId, timed_out: bool },
     /// The producer could not reach this leader.
     Unreachable(BrokerId),
+    /// The producer waited before a retry.
+    RetryBackoff,
     /// The consumer kept polling this broker, which did not know that it had been replaced as leader.
     ConsumerAtDeposed(BrokerId),
     /// The consumer's fetch to this broker got no response.
     ConsumerUnanswered { broker: BrokerId, timed_out: bool },
+    /// The consumer could not reach this leader.
+    ConsumerCutOff(BrokerId),
+    /// The consumer threw an exception and did not resume.
+    ConsumerStopped {
+        position: Offset,
+        exception: &'static str,
+    },
+    /// The record was readable, but the broker held the consumer's fetch for its whole wait.
+    ConsumerFetchWait,
     /// Messages were slow.
     Network,
     /// The batch waited in the producer.
     ProducerQueue,
 }
 
-pub(crate) fn explain(facts: Facts<'_>, hold: &Interval) -> Option<Cause> {
-    let events = facts.events_during(hold);
-    let applied = |rule| events.iter().any(|event| event.cause.rule == rule);
-    Some(match &hold.by {
-        &Blocker::LeaderDown(broker) | &Blocker::LeaderUnresponsive(broker) => {
-            let dead = matches!(hold.by, Blocker::LeaderDown(_));
-            if waited_for_session(facts, hold) {
-                Cause::LeaderSession { broker, dead, setting: session_setting(facts) }
-            } else {
-                Cause::LeaderAway { broker, dead }
-            }
+/// The reason that a follower held the HW back.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FollowerFault {
+    /// It fetched late, or its fetching was paused.
+    Slow,
+    /// It was not running.
+    Down,
+    /// It was frozen, or cut off from the leader.
+    Unreachable,
+}
+
+/// One cause of a stop or a wait.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct WaitCause {
+    /// The condition.
+    pub cause: Cause,
+    /// The timeout that ended it, or that will end it after the run.
+    pub limit: Option<Limit>,
+    /// How long it applied, if that was only a part of the wait.
+    pub share: Option<Millis>,
+}
+
+impl Cause {
+    pub(crate) fn limited_by(self, limit: impl Into<Option<Limit>>) -> WaitCause {
+        WaitCause {
+            cause: self,
+            limit: limit.into(),
+            share: None,
         }
-        Blocker::ControllerDown => Cause::NoController { quorum: !uses_zookeeper(facts) },
-        Blocker::NoEligibleLeader(awaited) => no_candidate(facts, hold, awaited),
-        Blocker::LeaderChange(broker) => Cause::LateMetadata(*broker),
-        Blocker::BelowMinIsr { isr, min, missing, .. } => match isr.len() + missing.len() {
-            replicas if replicas < *min as usize => Cause::ImpossibleMinIsr { replicas, min: *min },
-            _ => Cause::SmallIsr { missing: missing.clone(), min: *min },
+    }
+}
+
+impl From<Cause> for WaitCause {
+    fn from(cause: Cause) -> WaitCause {
+        cause.limited_by(None)
+    }
+}
+
+/// Explains an interval in which the partition was unavailable, or in which a record waited.
+pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
+    Some(match &interval.by {
+        &Blocker::LeaderDown(broker) => leader::away(facts, interval, broker, true),
+        &Blocker::LeaderUnresponsive(broker) => leader::away(facts, interval, broker, false),
+        Blocker::ControllerDown => leader::no_controller(facts),
+        Blocker::NoEligibleLeader(awaited) => leader::no_candidate(facts, interval, awaited),
+        Blocker::LeaderChange(broker) => Cause::LateMetadata(*broker).into(),
+        &Blocker::BelowMinIsr {
+            ref isr,
+            min,
+            ref missing,
+            ..
+        } => match isr.len() + missing.len() {
+            replicas if replicas < min as usize => Cause::ImpossibleMinIsr { replicas, min }.into(),
+            _ => {
+                let missing = missing.clone();
+                Cause::SmallIsr { missing, min }.into()
+            }
         },
-        Blocker::Followers(brokers) if !brokers.is_empty() => followers(facts, hold, brokers.clone()),
-        &Blocker::OpenTransaction { transaction, offset, .. } => Cause::Transaction {
-            number: transaction,
+        Blocker::Followers(brokers) if !brokers.is_empty() => {
+            followers::holding_hw(facts, interval, brokers.clone())
+        }
+        &Blocker::OpenTransaction {
+            transaction,
             offset,
-            timed_out: events.iter().any(|event| {
-                event.cause.rule == Rule::TransactionTimeout
-                    && matches!(event.kind, EventKind::TransactionChanged { transaction: aborted, .. } if aborted == transaction)
-            }),
-        },
-        Blocker::FollowerHw(broker) => Cause::FollowerHw(*broker),
-        &Blocker::WrongLeader(broker) => Cause::WrongLeader { broker, timed_out: applied(Rule::ProducerRequestTimeout) },
-        Blocker::Unreachable(broker) => Cause::Unreachable(*broker),
-        Blocker::Network => Cause::Network,
-        Blocker::ProducerQueue => Cause::ProducerQueue,
+            ..
+        } => transaction::holding_lso(facts, interval, transaction, offset),
+        &Blocker::FollowerHw(broker) => followers::unaware_of_hw(facts, interval, broker),
+        &Blocker::WrongLeader(broker) => {
+            clients::producer_at_former_leader(facts, interval, broker)
+        }
+        Blocker::Unreachable(broker) => Cause::Unreachable(*broker).into(),
+        Blocker::Network => Cause::Network.into(),
+        Blocker::ProducerQueue => clients::producer_queue(facts, interval),
         _ => return None,
     })
 }
 
-fn uses_zookeeper(facts: Facts<'_>) -> bool {
-    facts.settings().rules.controller == ControllerKind::ZooKeeper
-}
-
-pub(crate) fn session_setting(facts: Facts<'_>) -> &'static str {
-    if uses_zookeeper(facts) {
-        "zookeeper.session.timeout.ms"
-    } else {
-        "broker.session.timeout.ms"
-    }
-}
-
-/// Whether this interval of a wait lasted until the blocking broker's session expired. This includes a quickly
-/// restarted broker, which cannot register until its old session expires.
-fn waited_for_session(facts: Facts<'_>, hold: &Interval) -> bool {
-    let brokers = hold.by.brokers();
-    let expired = facts.events_during(hold).iter().any(|event| {
-        event.cause.rule != Rule::Script
-            && matches!(event.kind, EventKind::BrokerFenced { broker, session_expired: true } if brokers.contains(broker))
-    });
-    hold.end.is_some() && (expired || was_refused_registration(facts, hold))
-}
-
-/// Whether a blocking broker restarted during this interval, and had to wait for its old session to expire.
-pub(crate) fn was_refused_registration(facts: Facts<'_>, hold: &Interval) -> bool {
-    let brokers = hold.by.brokers();
-    let mut events = facts.events_during(hold).iter();
-    events.any(|event| matches!(event.kind, EventKind::RegistrationRefused { broker, .. } if brokers.contains(broker)))
-}
-
-/// Whether the controller was down when the leader asked it to remove one of `brokers` from the ISR, or while one of
-/// them was down.
-fn removal_needed_controller(facts: Facts<'_>, hold: &Interval, brokers: &BrokerSet) -> bool {
-    let (mut controller_down, mut proposed, mut down) = (false, false, BrokerSet::new());
-    let events = facts.run.events.iter();
-    for event in events.take_while(|event| hold.end.is_none_or(|end| event.at <= end)) {
-        match &event.kind {
-            EventKind::ControllerStopped => (controller_down, proposed) = (true, false),
-            EventKind::ControllerStarted => controller_down = false,
-            EventKind::BrokerStopped { broker, .. } if brokers.contains(*broker) => {
-                down.insert(*broker);
+/// The causes of a wait that took `total`, longest first: the longest, and every other that took a second or a quarter
+/// of the wait.
+pub(crate) fn causes_of(
+    facts: Facts<'_>,
+    intervals: &[Interval],
+    total: Millis,
+    explain: fn(Facts<'_>, &Interval) -> Option<WaitCause>,
+) -> Vec<WaitCause> {
+    let mut intervals = deciding_intervals(facts, intervals);
+    let mut causes = Vec::new();
+    while let Some(mut span) = intervals.iter().max_by_key(|part| part.length()).cloned() {
+        let (by, mut time) = (span.by.clone(), Millis(0));
+        for part in intervals.extract_if(.., |part| part.by == by) {
+            time = time.plus(part.length());
+            // Retries split one wait into many intervals. Its cause is decided at the end of the last.
+            if (span.until()..span.until().plus(LONG_WAIT)).contains(&part.start) {
+                span.end = part.end;
             }
-            EventKind::BrokerStarted { broker, .. } => {
-                down.remove(*broker);
+        }
+        if causes.is_empty() || is_major_share(time, total) {
+            let share = (time.0.saturating_mul(100) / total.0.max(1) < 95).then_some(time);
+            causes.extend(explain(facts, &span).map(|cause| WaitCause { share, ..cause }));
+        }
+    }
+    causes.sort_by_key(|cause| std::cmp::Reverse(cause.share.unwrap_or(total)));
+    // A request timeout runs during the election, so it alone decides the length of the wait.
+    if let Some(WaitCause {
+        cause:
+            Cause::WrongLeader {
+                timed_out: true, ..
             }
-            EventKind::IsrProposed {
-                change: IsrChange::Shrink,
-                members,
-                ..
-            } => proposed |= brokers.minus(members) != *brokers,
-            _ => {}
-        }
-        if event.at >= hold.start && controller_down && (proposed || !down.is_empty()) {
-            return true;
-        }
-    }
-    false
-}
-
-fn no_candidate(facts: Facts<'_>, hold: &Interval, awaited: &BrokerSet) -> Cause {
-    for event in facts.events_during(hold) {
-        match event.kind {
-            EventKind::PartitionChanged {
-                reason: ChangeReason::UncleanElectionTimer,
-                ..
-            } => return Cause::UncleanTimer,
-            EventKind::BrokerUnfenced { broker }
-                if event.skips_new_disk().is_some()
-                    && hold.end.is_none_or(|end| end.since(event.at) >= NOTICEABLE) =>
-            {
-                return Cause::NewDisk(broker);
-            }
-            _ => {}
-        }
-    }
-    let state = facts.state_at(hold.end.map_or(facts.run.end, |end| end.since(Millis(1))));
-    let controller = &state.cluster().controller;
-    let is_active = |id: &BrokerId| {
-        controller
-            .brokers
-            .get(id)
-            .is_some_and(|broker| !broker.fenced && !broker.in_controlled_shutdown)
-    };
-    let active: BrokerSet = controller
-        .partition
-        .replicas
-        .iter()
-        .copied()
-        .filter(is_active)
-        .collect();
-    let mut out_of_sync = active.minus(awaited);
-    if controller.config.unclean_leader_election {
-        if !out_of_sync.is_empty() && facts.settings().rules.retries_unclean_election() {
-            return Cause::UncleanTimer;
-        }
-        if active.is_empty() && controller.partition.replicas.len() > 1 {
-            return Cause::NoReplicaUp;
-        }
-        out_of_sync = BrokerSet::new();
-    }
-    Cause::NoCandidate {
-        awaited: awaited.clone(),
-        out_of_sync,
-    }
-}
-
-fn followers(facts: Facts<'_>, hold: &Interval, brokers: BrokerSet) -> Cause {
-    let all_outside_isr = |at| brokers.minus(&facts.partition_at(at).isr) == brokers;
-    if all_outside_isr(hold.start) {
-        return Cause::JoiningFollowers(brokers);
-    }
-    // ZooKeeper releases write ISR changes without the controller.
-    if !uses_zookeeper(facts) && removal_needed_controller(facts, hold, &brokers) {
-        return Cause::RemovalNeededController(brokers);
-    }
-    let lag_setting = facts
-        .events_during(hold)
-        .iter()
-        .find_map(|event| match &event.kind {
-            EventKind::IsrProposed {
-                change: IsrChange::Shrink,
-                members,
-                ..
-            } if brokers.minus(members) != brokers => match event.cause.rule {
-                Rule::Script => None,
-                Rule::LagMessages => Some("replica.lag.max.messages"),
-                _ => Some("replica.lag.time.max.ms"),
+            | Cause::ConsumerUnanswered {
+                timed_out: true, ..
             },
-            _ => None,
-        });
-    let setting =
-        lag_setting.or_else(|| waited_for_session(facts, hold).then(|| session_setting(facts)));
-    match setting.filter(|_| hold.end.is_some_and(all_outside_isr)) {
-        Some(setting) => Cause::FollowersRemoved { brokers, setting },
-        None => Cause::SlowFollowers(brokers),
+        limit: Some(limit),
+        share,
+    }) = causes.first_mut()
+        && total.since(limit.value).0 <= total.0 / 4
+    {
+        *share = None;
+        causes.truncate(1);
     }
+    causes
+}
+
+/// Whether a part of a wait is long enough for a cause of its own.
+pub(crate) fn is_major_share(time: Millis, total: Millis) -> bool {
+    time >= LONG_WAIT.min(Millis(total.0 / 4))
+}
+
+/// The intervals of a wait, by the cause that decided their length. If no other replica could replace a dead leader,
+/// a shorter session timeout would not have helped, so the wait for its session counts as a wait for a candidate.
+fn deciding_intervals(facts: Facts<'_>, intervals: &[Interval]) -> Vec<Interval> {
+    let mut deciding: Vec<Interval> = Vec::new();
+    for interval in intervals {
+        let irreplaceable = deciding.pop_if(|previous| {
+            matches!(
+                (&previous.by, &interval.by),
+                (Blocker::LeaderDown(_), Blocker::NoEligibleLeader(_))
+            ) && interval.length() >= NOTICEABLE
+                && !leader::was_refused_registration(facts, previous)
+                && matches!(
+                    explain(facts, interval).map(|found| found.cause),
+                    Some(Cause::NoCandidate { .. } | Cause::NoReplicaUp)
+                )
+        });
+        deciding.push(Interval {
+            start: irreplaceable.map_or(interval.start, |previous| previous.start),
+            ..interval.clone()
+        });
+    }
+    deciding
 }

@@ -1,20 +1,25 @@
 //! Queries over a run that several kinds of findings share.
 
-use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::Event;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::partition::PartitionState;
+use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{Acks, Settings};
-use highwater_core::sim::impact::Delivery;
+use highwater_core::sim::impact::{Blocker, Delivery, OpenTransaction};
 use highwater_core::sim::{Impact, Instant, RecordVerdict, Run, State, Verdict};
 
-use crate::index::RunIndex;
-use crate::interval::Interval;
+use crate::cause::lost_marker;
+use crate::index::{ClusterStatus, RunIndex};
+use crate::interval::{FOREVER, Interval};
 
 /// The shortest outage or wait worth reporting. Shorter ones are normal, such as a planned leader change or a round of
 /// replication.
 pub const NOTICEABLE: Millis = Millis(100);
+
+/// The shortest wait that counts as a stall. It exceeds one default retry back-off, because even a planned leader change
+/// can delay a producer that long.
+pub const SHORTEST_STALL: Millis = Millis(200);
 
 #[derive(Clone, Copy)]
 pub struct Facts<'a> {
@@ -27,6 +32,10 @@ pub struct Facts<'a> {
 impl<'a> Facts<'a> {
     pub fn settings(self) -> &'a Settings {
         &self.run.scenario.settings
+    }
+
+    pub fn uses_zookeeper(self) -> bool {
+        self.settings().rules.controller == ControllerKind::ZooKeeper
     }
 
     pub fn final_cluster(self) -> &'a Cluster {
@@ -48,6 +57,27 @@ impl<'a> Facts<'a> {
         let events = &self.run.events;
         let start = events.partition_point(|event| event.at < hold.start);
         &events[start..events.partition_point(|event| hold.end.is_none_or(|end| event.at <= end))]
+    }
+
+    /// The periods in which the cluster's status has a blocker.
+    pub fn intervals(self, blocker: impl Fn(&ClusterStatus) -> Option<Blocker>) -> Vec<Interval> {
+        let spans = self.index.spans(blocker).into_iter();
+        let intervals = spans.map(|span| Interval {
+            start: span.start,
+            end: span.end,
+            by: span.value,
+        });
+        intervals.collect()
+    }
+
+    /// The transaction that holds the LSO at the end although it has ended and its marker is not on its way.
+    pub fn hanging_transaction(self) -> Option<OpenTransaction> {
+        let open = (self.impact.open_transaction).filter(|open| open.expires.is_none())?;
+        let leader = self.final_cluster().acting_leader()?;
+        // The coordinator keeps resending a marker that the leader rejects or cannot commit.
+        let accepts_markers = leader.hw() == leader.leo() && self.verdict.unavailable.is_none();
+        let is_lost = || lost_marker(self, open.offset, FOREVER).is_some();
+        (!self.run.cut_off && (accepts_markers || is_lost())).then_some(open)
     }
 
     /// The numbers of the matching records, if there are any.
@@ -86,16 +116,6 @@ impl<'a> Facts<'a> {
         let counts =
             logs.filter_map(|log| Some(log.offsets_of_record(most_appended?.record).count()));
         counts.fold(2, usize::max)
-    }
-
-    /// Whether a request of the consumer timed out between these times.
-    pub fn consumer_timed_out(self, from: Millis, to: Millis) -> bool {
-        let mut events = self
-            .run
-            .events
-            .iter()
-            .filter(|e| (from..=to).contains(&e.at));
-        events.any(|event| event.cause.rule == Rule::ConsumerRequestTimeout)
     }
 
     pub fn is_aborted(self, record: &RecordVerdict) -> bool {

@@ -1,14 +1,17 @@
-//! The statements that a verdict can make. Each becomes one sentence.
+//! The statements of an answer's cause and of its full verdict. Each becomes one sentence.
 
 use std::ops::Range;
 
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
-use highwater_core::sim::impact::OpenTransaction;
 use highwater_core::sim::verdict::CutOff;
 
-use crate::cause::Cause;
+use crate::answer::{Data, Part};
+use crate::cause::WaitCause;
+use crate::interval::Period;
+use crate::limit::Limit;
+use crate::stops::UnmetSend;
 
 /// Record numbers in ascending order: m1 is 1.
 pub type Records = Vec<u64>;
@@ -16,7 +19,7 @@ pub type Records = Vec<u64>;
 /// A run in which a record waits this long is not shown as healthy.
 pub const LONG_WAIT: Millis = Millis(1_000);
 
-/// How a verdict is coloured. Later variants override earlier ones.
+/// How a part of an answer is coloured. Later variants override earlier ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
     /// Nothing was sent, or nothing was confirmed.
@@ -25,39 +28,20 @@ pub enum Severity {
     Good,
     /// Nothing acknowledged was lost, but something else went wrong.
     Warning,
-    /// Acknowledged or readable records were lost.
+    /// Something was lost, or a stop has no end.
     Loss,
-}
-
-/// How to describe a run's outages.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum OutageScope {
-    /// Writes stopped and later resumed.
-    Writes,
-    /// There was a leader throughout, so only `acks=all` writes stopped.
-    AcksAll,
-    /// There was no leader, but no writes were stopped: none were sent, or a deposed leader accepted them.
-    Leadership,
-    /// The run ends in an outage, and there was also an earlier period without a leader.
-    Earlier,
 }
 
 /// One statement about a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the variants' comments cover their fields")]
 pub enum Finding {
-    /// The script sends no records.
-    NothingSent,
+    /// The Data part of the answer, or a lesser harm. A loss is reported by kind instead, as `Lost` and the like.
+    Data(Data),
     /// All acknowledged records are in the log; this is their count.
     Survived(usize),
-    /// Every record that was appended is in the log.
-    NothingLost,
-    /// Nothing is lost, but the next election may change that.
-    NothingLostYet,
     /// Records are gone, but only by retention or without having been acknowledged.
     NoAcknowledgedLoss,
-    /// The producer used `acks=0`.
-    Unconfirmed,
     /// All records sent with `acks=0` are in the log.
     UnconfirmedInLog,
     /// These records were sent with `acks=0` and are not in the log.
@@ -72,8 +56,6 @@ pub enum Finding {
     LostVisible(Records),
     /// Records that were already committed in the script's `start` section were lost.
     LostInitial(Vec<Range<Offset>>),
-    /// The run stopped at one of the simulator's limits.
-    Incomplete,
     /// When the unfinished run was stopped, and how many steps never began.
     CutOff(CutOff),
 
@@ -98,18 +80,12 @@ pub enum Finding {
     /// This broker was elected uncleanly, without loss.
     ElectedUncleanly(BrokerId),
 
-    /// These records are in the log more than once.
-    Duplicated(Records),
     /// The leader treated a retry as a new write. `idempotence_off` is true if idempotence was available but disabled.
     UnrecognizedRetry { idempotence_off: bool },
-    /// These records are in the log after a record that was sent later.
-    Reordered(Records),
     /// The cause of reordering: a later batch was appended before an earlier one, with this many requests in flight.
     Overtaken { in_flight: u32, idempotence: bool },
     /// Requests reached `request.timeout.ms` after their append, and the retries left up to this many copies.
     TimedOutAndRetried { copies: usize, timeout: Millis },
-    /// The consumer moved past these records without reading them.
-    Skipped(Records),
     /// This many records were skipped because the consumer's position was already past their offsets.
     PositionPassed(usize),
     /// Retention deleted these records.
@@ -121,53 +97,47 @@ pub enum Finding {
     /// Before KIP-207 a new leader answers ListOffsets with its stale HW.
     StaleLatestOffset,
 
-    /// There is no working leader from this time to the end.
-    NoLeaderSince(Millis),
-    /// The ISR is below the minimum from this time to the end.
-    BelowMinIsrSince(Millis),
-    /// The total duration and the number of outages, excluding any that lasts to the end of the run.
-    Outage {
-        scope: OutageScope,
-        time: Millis,
-        count: usize,
+    /// Writes or reads stopped. `is_longest` is false for the stops that the answer does not lead with.
+    Stopped {
+        part: Part,
+        period: Period,
+        hypothetical: Option<UnmetSend>,
+        is_longest: bool,
     },
+    /// The longest wait of a record that no stop explains: for its ack, or for the consumer.
+    Waited {
+        part: Part,
+        record: u64,
+        period: Period,
+    },
+    /// A cause of the preceding stop or wait.
+    Because(WaitCause),
+    /// The cause of a stop that outlasts the run, where the preceding sentence is about something else.
+    StillStoppedBecause(Part, WaitCause),
+    /// The time of a stop or wait that the preceding causes leave over.
+    OtherWaits(Millis),
     /// The controller replaced this leader when its session expired, although clients could still reach it.
     LeaderLostContact {
         broker: BrokerId,
         at: Millis,
-        setting: &'static str,
+        limit: Limit,
     },
     /// The replaced leader could not reach these in-sync followers either, so its HW could not advance.
     CutOffFromFollowers(BrokerSet),
     /// The ISR fell below the minimum, but no write used `acks=all`.
     MinIsrUnenforced,
-    /// The longest wait for an acknowledgment that no outage explains.
-    SlowAck { record: u64, time: Millis },
-    /// The longest time that an appended record stayed unreadable for a reason other than an outage.
-    Hidden { record: u64, time: Millis },
-    /// These records are in the log but not readable at the end of the run.
-    StillHidden(Records),
-    /// The cause of the preceding finding. If it explains only some of the duration, `part` says how much.
-    Because { cause: Cause, part: Option<Millis> },
 
     /// A reassignment still waits for these brokers.
     ReassignmentStuck(BrokerSet),
     /// No controller is running at the end.
     ControllerDown,
-    /// An open transaction still keeps the LSO from advancing.
-    TransactionOpen(OpenTransaction),
-    /// The consumer threw an exception and did not resume.
-    ConsumerStopped {
-        position: Offset,
-        exception: &'static str,
+    /// An open transaction keeps the LSO at `offset` until it ends or `expires`.
+    TransactionOpen {
+        number: u32,
+        offset: Offset,
+        expires: Millis,
     },
-    /// The consumer cannot reach this leader at the end.
-    ConsumerCutOff(BrokerId),
 
-    /// The producer cannot tell whether these records were written.
-    Unknown(Records),
-    /// How many of the records of unknown outcome are in the log.
-    UnknownInLog { found: usize, total: usize },
     /// The application received this failure for these records.
     Failed { records: Records, outcome: Outcome },
     /// The producer failed these records without sending them, because their transaction was unusable.
@@ -215,77 +185,16 @@ pub enum Finding {
 }
 
 impl Finding {
-    pub(crate) fn severity(&self) -> Severity {
-        use Finding::*;
+    /// The cause of a stop or a wait that this finding states.
+    pub fn wait_cause(&self) -> Option<&WaitCause> {
         match self {
-            Lost(_) | LostVisible(_) | LostInitial(_) => Severity::Loss,
-            SlowAck { time, .. } | Hidden { time, .. } if *time >= LONG_WAIT => Severity::Warning,
-            UnconfirmedMissing(_)
-            | Incomplete
-            | Duplicated(_)
-            | Reordered(_)
-            | Skipped(_)
-            | LatestOffsetFell { .. }
-            | NoLeaderSince(_)
-            | BelowMinIsrSince(_)
-            | Outage { .. }
-            | LeaderLostContact { .. }
-            | MinIsrUnenforced
-            | StillHidden(_)
-            | ReassignmentStuck(_)
-            | ControllerDown
-            | ConsumerStopped { .. }
-            | ConsumerCutOff(_)
-            | Unknown(_)
-            | Failed { .. }
-            | Discarded(_)
-            | TimedOut { .. } => Severity::Warning,
-            Survived(_) | NothingLost | NoAcknowledgedLoss => Severity::Good,
-            _ => Severity::Neutral,
+            Finding::Because(cause) | Finding::StillStoppedBecause(_, cause) => Some(cause),
+            _ => None,
         }
     }
 
-    pub(crate) fn explains_loss(&self) -> bool {
-        use Finding::*;
-        matches!(
-            self,
-            EarlyAck { .. }
-                | DeposedLeaderAck { .. }
-                | UncleanLoss { .. }
-                | PowerLoss(_)
-                | DiskWiped(_)
-                | TruncatedToHw(_)
-                | LeaderLacked(_)
-                | UnconfirmedNotAppended { .. }
-                | UnconfirmedNotReplicated(_)
-        )
-    }
-
-    pub(crate) fn repeats(&self, earlier: &Finding) -> bool {
-        match (self, earlier) {
-            (Finding::Because { cause, .. }, Finding::Because { cause: told, .. }) => cause == told,
-            (
-                Finding::ControllerDown,
-                Finding::Because {
-                    cause: Cause::NoController { .. },
-                    ..
-                },
-            )
-            | (Finding::Unconfirmed, Finding::UnconfirmedMissing(_))
-            | (
-                Finding::MinIsrUnenforced,
-                Finding::Because {
-                    cause: Cause::HwFrozen { .. },
-                    ..
-                },
-            ) => true,
-            _ => self == earlier,
-        }
-    }
-}
-
-impl From<Cause> for Finding {
-    fn from(cause: Cause) -> Finding {
-        Finding::Because { cause, part: None }
+    /// The timeout that this finding names as the cause of a wait.
+    pub fn limit(&self) -> Option<Limit> {
+        self.wait_cause()?.limit
     }
 }

@@ -1,4 +1,4 @@
-//! The index of a run's state: the faults, the roles and the ISR after each event.
+//! The index of a run's state: the faults, the roles and the ISR after each event, and the stops of service.
 //!
 //! It is built in one pass. The answer and every view read it, so that they agree with each other.
 
@@ -8,13 +8,18 @@ mod tests;
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
-use highwater_core::sim::Run;
+use highwater_core::sim::{Impact, Run, Verdict};
 
 pub use status::{BrokerFault, ClusterStatus, ReplicaRole};
+
+use crate::facts::Facts;
+use crate::stops::Stops;
 
 /// The [`ClusterStatus`] at every point of a run. A lookup is a binary search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RunIndex {
+    /// The times in which writes or reads stopped.
+    pub stops: Stops,
     /// The initial status, then each change in order.
     changes: Vec<StatusChange>,
 }
@@ -39,8 +44,18 @@ pub struct StatusSpan<T> {
 }
 
 impl RunIndex {
-    /// Indexes a run.
-    pub fn new(run: &Run) -> RunIndex {
+    pub(crate) fn new(run: &Run, verdict: &Verdict, impact: &Impact) -> RunIndex {
+        let mut index = RunIndex::without_stops(run);
+        index.stops = Stops::new(Facts {
+            run,
+            index: &index,
+            verdict,
+            impact,
+        });
+        index
+    }
+
+    fn without_stops(run: &Run) -> RunIndex {
         let mut status = ClusterStatus::initial(run);
         let mut changes = vec![StatusChange {
             events: 0,
@@ -62,7 +77,10 @@ impl RunIndex {
                 });
             }
         }
-        RunIndex { changes }
+        RunIndex {
+            stops: Stops::default(),
+            changes,
+        }
     }
 
     /// The status after the first `events` events.

@@ -1,10 +1,49 @@
 //! Periods in which a client is blocked, and how periods from several sources combine.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_core::sim::impact::{Blocker, Hold};
+use highwater_core::sim::impact::{Blocker, Hold, Wait};
 
 /// The end of an interval that outlasts the run.
 pub const FOREVER: Millis = Millis(u64::MAX);
+
+/// A half-open period of a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Period {
+    /// When it began.
+    pub start: Millis,
+    /// When it ended, or `None` if it outlasts the run.
+    pub end: Option<Millis>,
+}
+
+impl Period {
+    /// The duration, or `None` if the period outlasts the run.
+    pub fn duration(self) -> Option<Millis> {
+        self.end.map(|end| end.since(self.start))
+    }
+
+    /// The duration for comparisons, in which a period without an end is the longest.
+    pub fn length(self) -> Millis {
+        self.duration().unwrap_or(FOREVER)
+    }
+
+    pub(crate) fn until(self) -> Millis {
+        self.end.unwrap_or(FOREVER)
+    }
+
+    /// How much time the two periods share.
+    pub(crate) fn overlap(self, other: Period) -> Millis {
+        (self.until().min(other.until())).since(self.start.max(other.start))
+    }
+}
+
+impl From<&Wait> for Period {
+    fn from(wait: &Wait) -> Period {
+        Period {
+            start: wait.start,
+            end: wait.end,
+        }
+    }
+}
 
 /// A half-open period with one reason for waiting.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,12 +65,34 @@ impl From<&Hold> for Interval {
 }
 
 impl Interval {
+    fn period(&self) -> Period {
+        Period {
+            start: self.start,
+            end: self.end,
+        }
+    }
+
     pub fn until(&self) -> Millis {
-        self.end.unwrap_or(FOREVER)
+        self.period().until()
     }
 
     pub fn length(&self) -> Millis {
-        self.end.map_or(FOREVER, |end| end.since(self.start))
+        self.period().length()
+    }
+
+    /// The time halfway through the interval. It is after the run if the interval outlasts the run.
+    pub fn middle(&self) -> Millis {
+        self.start.plus(Millis(self.length().0 / 2))
+    }
+
+    /// Whether `at` lies in the second half of the interval, including its end.
+    pub fn is_near_end(&self, at: Millis) -> bool {
+        (self.middle()..=self.until()).contains(&at)
+    }
+
+    /// How much of the interval lies between `start` and `end`.
+    pub fn overlap(&self, start: Millis, end: Option<Millis>) -> Millis {
+        self.period().overlap(Period { start, end })
     }
 
     /// The part between `from` and `to`, unless it is empty.
@@ -91,12 +152,12 @@ pub fn overlay(first: Vec<Interval>, second: &[Interval]) -> Vec<Interval> {
 
 /// An unbroken time in which a client was not served. It has at least one interval.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Stop(Vec<Interval>);
+pub struct Gap(Vec<Interval>);
 
-impl Stop {
+impl Gap {
     /// Joins adjacent intervals, and breaks them at the sorted times at which the client was `served`.
-    pub fn all(intervals: &[Interval], served: &[Millis]) -> Vec<Stop> {
-        let mut stops: Vec<Stop> = Vec::new();
+    pub fn all(intervals: &[Interval], served: &[Millis]) -> Vec<Gap> {
+        let mut gaps: Vec<Gap> = Vec::new();
         for interval in intervals {
             let later = &served[served.partition_point(|at| *at <= interval.start)..];
             let breaks = later.iter().take_while(|at| **at < interval.until());
@@ -106,39 +167,111 @@ impl Stop {
                     continue;
                 };
                 let unbroken = served.binary_search(&part.start).is_err();
-                match stops.last_mut() {
-                    Some(stop) if unbroken && stop.end() == Some(part.start) => stop.0.push(part),
-                    _ => stops.push(Stop(vec![part])),
+                match gaps.last_mut() {
+                    Some(gap) if unbroken && gap.period().end == Some(part.start) => {
+                        gap.0.push(part)
+                    }
+                    _ => gaps.push(Gap(vec![part])),
                 }
             }
         }
-        stops
+        gaps
     }
 
     pub fn intervals(&self) -> &[Interval] {
         &self.0
     }
 
-    pub fn start(&self) -> Millis {
-        self.0[0].start
-    }
-
-    pub fn end(&self) -> Option<Millis> {
-        self.0[self.0.len() - 1].end
-    }
-
-    pub fn length(&self) -> Millis {
-        self.end().map_or(FOREVER, |end| end.since(self.start()))
-    }
-
-    /// How much of the stop lies between `start` and `end`.
-    pub fn overlap(&self, start: Millis, end: Option<Millis>) -> Millis {
-        let until = end.unwrap_or(FOREVER).min(self.end().unwrap_or(FOREVER));
-        until.since(start.max(self.start()))
+    pub fn period(&self) -> Period {
+        Period {
+            start: self.0[0].start,
+            end: self.0[self.0.len() - 1].end,
+        }
     }
 }
 
-/// The longest stop, or the first one in a tie.
-pub fn longest(stops: &[Stop]) -> Option<&Stop> {
-    stops.iter().rev().max_by_key(|stop| stop.length())
+#[cfg(test)]
+mod tests {
+    use highwater_core::check::random::Random;
+    use highwater_core::kafka::ids::BrokerId;
+
+    use super::*;
+
+    /// Times are below this, so checking every millisecond up to it also checks the intervals without an end.
+    const HORIZON: u64 = 40;
+
+    fn random_intervals(random: &mut Random) -> Vec<Interval> {
+        let interval = |_| {
+            let start = Millis(random.below(25));
+            let end = start.plus(Millis(random.below(12)));
+            Interval {
+                start,
+                end: Some(end).filter(|_| !random.once_in(8)),
+                by: Blocker::LeaderDown(BrokerId(random.below(3) as u32)),
+            }
+        };
+        (0..5).map(interval).collect()
+    }
+
+    fn covering(intervals: &[Interval], at: u64) -> Vec<&Interval> {
+        let covers = |interval: &&Interval| (interval.start.0..interval.until().0).contains(&at);
+        intervals.iter().filter(covers).collect()
+    }
+
+    fn reasons(intervals: &[Interval], at: u64) -> Vec<&Blocker> {
+        covering(intervals, at).iter().map(|i| &i.by).collect()
+    }
+
+    #[test]
+    fn flattening_gives_each_millisecond_to_the_interval_that_began_first() {
+        for seed in 0..200 {
+            let intervals = random_intervals(&mut Random::new(seed));
+            let flat = flatten(intervals.clone());
+            for at in 0..HORIZON {
+                let first = covering(&intervals, at).into_iter().min_by_key(|i| i.start);
+                let expected = Vec::from_iter(first.map(|interval| &interval.by));
+                assert_eq!(reasons(&flat, at), expected, "seed {seed} at {at}");
+            }
+        }
+    }
+
+    #[test]
+    fn an_overlay_prefers_the_first_list() {
+        for seed in 0..200 {
+            let random = &mut Random::new(seed);
+            let [upper, lower] = [(); 2].map(|()| flatten(random_intervals(random)));
+            let both = overlay(upper.clone(), &lower);
+            for at in 0..HORIZON {
+                let mut expected = [reasons(&upper, at), reasons(&lower, at)].concat();
+                expected.truncate(1);
+                assert_eq!(reasons(&both, at), expected, "seed {seed} at {at}");
+            }
+        }
+    }
+
+    #[test]
+    fn gaps_cover_the_blocked_time_and_break_only_where_the_client_was_served() {
+        for seed in 0..200 {
+            let random = &mut Random::new(seed);
+            let blocked = flatten(random_intervals(random));
+            let served: Vec<Millis> = (0..HORIZON)
+                .filter(|_| random.once_in(6))
+                .map(Millis)
+                .collect();
+            let gaps = Gap::all(&blocked, &served);
+            let parts: Vec<Interval> = gaps.iter().flat_map(|gap| gap.0.clone()).collect();
+            for at in 0..HORIZON {
+                assert_eq!(reasons(&parts, at), reasons(&blocked, at), "seed {seed}");
+                let is_blocked = |at| !covering(&blocked, at).is_empty();
+                let follows_service =
+                    at == 0 || !is_blocked(at - 1) || served.contains(&Millis(at));
+                let begins = gaps.iter().any(|gap| gap.period().start.0 == at);
+                assert_eq!(
+                    begins,
+                    is_blocked(at) && follows_service,
+                    "seed {seed} at {at}"
+                );
+            }
+        }
+    }
 }

@@ -183,7 +183,8 @@ fn damage(data: &Data) -> (u8, u64, &[u64], usize) {
     let (kind, records, detail): (u8, &[u64], usize) = match data {
         Data::Lost {
             records, initial, ..
-        } => return (9, initial.saturating_add(records.len() as u64), records, 0),
+        } => return (10, initial.saturating_add(records.len() as u64), records, 0),
+        Data::MarkerLost { .. } => (9, &[], 0),
         Data::Incomplete => (8, &[], 0),
         Data::Duplicated(records, copies) => (7, records, *copies),
         Data::Reordered(records) => (6, records, 0),

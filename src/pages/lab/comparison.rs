@@ -63,7 +63,8 @@ fn TimeoutRows() -> impl IntoView {
         .answer()
         .reasons
         .iter()
-        .filter_map(|reason| reason.limit);
+        .filter_map(|reason| reason.limit())
+        .filter(|limit| !limit.is_fixed);
     let row = |limit: Limit| {
         let others = [limit.value.0 / 2, limit.value.0.saturating_mul(2)].map(|ms| {
             let overrides = vec![(limit.setting.to_owned(), ms.to_string())];

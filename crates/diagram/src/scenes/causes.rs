@@ -59,15 +59,13 @@ pub fn mark(scenes: &mut Scenes, run: &Run, verdict: &Verdict, answer: &Answer) 
     };
     for (part, of) in [(Part::Writes, answer.writes), (Part::Reads, answer.reads)] {
         let period = of.stop.or(of.late());
-        let start = period.filter(|_| answer.severity(part) == Severity::Warning);
+        let start = period.filter(|_| answer.severity(part) >= Severity::Warning);
         if let Some(event) = start.and_then(|period| last_event(period.start)) {
             mark(event, Role::Cause);
         }
     }
-    for reason in &answer.reasons {
-        if let Finding::Because { cause, .. } = &reason.finding {
-            origins(run, answer, cause).for_each(|event| mark(event, Role::Cause));
-        }
+    for found in answer.reasons.iter().filter_map(Finding::wait_cause) {
+        origins(run, answer, &found.cause).for_each(|event| mark(event, Role::Cause));
     }
 }
 
@@ -85,7 +83,7 @@ fn origins<'a>(
             out_of_sync: brokers,
             ..
         } => (Some(brokers), leaves_isr),
-        Cause::SlowFollowers(brokers) | Cause::FollowersRemoved { brokers, .. } => {
+        Cause::Followers { brokers, .. } | Cause::TooFarBehind(brokers) => {
             (Some(brokers), stops_fetching)
         }
         _ => (None, leaves_isr),

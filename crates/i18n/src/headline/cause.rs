@@ -1,21 +1,50 @@
 //! Describes why the partition was unavailable or why writes or reads were delayed.
 
-use highwater_summary::Cause;
+use highwater_summary::{Cause, FollowerFault, Limit, WaitCause};
 
 use crate::arg::broker_list;
-use crate::{Text, say};
+use crate::impact::duration;
+use crate::{Text, kafka_names, say};
 
 /// Describes a cause without a capital or a full stop, so that the text can be part of a longer sentence.
-pub fn clause(text: &Text, cause: &Cause) -> String {
+pub fn clause(text: &Text, found: &WaitCause) -> String {
+    let cause = condition(text, &found.cause);
+    match &found.limit {
+        Some(found) => say!(
+            text,
+            CauseWithLimit,
+            cause = cause,
+            limit = limit(text, found)
+        ),
+        None => cause,
+    }
+}
+
+/// Names a timeout with its value, and with whatever makes the wait differ from that value.
+pub fn limit(text: &Text, limit: &Limit) -> String {
+    let (setting, value) = (
+        kafka_names::name(text, limit.setting),
+        duration(limit.value),
+    );
+    let mut words = match limit.is_fixed {
+        true => say!(text, LimitDefault, setting = setting, value = value),
+        false => say!(text, LimitPlain, setting = setting, value = value),
+    };
+    if limit.from_heartbeat {
+        words = say!(text, LimitFromHeartbeat, limit = words);
+    }
+    if let Some(time) = limit.checked_every {
+        words = say!(text, LimitChecked, limit = words, time = duration(time));
+    }
+    words
+}
+
+fn condition(text: &Text, cause: &Cause) -> String {
     match cause {
-        &Cause::LeaderSession {
-            broker,
-            dead: true,
-            setting,
-        } => say!(text, CauseDeadLeader, broker = broker, setting = setting),
-        &Cause::LeaderSession {
-            broker, setting, ..
-        } => say!(text, CauseSilentLeader, broker = broker, setting = setting),
+        &Cause::LeaderSession { broker, dead: true } => {
+            say!(text, CauseDeadLeader, broker = broker)
+        }
+        &Cause::LeaderSession { broker, .. } => say!(text, CauseSilentLeader, broker = broker),
         &Cause::LeaderAway { broker, dead: true } => say!(text, CauseLeaderDown, broker = broker),
         &Cause::LeaderAway { broker, .. } => say!(text, CauseLeaderSilent, broker = broker),
         Cause::NoController { quorum: true } => say!(text, CauseNoQuorum),
@@ -45,8 +74,26 @@ pub fn clause(text: &Text, cause: &Cause) -> String {
             say!(text, CauseImpossibleMin, n = *replicas, min = *min)
         }
         Cause::HwFrozen { min } => say!(text, CauseHwFrozen, min = *min),
-        Cause::SlowFollowers(brokers) => {
-            say!(text, CauseSlowFollowers, brokers = broker_list(brokers))
+        Cause::Followers {
+            brokers,
+            fault,
+            removed,
+        } => {
+            let brokers = broker_list(brokers);
+            match (fault, removed) {
+                (FollowerFault::Slow, false) => say!(text, CauseSlowFollowers, brokers = brokers),
+                (FollowerFault::Slow, true) => say!(text, CauseRemoved, brokers = brokers),
+                (FollowerFault::Down, false) => say!(text, CauseFollowersDown, brokers = brokers),
+                (FollowerFault::Down, true) => {
+                    say!(text, CauseFollowersDownRemoved, brokers = brokers)
+                }
+                (FollowerFault::Unreachable, false) => {
+                    say!(text, CauseFollowersUnreachable, brokers = brokers)
+                }
+                (FollowerFault::Unreachable, true) => {
+                    say!(text, CauseFollowersUnreachableRemoved, brokers = brokers)
+                }
+            }
         }
         Cause::JoiningFollowers(brokers) => {
             say!(text, CauseJoining, brokers = broker_list(brokers))
@@ -56,11 +103,11 @@ pub fn clause(text: &Text, cause: &Cause) -> String {
             CauseRemovalNeededController,
             brokers = broker_list(brokers)
         ),
-        Cause::FollowersRemoved { brokers, setting } => say!(
+        Cause::TooFarBehind(brokers) => say!(
             text,
-            CauseRemoved,
-            brokers = broker_list(brokers),
-            setting = *setting
+            CauseWithLimit,
+            cause = say!(text, CauseRemoved, brokers = broker_list(brokers)),
+            limit = "replica.lag.max.messages"
         ),
         &Cause::Transaction {
             number,
@@ -69,6 +116,20 @@ pub fn clause(text: &Text, cause: &Cause) -> String {
         } => say!(text, CauseTransactionTimeout, n = number, lso = offset),
         &Cause::Transaction { number, offset, .. } => {
             say!(text, CauseTransaction, n = number, lso = offset)
+        }
+        &Cause::MarkerLost {
+            number,
+            offset,
+            broker,
+        } => say!(
+            text,
+            CauseMarkerLost,
+            broker = broker,
+            n = number,
+            lso = offset
+        ),
+        &Cause::HangingTransaction { number, offset } => {
+            say!(text, CauseHangingTransaction, n = number, lso = offset)
         }
         Cause::FollowerHw(broker) => say!(text, CauseFollowerHw, broker = *broker),
         &Cause::WrongLeader {
@@ -85,6 +146,18 @@ pub fn clause(text: &Text, cause: &Cause) -> String {
         &Cause::ConsumerUnanswered { broker, .. } => {
             say!(text, CauseConsumerUnanswered, broker = broker)
         }
+        Cause::ConsumerCutOff(broker) => say!(text, CauseConsumerCutOff, broker = *broker),
+        &Cause::ConsumerStopped {
+            position,
+            exception,
+        } => say!(
+            text,
+            CauseConsumerStopped,
+            position = position,
+            exception = exception
+        ),
+        Cause::ConsumerFetchWait => say!(text, CauseConsumerFetchWait),
+        Cause::RetryBackoff => say!(text, CauseRetryBackoff),
         Cause::Network => say!(text, CauseNetwork),
         Cause::ProducerQueue => say!(text, CauseProducerQueue),
     }

@@ -1,10 +1,12 @@
-//! Describes each item of a run's summary, such as a loss or an outage, in one sentence.
+//! Describes each finding of an answer, such as a loss or an outage, in one sentence.
 
 use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::verdict::CutOff;
-use highwater_summary::{Finding, OutageScope};
+use highwater_summary::answer::{Data, Period};
+use highwater_summary::{Finding, Part, UnmetSend};
 
-use super::cause::clause;
+use super::cause::{self, clause};
+use crate::answer::unmet_send;
 use crate::arg::{Arg, assignment, broker_list, list};
 use crate::impact::duration;
 use crate::{Text, say};
@@ -12,14 +14,11 @@ use crate::{Text, say};
 pub fn sentence(text: &Text, finding: &Finding) -> String {
     let names = Arg::RecordList;
     match finding {
-        Finding::NothingSent => say!(text, Nothing),
+        Finding::Data(found) => data(text, found),
         Finding::Survived(1) => say!(text, SafeOne),
         Finding::Survived(2) => say!(text, SafeBoth),
         Finding::Survived(n) => say!(text, Safe, n = *n),
-        Finding::NothingLost => say!(text, NothingLost),
-        Finding::NothingLostYet => say!(text, NothingLostYet),
         Finding::NoAcknowledgedLoss => say!(text, VerdictNoneLost),
-        Finding::Unconfirmed => say!(text, NoPromise),
         Finding::UnconfirmedInLog => say!(text, NoPromiseAll),
         Finding::UnconfirmedMissing(records) => say!(
             text,
@@ -52,7 +51,6 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             let offsets = list(text, ranges.map(|range| range.write(text)).collect());
             say!(text, LostInitial, n = n, offsets = offsets)
         }
-        Finding::Incomplete => say!(text, VerdictIncomplete),
         Finding::CutOff(end) => cut_off(text, *end),
 
         Finding::EarlyAck {
@@ -83,22 +81,10 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::ElectedFromElr(broker) => say!(text, EffectElr, broker = *broker),
         Finding::ElectedUncleanly(broker) => say!(text, EffectUnclean, broker = *broker),
 
-        Finding::Duplicated(records) => say!(
-            text,
-            Duplicated,
-            n = records.len(),
-            records = names(records)
-        ),
         Finding::UnrecognizedRetry {
             idempotence_off: true,
         } => say!(text, DuplicatedNoIdempotence),
         Finding::UnrecognizedRetry { .. } => say!(text, DuplicatedWhy),
-        Finding::Reordered(records) => say!(
-            text,
-            VerdictReordered,
-            n = records.len(),
-            records = names(records)
-        ),
         &Finding::Overtaken {
             in_flight: n @ 2..,
             idempotence: false,
@@ -122,96 +108,88 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             n = *copies,
             min = *min
         ),
-        Finding::Skipped(records) => say!(text, VerdictSkipped, records = names(records)),
         Finding::PositionPassed(n) => say!(text, VerdictSkippedWhy, n = *n),
         Finding::Deleted(records) => say!(text, VerdictDeleted, records = names(records)),
         Finding::Aborted(records) => say!(text, VerdictAborted, records = names(records)),
         Finding::LatestOffsetFell { from, to } => say!(text, LatestFell, from = *from, to = *to),
         Finding::StaleLatestOffset => say!(text, WhyStaleLatest),
 
-        Finding::NoLeaderSince(at) => say!(text, NoLeaderSince, at = duration(*at)),
-        Finding::BelowMinIsrSince(at) if at.0 == 0 => say!(text, BelowMinThroughout),
-        Finding::BelowMinIsrSince(at) => say!(text, BelowMinSince, at = duration(*at)),
-        Finding::Outage { scope, time, count } => {
-            let time = match *count {
-                1 => duration(*time),
-                n => say!(text, OutageTotal, time = duration(*time), n = n),
-            };
-            match scope {
-                OutageScope::Writes => say!(text, OutageWrites, time = time),
-                OutageScope::AcksAll => say!(text, OutageAcksAll, time = time),
-                OutageScope::Earlier => say!(text, OutageEarlier, time = time),
-                OutageScope::Leadership => say!(text, OutageLeadership, time = time),
+        &Finding::Stopped {
+            part,
+            period,
+            hypothetical,
+            is_longest,
+        } => {
+            let statement = stop(text, part, period, hypothetical);
+            match is_longest {
+                true => statement,
+                false => say!(
+                    text,
+                    OutageAt,
+                    at = duration(period.start),
+                    text = statement
+                ),
             }
         }
-        Finding::LeaderLostContact {
-            broker,
-            at,
-            setting,
-        } => say!(
+        Finding::LeaderLostContact { broker, at, limit } => say!(
             text,
             LeaderLostContact,
             broker = *broker,
             at = duration(*at),
-            setting = *setting
+            setting = cause::limit(text, limit)
         ),
         Finding::CutOffFromFollowers(brokers) => {
             say!(text, LeaderCutOff, brokers = broker_list(brokers))
         }
         Finding::MinIsrUnenforced => say!(text, MinIsrUnenforced),
-        Finding::SlowAck { record, time } => say!(
-            text,
-            StallAck,
-            record = format!("m{record}"),
-            time = duration(*time)
-        ),
-        Finding::Hidden { record, time } => say!(
-            text,
-            StallHidden,
-            record = format!("m{record}"),
-            time = duration(*time)
-        ),
-        Finding::StillHidden(records) => say!(text, StillHidden, records = names(records)),
-        Finding::Because { cause, part } => {
-            let cause = clause(text, cause);
-            match part {
-                Some(part) => say!(text, CausePart, time = duration(*part), cause = cause),
+        &Finding::Waited {
+            part,
+            record,
+            period,
+        } => {
+            let record = Arg::Records {
+                first: record,
+                count: 1,
+            };
+            match (part, period.duration().map(duration)) {
+                (Part::Writes, Some(time)) => say!(text, StallAck, record = record, time = time),
+                (Part::Writes, None) => say!(text, StillPending, record = record),
+                (_, Some(time)) => say!(text, StallHidden, record = record, time = time),
+                (_, None) => say!(text, StillHidden, records = record),
+            }
+        }
+        Finding::Because(found) => {
+            let cause = clause(text, found);
+            match found.share {
+                Some(share) => say!(text, CausePart, time = duration(share), cause = cause),
                 None => say!(text, CauseWhole, cause = cause),
             }
         }
+        Finding::StillStoppedBecause(Part::Writes, found) => {
+            say!(text, CauseOfWrites, cause = clause(text, found))
+        }
+        Finding::StillStoppedBecause(_, found) => {
+            say!(text, CauseOfReads, cause = clause(text, found))
+        }
+        Finding::OtherWaits(time) => say!(text, CauseOtherWaits, time = duration(*time)),
 
         Finding::ReassignmentStuck(brokers) if brokers.is_empty() => say!(text, StandingMove),
         Finding::ReassignmentStuck(brokers) => {
             say!(text, StandingMoveWaits, brokers = broker_list(brokers))
         }
         Finding::ControllerDown => say!(text, StandingController),
-        Finding::TransactionOpen(open) => match open.expires {
-            Some(at) => say!(
-                text,
-                StandingTransaction,
-                n = open.number,
-                lso = open.offset,
-                at = duration(at)
-            ),
-            None => say!(text, StandingMarker, n = open.number, lso = open.offset),
-        },
-        Finding::ConsumerStopped {
-            position,
-            exception,
+        &Finding::TransactionOpen {
+            number,
+            offset,
+            expires,
         } => say!(
             text,
-            StandingConsumer,
-            position = *position,
-            exception = *exception
+            StandingTransaction,
+            n = number,
+            lso = offset,
+            at = duration(expires)
         ),
-        Finding::ConsumerCutOff(broker) => say!(text, StandingConsumerCut, broker = *broker),
 
-        Finding::Unknown(records) => say!(text, Unknown, records = names(records)),
-        Finding::UnknownInLog { found: 0, total } => say!(text, UnknownNotInLog, n = *total),
-        Finding::UnknownInLog { found, total } if found == total => {
-            say!(text, UnknownInLog, n = *total)
-        }
-        Finding::UnknownInLog { .. } => say!(text, UnknownMixed),
         Finding::Failed { records, outcome } => failure(text, names(records), *outcome),
         Finding::Discarded(records) => say!(text, SendDiscarded, records = names(records)),
         Finding::TimedOut {
@@ -256,6 +234,53 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             hidden = duration(*hidden)
         ),
         Finding::SendHint => say!(text, NothingWhy),
+    }
+}
+
+fn data(text: &Text, data: &Data) -> String {
+    let names = Arg::RecordList;
+    match data {
+        Data::Lost { records, .. } => say!(text, Lost, n = records.len(), records = names(records)),
+        Data::MarkerLost { transaction, .. } => say!(text, VerdictMarkerLost, n = *transaction),
+        Data::Incomplete => say!(text, VerdictIncomplete),
+        Data::Duplicated(records, _) => say!(
+            text,
+            Duplicated,
+            n = records.len(),
+            records = names(records)
+        ),
+        Data::Reordered(records) => say!(
+            text,
+            VerdictReordered,
+            n = records.len(),
+            records = names(records)
+        ),
+        Data::Skipped(records) => say!(text, VerdictSkipped, records = names(records)),
+        Data::Unknown(records, found) => text.sentences([
+            say!(text, Unknown, records = names(records)),
+            match *found {
+                0 => say!(text, UnknownNotInLog, n = records.len()),
+                all if all == records.len() => say!(text, UnknownInLog, n = all),
+                _ => say!(text, UnknownMixed),
+            },
+        ]),
+        Data::NothingLostYet => say!(text, NothingLostYet),
+        Data::Unconfirmed => say!(text, NoPromise),
+        Data::NothingLost => say!(text, NothingLost),
+        Data::NothingSent => say!(text, Nothing),
+    }
+}
+
+fn stop(text: &Text, part: Part, period: Period, unmet: Option<UnmetSend>) -> String {
+    let at = duration(period.start);
+    match (part, period.duration(), unmet) {
+        (Part::Writes, None, _) => say!(text, OutageWritesSince, at = at),
+        (_, None, _) => say!(text, OutageReadsSince, at = at),
+        (_, Some(time), Some(unmet)) => {
+            say!(text, CauseWhole, cause = unmet_send(text, unmet, time))
+        }
+        (Part::Writes, Some(time), _) => say!(text, OutageWrites, time = duration(time)),
+        (_, Some(time), _) => say!(text, OutageReads, time = duration(time)),
     }
 }
 

@@ -87,7 +87,7 @@ impl RunResult {
 
     /// Translates the run's summary into a title and detail sentences.
     pub fn headline(&self, text: &Text) -> Headline {
-        headline(text, &self.summary)
+        headline(text, self.answer())
     }
 
     /// An event by its id.

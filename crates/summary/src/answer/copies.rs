@@ -18,6 +18,13 @@ pub struct Copies {
     pub replicas: usize,
 }
 
+impl Copies {
+    /// Whether a record had only one copy, although the partition has several replicas.
+    pub fn is_at_risk(self) -> bool {
+        self.fewest <= 1 && self.replicas > 1
+    }
+}
+
 /// The first record that had the fewest copies at its ack.
 #[derive(Clone, Copy)]
 pub(super) struct WeakestAck {

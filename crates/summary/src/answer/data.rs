@@ -3,9 +3,8 @@
 use highwater_core::kafka::ids::BrokerSet;
 use highwater_core::kafka::log::Log;
 use highwater_core::kafka::record::Payload;
-use highwater_core::sim::RecordVerdict;
 
-use crate::facts::{Facts, is_missing};
+use crate::facts::Facts;
 use crate::finding::{Records, Severity};
 
 /// What happened to the records. The variants are in order from worst to best.
@@ -23,6 +22,13 @@ pub enum Data {
         kept_by: BrokerSet,
         /// The records that all of those brokers have.
         kept: Records,
+    },
+    /// An election dropped the marker that committed (or else aborted) this transaction, which therefore never ends.
+    MarkerLost {
+        /// The transaction's number.
+        transaction: u32,
+        /// Whether the transaction was committed.
+        commit: bool,
     },
     /// The run was cut off before anything was lost.
     Incomplete,
@@ -45,24 +51,10 @@ pub enum Data {
 }
 
 impl Data {
-    pub(super) fn new(facts: Facts<'_>) -> Data {
+    /// Classifies a run in which no record came to harm.
+    pub(super) fn unharmed(facts: Facts<'_>) -> Data {
         let all = &facts.verdict.records;
-        let is_unknown = |r: &RecordVerdict| r.unknown && !facts.is_unconfirmed(r);
-        if let Some(loss) = Data::loss(facts) {
-            loss
-        } else if facts.run.cut_off {
-            Data::Incomplete
-        } else if let Some(records) = facts.records(&|r| r.duplicated) {
-            let copies = facts.most_copies(&records);
-            Data::Duplicated(records, copies)
-        } else if let Some(records) = facts.records(&|r| r.reordered) {
-            Data::Reordered(records)
-        } else if let Some(records) = facts.records(&|r| r.skipped) {
-            Data::Skipped(records)
-        } else if let Some(records) = facts.records(&is_unknown) {
-            let found = all.iter().filter(|r| is_unknown(r) && !is_missing(r));
-            Data::Unknown(records, found.count())
-        } else if all.is_empty() && facts.run.scenario.start.is_none() {
+        if all.is_empty() && facts.run.scenario.start.is_none() {
             Data::NothingSent
         } else if facts.final_cluster().acting_leader().is_none() {
             Data::NothingLostYet
@@ -73,15 +65,9 @@ impl Data {
         }
     }
 
-    fn loss(facts: Facts<'_>) -> Option<Data> {
-        let is_lost = |r: &RecordVerdict| {
-            r.lost.is_some() || (facts.is_unconfirmed(r) && is_missing(r) && !facts.run.cut_off)
-        };
-        let records = facts.records(&is_lost).unwrap_or_default();
+    /// The loss of these records, and of any that were committed before the first step.
+    pub(super) fn loss(facts: Facts<'_>, records: Records, acknowledged: bool) -> Data {
         let initial = facts.verdict.lost_initial_count();
-        if records.is_empty() && initial == 0 {
-            return None;
-        }
         let first_initial = facts.verdict.lost_initial.first().map(|range| range.start);
         let has_initial = |log: &Log| {
             let batch = first_initial.and_then(|offset| log.batch_at(offset));
@@ -96,14 +82,13 @@ impl Data {
                 kept_by.insert(broker.id);
             }
         }
-        let mut all = facts.verdict.records.iter();
-        Some(Data::Lost {
-            acknowledged: all.all(|r| r.acknowledged.is_some() || !is_lost(r)),
+        Data::Lost {
+            acknowledged,
             records,
             initial,
             kept_by,
             kept,
-        })
+        }
     }
 
     /// The lost records that the script sent.
@@ -117,7 +102,7 @@ impl Data {
     /// How to colour this outcome.
     pub fn severity(&self) -> Severity {
         match self {
-            Data::Lost { .. } => Severity::Loss,
+            Data::Lost { .. } | Data::MarkerLost { .. } => Severity::Loss,
             Data::NothingLost => Severity::Good,
             Data::NothingLostYet | Data::Unconfirmed | Data::NothingSent => Severity::Neutral,
             _ => Severity::Warning,

@@ -1,189 +1,136 @@
-//! Chooses the cause that the answer gives, and the setting that decided it.
+//! Chooses the few sentences that give the answer's cause.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
-use highwater_core::sim::impact::Blocker;
 
 use super::copies::WeakestAck;
-use super::{Answer, Data, Part};
-use crate::availability::{deciding_intervals, main_causes, stopped_consumer};
-use crate::cause::{Cause, explain};
-use crate::facts::Facts;
-use crate::finding::{Finding, LONG_WAIT, Severity};
-use crate::interval::{Interval, Stop};
+use super::failures::failures;
+use super::harm::Harm;
+use super::leader_changes::handover;
+use super::loss::lossless_election;
+use super::notes;
+use super::service::Service;
+use crate::cause::{Cause, WaitCause};
+use crate::facts::{Facts, NOTICEABLE};
+use crate::finding::{Finding, LONG_WAIT};
+use crate::interval::Period;
 
-/// One sentence of the answer's cause.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reason {
-    /// The statement.
-    pub finding: Finding,
-    /// The value of the timeout that the statement names.
-    pub limit: Option<Limit>,
-}
+/// The most causes that the answer gives for one harm or one stop. The full verdict has the others.
+const MOST_CAUSES: usize = 2;
 
-/// A timeout that decided how long a stop lasted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Limit {
-    /// The name of the setting.
-    pub setting: &'static str,
-    /// Its value.
-    pub value: Millis,
-    /// How often it is checked, which can make the stop that much longer.
-    pub checked_every: Option<Millis>,
-    /// Whether it counts from the last heartbeat, which can make the stop shorter.
-    pub from_heartbeat: bool,
-}
-
+/// The causes of the worst harm and of any stop that lasts. Without a harm, those of the longest stop or wait.
 pub(super) fn reasons(
     facts: Facts<'_>,
-    answer: &Answer,
+    harm: Option<&Harm>,
+    services: &[Service<'_>; 2],
     weakest: Option<WeakestAck>,
-    [write_stop, read_stop]: [Option<&Stop>; 2],
-    findings: &[&Finding],
-) -> Vec<Reason> {
-    use Finding::*;
-    let first = |matches: fn(&Finding) -> bool| findings.iter().copied().find(|f| matches(f));
-    let of_data = match answer.data {
-        Data::Lost { .. } => first(Finding::explains_loss),
-        Data::Incomplete => first(|f| matches!(f, CutOff(_))),
-        Data::Duplicated(..) => first(|f| matches!(f, TimedOutAndRetried { .. }))
-            .or(first(|f| matches!(f, UnrecognizedRetry { .. }))),
-        Data::Reordered(_) => first(|f| matches!(f, Overtaken { .. })),
-        Data::Skipped(_) => first(|f| matches!(f, PositionPassed(_) | Deleted(_))),
-        _ => None,
-    };
-    let mut chosen = Vec::from_iter(of_data.cloned());
-    // Records can be lost in two ways in one run.
-    let other_losses = findings.iter().copied().filter(|f| f.explains_loss());
-    chosen.extend(other_losses.skip(1).take(1).cloned());
-    if chosen.is_empty() {
-        // Without this election, the stop would have been longer or records would have been lost.
-        let election = first(|f| matches!(f, ElectedFromElr(_) | ElectedUncleanly(_)));
-        chosen.extend(election.cloned());
-        if election.is_none() || write_stop.is_some_and(|stop| stop.end().is_none()) {
-            chosen.extend(of_delay(facts, answer, write_stop, read_stop, findings));
-        }
-        // A clean handover in the same run shows what the crash cost.
-        if let [
-            Because {
-                cause: Cause::LeaderSession { .. },
-                ..
-            },
-        ] = chosen[..]
-        {
-            chosen.extend(first(is_handover).cloned());
-        }
-        chosen.truncate(2);
-    }
-    if chosen.is_empty() {
-        let failure = first(|f| matches!(f, Failed { .. } | TimedOut { .. } | Discarded(_)));
-        let note = || {
-            first(|f| matches!(f, StillHidden(_) | Aborted(_) | ReassignmentStuck(_)))
-                .or(first(is_handover))
-                .or(first(|f| {
-                    matches!(f, AckedWithout { .. } | UnconfirmedInLog | SendHint)
-                }))
-        };
-        let weakest = weakest.map(|ack| of_weakest_ack(facts, ack));
-        let is_risky = answer.severity(Part::Copies) == Severity::Warning;
-        let risk = weakest.clone().filter(|_| is_risky);
-        chosen.extend(failure.cloned().or(risk).or(note().cloned()).or(weakest));
-    }
-    let reason = |finding| Reason {
-        limit: limit(facts, &finding),
-        finding,
-    };
-    chosen.into_iter().map(reason).collect()
-}
-
-fn is_handover(finding: &Finding) -> bool {
-    matches!(
-        finding,
-        Finding::Handover { .. } | Finding::Handovers { .. }
-    )
-}
-
-/// Explains the longest stop, or else the longest wait.
-fn of_delay(
-    facts: Facts<'_>,
-    answer: &Answer,
-    write_stop: Option<&Stop>,
-    read_stop: Option<&Stop>,
-    findings: &[&Finding],
 ) -> Vec<Finding> {
-    let write_time = answer.writes.delay();
-    // One outage stops both, so the consumer has a cause of its own only if it waited clearly longer.
-    let outlasts_writes = |time: Millis| time.since(write_time) >= LONG_WAIT.min(write_time);
-    let of_wait = |is_wait: fn(&Finding) -> bool| {
-        let cause = findings.iter().skip_while(|f| !is_wait(f)).nth(1)?;
-        match cause {
-            Finding::Because { cause, .. } => Some(Finding::from(cause.clone())),
-            Finding::TransactionOpen(_) => Some(Finding::clone(cause)),
-            _ => None,
-        }
-    };
-    let hidden = answer.reads.late().filter(|w| outlasts_writes(w.length()));
-    let is_hidden = |f: &Finding| matches!(f, Finding::Hidden { .. } | Finding::StillHidden(_));
-    if let Some(cause) = hidden.and_then(|_| of_wait(is_hidden)) {
-        return vec![cause];
+    let of_harm = harm.iter().flat_map(|harm| &harm.causes);
+    let mut reasons: Vec<Finding> = of_harm.take(MOST_CAUSES).cloned().collect();
+    if !reasons.is_empty() {
+        let is_new =
+            |found: &Finding| !reasons.iter().any(|r| r.wait_cause() == found.wait_cause());
+        let lasting = services.iter().filter_map(of_lasting_stop).find(is_new);
+        reasons.extend(lasting);
+        return reasons;
     }
-    if let Some(stop) = read_stop.filter(|stop| outlasts_writes(stop.length())) {
-        let longest = stop.intervals().iter().max_by_key(|part| part.length());
-        return match longest.and_then(|part| of_consumer(facts, part)) {
-            Some(cause) => vec![cause],
-            None => of_stop(facts, stop),
-        };
+    // Without this election, the stop would have been longer or records would have been lost.
+    reasons.extend(lossless_election(facts));
+    match services.iter().find_map(of_lasting_stop) {
+        Some(lasting) if !reasons.is_empty() => reasons.push(lasting),
+        _ => reasons.extend(of_delay(facts, services, MOST_CAUSES - reasons.len())),
     }
-    match write_stop {
-        Some(stop) => of_stop(facts, stop),
-        None => Vec::from_iter(of_wait(|f| matches!(f, Finding::SlowAck { .. }))),
+    if reasons.is_empty() {
+        reasons.extend(of_quiet_run(facts, weakest));
     }
+    reasons
 }
 
-fn of_stop(facts: Facts<'_>, stop: &Stop) -> Vec<Finding> {
-    if stop.end().is_none() {
-        let last = stop
-            .intervals()
-            .last()
-            .and_then(|last| explain(facts, last));
-        return last.map(Finding::from).into_iter().collect();
-    }
-    let intervals = deciding_intervals(facts, stop.intervals());
-    let mut causes = main_causes(facts, &intervals, stop.length());
-    // The request timeout runs during the election, so it alone decides the length of the stop.
-    if let Some(Finding::Because {
-        cause: Cause::WrongLeader {
-            timed_out: true, ..
-        },
-        ..
-    }) = causes.first()
+fn of_lasting_stop(service: &Service<'_>) -> Option<Finding> {
+    let stop = service
+        .longest_stop()
+        .filter(|stop| stop.period.end.is_none())?;
+    let cause = stop.causes.first()?.clone();
+    Some(Finding::StillStoppedBecause(service.part, cause))
+}
+
+/// Explains the longest stop or wait with up to `room` causes.
+fn of_delay(facts: Facts<'_>, [writes, reads]: &[Service<'_>; 2], room: usize) -> Vec<Finding> {
+    let (write_time, read_time) = (writes.availability.delay(), reads.availability.delay());
+    // One outage stops both, so reads come first only if the consumer waited clearly longer.
+    let (first, second) = match read_time.since(write_time) >= LONG_WAIT.min(write_time) {
+        true if reads
+            .worst
+            .as_ref()
+            .is_some_and(|(_, causes)| !causes.is_empty()) =>
+        {
+            (reads, writes)
+        }
+        _ => (writes, reads),
+    };
+    let Some((period, causes)) = &first.worst else {
+        return Vec::new();
+    };
+    let mut causes = causes[..causes.len().min(room)].to_vec();
+    if let Some(main) = causes.first_mut()
+        && main
+            .share
+            .is_none_or(|share| share.0 >= period.length().0 / 4 * 3)
     {
+        main.share = None;
         causes.truncate(1);
     }
-    if let [Finding::Because { part, .. }] = &mut causes[..] {
-        *part = None;
+    let mut reasons = because(&causes, *period);
+    if let [only] = &causes[..]
+        && room > 1
+    {
+        // The other client can wait for a timeout of its own, and a clean handover shows what a crash cost.
+        let other = (second.worst.iter()).filter(|(period, _)| period.length() >= LONG_WAIT);
+        let other = other.filter_map(|(_, causes)| causes.first());
+        let mut own_limit =
+            other.filter(|other| other.limit.is_some() && other.limit != only.limit);
+        let is_failover = matches!(only.cause, Cause::LeaderSession { .. });
+        reasons.extend(match own_limit.next() {
+            Some(other) => Some(Finding::Because(WaitCause {
+                share: None,
+                ..other.clone()
+            })),
+            None => handover(facts).filter(|_| is_failover),
+        });
     }
-    // A second wait of the same kind would only repeat the sentence.
-    causes.dedup_by_key(|finding| match finding {
-        Finding::Because { cause, .. } => Some(std::mem::discriminant(cause)),
-        _ => None,
-    });
-    causes
+    reasons
 }
 
-/// Explains an interval in which the partition had a leader, but the consumer did not fetch from it.
-fn of_consumer(facts: Facts<'_>, interval: &Interval) -> Option<Finding> {
-    match (&interval.by, interval.end) {
-        (&Blocker::WrongLeader(broker), _) => Some(Cause::ConsumerAtDeposed(broker).into()),
-        (&Blocker::Unreachable(broker), None) => {
-            stopped_consumer(facts).or(Some(Finding::ConsumerCutOff(broker)))
-        }
-        (&Blocker::Unreachable(broker), Some(end)) => {
-            let timed_out = facts.consumer_timed_out(interval.start, end);
-            Some(Cause::ConsumerUnanswered { broker, timed_out }.into())
-        }
-        _ => None,
-    }
+/// States the causes of a period, and the time that their shares leave over, so that the times add up.
+pub(super) fn because(causes: &[WaitCause], period: Period) -> Vec<Finding> {
+    // Durations are shown to a tenth of a second.
+    let shown = |time: Millis| Millis(time.0.saturating_add(50) / 100 * 100);
+    let shares = causes
+        .iter()
+        .map(|cause| shown(cause.share.unwrap_or(period.length())));
+    let rest = (shares.reduce(Millis::plus)).map(|told| shown(period.length()).since(told));
+    let rest = rest
+        .filter(|rest| *rest >= NOTICEABLE)
+        .map(Finding::OtherWaits);
+    let causes = causes.iter().cloned().map(Finding::Because);
+    causes.chain(rest).collect()
+}
+
+/// The most telling fact of a run without harm or delay.
+fn of_quiet_run(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<Finding> {
+    let failure = failures(facts).into_iter().flatten().next();
+    let risk = || weakest.filter(|ack| ack.copies.is_at_risk());
+    let aborted = || facts.records(&|r| facts.is_aborted(r) && r.in_final_log);
+    let nothing_sent = facts.verdict.records.is_empty() && facts.run.scenario.start.is_none();
+    failure
+        .or_else(|| risk().map(|ack| of_weakest_ack(facts, ack)))
+        .or_else(|| notes::stuck_reassignment(facts))
+        .or_else(|| aborted().map(Finding::Aborted))
+        .or_else(|| handover(facts))
+        .or_else(|| notes::acked_without(facts))
+        .or_else(|| notes::unconfirmed(facts))
+        .or_else(|| weakest.map(|ack| of_weakest_ack(facts, ack)))
+        .or(nothing_sent.then_some(Finding::SendHint))
 }
 
 /// Says which setting let the record with the fewest copies be acknowledged.
@@ -204,45 +151,4 @@ fn of_weakest_ack(facts: Facts<'_>, ack: WeakestAck) -> Finding {
             crashed: false,
         },
     }
-}
-
-fn limit(facts: Facts<'_>, finding: &Finding) -> Option<Limit> {
-    let settings = facts.settings();
-    let Finding::Because { cause, .. } = finding else {
-        return None;
-    };
-    let setting = match *cause {
-        Cause::LeaderSession { setting, .. } | Cause::FollowersRemoved { setting, .. } => setting,
-        Cause::UncleanTimer => "unclean.leader.election.interval.ms",
-        Cause::WrongLeader {
-            timed_out: true, ..
-        } => "request.timeout.ms",
-        Cause::ConsumerUnanswered {
-            timed_out: true, ..
-        } => "consumer.request.timeout.ms",
-        Cause::Transaction {
-            timed_out: true, ..
-        } => "transaction.timeout.ms",
-        _ => return None,
-    };
-    let (lag, session) = (settings.replica_lag_time_max, settings.session_timeout);
-    let (value, checked_every) = match setting {
-        "broker.session.timeout.ms" => (session, Some(settings.session_check_period())),
-        "zookeeper.session.timeout.ms" => (session, None),
-        "replica.lag.time.max.ms" => (lag, Some(settings.lag_check_period())),
-        "unclean.leader.election.interval.ms" => (settings.unclean_election_interval, None),
-        "request.timeout.ms" => (settings.request_timeout, None),
-        "consumer.request.timeout.ms" => (settings.consumer_request_timeout, None),
-        "transaction.timeout.ms" => (
-            settings.transaction_timeout,
-            Some(settings.transaction_cleanup_interval),
-        ),
-        _ => return None,
-    };
-    Some(Limit {
-        setting,
-        value,
-        checked_every,
-        from_heartbeat: setting.ends_with("session.timeout.ms"),
-    })
 }

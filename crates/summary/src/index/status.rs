@@ -31,10 +31,14 @@ pub struct ClusterStatus {
     pub silent: BrokerSet,
     /// The brokers whose replica fetching is paused.
     pub paused: BrokerSet,
+    /// Whether no controller is running.
+    pub controller_down: bool,
     /// The brokers whose links to the controller and to every other replica are cut.
     isolated: BrokerSet,
     /// Both directions of every link that is cut.
     cuts: Set<(Node, Node)>,
+    /// The directions in which the script holds messages back.
+    held: Set<(Node, Node)>,
 }
 
 /// A broker's part in the partition.
@@ -106,6 +110,22 @@ impl ClusterStatus {
         self.cuts.contains(&(a, b))
     }
 
+    /// Whether the link between a client and a broker is cut, or holds messages back in either direction.
+    pub(crate) fn is_blocked(&self, client: Node, broker: BrokerId) -> bool {
+        let broker = Node::Broker(broker);
+        self.is_cut(client, broker)
+            || self.held.contains(&(client, broker))
+            || self.held.contains(&(broker, client))
+    }
+
+    /// Whether a follower is down, frozen, silent or cut off from the controller's choice of leader.
+    pub(crate) fn cannot_reach_leader(&self, follower: BrokerId) -> bool {
+        let is_cut = |leader| self.is_cut(Node::Broker(follower), Node::Broker(leader));
+        let stopped = [&self.down, &self.frozen, &self.silent];
+        stopped.iter().any(|set| set.contains(follower))
+            || self.partition.leader.is_some_and(is_cut)
+    }
+
     /// The status before the first event.
     pub(super) fn initial(run: &Run) -> ClusterStatus {
         let before_first_change = run.events.iter().find_map(|event| match &event.kind {
@@ -138,8 +158,21 @@ impl ClusterStatus {
                 Some(&Action::Stop(id)) if !self.down.contains(id) && !self.frozen.contains(id) => {
                     self.stopping.insert(id);
                 }
+                Some(&Action::Hold { from, to }) => {
+                    self.held.insert((from, to));
+                }
+                // With a count, the link goes on holding the other messages.
+                Some(&Action::Release {
+                    from,
+                    to,
+                    count: None,
+                }) => {
+                    self.held.remove(&(from, to));
+                }
                 _ => return false,
             },
+            EventKind::ControllerStopped => self.controller_down = true,
+            EventKind::ControllerStarted => self.controller_down = false,
             EventKind::BrokerStopped { broker, how, .. } => {
                 self.down.insert(broker);
                 self.leaders.remove(broker);

@@ -1,14 +1,14 @@
 //! Findings about sends that were not acknowledged, in terms of the error that the application receives.
 
 use highwater_core::kafka::event::Outcome;
+use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::ProducerMetadata;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
 use crate::cause::explain;
-use crate::facts::{Facts, NOTICEABLE, is_missing};
+use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::{Finding, Records};
-use crate::stalls::{is_write_outage, main_span};
 
 /// Whether the record was never appended, and its last attempt was rejected by a broker that was not the leader.
 fn was_misdirected(record: &RecordVerdict) -> bool {
@@ -16,39 +16,11 @@ fn was_misdirected(record: &RecordVerdict) -> bool {
         && matches!(record.last_outcome, Some((Outcome::Refused(error), _)) if error.is_not_leader())
 }
 
-fn is_unknown(facts: Facts<'_>, record: &RecordVerdict) -> bool {
-    record.unknown && !facts.is_unconfirmed(record) && !was_misdirected(record)
-}
-
-pub fn unknown_outcomes(facts: Facts<'_>) -> Option<Vec<Finding>> {
-    let records = facts.records(&|record| is_unknown(facts, record))?;
-    let found = facts.records(&|record| is_unknown(facts, record) && !is_missing(record));
-    let in_log = Finding::UnknownInLog {
-        found: found.map_or(0, |found| found.len()),
-        total: records.len(),
-    };
-    let mut findings = vec![Finding::Unknown(records), in_log];
-    findings.extend(errors(facts, true).into_iter().flatten());
-    Some(findings)
-}
-
-/// Reports the records whose last error hides that an earlier attempt may have been appended.
-pub fn misdirected(facts: Facts<'_>) -> Option<Finding> {
-    let is_open = |r: &RecordVerdict| r.unknown && !facts.is_unconfirmed(r) && was_misdirected(r);
-    facts.records(&is_open).map(Finding::Unknown)
-}
-
+/// Groups unacknowledged records by error, and returns the findings for each group.
 pub fn failures(facts: Facts<'_>) -> Vec<Vec<Finding>> {
-    errors(facts, false)
-}
-
-/// Groups unacknowledged records by error, and returns the findings for each group. Covers the records of unknown
-/// outcome if `unknown` is true, and otherwise those that certainly failed.
-fn errors(facts: Facts<'_>, unknown: bool) -> Vec<Vec<Finding>> {
     let mut groups: Vec<(&RecordVerdict, &Write, Records)> = Vec::new();
     for record in &facts.verdict.records {
         if record.acknowledged.is_none()
-            && is_unknown(facts, record) == unknown
             && let Some(write) = facts.impact.record(record.record)
         {
             match groups
@@ -109,21 +81,18 @@ fn error(
         }
         _ => return None,
     }
-    // Add no cause for a broken connection: whatever delayed the request did not break the connection.
-    if matches!(
+    // Whatever delayed a request did not break its connection, and a stop has causes of its own.
+    let is_broken = matches!(
         write.delivery,
         Delivery::Failed(Outcome::ConnectionClosed | Outcome::ResponseLost)
-    ) {
-        return Some(findings);
-    }
-    let is_relevant = wait.main_hold().is_some_and(|hold| {
-        (hold.length() >= NOTICEABLE || matches!(hold.by, Blocker::BelowMinIsr { .. }))
-            && !is_write_outage(facts, &hold.into())
-    });
-    let span = main_span(wait).filter(|_| is_relevant);
-    findings.extend(
-        span.and_then(|span| explain(facts, &span))
-            .map(Finding::from),
     );
+    let mut stops = facts.index.stops.writes.iter();
+    let met_stop = stops.any(|stop| stop.period.overlap(wait.into()) > Millis(0));
+    let hold = wait.main_hold().filter(|hold| {
+        hold.length() >= NOTICEABLE || matches!(hold.by, Blocker::BelowMinIsr { .. })
+    });
+    if let Some(hold) = hold.filter(|_| !is_broken && !met_stop) {
+        findings.extend(explain(facts, &hold.into()).map(Finding::Because));
+    }
     Some(findings)
 }

@@ -1,0 +1,149 @@
+//! Lists the findings of the full verdict: each problem with its causes, the most serious first.
+
+use super::failures::failures;
+use super::harm::Harm;
+use super::leader_changes::{is_handover, lost_contact};
+use super::loss::lossless_election;
+use super::service::Service;
+use super::{Data, Part, notes};
+use crate::cause::Cause;
+use crate::delay::longest_outside;
+use crate::facts::Facts;
+use crate::finding::{Finding, LONG_WAIT};
+use crate::stops::ServiceStop;
+
+/// The most stops of writes, and of reads, that the full verdict lists. They are the longest.
+const MOST_STOPS: usize = 8;
+
+/// The full verdict of a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FullVerdict {
+    /// Whether records were lost, and if none were, the worst other problem.
+    pub title: Vec<Finding>,
+    /// The causes of the problem in the title, then other problems with their causes, then notes.
+    pub details: Vec<Finding>,
+}
+
+impl FullVerdict {
+    pub(super) fn new(
+        facts: Facts<'_>,
+        data: &Data,
+        harms: &[Harm],
+        [writes, reads]: &[Service<'_>; 2],
+    ) -> FullVerdict {
+        let of_harm = |harm: &Harm| {
+            let (first, others) = harm.statements.split_at(1);
+            [first, &harm.causes, others].concat()
+        };
+        let mut problems: Vec<Vec<Finding>> = harms.iter().map(of_harm).collect();
+        problems.extend(notes::falling_latest_offset(facts));
+        problems.extend(stops(writes, &[]));
+        problems.extend(stops(reads, writes.stops));
+        problems.extend(failures(facts));
+        problems.extend(controller_down(facts, writes).map(|finding| vec![finding]));
+        problems.extend(notes::stuck_reassignment(facts).map(|finding| vec![finding]));
+        problems.extend(waits(facts, writes, reads));
+        problems.extend(lost_contact(facts));
+        problems.extend(notes::unenforced_min_isr(facts));
+
+        let uneventful = problems.is_empty();
+        let mut title = Vec::from_iter(absence_of_loss(facts, data, uneventful));
+        let outages = &facts.impact.outages;
+        if uneventful && !outages.is_empty() && outages.iter().all(|o| is_handover(facts, o)) {
+            title.push(Finding::NoOutage);
+        }
+        let mut problems = problems.into_iter().flatten();
+        title.extend(problems.next());
+        let notes = lossless_election(facts).into_iter();
+        let mut details = Vec::new();
+        for finding in problems.chain(notes).chain(notes::notes(facts, uneventful)) {
+            if !title.contains(&finding) && !details.contains(&finding) {
+                details.push(finding);
+            }
+        }
+        FullVerdict { title, details }
+    }
+}
+
+/// The strongest claim about durability that a run without losses supports.
+fn absence_of_loss(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Finding> {
+    let records = &facts.verdict.records;
+    let dropped_some =
+        (records.iter()).any(|r| !r.in_final_log && (r.unknown || !r.appended.is_empty()));
+    let all_readable = facts.impact.open_transaction.is_none()
+        && (records.iter()).all(|r| r.acknowledged.is_some() && !facts.is_aborted(r));
+    Some(match data {
+        Data::Lost { .. } | Data::MarkerLost { .. } | Data::Incomplete => return None,
+        _ if records.is_empty() => Finding::Data(Data::NothingSent),
+        Data::Unconfirmed if uneventful => Finding::Data(Data::Unconfirmed),
+        _ if dropped_some => Finding::NoAcknowledgedLoss,
+        _ if facts.final_cluster().acting_leader().is_none() => Finding::Data(Data::NothingLostYet),
+        _ if uneventful && all_readable => Finding::Survived(records.len()),
+        _ => Finding::Data(Data::NothingLost),
+    })
+}
+
+/// The longest stop, then the others of a second or more. A stop is left out if one in `told` has the same causes.
+fn stops(service: &Service<'_>, told: &[ServiceStop]) -> Vec<Vec<Finding>> {
+    let mut stops: Vec<&ServiceStop> = service.stops.iter().collect();
+    stops.sort_by_key(|stop| std::cmp::Reverse(stop.length()));
+    let is_told = |stop: &ServiceStop| {
+        let overlapping = (told.iter()).filter(|other| other.period.overlap(stop.period).0 > 0);
+        let causes = overlapping.flat_map(|other| &other.causes);
+        (stop.causes.iter()).all(|own| causes.clone().any(|other| other.cause == own.cause))
+    };
+    let listed = stops.into_iter().take(MOST_STOPS).enumerate();
+    listed
+        .filter(|(rank, stop)| (*rank == 0 || stop.length() >= LONG_WAIT) && !is_told(stop))
+        .map(|(rank, stop)| {
+            let statement = Finding::Stopped {
+                part: service.part,
+                period: stop.period,
+                hypothetical: stop.hypothetical,
+                is_longest: rank == 0,
+            };
+            [
+                vec![statement],
+                super::reason::because(&stop.causes, stop.period),
+            ]
+            .concat()
+        })
+        .collect()
+}
+
+/// The longest wait for an ack, and the longest for the consumer, that no stop explains.
+fn waits(facts: Facts<'_>, writes: &Service<'_>, reads: &Service<'_>) -> Vec<Vec<Finding>> {
+    let ack = longest_outside(&writes.waits, &[writes.stops]);
+    // With acks=all one stall delays both the producer and the consumer, and is reported once.
+    let read = longest_outside(&reads.waits, &[writes.stops, reads.stops]).filter(|read| {
+        ack.is_none_or(|ack| read.period.overlap(ack.period).0 <= read.period.length().0 / 2)
+    });
+    let waits = [
+        ack.map(|wait| (Part::Writes, wait, wait.ack_causes(facts))),
+        read.map(|wait| (Part::Reads, wait, wait.read_causes(facts))),
+    ];
+    let findings = waits.into_iter().flatten().map(|(part, wait, causes)| {
+        let statement = Finding::Waited {
+            part,
+            record: wait.record,
+            period: wait.period,
+        };
+        [
+            vec![statement],
+            super::reason::because(&causes, wait.period),
+        ]
+        .concat()
+    });
+    findings.collect()
+}
+
+/// Reports a controller that is down at the end, unless the cause of a stop already does.
+fn controller_down(facts: Facts<'_>, writes: &Service<'_>) -> Option<Finding> {
+    let mut causes = writes
+        .stops
+        .last()
+        .into_iter()
+        .flat_map(|stop| &stop.causes);
+    let is_told = causes.any(|found| matches!(found.cause, Cause::NoController { .. }));
+    (facts.index.last().controller_down && !is_told).then_some(Finding::ControllerDown)
+}

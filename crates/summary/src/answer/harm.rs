@@ -1,0 +1,139 @@
+//! Classifies what happened to the records, once for the answer and for its full verdict.
+
+use highwater_core::sim::RecordVerdict;
+use highwater_core::sim::impact::Blocker;
+
+use super::{Data, loss};
+use crate::cause::{Cause, lost_marker};
+use crate::facts::{Facts, is_missing};
+use crate::finding::Finding;
+use crate::interval::FOREVER;
+
+/// One kind of harm to records.
+pub struct Harm {
+    pub data: Data,
+    /// The full verdict's sentences for it. There is at least one.
+    pub statements: Vec<Finding>,
+    /// The most important first.
+    pub causes: Vec<Finding>,
+}
+
+impl Harm {
+    fn new(data: Data, causes: impl IntoIterator<Item = Finding>) -> Harm {
+        Harm {
+            statements: vec![Finding::Data(data.clone())],
+            causes: Vec::from_iter(causes),
+            data,
+        }
+    }
+}
+
+/// Every kind of harm in the run, the worst first.
+pub fn harms(facts: Facts<'_>) -> Vec<Harm> {
+    let cut_off = facts.verdict.cut_off;
+    let harms = [
+        lost(facts),
+        marker_lost(facts),
+        cut_off.map(|end| Harm::new(Data::Incomplete, [Finding::CutOff(end)])),
+        duplicated(facts),
+        reordered(facts),
+        skipped(facts),
+        unknown(facts),
+    ];
+    harms.into_iter().flatten().collect()
+}
+
+fn lost(facts: Facts<'_>) -> Option<Harm> {
+    let acknowledged = facts.records(&|r| r.lost.is_some() && r.acknowledged.is_some());
+    let readable = facts.records(&|r| r.lost.is_some() && r.acknowledged.is_none());
+    let vanished = facts.records(&|r| {
+        r.lost.is_none() && facts.is_unconfirmed(r) && is_missing(r) && !facts.run.cut_off
+    });
+    let initial = Some(facts.verdict.lost_initial.clone()).filter(|all| !all.is_empty());
+    let lists = [&acknowledged, &readable, &vanished];
+    let mut records: Vec<u64> = lists.into_iter().flatten().flatten().copied().collect();
+    if records.is_empty() && initial.is_none() {
+        return None;
+    }
+    records.sort();
+    let data = Data::loss(facts, records, readable.is_none() && vanished.is_none());
+    let causes = loss::causes(facts, vanished.as_deref().unwrap_or_default());
+    let statements = [
+        acknowledged.map(Finding::Lost),
+        readable.map(Finding::LostVisible),
+        initial.map(Finding::LostInitial),
+        vanished.map(Finding::UnconfirmedMissing),
+    ];
+    Some(Harm {
+        data,
+        statements: statements.into_iter().flatten().collect(),
+        causes,
+    })
+}
+
+fn marker_lost(facts: Facts<'_>) -> Option<Harm> {
+    let open = facts.hanging_transaction()?;
+    let marker = lost_marker(facts, open.offset, FOREVER)?;
+    let data = Data::MarkerLost {
+        transaction: open.number,
+        commit: marker.commit,
+    };
+    let cause = Cause::MarkerLost {
+        number: open.number,
+        offset: open.offset,
+        broker: marker.broker,
+    };
+    let causes = [Finding::Because(cause.into())].into_iter();
+    Some(Harm::new(
+        data,
+        causes.chain(loss::lossless_election(facts)),
+    ))
+}
+
+fn is_idempotent(facts: Facts<'_>) -> bool {
+    let mut calls = facts.final_cluster().producer.calls.iter();
+    calls.any(|call| call.batch.producer.is_some())
+}
+
+fn duplicated(facts: Facts<'_>) -> Option<Harm> {
+    let records = facts.records(&|r| r.duplicated)?;
+    let (copies, idempotent) = (facts.most_copies(&records), is_idempotent(facts));
+    let timeout = facts.settings().request_timeout;
+    let wait = (facts.impact.record(records[0])).and_then(|write| write.ack.as_ref());
+    let outlasted_timeout = wait.is_some_and(|wait| {
+        wait.length() >= timeout && matches!(wait.held_by(), Some(Blocker::Followers(_)))
+    });
+    let cause = match outlasted_timeout && !idempotent {
+        true => Finding::TimedOutAndRetried { copies, timeout },
+        false => Finding::UnrecognizedRetry {
+            idempotence_off: facts.settings().rules.idempotence && !idempotent,
+        },
+    };
+    Some(Harm::new(Data::Duplicated(records, copies), [cause]))
+}
+
+fn reordered(facts: Facts<'_>) -> Option<Harm> {
+    let data = Data::Reordered(facts.records(&|r| r.reordered)?);
+    let cause = Finding::Overtaken {
+        in_flight: facts.settings().max_in_flight,
+        idempotence: is_idempotent(facts),
+    };
+    Some(Harm::new(data, [cause]))
+}
+
+fn skipped(facts: Facts<'_>) -> Option<Harm> {
+    let records = facts.records(&|r| r.skipped)?;
+    let by_retention = facts.records(&|r| r.skipped && r.deleted.is_some());
+    let deleted = by_retention.and_then(|_| facts.records(&|r| r.deleted.is_some()));
+    let cause = deleted.map_or(Finding::PositionPassed(records.len()), Finding::Deleted);
+    Some(Harm::new(Data::Skipped(records), [cause]))
+}
+
+/// A send of unknown outcome has no cause of its own, because the stop or the error that it met explains it.
+fn unknown(facts: Facts<'_>) -> Option<Harm> {
+    let is_unknown = |r: &RecordVerdict| r.unknown && !facts.is_unconfirmed(r);
+    let records = facts.records(&is_unknown)?;
+    let found = facts.records(&|r| is_unknown(r) && !is_missing(r));
+    let found = found.map_or(0, |found| found.len());
+    Some(Harm::new(Data::Unknown(records, found), []))
+}

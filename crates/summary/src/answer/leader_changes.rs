@@ -1,0 +1,102 @@
+//! Tells planned leader changes from those that the controller forced.
+
+use highwater_core::kafka::event::{Election, Event, EventKind};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
+use highwater_core::kafka::message::Node;
+use highwater_core::sim::impact::{Blocker, Outage};
+
+use crate::facts::{Facts, NOTICEABLE};
+use crate::finding::Finding;
+use crate::limit::Limit;
+
+/// Whether an outage is only the brief gap while brokers learn of a leader change.
+fn is_brief(outage: &Outage) -> bool {
+    matches!(&outage.wait.holds[..], [hold] if matches!(hold.by, Blocker::LeaderChange(_)) && hold.length() < NOTICEABLE)
+}
+
+/// The events of the millisecond in which an outage began.
+fn first_events<'a>(facts: Facts<'a>, outage: &Outage) -> &'a [Event] {
+    let events = &facts.run.events;
+    let later = &events[events.partition_point(|event| event.at < outage.wait.start)..];
+    &later[..later.partition_point(|event| event.at == outage.wait.start)]
+}
+
+/// The leader whose expired session began this outage.
+fn expired_leader(facts: Facts<'_>, outage: &Outage) -> Option<BrokerId> {
+    let leader = facts
+        .partition_at(outage.wait.start.since(Millis(1)))
+        .leader?;
+    let expired = EventKind::BrokerFenced {
+        broker: leader,
+        session_expired: true,
+    };
+    first_events(facts, outage)
+        .iter()
+        .any(|event| event.kind == expired)
+        .then_some(leader)
+}
+
+/// Whether an outage is a planned leader change, and so neither a failover nor an unclean election.
+pub fn is_handover(facts: Facts<'_>, outage: &Outage) -> bool {
+    let is_unclean = |event: &Event| {
+        matches!(
+            event.kind,
+            EventKind::PartitionChanged {
+                election: Election::Unclean,
+                ..
+            }
+        )
+    };
+    is_brief(outage)
+        && expired_leader(facts, outage).is_none()
+        && !first_events(facts, outage).iter().any(is_unclean)
+}
+
+/// Reports a leader that the controller replaced while clients could still reach it. That is not an outage, because
+/// the leader kept responding.
+pub fn lost_contact(facts: Facts<'_>) -> Option<Vec<Finding>> {
+    let mut brief = facts
+        .impact
+        .outages
+        .iter()
+        .filter(|outage| is_brief(outage));
+    let (broker, at) =
+        brief.find_map(|outage| Some((expired_leader(facts, outage)?, outage.wait.start)))?;
+    let (status, node) = (facts.index.at(at), Node::Broker(broker));
+    let followers = facts
+        .partition_at(at.since(Millis(1)))
+        .isr
+        .iter()
+        .filter(|id| *id != broker);
+    let cut_off: BrokerSet = followers
+        .filter(|id| status.is_cut(Node::Broker(*id), node))
+        .collect();
+    let mut findings = vec![Finding::LeaderLostContact {
+        broker,
+        at,
+        limit: Limit::session(facts.settings()),
+    }];
+    findings.extend((!cut_off.is_empty()).then_some(Finding::CutOffFromFollowers(cut_off)));
+    Some(findings)
+}
+
+/// Reports the planned leader changes.
+pub fn handover(facts: Facts<'_>) -> Option<Finding> {
+    let outages = facts.impact.outages.iter();
+    let waits: Vec<_> = outages
+        .filter(|outage| is_handover(facts, outage))
+        .map(|outage| &outage.wait)
+        .collect();
+    let time = waits.iter().map(|wait| wait.length()).max()?;
+    Some(match waits[..] {
+        [only] => Finding::Handover {
+            broker: only.held_by()?.brokers().iter().next()?,
+            at: only.start,
+            time,
+        },
+        _ => Finding::Handovers {
+            count: waits.len(),
+            time,
+        },
+    })
+}

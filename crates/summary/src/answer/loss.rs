@@ -1,0 +1,179 @@
+//! Explains how records were lost.
+
+use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::event::{Election, Event, EventKind, Incident, Stop};
+use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
+use highwater_core::kafka::settings::Acks;
+use highwater_core::sim::RecordVerdict;
+use highwater_core::sim::impact::Blocker;
+
+use crate::facts::Facts;
+use crate::finding::{Finding, Records};
+
+/// The causes of all losses. `vanished` are the `acks=0` records that never became readable.
+pub fn causes(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
+    let mut causes = Vec::from_iter(premature_acks(facts));
+    causes.extend(committed_loss(facts).into_iter().flatten());
+    let has_vanished = |r: &RecordVerdict| vanished.binary_search(&r.record).is_ok();
+    let never_appended = |r: &RecordVerdict| has_vanished(r) && r.appended.is_empty();
+    let first = facts.verdict.records.iter().find(|r| never_appended(r));
+    if let Some((records, first)) = facts.records(&never_appended).zip(first) {
+        let at = first.sent.at;
+        causes.push(Finding::UnconfirmedNotAppended { records, at });
+    }
+    let appended = facts.records(&|r| has_vanished(r) && !r.appended.is_empty());
+    causes.extend(appended.map(Finding::UnconfirmedNotReplicated));
+    causes
+}
+
+/// Explains the loss of records that were acknowledged but never committed.
+fn premature_acks(facts: Facts<'_>) -> impl Iterator<Item = Finding> {
+    let premature = |r: &RecordVerdict| {
+        r.lost.is_some()
+            && r.acknowledged.is_some()
+            && r.committed.is_none()
+            && facts.acks(r) == Some(Acks::Leader)
+    };
+    let deposed_leader = |record: &RecordVerdict| {
+        let holds = &facts.impact.record(record.record)?.ack.as_ref()?.holds;
+        let append = record.appended.last()?;
+        let hold = holds.iter().rfind(|hold| hold.start <= append.since.at)?;
+        (premature(record) && hold.by == Blocker::WrongLeader(append.broker))
+            .then_some(append.broker)
+    };
+    let deposed = facts
+        .verdict
+        .records
+        .iter()
+        .find_map(deposed_leader)
+        .and_then(|broker| {
+            let records = facts.records(&|r| deposed_leader(r) == Some(broker))?;
+            Some(Finding::DeposedLeaderAck { broker, records })
+        });
+    let early = facts.records(&|r| premature(r) && deposed_leader(r).is_none());
+    let first = facts
+        .verdict
+        .records
+        .iter()
+        .find(|r| premature(r) && deposed_leader(r).is_none());
+    let crashed = first.is_some_and(|record| leader_crashed(facts, record));
+    early
+        .map(move |records| Finding::EarlyAck { records, crashed })
+        .into_iter()
+        .chain(deposed)
+}
+
+/// Whether the broker that appended a record crashed between the append and the loss.
+fn leader_crashed(facts: Facts<'_>, record: &RecordVerdict) -> bool {
+    let (Some(append), Some(lost)) = (record.appended.last(), record.lost) else {
+        return false;
+    };
+    facts.run.events.iter().any(|event| {
+        matches!(event.kind, EventKind::BrokerStopped { broker, how, .. } if broker == append.broker && how != Stop::Clean)
+            && (append.since.event..=lost.event).contains(&event.id)
+    })
+}
+
+/// Explains the first loss of a committed record.
+fn committed_loss(facts: Facts<'_>) -> Option<Vec<Finding>> {
+    let events = &facts.run.events;
+    if let Some(record) = facts.verdict.lost().find(|r| r.committed.is_some()) {
+        let (append, lost) = (record.appended.last()?, record.lost?.event);
+        let records = facts.records(&|r| r.committed.is_some() && r.lost == record.lost)?;
+        let life = events.get(append.since.event.0 as usize..=lost.0 as usize)?;
+        return loss_cause(life, append.offset, records);
+    }
+    let offset = facts.verdict.lost_initial.first()?.start;
+    let lacks_it = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { epoch_start, .. } if epoch_start <= offset);
+    let EventId(lost) = events.iter().find(lacks_it).or(events.last())?.id;
+    loss_cause(&events[..=lost as usize], offset, Vec::new())
+}
+
+/// Finds why the record at `offset` was lost, searching backwards from the loss, which is the last of `events`. If the
+/// loss is a leader change, only the new leader's history is considered.
+fn loss_cause(events: &[Event], offset: Offset, records: Records) -> Option<Vec<Finding>> {
+    let new_leader = match events.last()?.kind {
+        EventKind::BecameLeader { broker, .. } => Some(broker),
+        _ => None,
+    };
+    let matters = |broker: BrokerId| new_leader.is_none_or(|leader| leader == broker);
+    let election = elections(events).rfind(|(broker, ..)| Some(*broker) == new_leader);
+    let damage = events.iter().rev().find_map(|event| match event.kind {
+        EventKind::Incident {
+            broker,
+            what: Incident::DiskWiped,
+        } if matters(broker) => Some(Finding::DiskWiped(broker)),
+        EventKind::BrokerStopped {
+            broker,
+            how: Stop::PowerLoss(_),
+            leo,
+            ..
+        } if matters(broker) && leo <= offset => Some(Finding::PowerLoss(broker)),
+        EventKind::Truncated {
+            broker, from, to, ..
+        } if matters(broker)
+            && (to..from).contains(&offset)
+            && event.cause.rule == Rule::TruncateToHw =>
+        {
+            Some(Finding::TruncatedToHw(broker))
+        }
+        _ => None,
+    });
+    let Some((broker, Election::Unclean, _)) = election else {
+        return Some(vec![damage.or(new_leader.map(Finding::LeaderLacked))?]);
+    };
+    // The damage to an unclean leader's log matters only if the log had the record before it.
+    let had_record = events.iter().any(|event| match event.kind {
+        EventKind::Appended {
+            broker: to, leo, ..
+        } => to == broker && leo > offset,
+        EventKind::Truncated {
+            broker: of, from, ..
+        } => of == broker && from > offset,
+        _ => false,
+    });
+    let mut causes = Vec::from_iter(damage.filter(|_| had_record));
+    causes.push(Finding::UncleanLoss { broker, records });
+    Some(causes)
+}
+
+/// Each election's winner, kind and event.
+fn elections(events: &[Event]) -> impl DoubleEndedIterator<Item = (BrokerId, Election, EventId)> {
+    events.iter().filter_map(|event| match &event.kind {
+        EventKind::PartitionChanged {
+            before,
+            after,
+            election,
+            ..
+        } if before.leader != after.leader => Some((after.leader?, *election, event.id)),
+        _ => None,
+    })
+}
+
+pub fn lost_committed(facts: Facts<'_>) -> bool {
+    !facts.verdict.lost_initial.is_empty() || facts.verdict.lost().any(|r| r.committed.is_some())
+}
+
+/// Reports a leader elected from outside the ISR, if no committed record was lost.
+pub fn lossless_election(facts: Facts<'_>) -> Option<Finding> {
+    if lost_committed(facts) || facts.run.cut_off {
+        return None;
+    }
+    let events = &facts.run.events;
+    elections(events).find_map(|(broker, election, id)| {
+        let finding = match election {
+            Election::FromElr => Finding::ElectedFromElr(broker),
+            Election::Unclean => Finding::ElectedUncleanly(broker),
+            _ => return None,
+        };
+        let previous = events[..=id.0 as usize]
+            .iter()
+            .rev()
+            .find_map(|event| match &event.kind {
+                EventKind::PartitionChanged { before, .. } => before.leader,
+                _ => None,
+            });
+        // Do not report the previous leader's re-election, which needs neither ELR nor unclean election.
+        (previous != Some(broker)).then_some(finding)
+    })
+}

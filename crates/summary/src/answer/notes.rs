@@ -1,0 +1,170 @@
+//! The findings of the full verdict that belong to no part of the answer.
+
+use highwater_core::kafka::cause::{Quantity, Value};
+use highwater_core::kafka::event::{ChangeReason, EventKind, QueryAnswer};
+use highwater_core::kafka::ids::BrokerSet;
+use highwater_core::kafka::settings::{Acks, FetchMode, IsrMode};
+use highwater_core::scenario::Action;
+
+use super::Data;
+use super::leader_changes::handover;
+use super::loss::lost_committed;
+use crate::facts::{Facts, NOTICEABLE};
+use crate::finding::Finding;
+
+/// Returns informational findings. A run without problems (`uneventful`) also gets details such as its latency.
+pub fn notes(facts: Facts<'_>, uneventful: bool) -> impl Iterator<Item = Finding> {
+    let mut notes = vec![
+        facts
+            .records(&|r| facts.is_aborted(r) && r.in_final_log)
+            .map(Finding::Aborted),
+        open_transaction(facts),
+        facts
+            .records(&|r| r.deleted.is_some())
+            .map(Finding::Deleted),
+        finished_reassignment(facts),
+        handover(facts),
+        unconfirmed(facts),
+        is_counterexample(facts).then_some(Finding::ForcedOrder),
+    ];
+    if uneventful {
+        notes.extend([
+            latency(facts),
+            acked_without(facts),
+            (facts.verdict.records.is_empty() && facts.run.scenario.start.is_none())
+                .then_some(Finding::SendHint),
+        ]);
+    }
+    notes.into_iter().flatten()
+}
+
+fn open_transaction(facts: Facts<'_>) -> Option<Finding> {
+    let open = facts.impact.open_transaction?;
+    Some(Finding::TransactionOpen {
+        number: open.number,
+        offset: open.offset,
+        expires: open.expires?,
+    })
+}
+
+fn finished_reassignment(facts: Facts<'_>) -> Option<Finding> {
+    if facts.final_cluster().controller.partition.is_reassigning() {
+        return None;
+    }
+    facts
+        .run
+        .events
+        .iter()
+        .rev()
+        .find_map(|event| match &event.kind {
+            EventKind::PartitionChanged {
+                after,
+                reason: ChangeReason::ReassignmentCancelled,
+                ..
+            } => Some(Finding::ReassignmentCancelled(after.replicas.clone())),
+            EventKind::PartitionChanged { before, after, .. }
+                if before.is_reassigning() || before.replicas != after.replicas =>
+            {
+                Some(Finding::Reassigned(after.replicas.clone()))
+            }
+            _ => None,
+        })
+}
+
+pub fn unconfirmed(facts: Facts<'_>) -> Option<Finding> {
+    facts.records(&|r| facts.is_unconfirmed(r))?;
+    Some(
+        match facts.records(&|r| facts.is_unconfirmed(r) && !r.in_final_log) {
+            None => Finding::UnconfirmedInLog,
+            Some(_) => Finding::Data(Data::Unconfirmed),
+        },
+    )
+}
+
+/// Describes the `acks=all` write that was committed with the smallest ISR, if that ISR lacked a replica.
+pub fn acked_without(facts: Facts<'_>) -> Option<Finding> {
+    let writes = facts
+        .verdict
+        .records
+        .iter()
+        .filter(|r| facts.acks(r) == Some(Acks::All));
+    let commits = writes.filter_map(|record| {
+        let event = facts.run.events.get(record.committed?.event.0 as usize)?;
+        let EventKind::HwChanged { broker, .. } = event.kind else {
+            return None;
+        };
+        match event.cause.value(Quantity::MaximalIsr(broker))? {
+            Value::Brokers(isr) => Some((event, isr)),
+            _ => None,
+        }
+    });
+    let (event, isr) = commits.min_by_key(|(_, isr)| isr.len())?;
+    let replicas: BrokerSet = facts
+        .partition_at(event.at)
+        .replicas
+        .iter()
+        .copied()
+        .collect();
+    let brokers = replicas.minus(isr);
+    (!brokers.is_empty()).then(|| Finding::AckedWithout {
+        brokers,
+        copies: isr.len(),
+    })
+}
+
+fn latency(facts: Facts<'_>) -> Option<Finding> {
+    Some(Finding::Latency {
+        ack: facts.impact.longest_ack()?.1.duration()?,
+        hidden: facts.impact.longest_hidden()?.1.duration()?,
+    })
+}
+
+/// Whether the script drives fetches, ISR changes and metadata itself, as the checker's scripts do.
+fn is_counterexample(facts: Facts<'_>) -> bool {
+    let (settings, steps) = (facts.settings(), &facts.run.scenario.steps);
+    settings.fetch_mode == FetchMode::Manual
+        && settings.isr_mode == IsrMode::Manual
+        && steps
+            .iter()
+            .any(|step| matches!(step.action, Action::HoldMetadata(_)))
+}
+
+pub fn falling_latest_offset(facts: Facts<'_>) -> Option<Vec<Finding>> {
+    let mut answers = Vec::new();
+    for event in &facts.run.events {
+        let EventKind::QueryAnswered {
+            step,
+            answer: QueryAnswer::Latest(Ok(to)),
+        } = event.kind
+        else {
+            continue;
+        };
+        // Compare only identical queries, because `read_committed` returns the LSO instead of the HW.
+        let query = &facts.run.scenario.steps.get(step as usize)?.action;
+        if let Some(&(_, from)) = answers.iter().rfind(|(earlier, _)| *earlier == query)
+            && to < from
+        {
+            let stale = !facts.settings().rules.offset_not_available && !lost_committed(facts);
+            let mut findings = vec![Finding::LatestOffsetFell { from, to }];
+            findings.extend(stale.then_some(Finding::StaleLatestOffset));
+            return Some(findings);
+        }
+        answers.push((query, to));
+    }
+    None
+}
+
+pub fn unenforced_min_isr(facts: Facts<'_>) -> Option<Vec<Finding>> {
+    let mut outages = facts.impact.outages.iter();
+    outages
+        .any(|outage| !outage.stops_writes && outage.wait.length() >= NOTICEABLE)
+        .then(|| vec![Finding::MinIsrUnenforced])
+}
+
+/// Reports a reassignment that has not completed, with the brokers that it waits for.
+pub fn stuck_reassignment(facts: Facts<'_>) -> Option<Finding> {
+    let partition = &facts.index.last().partition;
+    let is_awaited = |id: &_| !partition.removing.contains(id) && !partition.isr.contains(*id);
+    let awaited = partition.replicas.iter().copied().filter(is_awaited);
+    (partition.is_reassigning()).then(|| Finding::ReassignmentStuck(awaited.collect()))
+}

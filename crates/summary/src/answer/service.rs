@@ -1,0 +1,107 @@
+//! The Writes and Reads parts of the answer.
+
+use highwater_core::kafka::ids::Millis;
+
+use super::Part;
+use crate::cause::WaitCause;
+use crate::delay::{self, RecordWait};
+use crate::facts::{Facts, SHORTEST_STALL};
+use crate::finding::LONG_WAIT;
+use crate::interval::Period;
+use crate::limit::Limit;
+use crate::stops::{self, ServiceStop, UnmetSend};
+use crate::trial::PartChange;
+
+/// How well writes or reads were served.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Availability {
+    /// The longest unbroken time without service.
+    pub stop: Option<Period>,
+    /// Whether that stop outlasts the run, and no timer will end it.
+    pub endless: bool,
+    /// The result that a send would have had, if no send met that stop.
+    pub hypothetical: Option<UnmetSend>,
+    /// The number of stops of a second or more.
+    pub count: usize,
+    /// The longest wait of a record: from its send to its ack, or from its append until the consumer received it.
+    pub longest_wait: Option<Period>,
+    /// The timeout that decided most of the stop, or else of the wait.
+    pub limit: Option<Limit>,
+}
+
+impl Availability {
+    /// Whether the longest stop outlasts the run.
+    pub fn is_still_stopped(self) -> bool {
+        self.stop.is_some_and(|stop| stop.end.is_none())
+    }
+
+    /// The longest wait, if it is long enough to mention and no stop accounts for it.
+    pub fn late(self) -> Option<Period> {
+        let stop = self.stop.map_or(Millis(0), Period::length);
+        self.longest_wait.filter(|wait| {
+            wait.length() >= SHORTEST_STALL
+                && PartChange::of_durations(stop, wait.length()) == PartChange::Worse
+        })
+    }
+
+    /// The longer of the stop and the lateness. Zero if there is neither.
+    pub fn delay(self) -> Millis {
+        let worst = self.late().or(self.stop);
+        worst.map_or(Millis(0), Period::length)
+    }
+}
+
+/// The stops and waits behind one [`Availability`].
+pub(super) struct Service<'a> {
+    pub part: Part,
+    pub availability: Availability,
+    pub stops: &'a [ServiceStop],
+    pub waits: Vec<RecordWait<'a>>,
+    /// The stop or wait that [`Availability::delay`] measures, with its causes.
+    pub worst: Option<(Period, Vec<WaitCause>)>,
+}
+
+impl<'a> Service<'a> {
+    pub fn writes(facts: Facts<'a>) -> Service<'a> {
+        let (stops, waits) = (&facts.index.stops.writes, delay::ack_waits(facts));
+        Service::new(Part::Writes, stops, waits, |wait| wait.ack_causes(facts))
+    }
+
+    pub fn reads(facts: Facts<'a>) -> Service<'a> {
+        let (stops, waits) = (&facts.index.stops.reads, delay::read_waits(facts));
+        Service::new(Part::Reads, stops, waits, |wait| wait.read_causes(facts))
+    }
+
+    fn new(
+        part: Part,
+        stops: &'a [ServiceStop],
+        waits: Vec<RecordWait<'a>>,
+        explain: impl Fn(RecordWait<'a>) -> Vec<WaitCause>,
+    ) -> Service<'a> {
+        let (stop, wait) = (stops::longest(stops), delay::longest(waits.iter().copied()));
+        let mut availability = Availability {
+            stop: stop.map(|stop| stop.period),
+            endless: stop.is_some_and(|stop| stop.endless),
+            hypothetical: stop.and_then(|stop| stop.hypothetical),
+            count: stops.iter().filter(|s| s.length() >= LONG_WAIT).count(),
+            longest_wait: wait.map(|wait| wait.period),
+            limit: None,
+        };
+        let late = (availability.late().and(wait)).map(|wait| (wait.period, explain(wait)));
+        let stopped = stop.map(|stop| (stop.period, stop.causes.clone()));
+        let causes = stopped.iter().chain(&late).next().map(|(_, causes)| causes);
+        availability.limit = causes.and_then(|causes| causes.first()?.limit);
+        Service {
+            part,
+            availability,
+            stops,
+            waits,
+            worst: late.or(stopped),
+        }
+    }
+
+    /// The stop that the answer reports.
+    pub fn longest_stop(&self) -> Option<&'a ServiceStop> {
+        stops::longest(self.stops)
+    }
+}

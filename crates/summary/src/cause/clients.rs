@@ -1,0 +1,123 @@
+//! Explains the time that the producer and the consumer lose to their own timeouts and back-off.
+
+use highwater_core::kafka::cause::{Quantity, Rule, Value};
+use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::message::Node;
+use highwater_core::sim::impact::Blocker;
+
+use super::{Cause, WaitCause, explain};
+use crate::facts::Facts;
+use crate::interval::Interval;
+use crate::limit::Limit;
+
+pub fn producer_at_former_leader(
+    facts: Facts<'_>,
+    interval: &Interval,
+    broker: BrokerId,
+) -> WaitCause {
+    let mut events = facts.events_during(interval).iter();
+    let timeout = events.rfind(|event| event.cause.rule == Rule::ProducerRequestTimeout);
+    // A step can override the setting, which then decides nothing.
+    let setting = facts.settings().request_timeout;
+    let limit = timeout
+        .filter(|event| duration_in(event, Quantity::RequestTimeout).is_none_or(|t| t == setting))
+        .map(|_| Limit::new("request.timeout.ms", setting));
+    let timed_out = timeout.is_some();
+    Cause::WrongLeader { broker, timed_out }.limited_by(limit)
+}
+
+/// Explains an interval in which a batch waited in the producer although the partition had a leader.
+pub fn producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCause {
+    let settings = facts.settings();
+    let since = Interval {
+        start: (interval.start).since(settings.retry_backoff.max(settings.retry_backoff_max)),
+        ..interval.clone()
+    };
+    let backoff = facts.events_during(&since).iter().rev().find_map(|event| {
+        let is_retry = matches!(event.kind, EventKind::ProduceAnswered { retry: true, .. });
+        let backoff = duration_in(event, Quantity::Backoff).filter(|_| is_retry)?;
+        (Some(event.at.plus(backoff)) == interval.end).then_some(backoff)
+    });
+    let limit = match backoff {
+        None => return Cause::ProducerQueue.into(),
+        Some(time) if settings.rules.exponential_backoff && time == settings.retry_backoff_max => {
+            Limit::new("retry.backoff.max.ms", time)
+        }
+        Some(_) => Limit::new("retry.backoff.ms", settings.retry_backoff),
+    };
+    Cause::RetryBackoff.limited_by(limit)
+}
+
+/// Explains an interval of a stop of reads. Unless the partition had no leader, the consumer did not fetch from it.
+pub fn consumer_cause(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
+    let mut events = facts.events_during(interval).iter();
+    let broker = match interval.by {
+        Blocker::Unreachable(broker) => broker,
+        Blocker::WrongLeader(broker) => {
+            // Otherwise the broker learned of its replacement, and told the consumer.
+            let refreshes = |end| facts.index.at(end).replaced.contains(broker);
+            let limit = (interval.end.is_none_or(refreshes)).then_some(Limit::METADATA_AGE);
+            return Some(Cause::ConsumerAtDeposed(broker).limited_by(limit));
+        }
+        _ => return explain(facts, interval),
+    };
+    let stopped = events.clone().rev().find_map(|event| match event.kind {
+        EventKind::ConsumerStopped {
+            position,
+            truncated,
+        } => Some(Cause::ConsumerStopped {
+            position,
+            exception: match truncated {
+                true => "LogTruncationException",
+                false => "OffsetOutOfRangeException",
+            },
+        }),
+        _ => None,
+    });
+    let status = facts.index.at(interval.middle());
+    let cut_off = (status.partition.leader).filter(|id| status.is_blocked(Node::Consumer, *id));
+    if let Some(cause) = stopped.or(cut_off.map(Cause::ConsumerCutOff)) {
+        return Some(cause.into());
+    }
+    let timed_out = events.any(|event| event.cause.rule == Rule::ConsumerRequestTimeout);
+    let timeout = facts.settings().consumer_request_timeout;
+    let limit = (timed_out || interval.end.is_none())
+        .then(|| Limit::new("consumer.request.timeout.ms", timeout));
+    Some(Cause::ConsumerUnanswered { broker, timed_out }.limited_by(limit))
+}
+
+/// Explains an interval from a record's becoming readable until the consumer received it, if a fetch's wait did that.
+pub fn consumer_fetch_wait(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
+    let limit = Limit::new(
+        "fetch.max.wait.ms",
+        facts.settings().consumer_fetch_wait_max,
+    );
+    (limit.can_explain(interval) && fetch_wait_expired(facts, interval, Node::Consumer))
+        .then(|| Cause::ConsumerFetchWait.limited_by(limit))
+}
+
+/// Whether a fetch of `client` was held for its whole wait, until late in the interval.
+pub(super) fn fetch_wait_expired(facts: Facts<'_>, interval: &Interval, client: Node) -> bool {
+    let is_response = |event: &&Event| {
+        interval.is_near_end(event.at)
+            && matches!(event.kind, EventKind::FetchServed { by, .. } if by == client)
+    };
+    let mut responses = facts.events_during(interval).iter().filter(is_response);
+    responses.any(|response| {
+        let mut earlier = facts.run.events[..response.id.0 as usize].iter().rev();
+        let deadline = earlier.find_map(|event| match event.kind {
+            EventKind::FetchParked { by, until, .. } if by == client => Some(Some(until)),
+            EventKind::FetchServed { by, .. } if by == client => Some(None),
+            _ => None,
+        });
+        deadline.flatten() == Some(response.at)
+    })
+}
+
+fn duration_in(event: &Event, quantity: Quantity) -> Option<Millis> {
+    match event.cause.value(quantity)? {
+        Value::Millis(time) => *time,
+        _ => None,
+    }
+}

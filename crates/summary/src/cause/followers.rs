@@ -1,0 +1,123 @@
+//! Explains the time that records wait for followers.
+
+use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::event::{EventKind, IsrChange};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
+use highwater_core::kafka::message::Node;
+
+use super::clients::fetch_wait_expired;
+use super::leader::waited_for_session;
+use super::{Cause, FollowerFault, WaitCause};
+use crate::facts::Facts;
+use crate::interval::Interval;
+use crate::limit::Limit;
+
+/// Explains an interval in which `brokers` held the leader's HW back.
+pub fn holding_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet) -> WaitCause {
+    let settings = facts.settings();
+    let are_outside_isr = |at| brokers.minus(&facts.index.at(at).partition.isr) == brokers;
+    if are_outside_isr(interval.start) {
+        return Cause::JoiningFollowers(brokers).into();
+    }
+    if let Some(broker) = replaced_leader(facts, interval) {
+        let cause = Cause::LeaderSession {
+            broker,
+            dead: false,
+        };
+        return cause.limited_by(Limit::session(settings));
+    }
+    let fault = fault_of(facts, interval, &brokers);
+    let shrink = shrink_rule(facts, interval, &brokers);
+    let was_due = shrink.is_some()
+        || (fault != FollowerFault::Slow && interval.length() > settings.session_timeout);
+    // ZooKeeper releases write ISR changes without the controller.
+    if was_due && !facts.uses_zookeeper() && waited_for_controller(facts, interval) {
+        return Cause::RemovalNeededController(brokers).into();
+    }
+    let removal = match shrink {
+        _ if !interval.end.is_some_and(are_outside_isr) => None,
+        Some(Rule::LagMessages) => return Cause::TooFarBehind(brokers).into(),
+        _ if waited_for_session(facts, interval) => Some(Limit::session(settings)),
+        Some(_) => Some(Limit::replica_lag(settings)),
+        None => None,
+    };
+    let limit = removal.or_else(|| {
+        brokers
+            .iter()
+            .find_map(|id| fetch_delay(facts, interval, id))
+    });
+    let cause = Cause::Followers {
+        brokers,
+        fault,
+        removed: removal.is_some(),
+    };
+    cause.limited_by(limit)
+}
+
+/// Explains an interval in which the consumer's read replica had a lower HW than the leader.
+pub fn unaware_of_hw(facts: Facts<'_>, interval: &Interval, broker: BrokerId) -> WaitCause {
+    Cause::FollowerHw(broker).limited_by(fetch_delay(facts, interval, broker))
+}
+
+/// The leader, if it was the one cut off, and the interval ended because its own session expired.
+fn replaced_leader(facts: Facts<'_>, interval: &Interval) -> Option<BrokerId> {
+    let leader = facts.index.at(interval.middle()).partition.leader?;
+    let expired = EventKind::BrokerFenced {
+        broker: leader,
+        session_expired: true,
+    };
+    let mut events = facts.events_during(interval).iter();
+    let has_expired = events.any(|event| event.kind == expired && event.cause.rule != Rule::Script);
+    has_expired.then_some(leader)
+}
+
+/// The fault that all of `brokers` had in the middle of the interval.
+fn fault_of(facts: Facts<'_>, interval: &Interval, brokers: &BrokerSet) -> FollowerFault {
+    let status = facts.index.at(interval.middle());
+    if brokers.minus(&status.down).is_empty() {
+        FollowerFault::Down
+    } else if brokers.iter().all(|id| status.cannot_reach_leader(id)) {
+        FollowerFault::Unreachable
+    } else {
+        FollowerFault::Slow
+    }
+}
+
+/// The rule by which the leader itself proposed to remove one of `brokers` during the interval.
+fn shrink_rule(facts: Facts<'_>, interval: &Interval, brokers: &BrokerSet) -> Option<Rule> {
+    let events = facts.events_during(interval).iter();
+    let mut shrinks = events.filter(|event| {
+        matches!(&event.kind, EventKind::IsrProposed { change: IsrChange::Shrink, members, .. }
+            if brokers.minus(members) != *brokers)
+    });
+    shrinks.find_map(|event| Some(event.cause.rule).filter(|rule| *rule != Rule::Script))
+}
+
+/// Whether the controller was down for at least half of the interval.
+fn waited_for_controller(facts: Facts<'_>, interval: &Interval) -> bool {
+    let outages = (facts.index).spans(|status| status.controller_down.then_some(()));
+    let overlaps = outages
+        .iter()
+        .map(|span| interval.overlap(span.start, span.end));
+    overlaps.fold(Millis(0), Millis::plus).0 >= interval.length().0 / 2
+}
+
+/// The setting that delayed a follower's next fetch response until late in the interval.
+fn fetch_delay(facts: Facts<'_>, interval: &Interval, follower: BrokerId) -> Option<Limit> {
+    let settings = facts.settings();
+    let wait = Limit::new("replica.fetch.wait.max.ms", settings.replica_fetch_wait_max);
+    if wait.can_explain(interval) && fetch_wait_expired(facts, interval, Node::Broker(follower)) {
+        return Some(wait);
+    }
+    let backoff = settings.replica_fetch_backoff;
+    let since = Interval {
+        start: interval.start.since(backoff),
+        ..interval.clone()
+    };
+    let backed_off = facts.events_during(&since).iter().any(|event| {
+        matches!(event.kind, EventKind::FetchBackedOff { broker, until, .. }
+            if broker == follower && until == event.at.plus(backoff) && interval.is_near_end(until))
+    });
+    Some(Limit::new("replica.fetch.backoff.ms", backoff))
+        .filter(|limit| backed_off && limit.can_explain(interval))
+}

@@ -1,0 +1,93 @@
+//! Explains the time without a working leader.
+
+use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
+
+use super::{Cause, WaitCause};
+use crate::facts::{Facts, NOTICEABLE};
+use crate::interval::Interval;
+use crate::limit::Limit;
+
+pub fn away(facts: Facts<'_>, interval: &Interval, broker: BrokerId, dead: bool) -> WaitCause {
+    match waited_for_session(facts, interval) {
+        true => Cause::LeaderSession { broker, dead }.limited_by(Limit::session(facts.settings())),
+        false => Cause::LeaderAway { broker, dead }.into(),
+    }
+}
+
+pub fn no_controller(facts: Facts<'_>) -> WaitCause {
+    let quorum = !facts.uses_zookeeper();
+    Cause::NoController { quorum }.into()
+}
+
+/// Whether an interval lasted until the blocking broker's session expired. This includes a quickly restarted broker,
+/// which cannot register until its old session expires.
+pub fn waited_for_session(facts: Facts<'_>, interval: &Interval) -> bool {
+    let brokers = interval.by.brokers();
+    let is_expiry = |event: &Event| {
+        event.cause.rule != Rule::Script
+            && matches!(event.kind, EventKind::BrokerFenced { broker, session_expired: true } if brokers.contains(broker))
+    };
+    interval.end.is_some()
+        && (facts.events_during(interval).iter().any(is_expiry)
+            || was_refused_registration(facts, interval))
+}
+
+/// Whether a blocking broker restarted during this interval, and had to wait for its old session to expire.
+pub fn was_refused_registration(facts: Facts<'_>, interval: &Interval) -> bool {
+    let brokers = interval.by.brokers();
+    let mut events = facts.events_during(interval).iter();
+    events.any(|event| matches!(event.kind, EventKind::RegistrationRefused { broker, .. } if brokers.contains(broker)))
+}
+
+pub fn no_candidate(facts: Facts<'_>, interval: &Interval, awaited: &BrokerSet) -> WaitCause {
+    let settings = facts.settings();
+    let unclean_timer = Cause::UncleanTimer.limited_by(Limit::new(
+        "unclean.leader.election.interval.ms",
+        settings.unclean_election_interval,
+    ));
+    let mut new_disk = None;
+    for event in facts.events_during(interval) {
+        match event.kind {
+            EventKind::PartitionChanged {
+                reason: ChangeReason::UncleanElectionTimer,
+                ..
+            } if new_disk.is_none() => return unclean_timer,
+            EventKind::BrokerUnfenced { broker }
+                if event.skips_new_disk().is_some()
+                    && interval.until().since(event.at) >= NOTICEABLE =>
+            {
+                new_disk.get_or_insert(broker);
+            }
+            _ => {}
+        }
+    }
+    let last = (interval.end).map_or(facts.run.end, |end| end.since(Millis(1)));
+    let state = facts.state_at(last);
+    let controller = &state.cluster().controller;
+    let is_active = |id: &BrokerId| {
+        let registration = controller.brokers.get(id);
+        registration.is_some_and(|broker| !broker.fenced && !broker.in_controlled_shutdown)
+    };
+    let replicas = controller.partition.replicas.iter().copied();
+    let active: BrokerSet = replicas.filter(is_active).collect();
+    let is_unclean = controller.config.unclean_leader_election;
+    let timer_elects =
+        is_unclean && !active.is_empty() && settings.rules.retries_unclean_election();
+    if let Some(broker) = new_disk {
+        return Cause::NewDisk(broker).limited_by(unclean_timer.limit.filter(|_| timer_elects));
+    } else if timer_elects && !active.minus(awaited).is_empty() {
+        return unclean_timer;
+    } else if is_unclean && active.is_empty() && controller.partition.replicas.len() > 1 {
+        return Cause::NoReplicaUp.into();
+    }
+    let cause = Cause::NoCandidate {
+        awaited: awaited.clone(),
+        out_of_sync: match is_unclean {
+            true => BrokerSet::new(),
+            false => active.minus(awaited),
+        },
+    };
+    cause.into()
+}

@@ -1,0 +1,141 @@
+//! Finds the records that waited longest, for their ack and for the consumer.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::sim::impact::{Blocker, Delivery, Wait, Write};
+
+use crate::cause::{Cause, WaitCause, causes_of, consumer_fetch_wait, explain, is_major_share};
+use crate::facts::{Facts, SHORTEST_STALL};
+use crate::interval::{Interval, Period};
+use crate::stops::{ServiceStop, read_times};
+
+/// One record's wait.
+#[derive(Clone, Copy)]
+pub struct RecordWait<'a> {
+    pub record: u64,
+    /// From the send to the ack, or from the append until the consumer received the record.
+    pub period: Period,
+    wait: &'a Wait,
+}
+
+/// The waits for the acks of sends that did not fail.
+pub fn ack_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
+    let wait = |write: &'a Write| {
+        let has_failed = matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut);
+        let wait = write.ack.as_ref().filter(|_| !has_failed)?;
+        Some(RecordWait {
+            record: write.records.start,
+            period: wait.into(),
+            wait,
+        })
+    };
+    facts.impact.writes.iter().filter_map(wait).collect()
+}
+
+/// The waits from each record's append until the consumer's first read after it became readable.
+pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
+    let reads = read_times(facts);
+    let skipped = facts.records(&|record| record.skipped).unwrap_or_default();
+    let next_read = |readable| {
+        let next = reads.get(reads.partition_point(|at| *at < readable));
+        next.copied().unwrap_or(readable)
+    };
+    let wait = |write: &'a Write| {
+        let is_skipped = skipped.binary_search(&write.records.start).is_ok();
+        let wait =
+            (write.hidden.as_ref()).filter(|_| write.discarded_at().is_none() && !is_skipped)?;
+        Some(RecordWait {
+            record: write.records.start,
+            period: Period {
+                start: wait.start,
+                end: wait.end.map(next_read),
+            },
+            wait,
+        })
+    };
+    facts.impact.writes.iter().filter_map(wait).collect()
+}
+
+/// The longest of these waits, or the first one in a tie.
+pub fn longest<'a>(
+    waits: impl DoubleEndedIterator<Item = RecordWait<'a>>,
+) -> Option<RecordWait<'a>> {
+    waits.rev().max_by_key(|wait| wait.period.length())
+}
+
+/// The longest wait that is worth reporting, and that lies mostly outside these stops.
+pub fn longest_outside<'a>(
+    waits: &[RecordWait<'a>],
+    stops: &[&[ServiceStop]],
+) -> Option<RecordWait<'a>> {
+    let is_unexplained = |wait: &RecordWait<'_>| {
+        let length = wait.period.length();
+        let covers = |stops: &&[ServiceStop]| {
+            let overlaps = stops.iter().map(|stop| stop.period.overlap(wait.period));
+            overlaps.fold(Millis(0), Millis::plus).0 > length.0 / 2
+        };
+        length >= SHORTEST_STALL && !stops.iter().any(covers)
+    };
+    longest(waits.iter().copied().filter(is_unexplained))
+}
+
+impl RecordWait<'_> {
+    /// The causes of a wait for an ack, longest first.
+    pub fn ack_causes(&self, facts: Facts<'_>) -> Vec<WaitCause> {
+        self.causes(facts, explain)
+    }
+
+    /// The causes of a wait for the consumer, longest first.
+    pub fn read_causes(&self, facts: Facts<'_>) -> Vec<WaitCause> {
+        let mut causes = self.causes(facts, why_hidden);
+        let total = self.period.length();
+        let delivery = self.wait.end.map(|start| Interval {
+            start,
+            end: self.period.end,
+            by: Blocker::Network,
+        });
+        if let Some(delivery) = delivery.filter(|part| is_major_share(part.length(), total))
+            && let Some(cause) = why_undelivered(facts, &delivery)
+        {
+            let share = |cause: &WaitCause| cause.share.unwrap_or(total);
+            causes.retain(|cause| is_major_share(share(cause), total));
+            let share_of_delivery = (!causes.is_empty()).then(|| delivery.length());
+            let place = causes.partition_point(|cause| share(cause) >= delivery.length());
+            let cause = WaitCause {
+                share: share_of_delivery,
+                ..cause
+            };
+            causes.insert(place, cause);
+        }
+        causes
+    }
+
+    fn causes(
+        &self,
+        facts: Facts<'_>,
+        explain: fn(Facts<'_>, &Interval) -> Option<WaitCause>,
+    ) -> Vec<WaitCause> {
+        let intervals: Vec<Interval> = self.wait.holds.iter().map(Interval::from).collect();
+        match self.period.duration() {
+            Some(total) => causes_of(facts, &intervals, total, explain),
+            None => Vec::from_iter(intervals.last().and_then(|last| explain(facts, last))),
+        }
+    }
+}
+
+/// Explains the time from a record's becoming readable until the consumer received it.
+fn why_undelivered(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
+    let mut stops = facts.index.stops.reads.iter();
+    let stop =
+        stops.find(|stop| (stop.period.start..stop.period.until()).contains(&interval.middle()));
+    match stop {
+        Some(stop) => stop.causes.first().cloned(),
+        None => consumer_fetch_wait(facts, interval),
+    }
+}
+
+fn why_hidden(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
+    match interval.by {
+        Blocker::BelowMinIsr { min, .. } => Some(Cause::HwFrozen { min }.into()),
+        _ => explain(facts, interval),
+    }
+}

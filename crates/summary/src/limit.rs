@@ -1,0 +1,77 @@
+//! The settings that decide how long a wait lasts.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::rules::ControllerKind;
+use highwater_core::kafka::settings::Settings;
+
+use crate::interval::Interval;
+
+/// A timeout that decided how long a wait lasted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Limit {
+    /// The name of the setting, as a script writes it.
+    pub setting: &'static str,
+    /// Its value.
+    pub value: Millis,
+    /// How often it is checked, which can make the wait that much longer.
+    pub checked_every: Option<Millis>,
+    /// Whether it counts from the last heartbeat, which can make the wait shorter.
+    pub from_heartbeat: bool,
+    /// Whether the model always uses Kafka's default, so that no script can change the value.
+    pub is_fixed: bool,
+}
+
+impl Limit {
+    pub(crate) const METADATA_AGE: Limit = Limit::fixed("metadata.max.age.ms", Millis(300_000));
+
+    pub(crate) const fn new(setting: &'static str, value: Millis) -> Limit {
+        Limit {
+            setting,
+            value,
+            checked_every: None,
+            from_heartbeat: false,
+            is_fixed: false,
+        }
+    }
+
+    const fn fixed(setting: &'static str, value: Millis) -> Limit {
+        Limit {
+            is_fixed: true,
+            ..Limit::new(setting, value)
+        }
+    }
+
+    /// Whether this wait, twice over, is long enough to account for an interval.
+    pub(crate) fn can_explain(self, interval: &Interval) -> bool {
+        interval.length().0 / 2 <= self.value.0
+    }
+
+    pub(crate) fn session(settings: &Settings) -> Limit {
+        let (setting, checked_every) = match settings.rules.controller {
+            ControllerKind::ZooKeeper => ("zookeeper.session.timeout.ms", None),
+            _ => (
+                "broker.session.timeout.ms",
+                Some(settings.session_check_period()),
+            ),
+        };
+        Limit {
+            checked_every,
+            from_heartbeat: true,
+            ..Limit::new(setting, settings.session_timeout)
+        }
+    }
+
+    pub(crate) fn replica_lag(settings: &Settings) -> Limit {
+        Limit {
+            checked_every: Some(settings.lag_check_period()),
+            ..Limit::new("replica.lag.time.max.ms", settings.replica_lag_time_max)
+        }
+    }
+
+    pub(crate) fn transaction(settings: &Settings) -> Limit {
+        Limit {
+            checked_every: Some(settings.transaction_cleanup_interval),
+            ..Limit::new("transaction.timeout.ms", settings.transaction_timeout)
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! The times in which the application's writes or reads stopped, and why.
+
+mod reads;
+mod writes;
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::sim::impact::Blocker;
+use highwater_core::sim::verdict::Unavailable;
+
+use crate::cause::{Cause, WaitCause, causes_of};
+use crate::facts::Facts;
+use crate::interval::{Gap, Interval, Period};
+
+pub(crate) use reads::read_times;
+
+/// The stops of a run, in order of time.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Stops {
+    /// The times without an ack. If the run uses `acks=all` at all, they are those of its `acks=all` writes.
+    pub writes: Vec<ServiceStop>,
+    /// The times in which the consumer could receive no committed record.
+    pub reads: Vec<ServiceStop>,
+}
+
+/// An unbroken time in which a client was not served.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ServiceStop {
+    /// When it began and ended.
+    pub period: Period,
+    /// Whether it outlasts the run, and no timer will end it.
+    pub endless: bool,
+    /// The result that a send would have had, if no send met this stop of writes.
+    pub hypothetical: Option<UnmetSend>,
+    /// The blocker of its longest part.
+    pub blocker: Option<Blocker>,
+    /// Its causes, longest first. A stop that outlasts the run has only the cause that applies at the end.
+    pub causes: Vec<WaitCause>,
+}
+
+/// The result that a send would have had during a stop.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum UnmetSend {
+    /// It would have waited until the stop ended.
+    Waits,
+    /// It would have gone to a silent or deposed leader, and waited for its request's timeout.
+    WaitsLonger,
+    /// The leader would have rejected it.
+    Rejected,
+}
+
+impl Stops {
+    pub(crate) fn new(facts: Facts<'_>) -> Stops {
+        Stops {
+            writes: writes::stops(facts),
+            reads: reads::stops(facts),
+        }
+    }
+}
+
+impl ServiceStop {
+    fn new(
+        facts: Facts<'_>,
+        gap: &Gap,
+        explain: fn(Facts<'_>, &Interval) -> Option<WaitCause>,
+    ) -> ServiceStop {
+        let (period, intervals) = (gap.period(), gap.intervals());
+        let causes = match period.duration() {
+            Some(total) => causes_of(facts, intervals, total, explain),
+            None => Vec::from_iter(intervals.last().and_then(|last| explain(facts, last))),
+        };
+        let longest = intervals.iter().max_by_key(|part| part.length());
+        ServiceStop {
+            endless: period.end.is_none() && causes.iter().any(|cause| persists(facts, cause)),
+            hypothetical: None,
+            blocker: longest.map(|part| part.by.clone()),
+            period,
+            causes,
+        }
+    }
+
+    /// The stop's duration, in which one without an end is the longest.
+    pub fn length(&self) -> Millis {
+        self.period.length()
+    }
+}
+
+/// The stop that the answer reports: the longest, or the first one in a tie.
+pub(crate) fn longest(stops: &[ServiceStop]) -> Option<&ServiceStop> {
+    stops.iter().rev().max_by_key(|stop| stop.length())
+}
+
+/// Whether a cause that applies at the end of the run will apply until an operator acts.
+fn persists(facts: Facts<'_>, cause: &WaitCause) -> bool {
+    let status = facts.index.last();
+    let partition = &status.partition;
+    // The periodic election of the preferred leader may replace a leader that cannot serve.
+    let may_rebalance = facts.settings().auto_leader_rebalance
+        && !status.controller_down
+        && (partition.replicas.first())
+            .is_some_and(|id| partition.isr.contains(*id) && partition.leader != Some(*id));
+    // Clients keep using a replaced leader for as long as no broker names another.
+    let responds = |id| !status.frozen.contains(id) && !status.silent.contains(id);
+    let has_deposed_leader = matches!(
+        facts.verdict.unavailable,
+        Some(Unavailable::NoLeader { .. })
+    ) && status.leaders.iter().any(responds);
+    match cause.cause {
+        _ if facts.run.cut_off || cause.limit.is_some() => false,
+        Cause::MarkerLost { .. } | Cause::ConsumerStopped { .. } => true,
+        _ => !may_rebalance && !has_deposed_leader,
+    }
+}

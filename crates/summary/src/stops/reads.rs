@@ -1,0 +1,157 @@
+//! Finds the times in which the consumer could receive no committed record.
+
+use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState, TransactionState};
+use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::message::Node;
+use highwater_core::kafka::settings::Isolation;
+use highwater_core::sim::impact::{Blocker, OpenTransaction, OutageKind};
+
+use super::ServiceStop;
+use crate::cause::{Cause, consumer_cause, lost_marker};
+use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
+use crate::interval::{FOREVER, Gap, Interval, Period, flatten, outside};
+
+/// How much longer than `fetch.max.wait.ms` a fetch may take before it counts as unanswered.
+const GRACE: Millis = Millis(1_000);
+
+pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
+    let outages = facts.impact.outages.iter();
+    let outages = outages.filter(|outage| outage.kind == OutageKind::NoLeader);
+    let outages = flatten(outages.flat_map(|o| o.wait.holds.iter().map(Interval::from)));
+
+    let mut waits = outside(&consumer_waits(facts), &outages);
+    // After any leader change the consumer backs off once before it finds the new leader.
+    let backoff = facts.settings().retry_backoff;
+    waits.retain(|wait| wait.length() > SHORTEST_STALL.max(backoff.plus(backoff)));
+
+    let reads = read_times(facts);
+    let gaps = Gap::all(&flatten(outages.into_iter().chain(waits)), &reads);
+    let mut stops: Vec<ServiceStop> = (gaps.iter())
+        .filter(|gap| gap.period().length() >= NOTICEABLE)
+        .map(|gap| ServiceStop::new(facts, gap, consumer_cause))
+        .collect();
+    if let Some(mut hanging) = hanging_transaction(facts, reads.last().copied()) {
+        while let Some(stop) = stops.pop_if(|stop| stop.period.until() >= hanging.period.start) {
+            hanging.period.start = hanging.period.start.min(stop.period.start);
+        }
+        stops.push(hanging);
+    }
+    stops
+}
+
+/// The times at which the consumer received records.
+pub fn read_times(facts: Facts<'_>) -> Vec<Millis> {
+    let events = facts.run.events.iter();
+    let reads = events.filter(|event| matches!(event.kind, EventKind::Consumed { .. }));
+    reads.map(|event| event.at).collect()
+}
+
+/// The stop of a `read_committed` consumer at a transaction that has ended, but that no marker will close.
+fn hanging_transaction(facts: Facts<'_>, last_read: Option<Millis>) -> Option<ServiceStop> {
+    let OpenTransaction { number, offset, .. } = facts.hanging_transaction()?;
+    if facts.settings().isolation != Isolation::ReadCommitted {
+        return None;
+    }
+    let (since, cause) = match lost_marker(facts, offset, FOREVER) {
+        Some(marker) => {
+            let cause = Cause::MarkerLost {
+                number,
+                offset,
+                broker: marker.broker,
+            };
+            (marker.at, cause)
+        }
+        None => {
+            let decision = facts.run.events.iter().rfind(|event| {
+                matches!(event.kind, EventKind::TransactionChanged { transaction, state }
+                    if transaction == number && state != TransactionState::Began)
+            });
+            (decision?.at, Cause::HangingTransaction { number, offset })
+        }
+    };
+    Some(ServiceStop {
+        period: Period {
+            start: since.max(last_read.unwrap_or_default()),
+            end: None,
+        },
+        endless: true,
+        hypothetical: None,
+        blocker: None,
+        causes: vec![cause.into()],
+    })
+}
+
+/// The periods in which the consumer's latest request went to a deposed leader, or was not answered.
+fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
+    let run = facts.run;
+    let requests: Vec<(Millis, BrokerId)> = (run.messages.iter())
+        .filter_map(|record| match (record.message.from, record.message.to) {
+            (Node::Consumer, Node::Broker(broker)) => Some((record.sent_at, broker)),
+            _ => None,
+        })
+        .collect();
+    let deposed = (facts.index).spans(|status| Some(status.replaced.clone()));
+    let patience = facts.settings().consumer_fetch_wait_max.plus(GRACE);
+    let mut waits = Vec::new();
+    for (index, &(start, broker)) in requests.iter().enumerate() {
+        let end = requests.get(index + 1).map(|(next, _)| *next);
+        let mut request = Interval {
+            start,
+            end,
+            by: Blocker::Unreachable(broker),
+        };
+        let is_late = end.unwrap_or(run.end).since(start) > patience;
+        let fault = (is_late || end.is_none()).then(|| first_fault(facts, &request, broker));
+        match fault.flatten() {
+            Some(at) if is_late || is_stuck(facts, broker) => {
+                request.start = at;
+                waits.push(request);
+            }
+            // The fault came before the request, as with held messages.
+            None if is_late && facts.settings().link_latency < GRACE => waits.push(request),
+            None if end.is_none() && is_stuck(facts, broker) => waits.push(request),
+            _ => {
+                request.by = Blocker::WrongLeader(broker);
+                let first =
+                    deposed.partition_point(|span| span.end.is_some_and(|end| end <= start));
+                let spans = deposed[first..].iter();
+                let own = spans
+                    .take_while(|span| span.start < request.until())
+                    .filter(|span| span.value.contains(broker));
+                waits
+                    .extend(own.filter_map(|s| request.clipped(s.start, s.end.unwrap_or(FOREVER))));
+            }
+        }
+    }
+    flatten(waits)
+}
+
+/// Whether the consumer has thrown an exception, or gets no response from this broker, at the end of the run.
+fn is_stuck(facts: Facts<'_>, broker: BrokerId) -> bool {
+    let mut events = facts.run.events.iter().rev();
+    let has_stopped = events.find_map(|event| match event.kind {
+        EventKind::ConsumerStopped { .. } => Some(true),
+        EventKind::ConsumerMoved { .. } | EventKind::Consumed { .. } => Some(false),
+        _ => None,
+    });
+    has_stopped == Some(true) || facts.index.last().is_blocked(Node::Consumer, broker)
+}
+
+/// When something first came between the consumer and this broker during a request.
+fn first_fault(facts: Facts<'_>, request: &Interval, to: BrokerId) -> Option<Millis> {
+    let is_fault = |event: &&Event| match event.kind {
+        EventKind::BrokerStopped { broker, .. }
+        | EventKind::Incident {
+            broker,
+            what: Incident::Frozen | Incident::Blackholed,
+        } => broker == to,
+        EventKind::LinkChanged {
+            from,
+            to,
+            state: LinkState::Cut | LinkState::Held,
+        } => from == Node::Consumer || to == Node::Consumer,
+        EventKind::ConsumerStopped { .. } => true,
+        _ => false,
+    };
+    Some(facts.events_during(request).iter().find(is_fault)?.at)
+}

@@ -1,0 +1,175 @@
+//! Finds the times in which the application could get no ack.
+//!
+//! An outage is only part of such a time. A follower can hold every ack back while the partition has a leader, and a
+//! producer can wait for a silent broker long after it was replaced.
+
+use highwater_core::kafka::ids::{BrokerSet, Millis};
+use highwater_core::kafka::message::Node;
+use highwater_core::kafka::settings::{Acks, FetchMode};
+use highwater_core::sim::impact::{Blocker, Delivery, Wait, Write};
+
+use super::{ServiceStop, UnmetSend};
+use crate::cause::explain;
+use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
+use crate::finding::LONG_WAIT;
+use crate::index::ClusterStatus;
+use crate::interval::{FOREVER, Gap, Interval, Period, flatten, overlay};
+
+pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
+    let waits_for_isr = facts.uses_acks_all();
+    let calls = &facts.final_cluster().producer.calls;
+    let counts = |write: &&Write| !waits_for_isr || calls[write.send.0 as usize].acks == Acks::All;
+    let writes: Vec<&Write> = facts.impact.writes.iter().filter(counts).collect();
+    // Each send's time from its call to its result. With `acks=0` that is one millisecond.
+    let sends = writes.iter().map(|write| match &write.ack {
+        Some(wait) => Period::from(wait),
+        None => {
+            let start = calls[write.send.0 as usize].called_at;
+            let end = Some(start.plus(Millis(1)));
+            Period { start, end }
+        }
+    });
+    let sends: Vec<Period> = sends.collect();
+    let stop = |gap: &Gap| {
+        let period = gap.period();
+        let is_met = sends.iter().any(|send| {
+            period.overlap(*send) > Millis(0)
+                || (period.start..period.until()).contains(&send.start)
+        });
+        ServiceStop {
+            hypothetical: (!is_met).then(|| unmet_send(facts, gap)),
+            ..ServiceStop::new(facts, gap, explain)
+        }
+    };
+    gaps(facts, &writes).iter().map(stop).collect()
+}
+
+fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
+    let outages = facts.impact.outages.iter().filter(|o| o.stops_writes);
+    let outages = intervals(outages.map(|outage| &outage.wait));
+    let acked = writes
+        .iter()
+        .filter(|w| w.delivery == Delivery::Acknowledged);
+    let mut acks: Vec<Millis> = acked.filter_map(|write| write.ack.as_ref()?.end).collect();
+    acks.sort();
+
+    // A batch that is queued or in transit says less about the cause than a fault does.
+    let waits = intervals(writes.iter().flat_map(|write| &write.ack));
+    let (vague, specific): (Vec<_>, Vec<_>) = (waits.into_iter())
+        .partition(|wait| matches!(wait.by, Blocker::Network | Blocker::ProducerQueue));
+    let faults = follower_faults(facts);
+    let layers = [
+        specific,
+        unreachable_leader(facts),
+        abandoned_records(facts, writes),
+        idle_stalls(facts, &faults),
+        vague,
+    ];
+    let blocked = (layers.iter()).fold(outages.clone(), |upper, lower| overlay(upper, lower));
+
+    let mut gaps = Gap::all(&blocked, &acks);
+    gaps.retain(|gap| {
+        let period = gap.period();
+        let during = |list: &[Interval], least| {
+            (list.iter()).any(|other| other.overlap(period.start, period.end) >= least)
+        };
+        let is_misdirected =
+            |part: &Interval| matches!(part.by, Blocker::WrongLeader(_) | Blocker::Unreachable(_));
+        match period.length() {
+            time if time < NOTICEABLE => false,
+            time if time < SHORTEST_STALL => during(&outages, NOTICEABLE),
+            // Without a fault, a slow follower or link makes acks late, but does not stop them.
+            time => {
+                let has_no_ack = acks.binary_search(&period.until()).is_err();
+                (has_no_ack && time >= LONG_WAIT)
+                    || during(&outages, Millis(1))
+                    || during(&faults, Millis(1))
+                    || gap.intervals().iter().any(is_misdirected)
+            }
+        }
+    });
+    gaps
+}
+
+fn intervals<'a>(waits: impl Iterator<Item = &'a Wait>) -> Vec<Interval> {
+    flatten(waits.flat_map(|wait| wait.holds.iter().map(Interval::from)))
+}
+
+/// The periods in which the producer's link to the leader delivers nothing.
+fn unreachable_leader(facts: Facts<'_>) -> Vec<Interval> {
+    facts.intervals(|status| {
+        let leader = status.partition.leader?;
+        (status.is_blocked(Node::Producer, leader)).then_some(Blocker::Unreachable(leader))
+    })
+}
+
+/// The periods in which followers kept an `acks=all` record uncommitted although its send had failed. The next send would
+/// have waited behind it, so the failure does not end the stop.
+fn abandoned_records(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interval> {
+    if !waits_for_followers(facts) {
+        return Vec::new();
+    }
+    let failed = writes
+        .iter()
+        .filter(|w| w.delivery != Delivery::Acknowledged);
+    let mut held = intervals(failed.flat_map(|write| &write.hidden));
+    held.retain(|interval| matches!(interval.by, Blocker::Followers(_)));
+    held
+}
+
+/// Whether acks depend on the followers' own fetching. A script that drives every fetch decides when a write completes.
+fn waits_for_followers(facts: Facts<'_>) -> bool {
+    facts.uses_acks_all() && facts.settings().fetch_mode != FetchMode::Manual
+}
+
+/// The periods in which a member of the ISR cannot fetch from the leader.
+fn follower_faults(facts: Facts<'_>) -> Vec<Interval> {
+    if !facts.uses_acks_all() {
+        return Vec::new();
+    }
+    let counts_pauses = waits_for_followers(facts);
+    facts.intervals(|status: &ClusterStatus| {
+        let followers = status.leader_isr.without(status.partition.leader?);
+        let is_stalled = |id: &_| {
+            status.cannot_reach_leader(*id) || (counts_pauses && status.paused.contains(*id))
+        };
+        let stalled: BrokerSet = followers.iter().filter(is_stalled).collect();
+        (!stalled.is_empty()).then_some(Blocker::Followers(stalled))
+    })
+}
+
+/// The parts of the followers' faults that would have stopped a send, whether or not one was made.
+fn idle_stalls(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval> {
+    // An idle follower stays in the ISR. A write would have ended that within one and a half lag limits.
+    let settings = facts.settings();
+    let longest = (settings.replica_lag_time_max)
+        .plus(settings.lag_check_period())
+        .plus(NOTICEABLE);
+    // Under KRaft, only the controller can shrink the ISR.
+    let outages = (facts.index).spans(|status| status.controller_down.then_some(()));
+    let outages = outages.iter().filter(|_| !facts.uses_zookeeper());
+    let stalls = faults.iter().flat_map(|fault| {
+        let whole = Some(fault.clone()).filter(|_| fault.length() <= longest);
+        let without_controller = outages.clone().filter_map(|outage| {
+            let recovery = (outage.end).map_or(FOREVER, |end| end.plus(longest));
+            let end = Some(fault.until()).filter(|end| *end <= recovery);
+            let overlaps = fault.overlap(outage.start, outage.end) > Millis(0);
+            (fault.clipped(outage.start, end.or(outage.end)?)).filter(|_| overlaps)
+        });
+        whole.into_iter().chain(without_controller)
+    });
+    flatten(stalls)
+}
+
+fn unmet_send(facts: Facts<'_>, gap: &Gap) -> UnmetSend {
+    let blockers = || gap.intervals().iter().map(|interval| &interval.by);
+    let status = facts.index.at(gap.period().until());
+    let has_deposed_leader = status.replaced.iter().any(|id| status.leaders.contains(id));
+    if has_deposed_leader || blockers().any(|by| matches!(by, Blocker::LeaderUnresponsive(_))) {
+        UnmetSend::WaitsLonger
+    } else if blockers().all(|by| matches!(by, Blocker::BelowMinIsr { .. })) {
+        UnmetSend::Rejected
+    } else {
+        UnmetSend::Waits
+    }
+}
