@@ -21,6 +21,12 @@ for (const [release, names] of Object.entries(LINKS)) {
   }
 }
 
+test("the What if link of bd2b9009 still loses the quorum with a zone", async ({ page }) => {
+  const lines = fixture("lab/tests/released/bd2b9009/links.txt").split("\n");
+  await open(page, lines[lines.indexOf("What if, with zones") + 1]);
+  await expect(page.getByRole("row", { name: /A zone is lost/ })).toContainText(/stay stopped|until/);
+});
+
 test("storage of ddd2747 restores the language, the theme and the answers", async ({ page }) => {
   const storage = JSON.parse(fixture("lessons/tests/lessons/released/storage-ddd2747.json"));
   await page.addInitScript((items) => Object.assign(localStorage, items), storage);

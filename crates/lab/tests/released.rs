@@ -5,12 +5,14 @@ use std::path::Path;
 
 use highwater_core::sim::verdict::Verdict;
 use highwater_diagram::view::Style;
-use highwater_i18n::Locale;
+use highwater_i18n::{Locale, Text};
 use highwater_lab::open_file;
+use highwater_lab::session::outcomes::Outcomes;
 use highwater_lab::session::{Session, query};
 
 const C0CEB99: &str = include_str!("released/c0ceb99/links.txt");
 const DDD2747: &str = include_str!("released/ddd2747/links.txt");
+const BD2B9009: &str = include_str!("released/bd2b9009/links.txt");
 
 /// The headlines of `ddd2747` that were corrected, and what they are now. A stop is now measured as the application
 /// experiences it.
@@ -87,6 +89,11 @@ fn saved_files_open() {
             link(DDD2747, &format!("{file} (dropped on the lab)")),
         );
     }
+    for file in ["saved.hw", "story.svg"] {
+        let zones = link(BD2B9009, "zones and voters in a script");
+        assert_opens_as(&format!("bd2b9009/{file}"), zones);
+    }
+    assert_opens_as("bd2b9009/story.png", "?scenario=four-toggles&v=1");
 }
 
 /// The checker's and the challenge's links are in `e2e/tests/released.spec.ts`.
@@ -160,4 +167,74 @@ fn links_of_ddd2747_keep_their_view() {
         let session = Session::from_link(link(DDD2747, name));
         assert_eq!(query::style(&session), style, "{name}");
     }
+}
+
+/// Opens a link of `bd2b9009`. Its link to What if is in `e2e/tests/released.spec.ts`.
+fn open_bd2b9009(name: &str) -> (Session, highwater_lab::link::widget::Options) {
+    let (_, query) = link(BD2B9009, name).split_once('?').unwrap();
+    let (session, options) = Session::of_widget(query);
+    assert_eq!(options.mistakes, [], "{name}");
+    assert!(session.errors().is_empty(), "{name}");
+    (session, options)
+}
+
+#[test]
+fn links_of_bd2b9009_keep_their_outcome() {
+    let (zones, _) = open_bd2b9009("zones and voters in a script");
+    let answer = zones.result().answer();
+    assert!(answer.data.lost().is_empty());
+    assert!((27_000..33_000).contains(&answer.writes.delay().0));
+
+    let (pair, _) = open_bd2b9009("A/B in Story");
+    assert_eq!(query::style(&pair), Style::Story);
+    assert_eq!(pair.result().answer().data.lost(), [2]);
+    assert!(
+        pair.compared()
+            .unwrap()
+            .result
+            .answer()
+            .data
+            .lost()
+            .is_empty()
+    );
+
+    let (tree, options) = open_bd2b9009("tree widget with hidden parts");
+    assert!(options.cluster && options.tree && !options.answer && options.controls.is_empty());
+    assert_eq!((options.hide.len(), tree.playhead().at.0), (6, 200));
+
+    let (story, options) = open_bd2b9009("story widget with hidden parts and a heading");
+    assert_eq!(story.result().answer().data.lost(), [2]);
+    assert_eq!(
+        (&*options.heading, options.show),
+        ("My title", [true, true, false])
+    );
+    assert_eq!(options.hide, ["lateness", "causes"]);
+
+    let (_, options) = open_bd2b9009("requests widget");
+    assert!(options.messages && options.hide == ["consumer"]);
+    assert_eq!(options.end.map(|end| end.0), Some(14));
+}
+
+#[test]
+fn tables_of_bd2b9009_keep_their_cells() {
+    let outcomes = |name| {
+        let (session, mut options) = open_bd2b9009(name);
+        Outcomes::new(&session, &mut options).unwrap()
+    };
+    let table = outcomes("table widget");
+    let labels = table.labels(&Text::english());
+    assert_eq!([&labels[0], &labels[2]], ["Strict", "Healthy"]);
+    let answers = Vec::from_iter(table.runs.iter().map(|run| run.result().answer()));
+    assert!(answers[0].rejection.is_some());
+    let copies = answers[1..]
+        .iter()
+        .map(|answer| answer.copies.unwrap().fewest);
+    assert_eq!(Vec::from_iter(copies), [1, 3]);
+
+    let grid = outcomes("grid widget");
+    let lost = grid
+        .runs
+        .iter()
+        .map(|run| run.result().answer().data.lost().len());
+    assert_eq!(Vec::from_iter(lost), [0, 0, 1, 0]);
 }

@@ -77,6 +77,21 @@ fn progress_of_ddd2747_opens_whole() {
     assert_eq!(scores, [1, 2]);
 }
 
+#[test]
+fn progress_of_bd2b9009_opens_whole() {
+    const DEAD_MACHINE: &str = "dead-machine";
+    let storage = include_str!("released/storage-bd2b9009.json");
+    let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
+    let progress = Progress::read(storage[STORAGE_KEY].as_str().unwrap());
+    assert!(progress.is_done(DEAD_MACHINE));
+    assert_eq!(progress.seen(DEAD_MACHINE), [1, 2, 3, 4, 5]);
+    for (number, step) in (1..=3).zip(&lesson(DEAD_MACHINE).steps) {
+        let question = &step.prediction.as_ref().unwrap().question;
+        let response = progress.response(DEAD_MACHINE, number, question);
+        assert!(matches!(response, Some(Response::Picked(picks)) if picks == [0]));
+    }
+}
+
 /// The first two releases saved their storage after the same answers.
 fn check_released_progress(storage: &str) -> Progress {
     let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
