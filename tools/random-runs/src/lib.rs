@@ -1,5 +1,7 @@
 //! Simulates random scenarios, catches panics, and shrinks each failing scenario to a small example.
 
+pub mod claims;
+pub mod incidents;
 pub mod prevention;
 
 use std::collections::BTreeMap;
@@ -15,15 +17,79 @@ const SHRINK_BUDGET: usize = 600;
 /// whose session timeout is shorter than its heartbeat interval. They show nothing new after this many events.
 pub const MOST_EVENTS: u32 = 6_000;
 
-/// Seeds that are multiples of this number are run twice, to check that the simulation is deterministic. Their
-/// "Prevented by" is checked too, which takes many more runs.
+/// Seeds that are multiples of this number are run twice, to check that the simulation is deterministic.
 const TWICE: u64 = 8;
+
+/// A check of what the product says about a run. Most take several more runs, so they use only some seeds.
+pub struct Experiment {
+    /// Its name in reports.
+    pub name: &'static str,
+    /// It runs for the seeds that are multiples of this number.
+    pub every: u64,
+    script: fn(u64) -> Scenario,
+    /// Returns how many claims it checked, or the one that is false.
+    check: Check,
+}
+
+type Check = fn(&Scenario) -> Result<u64, String>;
+
+const fn experiment(
+    name: &'static str,
+    every: u64,
+    script: fn(u64) -> Scenario,
+    check: Check,
+) -> Experiment {
+    Experiment {
+        name,
+        every,
+        script,
+        check,
+    }
+}
+
+/// Every experiment.
+pub const EXPERIMENTS: &[Experiment] = &[
+    experiment("ends of stops", 17, random::scenario, claims::stops_end),
+    experiment(
+        "ends of incidents",
+        13,
+        incidents::script,
+        claims::stops_end,
+    ),
+    experiment(
+        "lengths of stops",
+        47,
+        incidents::under_traffic,
+        claims::stop_lengths,
+    ),
+    experiment(
+        "hypothetical waits",
+        7,
+        incidents::script,
+        claims::hypothetical_waits,
+    ),
+    experiment(
+        "named settings",
+        11,
+        random::scenario,
+        claims::named_settings,
+    ),
+    experiment(
+        "settings of incidents",
+        19,
+        incidents::script,
+        claims::named_settings,
+    ),
+    experiment("prevented by", 8, random::scenario, prevention::check),
+];
 
 /// A seed whose run fails.
 #[derive(Clone, Debug)]
 pub struct Failed {
-    /// The seed that was passed to [`random::scenario`].
+    /// The seed of the scenario.
     pub seed: u64,
+    /// The index in [`EXPERIMENTS`] of the one that failed, or `None` for a check of the model.
+    pub experiment: Option<usize>,
     /// The failure message.
     pub why: String,
     /// The script of a shrunk scenario that fails in the same way.
@@ -42,8 +108,8 @@ pub struct Tally {
     pub events: u64,
     /// The number of runs that a limit stopped early.
     pub cut_off: u64,
-    /// The number of changes under "Prevented by" that were checked.
-    pub remedies: u64,
+    /// The number of claims that each experiment checked, by its name.
+    pub claims: BTreeMap<&'static str, u64>,
     /// The number of violations of each property that were expected, given the scenario's settings and faults.
     pub findings: BTreeMap<Property, u64>,
     /// The number of runs that failed.
@@ -58,7 +124,9 @@ impl Tally {
         self.runs += other.runs;
         self.events += other.events;
         self.cut_off += other.cut_off;
-        self.remedies += other.remedies;
+        for (name, count) in other.claims {
+            *self.claims.entry(name).or_default() += count;
+        }
         for (property, count) in other.findings {
             *self.findings.entry(property).or_default() += count;
         }
@@ -66,32 +134,37 @@ impl Tally {
     }
 }
 
-/// Runs a scenario and returns the failure or panic message, if any. A passing run's counts are added to `tally`.
-fn attempt(scenario: &Scenario, twice: bool, tally: Option<&mut Tally>) -> Option<String> {
-    let tried = catch_unwind(AssertUnwindSafe(|| {
-        let passed = trial(scenario, MOST_EVENTS)?;
-        let mut remedies = 0;
-        if twice {
-            same_again(&passed.run, MOST_EVENTS)?;
-            if !passed.run.cut_off {
-                remedies = prevention::check(scenario)?;
-            }
+/// Runs a scenario against the model's own checks, and adds a passing run's counts to `tally`.
+fn check_model(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Result<(), String> {
+    let passed = trial(scenario, MOST_EVENTS)?;
+    if twice {
+        same_again(&passed.run, MOST_EVENTS)?;
+    }
+    tally.events += passed.run.events.len() as u64;
+    tally.cut_off += u64::from(passed.run.cut_off);
+    for finding in &passed.findings {
+        *tally.findings.entry(finding.property).or_default() += 1;
+    }
+    Ok(())
+}
+
+/// Runs an experiment, or else the model's checks. Returns the failure or panic message, if any.
+fn attempt(
+    experiment: Option<usize>,
+    scenario: &Scenario,
+    twice: bool,
+    tally: &mut Tally,
+) -> Option<String> {
+    let tried = catch_unwind(AssertUnwindSafe(|| match experiment {
+        Some(index) => {
+            let Experiment { name, check, .. } = EXPERIMENTS[index];
+            *tally.claims.entry(name).or_default() += check(scenario)?;
+            Ok(())
         }
-        Ok((passed, remedies))
+        None => check_model(scenario, twice, tally),
     }));
     match tried {
-        Ok(Ok((passed, remedies))) => {
-            if let Some(tally) = tally {
-                tally.events += passed.run.events.len() as u64;
-                tally.remedies += remedies;
-                tally.cut_off += u64::from(passed.run.cut_off);
-                for finding in &passed.findings {
-                    *tally.findings.entry(finding.property).or_default() += 1;
-                }
-            }
-            None
-        }
-        Ok(Err(why)) => Some(why),
+        Ok(result) => result.err(),
         Err(panic) => {
             let said = panic
                 .downcast_ref::<String>()
@@ -101,6 +174,12 @@ fn attempt(scenario: &Scenario, twice: bool, tally: Option<&mut Tally>) -> Optio
             Some(format!("panic: {said}"))
         }
     }
+}
+
+fn scenario_of(experiment: Option<usize>, seed: u64) -> Scenario {
+    experiment.map_or(random::scenario as fn(_) -> _, |index| {
+        EXPERIMENTS[index].script
+    })(seed)
 }
 
 /// Reduces a failure message to a prefix without digits, so that the same failure still matches after shrinking.
@@ -114,17 +193,20 @@ fn kind(why: &str) -> String {
 
 /// Runs one seed.
 pub fn run_seed(seed: u64, tally: &mut Tally) {
-    let scenario = random::scenario(seed);
     tally.runs += 1;
-    let Some(why) = attempt(&scenario, seed.is_multiple_of(TWICE), Some(tally)) else {
-        return;
-    };
-    eprintln!("seed {seed}: {why}");
-    tally.failed.push(Failed {
-        seed,
-        why,
-        text: String::new(),
-    });
+    let due = (0..EXPERIMENTS.len()).filter(|index| seed.is_multiple_of(EXPERIMENTS[*index].every));
+    for experiment in [None].into_iter().chain(due.map(Some)) {
+        let scenario = scenario_of(experiment, seed);
+        if let Some(why) = attempt(experiment, &scenario, seed.is_multiple_of(TWICE), tally) {
+            eprintln!("seed {seed}: {why}");
+            tally.failed.push(Failed {
+                seed,
+                experiment,
+                why,
+                text: String::new(),
+            });
+        }
+    }
 }
 
 /// Keeps the lowest-seed failure of each kind, and shrinks its scenario to a small one that fails in the same way.
@@ -139,15 +221,18 @@ fn explain(failed: Vec<Failed>) -> Vec<Failed> {
         }
     }
     let smaller = |(wanted, failure): (String, Failed)| {
+        let retry = |scenario: &Scenario| {
+            attempt(failure.experiment, scenario, true, &mut Tally::default())
+        };
         let small = shrink(
-            &random::scenario(failure.seed),
+            &scenario_of(failure.experiment, failure.seed),
             SHRINK_BUDGET,
-            |candidate| attempt(candidate, true, None).is_some_and(|why| kind(&why) == wanted),
+            |candidate| retry(candidate).is_some_and(|why| kind(&why) == wanted),
         );
         Failed {
-            seed: failure.seed,
-            why: attempt(&small, true, None).unwrap_or(failure.why),
+            why: retry(&small).unwrap_or_else(|| failure.why.clone()),
             text: print(&small),
+            ..failure
         }
     };
     kinds.into_iter().map(smaller).collect()

@@ -97,6 +97,9 @@ fn many(runs: u64, seed: u64, threads: u64) -> ExitCode {
         total.failures,
         began.elapsed().as_secs_f64()
     );
+    for (name, count) in &total.claims {
+        println!("claims checked of {name}: {count}");
+    }
     for (property, count) in &total.findings {
         println!("allowed violations of {property}: {count}");
     }

@@ -18,7 +18,7 @@ use serde_json::json;
 /// A harm that was overlooked, or a change that is invalid, leaves the harm or has another answer than the printed one.
 pub fn check(scenario: &Scenario) -> Result<u64, String> {
     let script = Script::parse(&print(scenario)).map_err(|errors| format!("{errors:?}"))?;
-    let run = sim::run(script.scenario());
+    let run = sim::run_watched(script.scenario(), crate::MOST_EVENTS, &mut |_, _| {});
     if run.cut_off {
         return Ok(0);
     }

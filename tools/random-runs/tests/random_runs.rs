@@ -1,7 +1,7 @@
 //! Checks invariants and guaranteed properties on random scenarios covering every version and fault.
 
 use highwater_core::check::{Property, PropertySet};
-use random_runs::{Tally, run_seeds};
+use random_runs::{EXPERIMENTS, Experiment, Tally, run_seeds};
 
 /// `cargo xtask test --full` runs the optimized build.
 const RUNS: u64 = if cfg!(debug_assertions) {
@@ -21,7 +21,14 @@ fn random_runs_keep_what_any_run_must() {
         .collect();
     assert!(told.is_empty(), "{}", told.join("\n"));
     assert_eq!(total.runs, RUNS);
-    assert!(total.remedies >= RUNS / 50, "{}", total.remedies);
+    // An experiment skips the runs that make no claim of its kind, and must not pass on nothing.
+    for Experiment { name, every, .. } in EXPERIMENTS {
+        assert!(
+            total.claims[name] >= RUNS / every / 20,
+            "{:?}",
+            total.claims
+        );
+    }
     // Properties that Kafka does not always guarantee must be violated in some run, or the scenarios are too weak.
     let found: PropertySet = total.findings.keys().copied().collect();
     let never = PropertySet::all().minus(found);

@@ -1,0 +1,289 @@
+//! Checks the answer's claims about stops with experiments on the model.
+//!
+//! Each experiment returns how many claims it could check. Cut-off runs and scripts that drive every fetch are skipped.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::settings::{Acks, FetchMode, IsrMode};
+use highwater_core::scenario::{Action, Produce, Scenario, Step, When, names};
+use highwater_core::sim::impact::Blocker;
+use highwater_core::sim::{self, Impact, RecordVerdict, Run, Verdict};
+use highwater_summary::answer::Period;
+use highwater_summary::{LONG_WAIT, Limit, Summary, UnmetSend};
+
+use crate::MOST_EVENTS;
+use crate::incidents::SEND_INTERVAL;
+
+/// Longer than `metadata.max.age.ms`, the longest of the clients' timers.
+const PAST_EVERY_TIMER: Millis = Millis(310_000);
+
+/// A probe is sent this often, as an application would retry, with a minute between attempts.
+const PROBE_ATTEMPTS: usize = 3;
+
+/// The most by which a retrying send can outlast a stop: one back-off, and the round trips.
+const RETRY_SLACK: Millis = Millis(1_200);
+
+struct Observed {
+    run: Run,
+    verdict: Verdict,
+    impact: Impact,
+    summary: Summary,
+}
+
+impl Observed {
+    fn of(scenario: &Scenario) -> Option<Observed> {
+        let settings = &scenario.settings;
+        if settings.fetch_mode == FetchMode::Manual || settings.isr_mode == IsrMode::Manual {
+            return None;
+        }
+        let run = sim::run_watched(scenario, 5 * MOST_EVENTS, &mut |_, _| {});
+        let verdict = Some(sim::verdict(&run)).filter(|_| !run.cut_off)?;
+        let impact = Impact::new(&run, &verdict);
+        Some(Observed {
+            summary: Summary::new(&run, &verdict, &impact),
+            run,
+            verdict,
+            impact,
+        })
+    }
+
+    /// The `acks` of the writes whose stops the answer reports.
+    fn acks(&self) -> Acks {
+        let mut calls = self.run.last().cluster().producer.calls.iter();
+        match calls.any(|call| call.acks == Acks::All) {
+            true => Acks::All,
+            false => self.run.scenario.settings.acks,
+        }
+    }
+
+    fn probe(&self, when: When) -> Step {
+        let action = Action::Produce(Produce {
+            records: 1,
+            acks: Some(self.acks()),
+            ..Produce::default()
+        });
+        Step { when, action }
+    }
+
+    /// Whether a send came after every other step, and so met every fault.
+    fn ends_with_send(&self) -> bool {
+        let mut actions = self.run.scenario.steps.iter().map(|step| &step.action);
+        let last = actions.rfind(|action| !matches!(action, Action::Check | Action::Wait(_)));
+        let is_ordinary = |send: &Produce| {
+            send.to.is_none()
+                && !send.lose_request
+                && send.acks.unwrap_or(self.run.scenario.settings.acks) == self.acks()
+        };
+        matches!(last, Some(Action::Produce(send)) if is_ordinary(send))
+    }
+}
+
+/// "Stopped for 120 s" means that the stop ended, and "until repaired" that it does not: sends made long after the run
+/// decide both, for writes and for reads.
+///
+/// # Errors
+///
+/// A claim that the sends refute.
+pub fn stops_end(scenario: &Scenario) -> Result<u64, String> {
+    let settings = &scenario.settings;
+    // With such timeouts no send succeeds, whatever the state of the cluster.
+    if settings.request_timeout.min(settings.delivery_timeout) < LONG_WAIT {
+        return Ok(0);
+    }
+    let Some(before) = Observed::of(scenario) else {
+        return Ok(0);
+    };
+    let mut longer = scenario.clone();
+    let first = When::At(before.run.end.plus(PAST_EVERY_TIMER));
+    let waits = [first]
+        .into_iter()
+        .chain([When::After(Millis(60_000)); PROBE_ATTEMPTS - 1]);
+    longer.steps.extend(waits.map(|when| before.probe(when)));
+    longer.steps.push(Step {
+        when: When::After(Millis(60_000)),
+        action: Action::Check,
+    });
+    let Some(after) = Observed::of(&longer) else {
+        return Ok(0);
+    };
+    let answer = &before.summary.answer;
+    let probes = &after.verdict.records[before.verdict.records.len()..];
+    let is_written = |record: &RecordVerdict| match before.acks() {
+        Acks::None => !record.appended.is_empty(),
+        _ => record.acknowledged.is_some(),
+    };
+    let is_written = probes.iter().any(is_written);
+    if answer.writes.endless && is_written {
+        return Err("writes are said to stay stopped, but a later send succeeds".to_owned());
+    } else if !answer.writes.is_still_stopped() && !is_written && before.ends_with_send() {
+        return Err("writes are said to work, but no later send succeeds".to_owned());
+    }
+
+    let received: Vec<u64> = after.run.last().cluster().consumer.received().collect();
+    let is_read = probes.iter().any(|probe| received.contains(&probe.record));
+    // A fault of the read replica shows only in a record that waits for it.
+    let is_readable = |probe: &RecordVerdict| {
+        let wait = (after.impact.record(probe.record)).and_then(|write| write.hidden.as_ref());
+        probe.committed.is_some()
+            && !matches!(
+                wait.and_then(|wait| wait.held_by()),
+                Some(Blocker::FollowerHw(_))
+            )
+    };
+    let is_reported = answer.reads.delay() == Millis(u64::MAX);
+    if answer.reads.endless && is_read {
+        return Err("reads are said to stay stopped, but a later record is read".to_owned());
+    } else if !is_reported && !is_read && probes.iter().any(is_readable) {
+        return Err("reads are said to work, but no later record is read".to_owned());
+    }
+    let stops = [answer.writes.stop, answer.reads.stop];
+    Ok(stops.iter().flatten().count() as u64)
+}
+
+/// Under the steady traffic of [`under_traffic`](crate::incidents::under_traffic), "stopped for 31 s" is the longest
+/// time in which sends waited and none was acknowledged.
+///
+/// # Errors
+///
+/// Both durations, if they differ by more than the time between two sends.
+pub fn stop_lengths(scenario: &Scenario) -> Result<u64, String> {
+    let Some(Observed {
+        verdict, summary, ..
+    }) = Observed::of(scenario)
+    else {
+        return Ok(0);
+    };
+    // Shrinking a failure can remove sends, and the claim is about steady ones.
+    let is_steady = (verdict.records.windows(2))
+        .all(|pair| pair[1].sent.at.since(pair[0].sent.at) <= SEND_INTERVAL);
+    let Some(last) = verdict
+        .records
+        .last()
+        .filter(|r| r.acknowledged.is_some() && is_steady)
+    else {
+        return Ok(0);
+    };
+    let mut acks: Vec<Millis> = (verdict.records.iter())
+        .filter_map(|record| Some(record.acknowledged?.at))
+        .collect();
+    acks.sort();
+    // Once the sends have ended, a time without an ack means nothing.
+    let waited = acks.windows(2).filter(|pair| pair[0] < last.sent.at);
+    let measured = waited
+        .map(|pair| pair[1].since(pair[0]))
+        .max()
+        .unwrap_or_default();
+    let writes = summary.answer.writes;
+    let claimed = writes.stop.map_or(Millis(0), Period::length);
+    let is_over = writes.stop.is_none_or(|stop| stop.start < last.sent.at);
+    if is_over && claimed.0.abs_diff(measured.0) > 2 * SEND_INTERVAL.0 {
+        return Err(format!(
+            "writes are said to stop for {claimed} ms, but the longest time without an ack is {measured} ms"
+        ));
+    }
+    Ok(u64::from(is_over && measured >= LONG_WAIT))
+}
+
+/// "A send would have waited up to 18.9 s" holds for a retrying send made when the stop begins.
+///
+/// # Errors
+///
+/// The longer wait of that send.
+pub fn hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
+    let Some(before) = Observed::of(scenario).filter(|found| found.acks() != Acks::None) else {
+        return Ok(0);
+    };
+    let writes = before.summary.answer.writes;
+    let (
+        Some(UnmetSend::Waits),
+        Some(Period {
+            start,
+            end: Some(end),
+        }),
+    ) = (writes.hypothetical, writes.stop)
+    else {
+        return Ok(0);
+    };
+    // Fixed times keep the added send from moving the other steps.
+    let mut changed = scenario.clone();
+    for (step, record) in changed.steps.iter_mut().zip(&before.run.steps) {
+        step.when = record.began.map_or(step.when, When::At);
+    }
+    let sent = start.plus(Millis(1));
+    let place = (before.run.steps).partition_point(|step| step.began.is_some_and(|at| at <= sent));
+    changed.steps.insert(place, before.probe(When::At(sent)));
+    let Some(after) = Observed::of(&changed) else {
+        return Ok(0);
+    };
+    let probe = after
+        .verdict
+        .records
+        .iter()
+        .find(|record| record.sent.at == sent);
+    match probe.and_then(|record| record.acknowledged) {
+        Some(ack) if ack.at > end.plus(RETRY_SLACK) => Err(format!(
+            "a send is said to wait until {end} ms, but one waits until {} ms",
+            ack.at
+        )),
+        ack => Ok(u64::from(ack.is_some())),
+    }
+}
+
+/// A large enough change of each setting that the cause names moves a time, unless the model fixes the setting.
+///
+/// # Errors
+///
+/// A setting that moves nothing, or that has another value than the one named.
+pub fn named_settings(scenario: &Scenario) -> Result<u64, String> {
+    let Some(before) = Observed::of(scenario) else {
+        return Ok(0);
+    };
+    let times = |found: &Observed| {
+        let answer = &found.summary.answer;
+        [answer.writes, answer.reads].map(|part| (part.stop, part.longest_wait))
+    };
+    let answer = &before.summary.answer;
+    // A timer that fires after the run can move nothing in it.
+    if [answer.writes, answer.reads]
+        .iter()
+        .any(|part| part.delay() == Millis(u64::MAX))
+    {
+        return Ok(0);
+    }
+    let limits: Vec<Limit> = answer
+        .reasons
+        .iter()
+        .filter_map(|reason| reason.limit())
+        .collect();
+    for Limit {
+        setting,
+        value,
+        is_fixed,
+        ..
+    } in &limits
+    {
+        let with = |value: u64| {
+            let mut changed = scenario.clone();
+            names::set(&mut changed.settings, setting, &value.to_string()).ok()?;
+            Some(changed)
+        };
+        let moves = |value| {
+            with(value)
+                .and_then(|changed| Observed::of(&changed))
+                .is_none_or(|after| times(&after) != times(&before))
+        };
+        match with(value.0) {
+            None if *is_fixed => {}
+            Some(same) if same == *scenario && !is_fixed => {
+                if !moves(value.0 / 8 + 1) && !moves(value.0 * 8 + LONG_WAIT.0) {
+                    return Err(format!("the cause names {setting}, which moves no time"));
+                }
+            }
+            _ => {
+                return Err(format!(
+                    "the cause gives {setting} as {value} ms, which the script does not"
+                ));
+            }
+        }
+    }
+    Ok(limits.len() as u64)
+}

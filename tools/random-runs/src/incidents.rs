@@ -1,0 +1,109 @@
+//! Generates scripts like those that people write: a few faults and repairs in a cluster with ordinary settings.
+//!
+//! The core's generator covers every step and rule. This one adds what only a script can say, such as voters.
+
+use std::fmt::Write;
+
+use highwater_core::check::random::Random;
+use highwater_core::kafka::ids::Millis;
+use highwater_core::scenario::{Scenario, parse};
+
+/// The time between two sends of [`under_traffic`].
+pub const SEND_INTERVAL: Millis = Millis(250);
+
+/// Each fault with its repair. `#` stands for a broker.
+const FAULTS: [(&str, &str); 9] = [
+    ("kill #", "start # no-wait"),
+    ("kill #", "start # no-wait"),
+    ("stop #", "start # no-wait"),
+    ("freeze #", "thaw #"),
+    ("blackhole #", "heal #"),
+    ("isolate #", "heal #"),
+    ("pause-fetch #", "resume-fetch #"),
+    ("cut producer #", "heal-link producer #"),
+    ("cut consumer #", "heal-link consumer #"),
+];
+
+/// A script with single sends and transactions between faults, some of which are never repaired.
+pub fn script(seed: u64) -> Scenario {
+    let random = &mut Random::new(seed);
+    let acks = pick(random, &["all", "all", "1", "0"]);
+    let mut text = settings(random, acks);
+    let has_transactions = acks == "all" && random.once_in(3);
+    if has_transactions {
+        text += "set isolation.level=read_committed\n";
+    }
+    let mut repairs: Vec<String> = Vec::new();
+    let mut steps = vec!["produce".to_owned()];
+    let mut is_open = false;
+    for _ in 0..2 + random.below(7) {
+        match random.below(6) {
+            0 | 1 => {
+                let (fault, repair) = fault(random);
+                steps.push(fault);
+                repairs.push(repair);
+            }
+            2 if !repairs.is_empty() => steps.push(repairs.remove(0)),
+            3 if has_transactions => {
+                is_open = !is_open;
+                steps.push(match is_open {
+                    true => "begin-transaction\nthen produce transactional".to_owned(),
+                    false => "commit-transaction".to_owned(),
+                });
+            }
+            _ => steps.push("produce".to_owned()),
+        }
+    }
+    steps.push("produce".to_owned());
+    for step in steps {
+        let when = pick(
+            random,
+            &["then", "then", "after 1s", "after 15s", "after 3m"],
+        );
+        let _ = writeln!(text, "{when} {step}");
+    }
+    parse(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}"))
+}
+
+/// A script in which a retrying `acks=all` producer sends steadily through one or two faults and their repairs.
+pub fn under_traffic(seed: u64) -> Scenario {
+    let random = &mut Random::new(seed);
+    let text = settings(random, "all");
+    let mut steps: Vec<(u64, String)> = Vec::new();
+    for _ in 0..1 + random.below(2) {
+        let (fault, repair) = fault(random);
+        let at = 1_000 + random.below(8_000);
+        steps.extend([(at, fault), (at + 500 + random.below(25_000), repair)]);
+    }
+    let sends = (0..60_000).step_by(SEND_INTERVAL.0 as usize);
+    steps.extend(sends.map(|at| (at, "produce".to_owned())));
+    steps.sort();
+    let text = (steps.iter()).fold(text, |text, (at, step)| format!("{text}at {at} {step}\n"));
+    parse(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}"))
+}
+
+fn settings(random: &mut Random, acks: &str) -> String {
+    let cluster = [
+        "version=4.4",
+        "version=4.4 voters=1,2,3",
+        "version=3.9 voters=1,2,3",
+        "version=3.6 rule.controller=zookeeper",
+        "version=2.8",
+    ];
+    format!(
+        "set {} client=java acks={acks}\nset min.insync.replicas={} unclean.leader.election.enable={}\n",
+        pick(random, &cluster),
+        pick(random, &["1", "2", "2", "3"]),
+        random.once_in(3),
+    )
+}
+
+fn fault(random: &mut Random) -> (String, String) {
+    let (fault, repair) = random.pick(&FAULTS).unwrap_or(FAULTS[0]);
+    let broker = pick(random, &["1", "1", "2", "3"]);
+    (fault.replace('#', broker), repair.replace('#', broker))
+}
+
+fn pick<'a>(random: &mut Random, choices: &[&'a str]) -> &'a str {
+    random.pick(choices).unwrap_or_default()
+}
