@@ -11,6 +11,7 @@ use highwater_core::sim::{self, Run};
 use highwater_i18n::answer::{Answer, lines};
 use highwater_i18n::{Text, every_language};
 use highwater_summary::answer::Period;
+use highwater_summary::{Part, Severity};
 
 /// Runs a file of `scenarios/` or `tests/reports/` with these settings, or a script with " / " between its lines.
 fn run(script: &str, settings: &str) -> Run {
@@ -50,7 +51,7 @@ fn durations_are_those_of_the_application() {
         ),
         (
             "consumer-on-dead-host",
-            "Reads: stopped for 29.8 s … consumer.request.timeout.ms = 30 s",
+            "Reads: stopped for 29.8 s … the consumer's request.timeout.ms = 30 s",
         ),
         (
             "consumer-on-deposed-leader",
@@ -71,11 +72,94 @@ fn durations_are_those_of_the_application() {
         ("state-e", "Writes: still stopped (since 600 ms"),
         (
             "produce / after 1s kill 2 / then await-fenced 2",
-            "Writes: stopped for 9.1 s | Reads: never",
+            "Writes: a send would have waited up to 9.1 s | Reads: never",
         ),
         (
             "slow 1 2 400ms / repeat 9 after 500ms produce",
             "Writes: acks took up to",
+        ),
+    ] {
+        assert_answer(script, "", phrases);
+    }
+}
+
+#[test]
+fn a_stop_is_endless_hypothetical_or_repeated_where_that_is_so() {
+    const NO_QUORUM: &str = "set client=java voters=1,2,3 / then produce";
+    for fault in [
+        "kill 2,3",
+        "freeze 2,3",
+        "blackhole 2,3",
+        "cut producer 1",
+        "hold 1 producer",
+    ] {
+        for sends in ["", " / then produce / after 10m check"] {
+            let answer = Answer::of(&run(&format!("{NO_QUORUM} / then {fault}{sends}"), ""));
+            assert!(answer.writes.endless, "{fault}{sends}");
+            assert_eq!(answer.severity(Part::Writes), Severity::Loss);
+        }
+    }
+    for (script, phrases) in [
+        (
+            "endless-stop",
+            "Writes: still stopped (since 1.3 s, until repaired … while the controller was down",
+        ),
+        (
+            "set client=java / at 1s cut producer 1 / at 2s produce / at 10m heal-link producer 1",
+            "Writes: stopped for 599 s",
+        ),
+        (
+            "one-broker-missing",
+            "Writes: a send would have waited up to 18.9 s … Broker 3 was down",
+        ),
+        (
+            "at 1s blackhole 1",
+            "Writes: a send could have waited … or more",
+        ),
+        (
+            "at 1s stop 2,3 / at 5s start 2",
+            "Writes: sends would have been rejected for",
+        ),
+        (
+            "at 1s kill 1 / at 15s start 1 / at 20s kill 2 / at 21s produce",
+            "Reads: stopped twice, longest",
+        ),
+        (
+            "set acks=1 / at 0 pause-fetch 2,3 / at 1s produce / at 2s kill 1 / at 20s kill 2,3",
+            "m1 lost … still stopped … 1 other stop … With acks=1 … Writes are still stopped because the controller",
+        ),
+        // The consumer's next metadata refresh would end this one.
+        (
+            "at 1s isolate 1 / at 20s check",
+            "Reads: still stopped (since 10.1 s) … metadata.max.age.ms, by default 300 s",
+        ),
+    ] {
+        assert_answer(script, "", phrases);
+    }
+}
+
+#[test]
+fn the_cause_names_what_did_the_harm() {
+    for (script, phrases) in [
+        (
+            "marker-lost-in-unclean-election",
+            "Data: commit marker lost … Reads: still stopped … until repaired … without the marker … no timeout",
+        ),
+        (
+            "full-disks-on-0-10",
+            "m1–m3 lost … truncated its log to a stale HW … Unclean election",
+        ),
+        (
+            "rack-read-one-second",
+            "follower 2 … replica.fetch.wait.max.ms = 500 ms",
+        ),
+        (
+            "set fetch.min.bytes=1000 fetch.max.wait.ms=5s / at 1s produce / at 9s check",
+            "up to 4 s late … fetch.max.wait.ms = 5 s",
+        ),
+        (
+            "set client=java min.insync.replicas=3 / at 2.8s kill 1 / at 12.2s produce / at 13.6s start 1",
+            "stopped for 11.9 s … For 8.5 s … For 2.9 s … Other waits took about 500 ms",
         ),
     ] {
         assert_answer(script, "", phrases);

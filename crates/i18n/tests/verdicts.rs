@@ -4,11 +4,11 @@
 use highwater_core::check::random;
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::scenario::parse;
-use highwater_core::sim::{self, Impact, Run};
-use highwater_i18n::headline::{Severity, headline};
+use highwater_core::sim::{self, Run};
+use highwater_i18n::headline::headline;
 use highwater_i18n::transcript::{Detail, transcript};
 use highwater_i18n::{Text, every_language};
-use highwater_summary::{Finding, Summary};
+use highwater_summary::{Answer, Finding, Part, Severity};
 
 fn read(path: &str) -> String {
     std::fs::read_to_string(format!("{}/../../{path}.hw", env!("CARGO_MANIFEST_DIR"))).unwrap()
@@ -23,53 +23,40 @@ fn run(script: &str) -> Run {
     sim::run(&parse(&script.replace(" / ", "\n")).unwrap())
 }
 
-fn summarize(run: &Run) -> Summary {
-    let verdict = sim::verdict(run);
-    Summary::new(run, &verdict, &Impact::new(run, &verdict))
-}
-
-fn words(text: &Text, summary: &Summary) -> String {
-    let headline = headline(text, summary);
+fn words(text: &Text, answer: &Answer) -> String {
+    let headline = headline(text, answer);
     text.sentences([headline.title].into_iter().chain(headline.details))
 }
 
 /// Checks that the verdict has these phrases, separated by " … ", in order.
 #[track_caller]
-fn assert_verdict(script: &str, severity: Severity, phrases: &str) {
-    let summary = summarize(&run(script));
-    let verdict = words(&Text::english(), &summary);
+fn assert_verdict(script: &str, phrases: &str) {
+    let answer = Answer::of(&run(script));
+    let verdict = words(&Text::english(), &answer);
     let rest = phrases
         .split(" … ")
         .try_fold(&*verdict, |rest, phrase| Some(rest.split_once(phrase)?.1));
     assert!(rest.is_some(), "expected {phrases:?} in {verdict:?}");
-    assert_eq!(summary.severity, severity, "{verdict}");
 }
 
 #[test]
 fn with_unclean_election_any_replica_ends_an_outage() {
     let script = read("crates/i18n/tests/reports/first-back-leads");
-    assert_verdict(
-        &script,
-        Severity::Loss,
-        "stopped for 20 s … any of them to return",
-    );
+    assert_verdict(&script, "waited up to 20 s … any of them to return");
 }
 
 #[test]
 fn a_crash_is_an_outage_and_a_clean_handover_is_not() {
     assert_verdict(
         "at 0 produce / at 10 kill 1",
-        Severity::Warning,
-        "Nothing was lost. Writes stopped for 10.1 s. … broker 1 was dead (broker.session.timeout.ms)",
+        "Nothing was lost. A send would have waited up to 10.1 s. … broker 1 was dead (broker.session.timeout.ms = 9 s",
     );
     assert_verdict(
         "set version=2.2 / at 0 produce / at 10 kill 1",
-        Severity::Warning,
-        "(zookeeper.session.timeout.ms)",
+        "(zookeeper.session.timeout.ms = 6 s",
     );
     assert_verdict(
         "at 0 produce / at 10 stop 1",
-        Severity::Good,
         "survived … clean handover to broker 2",
     );
 }
@@ -79,13 +66,13 @@ fn replacing_a_leader_that_was_cut_off_is_not_a_clean_handover() {
     for (step, phrases) in [
         (
             "isolate 1",
-            "Leader 1 lost contact … until 10.1 s (broker.session.timeout.ms) … cut off from brokers 2 and 3",
+            "Leader 1 lost contact … until 10.1 s (broker.session.timeout.ms … cut off from brokers 2 and 3",
         ),
         ("cut-controller 1", "Leader 1 lost contact"),
     ] {
         let script = format!("then produce / then {step} / after 20s check");
-        assert_verdict(&script, Severity::Warning, phrases);
-        let verdict = words(&Text::english(), &summarize(&run(&script)));
+        assert_verdict(&script, phrases);
+        let verdict = words(&Text::english(), &Answer::of(&run(&script)));
         assert!(
             !verdict.contains("handover") && !verdict.contains("no outage"),
             "{verdict}"
@@ -98,11 +85,11 @@ fn a_stall_is_explained_across_retries() {
     for (steps, phrases) in [
         (
             "then pause-fetch 3 / then produce",
-            "m2 waited 42.9 s for its ack. Broker 3, the slowest … (replica.lag.time.max.ms)",
+            "Writes stopped for … Broker 3, the slowest … (replica.lag.time.max.ms = 30 s",
         ),
         (
             "then kill-controller / then kill 3 / then produce / after 60s start-controller",
-            "for its ack. The leader waited for broker 3, which could not be removed from the ISR while the controller was down",
+            "Writes stopped for … waited for broker 3, which could not be removed from the ISR while the controller was down",
         ),
         (
             "then kill-controller / then pause-fetch 3 / then produce",
@@ -111,7 +98,6 @@ fn a_stall_is_explained_across_retries() {
     ] {
         assert_verdict(
             &format!("set defaults=kafka / then produce / {steps}"),
-            Severity::Warning,
             phrases,
         );
     }
@@ -124,37 +110,26 @@ fn the_session_timeout_is_blamed_only_if_it_decided_the_outage() {
     };
     assert_verdict(
         &script("12s"),
-        Severity::Warning,
         "s. The controller waited for broker 1, because no other replica",
     );
-    assert_verdict(
-        &script("1s"),
-        Severity::Warning,
-        "broker.session.timeout.ms",
-    );
+    assert_verdict(&script("1s"), "broker.session.timeout.ms");
 }
 
 #[test]
 fn a_stall_that_ends_below_min_isr_is_one_stop() {
     let script =
         read("scenarios/stalled-follower").replacen("\nset ", "\nset min.insync.replicas=3 ", 1);
-    assert_verdict(
-        &script,
-        Severity::Warning,
-        "blocked for 14.1 s … replica.lag.time.max.ms … waited 13.9 s for its ack",
-    );
+    assert_verdict(&script, "stopped for 14.1 s … replica.lag.time.max.ms");
 }
 
 #[test]
 fn a_silent_loss_has_its_own_cause() {
     assert_verdict(
         "set acks=0 / then produce / at 1s stop 1 / at 1.1s produce",
-        Severity::Warning,
         "silently lost: m2. No leader appended m2, sent at 1.1 s, and",
     );
     assert_verdict(
         "set acks=0 / then pause-fetch 2 / then pause-fetch 3 / after 1s produce / after 10ms kill 1",
-        Severity::Warning,
         "m1 reached a leader, but the next leader did not have it",
     );
 }
@@ -172,23 +147,25 @@ fn reported_incidents_get_their_answer() {
         ),
         (
             "open-transaction-hides",
-            "m2 are still hidden … Transaction 1 … LSO at 0 … times out at 70 s",
+            "still hidden … Transaction 1 … LSO at 0 … times out at 70 s",
         ),
         (
             "rf2-rolling-upgrade",
             "Writes stopped for 61.7 s … broker 2 was not in the ISR",
         ),
-        ("new-broker-id", "has no leader … waited for broker 1001"),
+        (
+            "new-broker-id",
+            "have been stopped since … waited for broker 1001",
+        ),
         (
             "reassign-target-dies",
             "reassignment still waits for broker 3",
         ),
     ] {
-        assert_verdict(&report(name), Severity::Warning, phrases);
+        assert_verdict(&report(name), phrases);
     }
     assert_verdict(
         &report("wipe-last-isr"),
-        Severity::Loss,
         "lost its disk … new disk did not trigger an election",
     );
 }
@@ -198,7 +175,7 @@ fn standing_causes_are_named() {
     for (script, phrases) in [
         (
             "then produce / then kill-controller / then kill 1",
-            "no leader … quorum",
+            "have been stopped since … quorum",
         ),
         (
             "then produce / then kill-controller",
@@ -214,10 +191,10 @@ fn standing_causes_are_named() {
         ),
         (
             "then cut consumer 1 / then produce",
-            "cannot reach leader 1",
+            "could not reach leader 1",
         ),
     ] {
-        assert_verdict(script, Severity::Warning, phrases);
+        assert_verdict(script, phrases);
     }
 }
 
@@ -228,11 +205,10 @@ fn only_a_record_that_may_have_been_appended_is_unknown() {
         "set retries=1000 / then stop 2 / then stop 3 / then produce",
     ] {
         assert!(!sim::verdict(&run(script)).records[0].unknown, "{script}");
-        assert_verdict(script, Severity::Warning, "m1 failed with TimeoutException");
+        assert_verdict(script, "m1 failed with TimeoutException");
     }
     assert_verdict(
         "then produce lose=response",
-        Severity::Warning,
         "cannot tell whether m1 … It is in the log",
     );
 }
@@ -241,7 +217,6 @@ fn only_a_record_that_may_have_been_appended_is_unknown() {
 fn a_send_to_a_former_leader_blames_the_cache_and_retries() {
     assert_verdict(
         "then produce / then kill 1 / then await-fenced 1 / then start 1 / then await-isr 1,2,3 / then produce",
-        Severity::Warning,
         "m2 failed with NOT_LEADER_OR_FOLLOWER … cached metadata … retries=0",
     );
 }
@@ -250,7 +225,6 @@ fn a_send_to_a_former_leader_blames_the_cache_and_retries() {
 fn a_read_replica_hides_a_record_until_it_learns_the_hw() {
     assert_verdict(
         "set consumer.reads.from=2 / at 10 pause-fetch 3 / at 20 produce / at 30 resume-fetch 3",
-        Severity::Good,
         "m1 was hidden from consumers … follower 2",
     );
 }
@@ -259,7 +233,6 @@ fn a_read_replica_hides_a_record_until_it_learns_the_hw() {
 fn an_aborted_record_has_not_survived() {
     assert_verdict(
         "set defaults=kafka / then begin-transaction / then produce transactional / then abort-transaction",
-        Severity::Good,
         "Nothing was lost. m1 was aborted",
     );
 }
@@ -268,95 +241,71 @@ fn an_aborted_record_has_not_survived() {
 fn a_power_loss_is_named_as_the_cause() {
     assert_verdict(
         "set replication.factor=1 / then produce / then power-loss 1 keep=0 / then start 1",
-        Severity::Loss,
         "lost: m1 … power failure",
     );
 }
 
 #[test]
 fn built_in_scenarios_answer_their_titles() {
-    use Severity::{Good, Loss, Warning};
-    for (name, severity, phrases) in [
+    for (name, phrases) in [
         (
             "acknowledged-by-one",
-            Loss,
             "acknowledged m3 without waiting … crashed",
         ),
         (
             "crash-or-shutdown",
-            Warning,
             "broker.session.timeout.ms … clean handover",
         ),
-        ("empty-disk", Loss, "lost its disk"),
+        ("empty-disk", "lost its disk"),
         (
             "four-toggles",
-            Loss,
             "broker 2 the leader although it did not have m2",
         ),
-        ("gc-pause", Loss, "had been replaced"),
+        ("gc-pause", "had been replaced"),
         (
             "hw-6-4-5",
-            Warning,
             "Broker 2, the slowest in the ISR … replica.lag.time.max.ms",
         ),
-        ("input-elr", Warning, "ELR let broker 2"),
+        ("input-elr", "ELR let broker 2"),
         (
             "input-isr-one",
-            Warning,
             "min.insync.replicas=2 … NOT_ENOUGH_REPLICAS",
         ),
-        ("input-isr-two", Good, "2 copies met"),
-        ("input-late-follower", Good, "m1 waited 304 ms … broker 3"),
+        ("input-isr-two", "2 copies met"),
+        ("input-late-follower", "stopped for 314 ms … broker 3"),
         (
             "input-leader-crash",
-            Warning,
-            "Nothing was lost. Writes stopped",
+            "Nothing was lost. A send would have waited",
         ),
-        (
-            "input-lost-response",
-            Warning,
-            "duplicated … enable.idempotence",
-        ),
-        ("input-unclean", Loss, "Unclean election"),
+        ("input-lost-response", "duplicated … enable.idempotence"),
+        ("input-unclean", "Unclean election"),
         (
             "leo-6-4-5",
-            Warning,
             "broker 2, because the slowest in-sync replica sets the HW",
         ),
-        ("reassignment", Good, "moved to replicas 2,3,4"),
-        ("reassignment-cancelled", Good, "cancelled … 1,2,3"),
-        ("retention", Warning, "skipped … Retention deleted"),
-        ("rolling-restart", Warning, "m3 was rejected"),
+        ("reassignment", "moved to replicas 2,3,4"),
+        ("reassignment-cancelled", "cancelled … 1,2,3"),
+        ("retention", "skipped … Retention deleted"),
+        ("rolling-restart", "m3 was rejected"),
         (
             "rolling-restart-traffic",
-            Good,
             "no outage … 2 clean handovers … at most 6 ms",
         ),
         (
             "silent-outage",
-            Warning,
-            "stopped for 31 s … request.timeout.ms … was silent",
+            "stopped for 31 s … request.timeout.ms … Reads stopped … consumer's request.timeout.ms",
         ),
         (
             "stalled-follower",
-            Warning,
-            "for its ack … replica.lag.time.max.ms",
+            "Writes stopped … replica.lag.time.max.ms",
         ),
-        (
-            "state-a",
-            Good,
-            "broker 3, because the slowest in-sync replica",
-        ),
-        ("state-b", Good, "did not wait for broker 3"),
-        ("state-c", Warning, "rejects acks=all writes"),
-        ("state-d", Warning, "cannot tell whether m2"),
-        (
-            "state-e",
-            Warning,
-            "no leader … broker 3 was not in the ISR",
-        ),
+        ("state-a", "broker 3, because the slowest in-sync replica"),
+        ("state-b", "did not wait for broker 3"),
+        ("state-c", "have been stopped … below min.insync.replicas=2"),
+        ("state-d", "cannot tell whether m2"),
+        ("state-e", "have been stopped … broker 3 was not in the ISR"),
     ] {
-        assert_verdict(&read(&format!("scenarios/{name}")), severity, phrases);
+        assert_verdict(&read(&format!("scenarios/{name}")), phrases);
     }
 }
 
@@ -385,13 +334,21 @@ fn random_verdicts_are_consistent_and_fit_their_release() {
     let languages = every_language();
     for seed in 0..120 {
         let run = sim::run(&random::scenario(seed));
-        let (summary, verdict, impact) = (summarize(&run), sim::verdict(&run), sim::impact(&run));
+        let (answer, verdict, impact) = (Answer::of(&run), sim::verdict(&run), sim::impact(&run));
         let lost = verdict.lost().next().is_some() || !verdict.lost_initial.is_empty();
-        assert_eq!(summary.severity == Severity::Loss, lost, "seed {seed}");
-        if verdict.unavailable.is_some() || impact.downtime().is_none_or(|time| time.0 >= 1_000) {
-            assert!(summary.severity >= Severity::Warning, "seed {seed}");
+        assert!(
+            !lost || answer.severity(Part::Data) == Severity::Loss,
+            "seed {seed}"
+        );
+        let states_loss = matches!(
+            answer.full.title[0],
+            Finding::Lost(_) | Finding::LostVisible(_) | Finding::LostInitial(_)
+        );
+        assert_eq!(states_loss, lost, "seed {seed}");
+        if impact.downtime().is_none() {
+            assert!(answer.writes.is_still_stopped(), "seed {seed}");
         }
-        if matches!(summary.title[0], Finding::Survived(_)) {
+        if matches!(answer.full.title[0], Finding::Survived(_)) {
             assert!(
                 verdict.records.iter().all(|r| r.in_final_log)
                     && !impact.writes.iter().any(|w| w.aborted),
@@ -399,7 +356,7 @@ fn random_verdicts_are_consistent_and_fit_their_release() {
             );
         }
         for text in &languages {
-            let headline = headline(text, &summary);
+            let headline = headline(text, &answer);
             for (index, sentence) in headline.details.iter().enumerate() {
                 let repeated = headline.title.contains(sentence)
                     || headline.details[..index].contains(sentence);
@@ -410,7 +367,7 @@ fn random_verdicts_are_consistent_and_fit_their_release() {
             }
         }
         let rules = &run.scenario.settings.rules;
-        let told = words(&languages[0], &summary) + &transcript(&languages[0], &run, Detail::Plain);
+        let told = words(&languages[0], &answer) + &transcript(&languages[0], &run, Detail::Plain);
         let starts_with_elr = run
             .scenario
             .start

@@ -1,7 +1,7 @@
 //! Tracks the faults that a script has injected.
 
 use highwater_core::kafka::event::{EventKind, Incident, LinkState};
-use highwater_core::kafka::ids::{BrokerId, BrokerSet};
+use highwater_core::kafka::ids::BrokerSet;
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
@@ -35,11 +35,6 @@ impl Faults {
             faults.apply(run, &event.kind);
         }
         faults
-    }
-
-    /// Whether the link between two brokers is cut.
-    pub(crate) fn is_cut(&self, a: BrokerId, b: BrokerId) -> bool {
-        self.cuts.contains(&(Node::Broker(a), Node::Broker(b)))
     }
 
     /// Takes in the next event. Returns whether it can have changed a fault.

@@ -1,7 +1,7 @@
 //! Lists the findings of the full verdict: each problem with its causes, the most serious first.
 
 use super::failures::failures;
-use super::harm::Harm;
+use super::harm::DataHarm;
 use super::leader_changes::{is_handover, lost_contact};
 use super::loss::lossless_election;
 use super::service::Service;
@@ -28,10 +28,10 @@ impl FullVerdict {
     pub(super) fn new(
         facts: Facts<'_>,
         data: &Data,
-        harms: &[Harm],
+        harms: &[DataHarm],
         [writes, reads]: &[Service<'_>; 2],
     ) -> FullVerdict {
-        let of_harm = |harm: &Harm| {
+        let of_harm = |harm: &DataHarm| {
             let (first, others) = harm.statements.split_at(1);
             [first, &harm.causes, others].concat()
         };

@@ -10,7 +10,7 @@ use crate::finding::Finding;
 use crate::interval::FOREVER;
 
 /// One kind of harm to records.
-pub struct Harm {
+pub struct DataHarm {
     pub data: Data,
     /// The full verdict's sentences for it. There is at least one.
     pub statements: Vec<Finding>,
@@ -18,9 +18,9 @@ pub struct Harm {
     pub causes: Vec<Finding>,
 }
 
-impl Harm {
-    fn new(data: Data, causes: impl IntoIterator<Item = Finding>) -> Harm {
-        Harm {
+impl DataHarm {
+    fn new(data: Data, causes: impl IntoIterator<Item = Finding>) -> DataHarm {
+        DataHarm {
             statements: vec![Finding::Data(data.clone())],
             causes: Vec::from_iter(causes),
             data,
@@ -29,12 +29,12 @@ impl Harm {
 }
 
 /// Every kind of harm in the run, the worst first.
-pub fn harms(facts: Facts<'_>) -> Vec<Harm> {
+pub fn harms(facts: Facts<'_>) -> Vec<DataHarm> {
     let cut_off = facts.verdict.cut_off;
     let harms = [
         lost(facts),
         marker_lost(facts),
-        cut_off.map(|end| Harm::new(Data::Incomplete, [Finding::CutOff(end)])),
+        cut_off.map(|end| DataHarm::new(Data::Incomplete, [Finding::CutOff(end)])),
         duplicated(facts),
         reordered(facts),
         skipped(facts),
@@ -43,7 +43,7 @@ pub fn harms(facts: Facts<'_>) -> Vec<Harm> {
     harms.into_iter().flatten().collect()
 }
 
-fn lost(facts: Facts<'_>) -> Option<Harm> {
+fn lost(facts: Facts<'_>) -> Option<DataHarm> {
     let acknowledged = facts.records(&|r| r.lost.is_some() && r.acknowledged.is_some());
     let readable = facts.records(&|r| r.lost.is_some() && r.acknowledged.is_none());
     let vanished = facts.records(&|r| {
@@ -64,14 +64,14 @@ fn lost(facts: Facts<'_>) -> Option<Harm> {
         initial.map(Finding::LostInitial),
         vanished.map(Finding::UnconfirmedMissing),
     ];
-    Some(Harm {
+    Some(DataHarm {
         data,
         statements: statements.into_iter().flatten().collect(),
         causes,
     })
 }
 
-fn marker_lost(facts: Facts<'_>) -> Option<Harm> {
+fn marker_lost(facts: Facts<'_>) -> Option<DataHarm> {
     let open = facts.hanging_transaction()?;
     let marker = lost_marker(facts, open.offset, FOREVER)?;
     let data = Data::MarkerLost {
@@ -84,7 +84,7 @@ fn marker_lost(facts: Facts<'_>) -> Option<Harm> {
         broker: marker.broker,
     };
     let causes = [Finding::Because(cause.into())].into_iter();
-    Some(Harm::new(
+    Some(DataHarm::new(
         data,
         causes.chain(loss::lossless_election(facts)),
     ))
@@ -95,7 +95,7 @@ fn is_idempotent(facts: Facts<'_>) -> bool {
     calls.any(|call| call.batch.producer.is_some())
 }
 
-fn duplicated(facts: Facts<'_>) -> Option<Harm> {
+fn duplicated(facts: Facts<'_>) -> Option<DataHarm> {
     let records = facts.records(&|r| r.duplicated)?;
     let (copies, idempotent) = (facts.most_copies(&records), is_idempotent(facts));
     let timeout = facts.settings().request_timeout;
@@ -109,31 +109,31 @@ fn duplicated(facts: Facts<'_>) -> Option<Harm> {
             idempotence_off: facts.settings().rules.idempotence && !idempotent,
         },
     };
-    Some(Harm::new(Data::Duplicated(records, copies), [cause]))
+    Some(DataHarm::new(Data::Duplicated(records, copies), [cause]))
 }
 
-fn reordered(facts: Facts<'_>) -> Option<Harm> {
+fn reordered(facts: Facts<'_>) -> Option<DataHarm> {
     let data = Data::Reordered(facts.records(&|r| r.reordered)?);
     let cause = Finding::Overtaken {
         in_flight: facts.settings().max_in_flight,
         idempotence: is_idempotent(facts),
     };
-    Some(Harm::new(data, [cause]))
+    Some(DataHarm::new(data, [cause]))
 }
 
-fn skipped(facts: Facts<'_>) -> Option<Harm> {
+fn skipped(facts: Facts<'_>) -> Option<DataHarm> {
     let records = facts.records(&|r| r.skipped)?;
     let by_retention = facts.records(&|r| r.skipped && r.deleted.is_some());
     let deleted = by_retention.and_then(|_| facts.records(&|r| r.deleted.is_some()));
     let cause = deleted.map_or(Finding::PositionPassed(records.len()), Finding::Deleted);
-    Some(Harm::new(Data::Skipped(records), [cause]))
+    Some(DataHarm::new(Data::Skipped(records), [cause]))
 }
 
 /// A send of unknown outcome has no cause of its own, because the stop or the error that it met explains it.
-fn unknown(facts: Facts<'_>) -> Option<Harm> {
+fn unknown(facts: Facts<'_>) -> Option<DataHarm> {
     let is_unknown = |r: &RecordVerdict| r.unknown && !facts.is_unconfirmed(r);
     let records = facts.records(&is_unknown)?;
     let found = facts.records(&|r| is_unknown(r) && !is_missing(r));
     let found = found.map_or(0, |found| found.len());
-    Some(Harm::new(Data::Unknown(records, found), []))
+    Some(DataHarm::new(Data::Unknown(records, found), []))
 }

@@ -5,7 +5,7 @@ use highwater_core::kafka::settings::Acks;
 
 use super::copies::WeakestAck;
 use super::failures::failures;
-use super::harm::Harm;
+use super::harm::DataHarm;
 use super::leader_changes::handover;
 use super::loss::lossless_election;
 use super::notes;
@@ -21,7 +21,7 @@ const MOST_CAUSES: usize = 2;
 /// The causes of the worst harm and of any stop that lasts. Without a harm, those of the longest stop or wait.
 pub(super) fn reasons(
     facts: Facts<'_>,
-    harm: Option<&Harm>,
+    harm: Option<&DataHarm>,
     services: &[Service<'_>; 2],
     weakest: Option<WeakestAck>,
 ) -> Vec<Finding> {

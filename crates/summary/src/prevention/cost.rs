@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
-use super::harm::{Harm, hides_records, stays_stopped};
+use super::harm::{Harm, hides_records};
 use crate::Records;
 use crate::answer::{Answer, Availability, Copies, Data, Part, Period};
 use crate::trial::{AnswerDiff, PartChange};
@@ -61,7 +61,7 @@ impl Slowdown {
         if PartChange::of_availability(before, after) != PartChange::Worse {
             return None;
         }
-        if stays_stopped(after) {
+        if after.endless {
             return Some(Slowdown::Endless);
         }
         let is_longer = |old, new| PartChange::of_durations(old, new) == PartChange::Worse;
@@ -124,7 +124,7 @@ impl Harm {
                 costs.extend(reads.map(|how| ChangeCost::Slower(Traffic::Reads, how)));
             }
         }
-        if hides_records(after) && !hides_records(before) && !stays_stopped(after.reads) {
+        if hides_records(after) && !hides_records(before) && !after.reads.endless {
             costs.push(ChangeCost::Hidden);
         }
         if after.failed > explained {

@@ -3,7 +3,7 @@
 use highwater_core::sim::{self, Run};
 
 use crate::Records;
-use crate::answer::{Answer, Availability, Data};
+use crate::answer::{Answer, Data};
 
 /// A harm that outlasts the run. The variants are in order from worst to least.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,7 +34,7 @@ impl Harm {
             Data::Skipped(records) => Some(Harm::Skip(records.clone())),
             _ if answer.cut_off => None,
             _ => {
-                let (writes, reads) = (stays_stopped(answer.writes), stays_stopped(answer.reads));
+                let (writes, reads) = (answer.writes.endless, answer.reads.endless);
                 let hidden = hides_records(answer) && !has_expiring_transaction(run);
                 (writes || reads || hidden).then_some(Harm::Stall {
                     writes,
@@ -71,16 +71,14 @@ impl Harm {
                     || (hidden && hides_records(other)))
             }
             (_, Data::Lost { .. })
-            | (Harm::Duplicate(_) | Harm::Skip(_), Data::Duplicated(..))
+            | (
+                Harm::Duplicate(_) | Harm::Skip(_),
+                Data::MarkerLost { .. } | Data::Duplicated(..),
+            )
             | (Harm::Skip(_), Data::Reordered(_) | Data::Skipped(_)) => false,
             _ => true,
         }
     }
-}
-
-/// Whether a stop never ends.
-pub(super) fn stays_stopped(service: Availability) -> bool {
-    service.is_still_stopped()
 }
 
 /// Whether a record in the log is still unreadable when the run ends.
