@@ -25,6 +25,8 @@ pub struct ClusterStatus {
     pub crashed: BrokerSet,
     /// The brokers that still run, but have begun a controlled shutdown.
     pub stopping: BrokerSet,
+    /// The brokers that have started, but do not fetch yet because they have not registered.
+    registering: BrokerSet,
     /// The brokers whose process is paused.
     pub frozen: BrokerSet,
     /// The brokers whose network traffic is stalled.
@@ -118,10 +120,10 @@ impl ClusterStatus {
             || self.held.contains(&(broker, client))
     }
 
-    /// Whether a follower is down, frozen, silent or cut off from the controller's choice of leader.
+    /// Whether a follower is down, unregistered, frozen, silent or cut off from the controller's choice of leader.
     pub(crate) fn cannot_reach_leader(&self, follower: BrokerId) -> bool {
         let is_cut = |leader| self.is_cut(Node::Broker(follower), Node::Broker(leader));
-        let stopped = [&self.down, &self.frozen, &self.silent];
+        let stopped = [&self.down, &self.registering, &self.frozen, &self.silent];
         stopped.iter().any(|set| set.contains(follower))
             || self.partition.leader.is_some_and(is_cut)
     }
@@ -189,7 +191,12 @@ impl ClusterStatus {
                 self.down.remove(broker);
                 self.crashed.remove(broker);
                 self.replaced.remove(broker);
+                // A bounced broker keeps its registration.
+                if !matches!(action, Some(Action::Bounce { .. })) {
+                    self.registering.insert(broker);
+                }
             }
+            EventKind::BrokerRegistered { broker, .. } => return self.registering.remove(broker),
             EventKind::PartitionChanged { ref after, .. } => self.change_partition(after),
             EventKind::BecameLeader {
                 broker: leader,
