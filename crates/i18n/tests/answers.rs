@@ -100,6 +100,11 @@ fn a_stop_is_endless_hypothetical_or_repeated_where_that_is_so() {
         }
     }
     for (script, phrases) in [
+        // The restarted follower cannot register, and so cannot fetch, until its old session expires.
+        (
+            "at 1s kill 3 / at 2s start 3",
+            "Writes: a send would have waited up to 9.1 s … could not fetch",
+        ),
         (
             "endless-stop",
             "Writes: still stopped (since 1.3 s, until repaired … while the controller was down",
@@ -164,6 +169,30 @@ fn the_cause_names_what_did_the_harm() {
     ] {
         assert_answer(script, "", phrases);
     }
+}
+
+#[test]
+fn a_timeout_that_the_model_fixes_is_named_as_kafkas_default() {
+    let election = "controller.quorum.fetch.timeout.ms, by default 2 s";
+    for broker in [1, 3] {
+        let script = format!(
+            "set client=java voters={broker}:active,2,4 brokers=1,2,3,4 replicas=1,2,3 / at 1s kill {broker}"
+        );
+        let phrases = format!("broker.session.timeout.ms = 9 s, checked … For 2 s … {election}");
+        assert_answer(&script, "", &phrases);
+    }
+    let setup = "socket.connection.setup.timeout.ms, by default 10 s";
+    let silent = "set client=java / at 1s blackhole 1 / at 1.1s produce / at 40s check";
+    assert_answer(
+        silent,
+        "request.timeout.ms=5000",
+        &format!("the producer … {setup}"),
+    );
+    assert_answer(
+        silent,
+        "consumer.request.timeout.ms=5000",
+        &format!("the consumer … {setup}"),
+    );
 }
 
 #[test]

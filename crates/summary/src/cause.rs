@@ -26,6 +26,8 @@ pub enum Cause {
     LeaderAway { broker: BrokerId, dead: bool },
     /// No controller was running. `quorum` is true under KRaft, where this means that the quorum was lost.
     NoController { quorum: bool },
+    /// The voters had lost the active controller, and were electing another.
+    ControllerElection,
     /// Only the `awaited` brokers could be elected. The `out_of_sync` ones were up, but unclean election was off.
     NoCandidate {
         awaited: BrokerSet,
@@ -77,6 +79,10 @@ pub enum Cause {
     WrongLeader { broker: BrokerId, timed_out: bool },
     /// The producer could not reach this leader.
     Unreachable(BrokerId),
+    /// The producer was connecting to this former leader, whose network was silent.
+    Connecting(BrokerId),
+    /// The consumer was connecting to this former leader, whose network was silent.
+    ConsumerConnecting(BrokerId),
     /// The producer waited before a retry.
     RetryBackoff,
     /// The consumer kept polling this broker, which did not know that it had been replaced as leader.
@@ -141,7 +147,7 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
     Some(match &interval.by {
         &Blocker::LeaderDown(broker) => leader::away(facts, interval, broker, true),
         &Blocker::LeaderUnresponsive(broker) => leader::away(facts, interval, broker, false),
-        Blocker::ControllerDown => leader::no_controller(facts),
+        Blocker::ControllerDown => leader::no_controller(facts, interval),
         Blocker::NoEligibleLeader(awaited) => leader::no_candidate(facts, interval, awaited),
         Blocker::LeaderChange(broker) => Cause::LateMetadata(*broker).into(),
         &Blocker::BelowMinIsr {
@@ -169,6 +175,9 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
             clients::producer_at_former_leader(facts, interval, broker)
         }
         Blocker::Unreachable(broker) => Cause::Unreachable(*broker).into(),
+        &Blocker::Connecting(broker) => {
+            Cause::Connecting(broker).limited_by(Limit::CONNECTION_SETUP)
+        }
         Blocker::Network => Cause::Network.into(),
         Blocker::ProducerQueue => clients::producer_queue(facts, interval),
         _ => return None,
@@ -226,10 +235,23 @@ pub(crate) fn is_major_share(time: Millis, total: Millis) -> bool {
 }
 
 /// The intervals of a wait, by the cause that decided their length. If no other replica could replace a dead leader,
-/// a shorter session timeout would not have helped, so the wait for its session counts as a wait for a candidate.
+/// a shorter session timeout would not have helped, so the wait for its session counts as a wait for a candidate. A
+/// follower's session runs again from the election of a controller, so the time before counts as a wait for that.
 fn deciding_intervals(facts: Facts<'_>, intervals: &[Interval]) -> Vec<Interval> {
     let mut deciding: Vec<Interval> = Vec::new();
     for interval in intervals {
+        if let Blocker::Followers(_) = interval.by
+            && let Some(elected) = leader::controller_elected(facts, interval)
+            && leader::waited_for_session(facts, interval)
+        {
+            let election = interval.clipped(interval.start, elected);
+            deciding.extend(election.map(|part| Interval {
+                by: Blocker::ControllerDown,
+                ..part
+            }));
+            deciding.extend(interval.clipped(elected, interval.until()));
+            continue;
+        }
         let irreplaceable = deciding.pop_if(|previous| {
             matches!(
                 (&previous.by, &interval.by),

@@ -1,8 +1,10 @@
 //! The settings that decide how long a wait lasts.
 
 use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::producer::{CONNECTION_SETUP_TIMEOUT, METADATA_MAX_AGE};
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::Settings;
+use highwater_core::sim::QUORUM_FETCH_TIMEOUT;
 
 use crate::interval::Interval;
 
@@ -22,7 +24,13 @@ pub struct Limit {
 }
 
 impl Limit {
-    pub(crate) const METADATA_AGE: Limit = Limit::fixed("metadata.max.age.ms", Millis(300_000));
+    pub(crate) const METADATA_AGE: Limit = Limit::fixed("metadata.max.age.ms", METADATA_MAX_AGE);
+    pub(crate) const CONNECTION_SETUP: Limit = Limit::fixed(
+        "socket.connection.setup.timeout.ms",
+        CONNECTION_SETUP_TIMEOUT,
+    );
+    pub(crate) const QUORUM_FETCH: Limit =
+        Limit::fixed("controller.quorum.fetch.timeout.ms", QUORUM_FETCH_TIMEOUT);
 
     pub(crate) const fn new(setting: &'static str, value: Millis) -> Limit {
         Limit {

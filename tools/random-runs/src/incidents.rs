@@ -86,7 +86,8 @@ fn settings(random: &mut Random, acks: &str) -> String {
     let cluster = [
         "version=4.4",
         "version=4.4 voters=1,2,3",
-        "version=3.9 voters=1,2,3",
+        "version=4.4 voters=1:active,2,3",
+        "version=3.9 voters=1,2,3:active",
         "version=3.6 rule.controller=zookeeper",
         "version=2.8",
     ];

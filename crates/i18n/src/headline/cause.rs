@@ -60,6 +60,9 @@ fn condition(text: &Text, cause: &Cause) -> String {
                 _ => say!(text, CauseUncleanOff, brokers = brokers, others = others),
             }
         }
+        Cause::ControllerElection => say!(text, CauseControllerElection),
+        Cause::Connecting(broker) => say!(text, CauseConnecting, broker = *broker),
+        Cause::ConsumerConnecting(broker) => say!(text, CauseConsumerConnecting, broker = *broker),
         Cause::NoReplicaUp => say!(text, CauseNoReplicaUp),
         Cause::NewDisk(broker) => say!(text, CauseNewDisk, broker = *broker),
         Cause::UncleanTimer => say!(text, CauseUncleanTimer),

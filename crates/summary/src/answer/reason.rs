@@ -72,7 +72,10 @@ fn of_delay(facts: Facts<'_>, [writes, reads]: &[Service<'_>; 2], room: usize) -
         return Vec::new();
     };
     let mut causes = causes[..causes.len().min(room)].to_vec();
-    if let Some(main) = causes.first_mut()
+    // A minor cause is left out, unless it is another timeout that the reader could change.
+    let is_timeout = |cause: &WaitCause| cause.limit.is_some() && cause.share >= Some(LONG_WAIT);
+    if !causes.get(1).is_some_and(is_timeout)
+        && let Some(main) = causes.first_mut()
         && main
             .share
             .is_none_or(|share| share.0 >= period.length().0 / 4 * 3)

@@ -80,6 +80,10 @@ pub fn consumer_cause(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
     if let Some(cause) = stopped.or(cut_off.map(Cause::ConsumerCutOff)) {
         return Some(cause.into());
     }
+    let state = facts.state_at(interval.middle().min(facts.run.end));
+    if let Some(broker) = state.cluster().consumer.connecting_to() {
+        return Some(Cause::ConsumerConnecting(broker).limited_by(Limit::CONNECTION_SETUP));
+    }
     let timed_out = events.any(|event| event.cause.rule == Rule::ConsumerRequestTimeout);
     let timeout = facts.settings().consumer_request_timeout;
     let limit = (timed_out || interval.end.is_none())

@@ -6,7 +6,7 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
 
 use super::clients::fetch_wait_expired;
-use super::leader::waited_for_session;
+use super::leader::{session_limit, waited_for_session};
 use super::{Cause, FollowerFault, WaitCause};
 use crate::facts::Facts;
 use crate::interval::Interval;
@@ -24,7 +24,7 @@ pub fn holding_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet) -> 
             broker,
             dead: false,
         };
-        return cause.limited_by(Limit::session(settings));
+        return cause.limited_by(session_limit(facts, interval));
     }
     let fault = fault_of(facts, interval, &brokers);
     let shrink = shrink_rule(facts, interval, &brokers);
@@ -37,14 +37,13 @@ pub fn holding_hw(facts: Facts<'_>, interval: &Interval, brokers: BrokerSet) -> 
     let removal = match shrink {
         _ if !interval.end.is_some_and(are_outside_isr) => None,
         Some(Rule::LagMessages) => return Cause::TooFarBehind(brokers).into(),
-        _ if waited_for_session(facts, interval) => Some(Limit::session(settings)),
+        _ if waited_for_session(facts, interval) => Some(session_limit(facts, interval)),
         Some(_) => Some(Limit::replica_lag(settings)),
         None => None,
     };
     let limit = removal.or_else(|| {
-        brokers
-            .iter()
-            .find_map(|id| fetch_delay(facts, interval, id))
+        let mut running = brokers.iter().filter(|_| fault == FollowerFault::Slow);
+        running.find_map(|id| fetch_delay(facts, interval, id))
     });
     let cause = Cause::Followers {
         brokers,
@@ -114,7 +113,10 @@ fn fetch_delay(facts: Facts<'_>, interval: &Interval, follower: BrokerId) -> Opt
         start: interval.start.since(backoff),
         ..interval.clone()
     };
-    let backed_off = facts.events_during(&since).iter().any(|event| {
+    // A new leader ends the back-off early.
+    let events = facts.events_during(&since).iter().rev();
+    let mut events = events.take_while(|event| !matches!(event.kind, EventKind::BecameFollower { broker, .. } if broker == follower));
+    let backed_off = events.any(|event| {
         matches!(event.kind, EventKind::FetchBackedOff { broker, until, .. }
             if broker == follower && until == event.at.plus(backoff) && interval.is_near_end(until))
     });

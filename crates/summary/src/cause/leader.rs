@@ -11,12 +11,32 @@ use crate::limit::Limit;
 
 pub fn away(facts: Facts<'_>, interval: &Interval, broker: BrokerId, dead: bool) -> WaitCause {
     match waited_for_session(facts, interval) {
-        true => Cause::LeaderSession { broker, dead }.limited_by(Limit::session(facts.settings())),
+        true => Cause::LeaderSession { broker, dead }.limited_by(session_limit(facts, interval)),
         false => Cause::LeaderAway { broker, dead }.into(),
     }
 }
 
-pub fn no_controller(facts: Facts<'_>) -> WaitCause {
+/// The session timeout that ended an interval. A controller that takes over restarts every session.
+pub fn session_limit(facts: Facts<'_>, interval: &Interval) -> Limit {
+    let mut events = facts.events_during(interval).iter();
+    let is_restarted =
+        !facts.uses_zookeeper() && events.any(|event| event.kind == EventKind::ControllerStarted);
+    Limit {
+        from_heartbeat: !is_restarted,
+        ..Limit::session(facts.settings())
+    }
+}
+
+/// When the voters elected a new active controller during an interval.
+pub fn controller_elected(facts: Facts<'_>, interval: &Interval) -> Option<Millis> {
+    let mut events = facts.events_during(interval).iter();
+    Some(events.rfind(|event| event.elects_controller())?.at)
+}
+
+pub fn no_controller(facts: Facts<'_>, interval: &Interval) -> WaitCause {
+    if controller_elected(facts, interval).is_some() && Limit::QUORUM_FETCH.can_explain(interval) {
+        return Cause::ControllerElection.limited_by(Limit::QUORUM_FETCH);
+    }
     let quorum = !facts.uses_zookeeper();
     Cause::NoController { quorum }.into()
 }

@@ -73,8 +73,12 @@ fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
         let during = |list: &[Interval], least| {
             (list.iter()).any(|other| other.overlap(period.start, period.end) >= least)
         };
-        let is_misdirected =
-            |part: &Interval| matches!(part.by, Blocker::WrongLeader(_) | Blocker::Unreachable(_));
+        let is_misdirected = |part: &Interval| {
+            matches!(
+                part.by,
+                Blocker::WrongLeader(_) | Blocker::Unreachable(_) | Blocker::Connecting(_)
+            )
+        };
         match period.length() {
             time if time < NOTICEABLE => false,
             time if time < SHORTEST_STALL => during(&outages, NOTICEABLE),
