@@ -33,7 +33,7 @@ test("zones and voters add rows, and the advice moves to three zones", async ({ 
   await expect(cells(page, "A zone is lost").nth(1)).toContainText("stopped for 9", SEARCH);
   await row(page, "A zone is lost").getByRole("link", { name: "Watch it" }).click();
   await ready(page);
-  await expect(page.getByText("The voters' own election is not simulated")).toBeVisible();
+  await expect(page.getByText("The active controller is assumed to survive")).toBeVisible();
 });
 
 test("another client's defaults come with its known differences", async ({ page }) => {

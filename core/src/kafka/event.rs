@@ -40,6 +40,11 @@ impl Event {
         self.cause.value(Quantity::Leo(broker)).map(|_| broker)
     }
 
+    /// Whether this event ends the voters' election of a new active controller.
+    pub fn elects_controller(&self) -> bool {
+        self.kind == EventKind::ControllerStarted && self.cause.value(Quantity::Waited).is_some()
+    }
+
     /// Whether this event is a follower's divergence check (`Diverged`) that truncates nothing, because the truncation
     /// point is at or beyond the follower's LEO.
     pub fn removes_nothing(&self) -> bool {

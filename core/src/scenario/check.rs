@@ -363,6 +363,7 @@ impl Checker<'_> {
                     self.broker(place("replicas"), *broker);
                 }
             }
+            &Action::CONTROLLER_FAILOVER | &Action::CONTROLLER_RETURN => {}
             Action::Cut(a, b)
             | Action::HealLink(a, b)
             | Action::Slow { from: a, to: b, .. }

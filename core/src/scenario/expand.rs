@@ -1,7 +1,7 @@
 //! Expands `restart`, zones and voters into ordinary actions.
 //!
 //! The simulator has one controller. With voters, it is stopped while no majority can work, and cut off from the brokers
-//! that cannot reach the majority.
+//! that cannot reach the majority. It fails over when the voter that the script names as active leaves the majority.
 
 use super::check::check;
 use super::placement::Placement;
@@ -13,7 +13,7 @@ use crate::kafka::broker::Process;
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis};
 use crate::kafka::message::Node;
 use crate::kafka::rules::ControllerKind;
-use crate::sim::{self, Instant};
+use crate::sim::{self, Instant, State};
 
 /// How often one script is simulated to learn whether its voters really started or stopped. Later steps are trusted.
 const MAX_SIMULATIONS: u32 = 32;
@@ -33,6 +33,8 @@ pub(super) struct Expander {
     controller_cuts: BrokerSet,
     /// The voters whose last `start` or `stop` may not have had its effect.
     unconfirmed: BrokerSet,
+    /// The last active controller, while it runs but is silent or cut off.
+    missing: Option<Host>,
     simulations: u32,
     actions: Vec<Action>,
 }
@@ -45,6 +47,11 @@ impl Expander {
         quorum
             .down
             .extend(down.map(|replica| Host::Broker(replica.broker)));
+        if scenario.settings.rules.controller == ControllerKind::KRaft {
+            quorum.active = placement.active_voter().map(|place| quorum.voters()[place]);
+            // A voter that is down from the start has been replaced long ago.
+            quorum.replace_active(&quorum.majority());
+        }
         Expander {
             placement,
             quorum,
@@ -71,6 +78,15 @@ impl Expander {
             .sum()
     }
 
+    /// The position of the active controller among the voters, if the script names one and it works.
+    pub fn active_voter(&self) -> Option<usize> {
+        let active = self.quorum.active.filter(|_| !self.controller_down)?;
+        self.quorum
+            .voters()
+            .iter()
+            .position(|voter| *voter == active)
+    }
+
     /// The actions of a line that follows the steps of `scenario`. There is at least one.
     pub fn expand(&mut self, line: &StepLine, scenario: &Scenario) -> Vec<Action> {
         if line
@@ -89,6 +105,7 @@ impl Expander {
                 Target::Zone { name, action, each } => self.perform_in_zone(name, action, each),
             }
         }
+        self.reinstate(line.when, scenario);
         self.follow_quorum();
         if self.actions.is_empty() {
             // The line still takes its place in time.
@@ -256,6 +273,7 @@ impl Expander {
             return;
         }
         let majority = self.quorum.majority();
+        let lost = self.quorum.replace_active(&majority);
         if !majority.is_empty() || self.writes_to_zookeeper {
             for &broker in &self.placement.brokers {
                 if self.detached.contains(broker) || !self.quorum.reaches(broker, &majority) {
@@ -274,19 +292,36 @@ impl Expander {
             } else {
                 Action::StartController
             });
+        } else if let Some(lost) = lost.filter(|_| !is_down) {
+            self.missing = Some(lost);
+            self.actions.push(Action::CONTROLLER_FAILOVER);
+            // A controller that stops cleanly resigns, so the voters elect at once.
+            if self.quorum.resigned.contains(&lost) {
+                self.actions.push(Action::StartController);
+            }
         }
     }
 
-    /// Simulates the script up to `when`, to learn which voters run. A node exits if it cannot register within a minute,
-    /// and cannot be started while it is still shutting down. A ZooKeeper server does not depend on its broker.
-    fn confirm(&mut self, when: When, scenario: &Scenario) {
-        let is_voter = |broker: &BrokerId| self.quorum.voters().contains(&Host::Broker(*broker));
-        let voters = Vec::from_iter(self.unconfirmed.iter().filter(is_voter));
-        if voters.is_empty()
-            || self.simulations == MAX_SIMULATIONS
-            || scenario.settings.rules.controller == ControllerKind::ZooKeeper
+    /// Keeps a voter active if it is back before the others have elected its successor.
+    fn reinstate(&mut self, when: When, scenario: &Scenario) {
+        self.missing.take_if(|host| self.quorum.down.contains(host));
+        let is_back = |host: &mut Host| self.quorum.majority().contains(host);
+        if let Some(host) = self.missing.take_if(is_back)
+            && let Some(state) = self.simulate(when, scenario)
+            && state
+                .simulation
+                .failover
+                .is_some_and(|failover| failover.is_reversible)
         {
-            return;
+            self.quorum.active = Some(host);
+            self.actions.push(Action::CONTROLLER_RETURN);
+        }
+    }
+
+    /// The state at `when`, after the steps of `scenario`.
+    fn simulate(&mut self, when: When, scenario: &Scenario) -> Option<State> {
+        if self.simulations == MAX_SIMULATIONS {
+            return None;
         }
         self.simulations += 1;
         let mut probe = scenario.clone();
@@ -295,14 +330,30 @@ impl Expander {
             action: Action::Check,
         });
         if !check(&probe).is_empty() {
-            return;
+            return None;
         }
         let run = sim::run(&probe);
         let Some(at) = run.steps.last().and_then(|step| step.began) else {
             self.simulations = MAX_SIMULATIONS;
+            return None;
+        };
+        Some(run.at(Instant {
+            at,
+            position: u32::MAX,
+        }))
+    }
+
+    /// Simulates the script up to `when`, to learn which voters run. A node exits if it cannot register within a minute,
+    /// and cannot be started while it is still shutting down. A ZooKeeper server does not depend on its broker.
+    fn confirm(&mut self, when: When, scenario: &Scenario) {
+        let is_voter = |broker: &BrokerId| self.quorum.voters().contains(&Host::Broker(*broker));
+        let voters = Vec::from_iter(self.unconfirmed.iter().filter(is_voter));
+        if voters.is_empty() || scenario.settings.rules.controller == ControllerKind::ZooKeeper {
+            return;
+        }
+        let Some(state) = self.simulate(when, scenario) else {
             return;
         };
-        let state = run.at(Instant::end_of(at));
         self.quorum.stopping = Default::default();
         for broker in voters {
             let host = Host::Broker(broker);

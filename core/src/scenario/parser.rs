@@ -398,7 +398,7 @@ impl Parser {
             }
         };
         let actions = expander.expand(line, &self.parsed.scenario);
-        let failed_voters = expander.failed_voters();
+        let (failed_voters, active_voter) = (expander.failed_voters(), expander.active_voter());
         self.expander = Some(expander);
         let first = self.parsed.scenario.steps.len();
         self.push_steps(line.when, actions, line, token)?;
@@ -409,6 +409,7 @@ impl Parser {
             line: token.mark.line,
             steps: first..self.parsed.scenario.steps.len(),
             failed_voters,
+            active_voter,
             on_zone: match &line.targets[0] {
                 Target::Zone { action, .. } => Some(action.clone()),
                 Target::Single(_) => None,

@@ -14,6 +14,9 @@ use crate::kafka::settings::Settings;
 /// The prefix of a zone's name in a list of brokers or voters.
 pub(super) const ZONE: &str = "zone:";
 
+/// The suffix of the voter that is the active controller.
+const ACTIVE: &str = ":active";
+
 /// A member of the controller quorum, or of the ZooKeeper ensemble.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -38,11 +41,18 @@ impl fmt::Display for Voter {
 pub struct Placement {
     pub(super) brokers: Vec<BrokerId>,
     racks: Vec<(BrokerId, String)>,
-    voters: Vec<Voter>,
+    pub(super) voters: Voters,
+}
+
+/// The value of the `voters` setting.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Voters {
+    all: Vec<Voter>,
+    active: Option<usize>,
 }
 
 impl Placement {
-    pub(super) fn new(settings: &Settings, voters: Vec<Voter>) -> Placement {
+    pub(super) fn new(settings: &Settings, voters: Voters) -> Placement {
         Placement {
             brokers: settings.brokers.clone(),
             racks: settings.broker_racks.clone(),
@@ -52,14 +62,20 @@ impl Placement {
 
     /// The voters. Without any, the controller is outside every zone and fails only when a step says so.
     pub fn voters(&self) -> &[Voter] {
-        &self.voters
+        &self.voters.all
+    }
+
+    /// The position of the voter that starts as KRaft's active controller. If the script names none, the active
+    /// controller is always one that survives.
+    pub fn active_voter(&self) -> Option<usize> {
+        self.voters.active
     }
 
     /// The zones that hold a broker, in the order of their lowest broker ids, then those that hold only voters.
     pub fn zones(&self) -> Vec<&str> {
         let of_brokers = self.racks.iter().map(|(_, zone)| zone.as_str());
         let of_voters = self
-            .voters
+            .voters()
             .iter()
             .filter_map(|voter| self.zone_of_voter(voter));
         let mut zones = Vec::new();
@@ -93,17 +109,26 @@ impl Placement {
 
     /// The value of the `voters` setting.
     pub(super) fn print_voters(&self) -> String {
-        if self.voters.is_empty() {
+        self.voters_with_active(self.active_voter())
+    }
+
+    /// The value of the `voters` setting that makes the voter at position `active` the active controller.
+    pub fn voters_with_active(&self, active: Option<usize>) -> String {
+        if self.voters().is_empty() {
             return "none".to_owned();
         }
-        Vec::from_iter(self.voters.iter().map(Voter::to_string)).join(",")
+        let print = |(place, voter)| {
+            let suffix = if active == Some(place) { ACTIVE } else { "" };
+            format!("{voter}{suffix}")
+        };
+        Vec::from_iter(self.voters().iter().enumerate().map(print)).join(",")
     }
 
     /// Checks that every voter that is a broker belongs to the cluster.
     pub(super) fn check(&self) -> Result<(), SettingError> {
         let is_stranger =
             |voter: &&Voter| matches!(voter, Voter::Broker(id) if !self.brokers.contains(id));
-        match self.voters.iter().find(is_stranger) {
+        match self.voters().iter().find(is_stranger) {
             Some(voter) => Err(SettingError::new(
                 &voter.to_string(),
                 Expected::BrokerOf(self.brokers.clone()),
@@ -153,18 +178,24 @@ impl Placement {
 }
 
 /// Reads the value of the `voters` setting. A zone may occur more than once, because it can hold several voters.
-pub(super) fn read_voters(text: &str) -> Result<Vec<Voter>, SettingError> {
-    let mut voters = Vec::new();
+pub(super) fn read_voters(text: &str) -> Result<Voters, SettingError> {
     if text == "none" {
-        return Ok(voters);
+        return Ok(Voters::default());
     }
-    for item in text.split(',') {
+    let (mut voters, mut active) = (Vec::new(), None);
+    for written in text.split(',') {
+        // `zone:active` names a zone.
+        let marked = written.strip_suffix(ACTIVE).filter(|item| *item != "zone");
+        if marked.is_some() && active.replace(voters.len()).is_some() {
+            return Err(SettingError::new(ACTIVE, Expected::Once));
+        }
+        let item = marked.unwrap_or(written);
         let voter = match item.strip_prefix(ZONE) {
             Some(zone) => read_rack(zone).map(Voter::Zone),
             None => read_broker(item).map(Voter::Broker),
         };
         let voter = voter.ok_or_else(|| SettingError {
-            instead: read_rack(item).map(|zone| format!("{ZONE}{zone}")),
+            instead: suggest_voter(item),
             ..SettingError::new(item, Expected::BrokerOr("zone:NAME"))
         })?;
         let is_repeated = matches!(voter, Voter::Broker(_)) && voters.contains(&voter);
@@ -174,7 +205,20 @@ pub(super) fn read_voters(text: &str) -> Result<Vec<Voter>, SettingError> {
         }
         voters.push(voter);
     }
-    Ok(voters)
+    Ok(Voters {
+        all: voters,
+        active,
+    })
+}
+
+/// Corrects a zone without its prefix, or a misspelt `:active`.
+fn suggest_voter(item: &str) -> Option<String> {
+    match item.rsplit_once(':') {
+        Some((voter, suffix)) => {
+            nearest(suffix, ["active"].into_iter()).map(|_| format!("{voter}{ACTIVE}"))
+        }
+        None => read_rack(item).map(|zone| format!("{ZONE}{zone}")),
+    }
 }
 
 /// Keeps a zone's name for the life of the process, because [`Expected::Words`] holds static strings and the enum cannot

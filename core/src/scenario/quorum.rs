@@ -23,6 +23,10 @@ pub(super) struct Quorum {
     pub down: Set<Host>,
     /// The hosts that are still shutting down, so that `start` has no effect on them.
     pub stopping: Set<Host>,
+    /// The hosts that are down after a clean stop.
+    pub resigned: Set<Host>,
+    /// The active controller, if the script names one.
+    pub active: Option<Host>,
     frozen: Set<Host>,
     silent: Set<Host>,
     /// Both directions of every link that is cut.
@@ -62,6 +66,9 @@ impl Quorum {
             // A frozen process does not react to SIGTERM.
             Action::Stop(_) if self.frozen.contains(&host) => {}
             Action::Stop(_) => {
+                if self.is_live(host) {
+                    self.resigned.insert(host);
+                }
                 self.down.insert(host);
             }
             Action::Kill(_) | Action::Wipe(_) | Action::PowerLoss { .. } => {
@@ -71,6 +78,7 @@ impl Quorum {
             }
             Action::Start { .. } if !self.stopping.contains(&host) => {
                 self.down.remove(&host);
+                self.resigned.remove(&host);
             }
             Action::Freeze(_) if !self.down.contains(&host) => {
                 self.frozen.insert(host);
@@ -140,11 +148,21 @@ impl Quorum {
                 .any(|place| self.completes(peers[place], &peers[place + 1..], size - 1))
     }
 
-    /// Whether a broker has a link to a member of the majority.
+    /// Makes the next member of the majority active if the active controller is not one, and returns the previous.
+    pub fn replace_active(&mut self, majority: &[Host]) -> Option<Host> {
+        let lost = self.active.filter(|active| !majority.contains(active))?;
+        let mut later = self.voters.iter().skip_while(|voter| **voter != lost);
+        let next = later.find(|voter| majority.contains(voter));
+        self.active.replace(*next.or(majority.first())?)
+    }
+
+    /// Whether a broker has a link to the active controller, or to any member of the majority if that is not known.
     pub fn reaches(&self, broker: BrokerId, majority: &[Host]) -> bool {
-        majority
-            .iter()
-            .any(|voter| !self.is_cut(Host::Broker(broker), *voter))
+        let has_link = |voter: &Host| !self.is_cut(Host::Broker(broker), *voter);
+        match self.active.filter(|active| majority.contains(active)) {
+            Some(active) => has_link(&active),
+            None => majority.iter().any(has_link),
+        }
     }
 }
 

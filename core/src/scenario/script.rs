@@ -49,6 +49,7 @@ pub struct Statement {
     /// The indices of the steps that it expands to. Never empty.
     pub steps: Range<usize>,
     pub(super) failed_voters: u16,
+    pub(super) active_voter: Option<usize>,
     /// The action for an arbitrary broker, if the statement's first target is a zone.
     pub(super) on_zone: Option<Action>,
     /// Whether the statement itself names an action on the controller or on a link to it.
@@ -89,6 +90,11 @@ impl Statement {
     /// Whether the voter at this position is down, unresponsive or cut off from the majority after this statement.
     pub fn leaves_voter_failed(&self, place: usize) -> bool {
         place < u16::BITS as usize && self.failed_voters >> place & 1 == 1
+    }
+
+    /// The position of the voter that is active or being elected after this statement, if the script names the first.
+    pub fn active_voter(&self) -> Option<usize> {
+        self.active_voter
     }
 
     /// The verb and the zone, if the statement acts on exactly one zone.
@@ -243,6 +249,7 @@ impl From<Scenario> for Script {
                 line,
                 steps: index..index + 1,
                 failed_voters: 0,
+                active_voter: None,
                 on_zone: None,
                 on_controller: is_on_controller(&step.action),
             })

@@ -2,7 +2,7 @@
 
 use super::error::{Expected, SettingError};
 use super::names;
-use super::placement::{Placement, read_voters};
+use super::placement::{Placement, Voters, read_voters};
 use crate::clients::Client;
 use crate::kafka::settings::Settings;
 
@@ -27,7 +27,7 @@ impl Default for Setup {
 impl Setup {
     pub fn new(settings: Settings) -> Setup {
         Setup {
-            placement: Placement::new(&settings, Vec::new()),
+            placement: Placement::new(&settings, Voters::default()),
             settings,
             client: None,
             rules: Vec::new(),
@@ -55,7 +55,7 @@ impl Setup {
             .filter_map(|(index, error)| Some((*places.get(index)?, error)))
             .collect();
 
-        let mut voters = self.placement.voters().to_vec();
+        let mut voters = self.placement.voters.clone();
         for (count, &place) in of_voters.iter().enumerate() {
             let (name, value) = pairs[place];
             match read_voters(value) {

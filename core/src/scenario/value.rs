@@ -372,6 +372,15 @@ pub enum Action {
     Check,
 }
 
+impl Action {
+    /// The active controller loses the other voters, which elect a new one after
+    /// [`QUORUM_FETCH_TIMEOUT`](crate::sim::QUORUM_FETCH_TIMEOUT). The script continues meanwhile.
+    pub const CONTROLLER_FAILOVER: Action = Action::Cut(Node::Controller, Node::Controller);
+
+    /// The active controller reaches the other voters again. It stays active unless they have already elected another.
+    pub const CONTROLLER_RETURN: Action = Action::HealLink(Node::Controller, Node::Controller);
+}
+
 /// The timeout of a waiting step. The run then continues, and the step's outcome is
 /// [`StepOutcome::NeverHappened`].
 pub const AWAIT_LIMIT: Millis = Millis(120_000);

@@ -29,7 +29,7 @@ pub enum Due {
         /// Whether a response was sent and then lost.
         response_lost: bool,
     },
-    /// The transaction coordinator wakes up to check its deadlines.
+    /// The transaction coordinator and the voters wake up to check their deadlines.
     Coordinator(Coordinated),
     /// A timer fires.
     Timer {
@@ -40,7 +40,7 @@ pub enum Due {
     },
 }
 
-/// A wake-up for the transaction coordinator. It carries no data, because the coordinator tracks its own deadlines.
+/// A wake-up for the transaction coordinator or the voters. It carries no data, because they track their own deadlines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Coordinated;
 

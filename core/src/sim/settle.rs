@@ -32,6 +32,9 @@ pub fn run_status(simulation: &Simulation, recorder: &Recorder) -> RunStatus {
     if progress.next < simulation.scenario.steps.len() || progress.active.is_some() {
         return RunStatus::Until(Millis(u64::MAX));
     }
+    if let Some(failover) = simulation.failover {
+        return RunStatus::Until(failover.ends);
+    }
     let producer = &simulation.cluster.producer;
     if producer.is_busy() && simulation.now <= producer.deadline {
         return RunStatus::Until(producer.deadline.plus(Millis(1)));

@@ -4,6 +4,7 @@
 use super::agenda::{Agenda, Due, Stalls, is_recurring};
 use super::connections::Connections;
 use super::event_log::Recorder;
+use super::failover::Failover;
 use super::isr_order::IsrOrder;
 use super::network::{Fate, Network, Waiting, is_request};
 use super::progress::Progress;
@@ -42,6 +43,7 @@ pub struct Simulation {
     pub now: Millis,
     /// The earliest time at which brokers can reconnect to a restarted controller.
     pub controller_found_at: Millis,
+    pub(crate) failover: Option<Failover>,
     pub(super) stalls: Stalls,
     /// The brokers whose disk was wiped and whose new log directory the controller does not know yet.
     pub(super) new_disks: BrokerSet,
@@ -146,6 +148,7 @@ impl Simulation {
             progress,
             now: Millis(0),
             controller_found_at: Millis(0),
+            failover: None,
         };
         if let Some(identity) = simulation.progress.transaction {
             simulation.track_transaction(identity, None);
@@ -275,7 +278,10 @@ impl Simulation {
                     );
                 }
             }
-            Due::Coordinator(_) => recorder.begin(self.now, None),
+            Due::Coordinator(_) => {
+                recorder.begin(self.now, None);
+                self.finish_failover(recorder);
+            }
             Due::Timer { timer, set_by } => self.input(recorder, set_by, &Input::Timer(timer)),
         }
     }

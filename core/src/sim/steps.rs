@@ -14,10 +14,6 @@ use crate::kafka::producer::CallState;
 use crate::kafka::settings::{FetchMode, ProducerMetadata};
 use crate::scenario::value::{AWAIT_LIMIT, Action, StepOutcome, When};
 
-/// The delay before brokers reconnect to a restarted controller (`reconnect.backoff.max.ms`). On a
-/// real cluster, a pending ISR proposal was still undecided 0.8 s after the restart.
-const RECONNECT_BACKOFF_MAX: Millis = Millis(1_000);
-
 /// The time that a script's `fetch` step allows for each round trip. It exceeds one fetch back-off plus one fetch wait.
 const ROUND_LIMIT: Millis = Millis(10_000);
 
@@ -215,9 +211,10 @@ impl Simulation {
             | Action::PowerLoss { .. }
             | Action::Start { .. }
             | Action::Bounce { .. } => self.perform_process(action, event, recorder),
-            Action::KillController | Action::StartController => {
-                self.perform_controller(action, event, recorder)
-            }
+            Action::KillController => self.kill_controller(recorder),
+            Action::StartController => self.start_controller(event, recorder),
+            &Action::CONTROLLER_FAILOVER => self.begin_failover(recorder),
+            &Action::CONTROLLER_RETURN => self.cancel_failover(event, recorder),
             Action::Consume { .. } | Action::ListOffset { .. } | Action::EpochEnd { .. } => {
                 self.perform_query(index, action, recorder)
             }
@@ -318,40 +315,6 @@ impl Simulation {
         });
         if matches!(action, Action::Bounce { .. }) {
             self.close_connections(Node::Broker(broker));
-        }
-        StepOutcome::Done
-    }
-
-    fn perform_controller(
-        &mut self,
-        action: &Action,
-        event: EventId,
-        recorder: &mut Recorder,
-    ) -> StepOutcome {
-        let now = self.now;
-        let stops = *action == Action::KillController;
-        if self.cluster.controller.running != stops {
-            return StepOutcome::Impossible(if stops {
-                "the controller is down"
-            } else {
-                "the controller is running"
-            });
-        }
-        let kind = if stops {
-            EventKind::ControllerStopped
-        } else {
-            EventKind::ControllerStarted
-        };
-        self.tell(recorder, kind, Rule::Script);
-        if stops {
-            self.cluster.controller.stop();
-            self.node_died(Node::Controller);
-        } else {
-            self.controller_found_at = now.plus(RECONNECT_BACKOFF_MAX);
-            self.with_outputs(recorder, Some(event), |simulation, outputs| {
-                simulation.cluster.controller.restart(now);
-                simulation.cluster.controller.publish(outputs);
-            });
         }
         StepOutcome::Done
     }

@@ -4,14 +4,16 @@ use crate::support::*;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
+use highwater_core::scenario::value::StepOutcome;
 use highwater_core::scenario::{Script, parse, print_step};
 use highwater_core::sim::verdict::Unavailable;
-use highwater_core::sim::{self, Simulation, verdict};
+use highwater_core::sim::{self, Run, Simulation, verdict};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
 const TWO_ZONES: &str = "set broker.rack=1:a,2:a,3:b";
 const SITES: &str = "voters=zone:a,zone:b,zone:c";
+const ACTIVE: &str = "voters=1:active,2,3";
 
 fn parsed(text: &str) -> Script {
     Script::parse(&text.replace(" / ", "\n")).unwrap()
@@ -84,6 +86,53 @@ fn zones_and_voters_expand_in_the_right_order() {
             "start leader=3 isr=zone:b / broker 1 down / broker 2 down / at 1s check",
             "at 0ms kill-controller / at 1s check",
         ),
+        (ACTIVE, "then kill 2", "then kill 2"),
+        (
+            ACTIVE,
+            "then kill 1 / then kill 2",
+            "then kill 1, cut controller controller / then kill 2, kill-controller",
+        ),
+        (
+            ACTIVE,
+            "then kill zone:a",
+            "then kill 1, kill 2, kill-controller",
+        ),
+        (
+            ACTIVE,
+            "then restart 1",
+            "then stop 1, cut controller controller, start-controller, start 1",
+        ),
+        (ACTIVE, "then cut 1 2", "then cut 1 2, cut-controller 2"),
+        (
+            ACTIVE,
+            "then freeze 1 / after 1s thaw 1 / then kill 2",
+            "then freeze 1, cut controller controller / after 1s thaw 1, heal-link controller controller / then kill 2",
+        ),
+        (
+            ACTIVE,
+            "then freeze 1 / after 3s thaw 1 / then kill 2",
+            "then freeze 1, cut controller controller / after 3s thaw 1 / then kill 2, cut controller controller",
+        ),
+        (
+            ACTIVE,
+            "start leader=2 isr=2,3 / broker 1 down / at 1s check",
+            "at 1s check",
+        ),
+        (
+            "version=2.8 voters=1:active,2,3",
+            "then kill 1",
+            "then kill 1",
+        ),
+        (
+            "voters=zone:a,zone:b,zone:c:active",
+            "then kill zone:c",
+            "then cut controller controller",
+        ),
+        (
+            "voters=zone:a,zone:b,zone:active",
+            "then kill zone:active",
+            "then wait 0ms",
+        ),
         (SITES, "then kill zone:a", "then kill 1, kill 2"),
         (
             SITES,
@@ -126,6 +175,14 @@ fn errors_name_the_position_and_the_expected_values() {
             "line 1, column 12: found `1,1`, expected 1 to 9 broker ids with commas between them, each once",
         ),
         (
+            "set voters=1:active,2:active,3",
+            "line 1, column 5: found `:active`, expected it only once",
+        ),
+        (
+            "set voters=1,2:actve,3",
+            "line 1, column 14: found `2:actve`, expected a broker id or zone:NAME; write `2:active`?",
+        ),
+        (
             "set voters=1 voters=2",
             "line 1, column 14: found `voters`, expected it only once",
         ),
@@ -158,7 +215,7 @@ fn a_change_of_racks_or_voters_changes_the_run() {
 #[test]
 fn a_printed_script_keeps_its_client_zones_and_voters() {
     let script = parsed(&format!(
-        "{TWO_ZONES} {SITES} client=sarama acks=all / then kill zone:a"
+        "{TWO_ZONES} {SITES}:active client=sarama acks=all / then kill zone:a"
     ));
     let again = parsed(&script.to_string());
     assert_eq!(again.scenario(), script.scenario());
@@ -193,6 +250,64 @@ fn five_placements_lose_their_worst_zone() {
         );
         assert_eq!(verdict.lost().count(), 0);
     }
+}
+
+fn fencings(run: &Run) -> Vec<u64> {
+    times(run, |kind| matches!(kind, EventKind::BrokerFenced { .. }))
+}
+
+#[test]
+fn the_loss_of_the_active_controller_adds_its_election_and_a_new_session() {
+    for fault in ["kill", "freeze", "blackhole", "isolate", "wipe"] {
+        let fenced = |voters| fencings(&run(&format!("set voters={voters} / at 5s {fault} 1")));
+        assert_eq!(fenced("1,2:active,3"), fenced("1,2,3"), "{fault}");
+        // The first session check after 5 s + 2 s + 9 s.
+        assert_eq!(fenced("1:active,2,3"), [16_875], "{fault}");
+    }
+}
+
+#[test]
+fn an_election_delays_no_later_step() {
+    let began = |voters| {
+        let script = parsed(&format!(
+            "set voters={voters} / at 1s kill 1 / after 500ms produce / after 0 wait 3s / after 1s check / at 6s check"
+        ));
+        let run = sim::run(script.scenario());
+        assert!(
+            run.steps
+                .iter()
+                .all(|step| step.outcome == StepOutcome::Done)
+        );
+        let first_steps = script
+            .statements()
+            .iter()
+            .map(|statement| statement.steps.start);
+        Vec::from_iter(first_steps.map(|step| run.steps[step].began))
+    };
+    assert_eq!(began("1:active,2,3"), began("1,2,3"));
+}
+
+#[test]
+fn only_a_new_controller_restarts_the_sessions() {
+    let fenced = |steps| {
+        fencings(&run(&format!(
+            "set rf=4 voters=1,2:active,3 / at 1s kill 4 / {steps}"
+        )))
+    };
+    assert_eq!(
+        fenced("at 5s freeze 2 / at 6s thaw 2"),
+        fenced("at 5s check")
+    );
+    assert_eq!(fenced("at 5s freeze 2 / at 8s thaw 2"), [16_875]);
+    assert_eq!(fenced("at 5s stop 2").last(), Some(&14_625));
+}
+
+#[test]
+fn a_lost_majority_ends_the_election() {
+    let run = run(&format!(
+        "set {ACTIVE} / at 1s kill 1 / at 2s kill 2 / at 30s check"
+    ));
+    assert!(!run.last().cluster().controller.running && fencings(&run).is_empty());
 }
 
 /// The zone of each of brokers 1 to 4.
@@ -255,12 +370,13 @@ proptest! {
     #[test]
     fn no_leader_is_elected_without_a_majority(
         racks in racks(),
+        voters in prop::sample::select(&["1,2,3", "1:active,2,3", "1,2,3:active"][..]),
         steps in prop::collection::vec(
-            (prop::sample::select(&["1ms", "3s", "12s", "70s"][..]), prop::sample::select(VERBS), 0..4usize, any::<bool>()),
+            (prop::sample::select(&["1ms", "1s", "3s", "12s", "70s"][..]), prop::sample::select(VERBS), 0..4usize, any::<bool>()),
             1..8,
         ),
     ) {
-        let mut text = format!("{} voters=1,2,3 replica.fetch.wait.max.ms=5000 fetch.max.wait.ms=5000", header(racks));
+        let mut text = format!("{} voters={voters} replica.fetch.wait.max.ms=5000 fetch.max.wait.ms=5000", header(racks));
         for (pause, verb, member, whole_zone) in steps {
             let target = if whole_zone { format!("zone:{}", racks[member]) } else { (member + 1).to_string() };
             text += &format!(" / after {pause} {verb} {target}");

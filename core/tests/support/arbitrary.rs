@@ -376,7 +376,15 @@ impl Choices<'_> {
             },
             23 => Action::LoseNext { from, to },
             24 => self
-                .one_of(&[Action::KillController, Action::StartController].each_ref())
+                .one_of(
+                    &[
+                        Action::KillController,
+                        Action::StartController,
+                        Action::CONTROLLER_FAILOVER,
+                        Action::CONTROLLER_RETURN,
+                    ]
+                    .each_ref(),
+                )
                 .clone(),
             25 => Action::HoldAlterPartition(broker),
             26 => Action::ReleaseAlterPartition(broker),

@@ -233,7 +233,13 @@ fn is_same_kind(a: &Action, b: &Action) -> bool {
 }
 
 pub(crate) fn is_on_controller(action: &Action) -> bool {
-    matches!(action, Action::KillController | Action::StartController)
+    matches!(
+        *action,
+        Action::KillController
+            | Action::StartController
+            | Action::CONTROLLER_FAILOVER
+            | Action::CONTROLLER_RETURN
+    )
 }
 
 struct Builder<'a> {

@@ -201,6 +201,8 @@ fn links(text: &Text, action: &Action) -> String {
         Action::HealAll => say!(text, StepHealAll),
         Action::CutController(broker) => say!(text, StepCutController, broker = *broker),
         Action::HealController(broker) => say!(text, StepHealController, broker = *broker),
+        &Action::CONTROLLER_FAILOVER => say!(text, StepFailover),
+        &Action::CONTROLLER_RETURN => say!(text, StepControllerReturn),
         Action::Cut(from, to) => say!(text, StepCut, from = *from, to = *to),
         Action::HealLink(from, to) => say!(text, StepHealLink, from = *from, to = *to),
         Action::Slow { from, to, latency } => {

@@ -121,6 +121,9 @@ fn obstacle(action: &Action, acks: Acks, transactional: bool) -> Option<&'static
         | Action::Unfence(_)
         | Action::ProposeIsr(_)
         | Action::IsrCheck(_) => "Kafka has no way to force this",
+        &Action::CONTROLLER_FAILOVER | &Action::CONTROLLER_RETURN => {
+            "a recorded script has one controller"
+        }
         Action::KillController if transactional => {
             "the transaction coordinator runs in the controller's process"
         }

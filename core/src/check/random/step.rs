@@ -105,6 +105,10 @@ fn process(draft: &mut Draft) -> Action {
             clean: None,
             wait: draft.random.once_in(2),
         },
+        14 if keep.0 % 2 == 1 => {
+            draft.remedies.push(Action::CONTROLLER_RETURN);
+            Action::CONTROLLER_FAILOVER
+        }
         14 => Action::KillController,
         _ => Action::StartController,
     }

@@ -255,9 +255,10 @@ impl ClusterSnapshot {
         instant: Instant,
         columns: u64,
     ) -> ClusterSnapshot {
+        let snapshot = ClusterSnapshot::new(run, instant, columns);
         ClusterSnapshot {
-            zones: Zones::new(script, run, instant),
-            ..ClusterSnapshot::new(run, instant, columns)
+            zones: Zones::new(script, run, instant, snapshot.controller_up),
+            ..snapshot
         }
     }
 

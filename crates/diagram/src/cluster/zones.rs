@@ -1,6 +1,7 @@
 //! The zones and voters of the cluster view.
 
 use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::scenario::{Script, Statement, Voter};
 use highwater_core::sim::{Instant, Run};
 
@@ -13,6 +14,8 @@ pub struct Zone {
     pub brokers: Vec<BrokerId>,
     /// For each separate controller in the zone, whether it works.
     pub controllers: Vec<bool>,
+    /// The index in `controllers` of the active controller, if it is known to be one of them.
+    pub active: Option<usize>,
 }
 
 /// The zones and voters at one instant. Empty if the script has none.
@@ -22,11 +25,13 @@ pub struct Zones {
     pub all: Vec<Zone>,
     /// Each voter, and whether it works: it runs, responds and is not cut off from the majority.
     pub voters: Vec<(Voter, bool)>,
+    /// The active controller, if the script names it.
+    pub active: Option<Voter>,
 }
 
 impl Zones {
     /// Describes the zones after the last statement that has begun at `instant`.
-    pub fn new(script: &Script, run: &Run, instant: Instant) -> Zones {
+    pub fn new(script: &Script, run: &Run, instant: Instant, controller_up: bool) -> Zones {
         let placement = script.placement();
         let has_begun = |statement: &Statement| {
             let event = run
@@ -39,16 +44,23 @@ impl Zones {
         let last = statements[..statements.partition_point(has_begun)].last();
         let works = |place| !last.is_some_and(|last| last.leaves_voter_failed(place));
         let voters = Vec::from_iter(placement.voters().iter().cloned().zip((0..).map(works)));
-        let zone = |name: &str| Zone {
-            name: name.to_owned(),
-            brokers: placement.brokers_in(name),
-            controllers: (voters.iter())
-                .filter(|(voter, _)| matches!(voter, Voter::Zone(zone) if zone == name))
-                .map(|(_, works)| *works)
-                .collect(),
+        let is_kraft = script.settings().rules.controller == ControllerKind::KRaft;
+        let active = last.map_or(placement.active_voter(), Statement::active_voter);
+        let active = active.filter(|_| controller_up && is_kraft);
+        let zone = |name: &str| {
+            let is_inside =
+                |place: &usize| matches!(&voters[*place].0, Voter::Zone(zone) if zone == name);
+            let places = || (0..voters.len()).filter(is_inside);
+            Zone {
+                name: name.to_owned(),
+                brokers: placement.brokers_in(name),
+                controllers: places().map(works).collect(),
+                active: places().position(|place| Some(place) == active),
+            }
         };
         Zones {
             all: placement.zones().into_iter().map(zone).collect(),
+            active: active.map(|place| voters[place].0.clone()),
             voters,
         }
     }

@@ -14,7 +14,7 @@ use highwater_summary::Faults;
 
 use super::rows::Frame;
 use super::{clients, partition};
-use crate::scenes::{LONG_PAUSE, Opening, Scene};
+use crate::scenes::{LONG_PAUSE, Opening, Scene, is_on_controller};
 use crate::steps::labels::duration;
 
 /// The most phrases in one line.
@@ -152,10 +152,15 @@ fn failed_step(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
 fn quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
     let steps = scene.steps.iter().filter(|_| scene.steps.len() > 1);
     let mut actions = steps.map(|step| &run.scenario.steps[*step as usize].action);
-    actions.find_map(|action| match action {
-        Action::KillController => Some(say!(text, SceneQuorumLost)),
-        Action::StartController => Some(say!(text, SceneQuorumBack)),
-        _ => None,
+    let first = actions.find(|action| is_on_controller(action))?;
+    Some(match *first {
+        Action::CONTROLLER_FAILOVER => match actions.next() {
+            Some(Action::StartController) => say!(text, SceneHandover),
+            _ => say!(text, SceneFailover),
+        },
+        Action::CONTROLLER_RETURN => say!(text, SceneControllerStays),
+        Action::KillController => say!(text, SceneQuorumLost),
+        _ => say!(text, SceneQuorumBack),
     })
 }
 

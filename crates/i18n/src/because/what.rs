@@ -33,6 +33,9 @@ impl Narrator<'_> {
             EventKind::BrokerUnfenced { broker } if event.skips_new_disk().is_some() => {
                 say!(text, UnfencedNewDisk, broker = *broker)
             }
+            EventKind::ControllerStarted if event.elects_controller() => {
+                say!(text, ControllerElected)
+            }
             EventKind::Diverged { broker, .. } if event.removes_nothing() => {
                 say!(text, NothingToTruncate, broker = *broker)
             }

@@ -7,6 +7,7 @@ use highwater_core::kafka::broker::Process;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Acks;
+use highwater_core::scenario::Voter;
 use highwater_i18n::arg::broker_list;
 use highwater_i18n::{Arg, Text, say};
 
@@ -41,11 +42,11 @@ pub fn roles(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) 
         labels.push(Tone::Info.label("ISR").term("isr"));
     }
     if parts.controller && snapshot.zones.is_voter(id) {
-        labels.push(
-            Tone::Quiet
-                .label(say!(text, ClusterVoter))
-                .term("controller"),
-        );
+        labels.push(voter(
+            text,
+            true,
+            snapshot.zones.active == Some(Voter::Broker(id)),
+        ));
     }
     labels
 }
@@ -62,14 +63,17 @@ pub fn topic(text: &Text, snapshot: &ClusterSnapshot) -> Vec<Label> {
 
 /// One label for each separate controller in a zone.
 pub fn zone_voters(text: &Text, zone: &Zone) -> Vec<Label> {
-    let label = |works: &bool| match works {
-        true => Tone::Quiet.label(say!(text, ClusterVoter)),
-        false => Tone::Bad.label(say!(text, ClusterVoterFailed)),
+    let label = |(place, works): (usize, &bool)| voter(text, *works, zone.active == Some(place));
+    zone.controllers.iter().enumerate().map(label).collect()
+}
+
+fn voter(text: &Text, works: bool, is_active: bool) -> Label {
+    let label = match (works, is_active) {
+        (false, _) => Tone::Bad.label(say!(text, ClusterVoterFailed)),
+        (true, true) => Tone::Info.label(say!(text, ClusterVoterActive)),
+        (true, false) => Tone::Quiet.label(say!(text, ClusterVoter)),
     };
-    zone.controllers
-        .iter()
-        .map(|works| label(works).term("controller"))
-        .collect()
+    label.term("controller")
 }
 
 /// Labels for a node's current state, shown at the bottom of its box in the cluster view.

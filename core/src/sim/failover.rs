@@ -1,0 +1,116 @@
+//! Stops and starts the controller, and runs the election that follows the loss of KRaft's active controller.
+
+use super::agenda::{Coordinated, Due};
+use super::event_log::Recorder;
+use super::simulation::Simulation;
+use crate::kafka::cause::{Cause, Quantity, Rule};
+use crate::kafka::event::EventKind;
+use crate::kafka::ids::{EventId, Millis};
+use crate::kafka::message::Node;
+use crate::scenario::value::StepOutcome;
+
+/// The time from the loss of the active controller until another voter takes over: Kafka's default
+/// `controller.quorum.fetch.timeout.ms`.
+pub const QUORUM_FETCH_TIMEOUT: Millis = Millis(2_000);
+
+/// The delay before brokers reconnect to a restarted controller (`reconnect.backoff.max.ms`). On a
+/// real cluster, a pending ISR proposal was still undecided 0.8 s after the restart.
+const RECONNECT_BACKOFF_MAX: Millis = Millis(1_000);
+
+/// A pending election of the active controller.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Failover {
+    pub ends: Millis,
+    /// Whether only one voter was lost, so that the next to return is the previous controller.
+    pub is_reversible: bool,
+    /// The loss of the previous controller.
+    trigger: EventId,
+}
+
+impl Simulation {
+    pub(super) fn kill_controller(&mut self, recorder: &mut Recorder) -> StepOutcome {
+        if self.cluster.controller.running {
+            self.stop_controller(recorder);
+        } else if self.failover.take().is_none() {
+            return StepOutcome::Impossible("the controller is down");
+        }
+        StepOutcome::Done
+    }
+
+    pub(super) fn start_controller(
+        &mut self,
+        step: EventId,
+        recorder: &mut Recorder,
+    ) -> StepOutcome {
+        if self.cluster.controller.running {
+            return StepOutcome::Impossible("the controller is running");
+        }
+        self.tell(recorder, EventKind::ControllerStarted, Rule::Script);
+        self.activate_controller(step, recorder);
+        StepOutcome::Done
+    }
+
+    pub(super) fn begin_failover(&mut self, recorder: &mut Recorder) -> StepOutcome {
+        if self.cluster.controller.running {
+            let trigger = self.stop_controller(recorder);
+            let ends = self.now.plus(QUORUM_FETCH_TIMEOUT);
+            self.failover = Some(Failover {
+                ends,
+                is_reversible: true,
+                trigger,
+            });
+            self.agenda.add(ends, Due::Coordinator(Coordinated));
+        } else if let Some(failover) = &mut self.failover {
+            failover.is_reversible = false;
+        } else {
+            return StepOutcome::Impossible("the controller is down");
+        }
+        StepOutcome::Done
+    }
+
+    /// Lets the active controller go on, with the sessions that it had, if the voters have not replaced it yet.
+    pub(super) fn cancel_failover(
+        &mut self,
+        step: EventId,
+        recorder: &mut Recorder,
+    ) -> StepOutcome {
+        if self
+            .failover
+            .take_if(|failover| failover.is_reversible)
+            .is_some()
+        {
+            self.tell(recorder, EventKind::ControllerStarted, Rule::Script);
+            self.cluster.controller.running = true;
+            self.on_controller(step, recorder, |controller, _, out| controller.publish(out));
+        }
+        StepOutcome::Done
+    }
+
+    /// Activates the elected controller if the election is due.
+    pub(super) fn finish_failover(&mut self, recorder: &mut Recorder) {
+        let Some(failover) = self.failover.filter(|failover| failover.ends <= self.now) else {
+            return;
+        };
+        let cause = Cause::of(Rule::Script)
+            .by(failover.trigger)
+            .number(Quantity::Waited, QUORUM_FETCH_TIMEOUT);
+        let elected = recorder.event(|| (EventKind::ControllerStarted, cause));
+        self.activate_controller(elected, recorder);
+    }
+
+    fn stop_controller(&mut self, recorder: &mut Recorder) -> EventId {
+        let event = self.tell(recorder, EventKind::ControllerStopped, Rule::Script);
+        self.cluster.controller.stop();
+        self.node_died(Node::Controller);
+        event
+    }
+
+    fn activate_controller(&mut self, trigger: EventId, recorder: &mut Recorder) {
+        self.failover = None;
+        self.controller_found_at = self.now.plus(RECONNECT_BACKOFF_MAX);
+        self.on_controller(trigger, recorder, |controller, context, out| {
+            controller.restart(context.now);
+            controller.publish(out);
+        });
+    }
+}
