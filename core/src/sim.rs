@@ -67,6 +67,7 @@ mod transaction_state;
 mod transactions;
 pub mod verdict;
 pub mod waits;
+mod zookeeper;
 
 pub use agenda::Due;
 pub use cluster_steps::latest_at_leader;

@@ -23,6 +23,7 @@ mod reassignment;
 mod registration;
 #[cfg(test)]
 mod tests;
+mod vacancy;
 mod zookeeper;
 
 use super::map::Map;
@@ -114,6 +115,8 @@ struct Step<'a, S> {
     /// A broker whose disk was replaced. It cannot be elected, because the partition's metadata still refers to the log
     /// directory on the old disk.
     new_disk: Option<BrokerId>,
+    /// False while ZooKeeper runs but no broker can act as the controller.
+    has_controller: bool,
 }
 
 impl<'a, S> Step<'a, S> {
@@ -124,6 +127,7 @@ impl<'a, S> Step<'a, S> {
             now,
             sink,
             new_disk: None,
+            has_controller: true,
         }
     }
 

@@ -153,6 +153,11 @@ impl Simulation {
         if matches!(action, Action::Elect(_) | Action::SetConfig(_)) && self.admin_call_fails() {
             return StepOutcome::Impossible(NO_BROKER_RUNNING);
         }
+        if self.is_zookeeper_alone()
+            && let Some(outcome) = self.perform_without_controller(action, event, recorder)
+        {
+            return outcome;
+        }
         let result = match action.clone() {
             Action::Fence(broker) => self.on_controller(event, recorder, |c, context, out| {
                 c.fence(context.rules(), context.settings, context.now, broker, out)

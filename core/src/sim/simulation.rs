@@ -44,6 +44,8 @@ pub struct Simulation {
     /// The earliest time at which brokers can reconnect to a restarted controller.
     pub controller_found_at: Millis,
     pub(crate) failover: Option<Failover>,
+    /// Whether ZooKeeper sessions have ended since a broker last acted as the controller.
+    pub(super) unhandled_failures: bool,
     pub(super) stalls: Stalls,
     /// The brokers whose disk was wiped and whose new log directory the controller does not know yet.
     pub(super) new_disks: BrokerSet,
@@ -149,6 +151,7 @@ impl Simulation {
             now: Millis(0),
             controller_found_at: Millis(0),
             failover: None,
+            unhandled_failures: false,
         };
         if let Some(identity) = simulation.progress.transaction {
             simulation.track_transaction(identity, None);
@@ -228,11 +231,13 @@ impl Simulation {
                 self.now = at.max(self.now);
                 self.begin_step(recorder);
                 self.update_reachability();
+                self.handle_missed_failures(recorder);
                 self.resume_clients(recorder);
                 true
             }
             (_, Some(at)) if at <= until => {
                 self.take_due(recorder);
+                self.handle_missed_failures(recorder);
                 self.resume_clients(recorder);
                 true
             }
@@ -282,6 +287,10 @@ impl Simulation {
                 recorder.begin(self.now, None);
                 self.finish_failover(recorder);
             }
+            Due::Timer {
+                timer: timer @ (Timer::SessionCheck | Timer::LeaderRebalance),
+                ..
+            } if self.is_zookeeper_alone() => self.fire_without_controller(timer, recorder),
             Due::Timer { timer, set_by } => self.input(recorder, set_by, &Input::Timer(timer)),
         }
     }

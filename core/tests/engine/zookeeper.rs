@@ -129,3 +129,51 @@ fn a_change_of_release_keeps_the_chosen_controller() {
     );
     assert_eq!(upgraded("set version=2.8"), ControllerKind::KRaft);
 }
+
+fn partition_changes(run: &Run) -> Vec<u64> {
+    times(run, |kind| {
+        matches!(kind, EventKind::PartitionChanged { .. })
+    })
+}
+
+#[test]
+fn nothing_changes_while_no_broker_can_be_the_controller() {
+    for release in ["0.10", "2.0", "2.8", "3.9 rule.controller=zookeeper"] {
+        for (fault, remedy) in [
+            ("kill", "start"),
+            ("freeze", "thaw"),
+            ("blackhole", "heal"),
+            ("isolate", "heal"),
+        ] {
+            for first in 1..=3 {
+                let script = format!(
+                    "set version={release} defaults=kafka / then produce / then {fault} 1,2,3 / after 1s elect 2 \
+                     / at 60s {remedy} {first} / after 5s check"
+                );
+                let run = run(&script);
+                assert!(partition_changes(&run)[0] >= 60_000, "{script}");
+                assert_eq!(leadership(&run).0, Some(first), "{script}");
+            }
+        }
+    }
+    let run = report("zookeeper-all-down");
+    assert_eq!(leadership(&run), (Some(1), vec![1, 2]));
+    assert!(record(&run, 4).acknowledged.is_some());
+}
+
+#[test]
+fn a_controller_that_resumes_handles_the_sessions_that_ended_meanwhile() {
+    for release in ["2.0", "2.8"] {
+        let run = run(&format!(
+            "set version={release} / at 0 kill 1 / at 6s freeze 2,3 / at 12s thaw 2,3"
+        ));
+        assert_eq!(partition_changes(&run), [12_000]);
+        assert_eq!(leadership(&run), (Some(2), vec![2, 3]));
+    }
+}
+
+#[test]
+fn a_broker_without_a_replica_can_be_the_controller() {
+    let run = run("set version=2.8 brokers=1,2,3,4 / then kill 1,2,3");
+    assert_eq!(leadership(&run), (None, vec![3]));
+}

@@ -37,20 +37,24 @@ impl Controller {
             |controller, step| match change {
                 ConfigChange::MinInsyncReplicas(value) => controller.set_min_isr(step, value),
                 ConfigChange::UncleanLeaderElection(value) => {
-                    let changed = controller.config.unclean_leader_election != value;
-                    controller.config.unclean_leader_election = value;
-                    if changed {
-                        controller.advance_offset();
-                    }
-                    let trigger = config_set(step, "unclean.leader.election.enable", value, Ok(()));
-                    if value && step.zookeeper() {
-                        controller.zookeeper_unclean_enabled(step, trigger);
-                    }
+                    controller.set_unclean(step, value);
                     Ok(())
                 }
             },
         );
         answered.unwrap_or(Err(KafkaError::RequestTimedOut))
+    }
+
+    pub(super) fn set_unclean<S: Sink>(&mut self, step: &mut Step<'_, S>, value: bool) {
+        let changed = self.config.unclean_leader_election != value;
+        self.config.unclean_leader_election = value;
+        if changed {
+            self.advance_offset();
+        }
+        let trigger = config_set(step, "unclean.leader.election.enable", value, Ok(()));
+        if value && step.zookeeper() && step.has_controller {
+            self.zookeeper_unclean_enabled(step, trigger);
+        }
     }
 
     fn set_min_isr<S: Sink>(

@@ -22,12 +22,7 @@ impl Controller {
     ) {
         while let Some(broker) = self.stale_broker(settings, now) {
             let fenced = self.act(rules, settings, now, sink, |controller, step| {
-                let last = controller.brokers.get(&broker).map(|r| r.last_contact);
-                let cause = Cause::of(Rule::SessionExpired)
-                    .number(Quantity::LastContact(broker), last)
-                    .number(Quantity::Waited, now.since(last.unwrap_or(now)))
-                    .number(Quantity::SessionTimeout, settings.session_timeout);
-                controller.fence_now(step, broker, true, cause);
+                controller.expire(step, broker)
             });
             if fenced.is_none() {
                 return;
@@ -35,7 +30,16 @@ impl Controller {
         }
     }
 
-    fn stale_broker(&self, settings: &Settings, now: Millis) -> Option<BrokerId> {
+    pub(super) fn expire<S: Sink>(&mut self, step: &mut Step<'_, S>, broker: BrokerId) {
+        let last = self.brokers.get(&broker).map(|r| r.last_contact);
+        let cause = Cause::of(Rule::SessionExpired)
+            .number(Quantity::LastContact(broker), last)
+            .number(Quantity::Waited, step.now.since(last.unwrap_or(step.now)))
+            .number(Quantity::SessionTimeout, step.settings.session_timeout);
+        self.fence_now(step, broker, true, cause);
+    }
+
+    pub(super) fn stale_broker(&self, settings: &Settings, now: Millis) -> Option<BrokerId> {
         self.brokers
             .iter()
             .filter(|(_, r)| !r.fenced && now.since(r.last_contact) > settings.session_timeout)
@@ -57,12 +61,16 @@ impl Controller {
             return Err(KafkaError::BrokerIdNotRegistered);
         }
         self.act(rules, settings, now, sink, |controller, step| {
-            if let Some(registration) = controller.brokers.get_mut(&broker) {
-                registration.kept_fenced = true;
-            }
-            controller.fence_now(step, broker, true, Cause::of(Rule::Script));
+            controller.keep_fenced(step, broker)
         })
         .ok_or(KafkaError::RequestTimedOut)
+    }
+
+    pub(super) fn keep_fenced<S: Sink>(&mut self, step: &mut Step<'_, S>, broker: BrokerId) {
+        if let Some(registration) = self.brokers.get_mut(&broker) {
+            registration.kept_fenced = true;
+        }
+        self.fence_now(step, broker, true, Cause::of(Rule::Script));
     }
 
     /// Allows the broker's next heartbeat to unfence it.

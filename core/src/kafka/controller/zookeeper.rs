@@ -71,11 +71,8 @@ impl Controller {
     ) {
         // The controller runs on a broker, so when the last broker stops, no controller is left to update the
         // partition. That broker stays listed as leader. Observed on 0.10.2.2 to 2.0.1.
-        if !self
-            .brokers
-            .iter()
-            .any(|(id, r)| *id != broker && !r.fenced)
-        {
+        let is_last = self.brokers.iter().all(|(id, r)| *id == broker || r.fenced);
+        if is_last || !step.has_controller {
             return;
         }
         let mut isr = self.partition.isr.without(broker);
@@ -207,7 +204,7 @@ impl Controller {
     /// Elects the first live ISR member in assignment order
     /// (`OfflinePartitionLeaderElectionStrategy`). An unclean election falls back to the first live
     /// replica, which becomes the whole ISR.
-    fn offline_election(
+    pub(super) fn offline_election(
         &self,
         rules: &Rules,
         isr: BrokerSet,

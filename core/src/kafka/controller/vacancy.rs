@@ -1,0 +1,91 @@
+//! ZooKeeper while no broker is the controller, and the next controller's first steps (`kafka-rules.md` 5.8).
+
+use super::{Controller, Step};
+use crate::kafka::context::Context;
+use crate::kafka::event::ChangeReason;
+use crate::kafka::ids::BrokerId;
+use crate::kafka::sink::Sink;
+
+impl Controller {
+    /// Ends the expired sessions, and returns whether there were any.
+    pub(crate) fn expire_without_controller<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        sink: &mut S,
+    ) -> bool {
+        let before = self.offset;
+        while let Some(broker) = self
+            .stale_broker(context.settings, context.now)
+            .filter(|_| self.running)
+        {
+            self.act_without_controller(context, sink, |zookeeper, step| {
+                zookeeper.expire(step, broker)
+            });
+        }
+        self.offset != before
+    }
+
+    pub(crate) fn fence_without_controller<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        broker: BrokerId,
+        sink: &mut S,
+    ) {
+        self.act_without_controller(context, sink, |zookeeper, step| {
+            zookeeper.keep_fenced(step, broker)
+        });
+    }
+
+    pub(crate) fn set_unclean_without_controller<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        value: bool,
+        sink: &mut S,
+    ) {
+        self.act_without_controller(context, sink, |zookeeper, step| {
+            zookeeper.set_unclean(step, value)
+        });
+    }
+
+    fn act_without_controller<S: Sink>(
+        &mut self,
+        context: &Context<'_>,
+        sink: &mut S,
+        action: impl FnOnce(&mut Controller, &mut Step<'_, S>),
+    ) {
+        self.act(
+            context.rules(),
+            context.settings,
+            context.now,
+            sink,
+            |zookeeper, step| {
+                step.has_controller = false;
+                action(zookeeper, step);
+            },
+        );
+    }
+
+    /// Removes the brokers without a session from the ISR (`ReplicaStateMachine.startup`). Before 2.3 the partition
+    /// stays as it is unless a replica can lead.
+    pub(crate) fn remove_absent_brokers<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
+        let (rules, isr) = (context.rules(), self.partition.isr.clone());
+        let (_, winner, _) = self.offline_election(rules, isr.clone());
+        if winner.is_none() && !context.settings.release().clears_absent_leader_at_startup() {
+            return;
+        }
+        self.act(
+            rules,
+            context.settings,
+            context.now,
+            sink,
+            |controller, step| {
+                for broker in isr.iter() {
+                    if !controller.is_active(broker) {
+                        let reason = ChangeReason::SessionExpired(broker);
+                        controller.zookeeper_broker_failed(step, broker, reason, None);
+                    }
+                }
+            },
+        );
+    }
+}

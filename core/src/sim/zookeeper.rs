@@ -1,0 +1,91 @@
+//! Under ZooKeeper the controller is one of the brokers. While none of them works, sessions still expire, but nothing
+//! changes the leader or the ISR (`docs/kafka-rules.md`, section 5.8).
+
+use super::event_log::Recorder;
+use super::simulation::Simulation;
+use crate::kafka::broker::{Broker, Process};
+use crate::kafka::cluster::Input;
+use crate::kafka::error::KafkaError;
+use crate::kafka::ids::EventId;
+use crate::kafka::message::Node;
+use crate::kafka::rules::ControllerKind;
+use crate::kafka::sink::Timer;
+use crate::scenario::value::{Action, ConfigChange, StepOutcome};
+
+impl Simulation {
+    /// Whether ZooKeeper works, but no broker can act as the controller.
+    pub(super) fn is_zookeeper_alone(&self) -> bool {
+        let controller = &self.cluster.controller;
+        let can_control = |broker: &Broker| {
+            matches!(broker.process, Process::Running | Process::ShuttingDown)
+                && controller.is_active(broker.id)
+                && !self.is_unresponsive(broker.id)
+                && !self
+                    .network
+                    .is_cut(Node::Broker(broker.id), Node::Controller)
+        };
+        self.cluster.settings.rules.controller == ControllerKind::ZooKeeper
+            && controller.running
+            && !self.cluster.brokers.iter().any(can_control)
+    }
+
+    /// Fires one of the controller's timers while ZooKeeper is alone.
+    pub(super) fn fire_without_controller(&mut self, timer: Timer, recorder: &mut Recorder) {
+        if timer == Timer::SessionCheck {
+            self.with_outputs(recorder, None, |simulation, outputs| {
+                simulation.unhandled_failures |= simulation
+                    .cluster
+                    .with_controller(simulation.now, |zookeeper, context| {
+                        zookeeper.expire_without_controller(context, outputs)
+                    });
+            });
+        }
+        // A stopped controller only sets the timer again.
+        self.cluster.controller.running = false;
+        self.input(recorder, None, &Input::Timer(timer));
+        self.cluster.controller.running = true;
+    }
+
+    /// Performs an admin step while ZooKeeper is alone. Returns `None` if that makes no difference to the step.
+    pub(super) fn perform_without_controller(
+        &mut self,
+        action: &Action,
+        event: EventId,
+        recorder: &mut Recorder,
+    ) -> Option<StepOutcome> {
+        match *action {
+            Action::Elect(_) | Action::Reassign(_) | Action::CancelReassignment => {
+                return Some(StepOutcome::Error(KafkaError::RequestTimedOut));
+            }
+            Action::Fence(broker) => {
+                self.unhandled_failures = true;
+                self.on_controller(event, recorder, |zookeeper, context, out| {
+                    zookeeper.fence_without_controller(context, broker, out)
+                });
+            }
+            Action::SetConfig(ConfigChange::UncleanLeaderElection(value)) => {
+                self.on_controller(event, recorder, |zookeeper, context, out| {
+                    zookeeper.set_unclean_without_controller(context, value, out)
+                });
+            }
+            _ => return None,
+        }
+        Some(StepOutcome::Done)
+    }
+
+    /// Lets the first broker that works again handle the sessions that ended while there was no controller.
+    pub(super) fn handle_missed_failures(&mut self, recorder: &mut Recorder) {
+        if self.unhandled_failures && self.cluster.controller.running && !self.is_zookeeper_alone()
+        {
+            self.unhandled_failures = false;
+            let trigger = recorder.trigger();
+            self.with_outputs(recorder, trigger, |simulation, outputs| {
+                simulation
+                    .cluster
+                    .with_controller(simulation.now, |controller, context| {
+                        controller.remove_absent_brokers(context, outputs)
+                    });
+            });
+        }
+    }
+}
