@@ -82,25 +82,24 @@ impl Producer {
         lookup: LeaderLookup,
         sink: &mut S,
     ) -> SendId {
-        let send = self.enqueue(context, &spec, sink);
+        let owns = |own: &Identity| spec.stamp.is_some_and(|stamp| stamp.id == own.id);
+        let send = self.enqueue(context, &spec, self.identities.iter().rposition(owns), sink);
         self.dispatch(context, lookup, sink);
         send
     }
 
-    /// Queues a batch without sending it.
+    /// Queues a batch of the idempotent producer `identity`, if any, without sending it.
     pub(crate) fn enqueue<S: Sink>(
         &mut self,
         context: &Context<'_>,
         spec: &CallSpec,
+        identity: Option<usize>,
         sink: &mut S,
     ) -> SendId {
         let settings = context.settings;
         let index = self.calls.len();
         let send = SendId(u32::try_from(index).unwrap_or(u32::MAX));
         let raw = is_raw(context);
-        let identity = spec
-            .stamp
-            .and_then(|stamp| self.identities.iter().position(|own| own.id == stamp.id));
         let (expiry, longest) = if context.rules().delivery_timeout {
             (settings.delivery_timeout, settings.delivery_timeout)
         } else {

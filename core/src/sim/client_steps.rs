@@ -33,13 +33,15 @@ impl Simulation {
                 .producer
                 .assign_sequences_through(first.0 as usize);
         }
-        let spec = match again.and_then(|send| self.cluster.producer.calls.get(send.0 as usize)) {
+        let (spec, identity) = match again
+            .and_then(|send| self.cluster.producer.calls.get(send.0 as usize))
+        {
             Some(first) => {
                 let Payload::Records { first: record } = first.batch.payload else {
                     return StepOutcome::Done;
                 };
                 let (count, stamp) = (first.batch.count, first.batch.producer);
-                CallSpec {
+                let spec = CallSpec {
                     first_record: record,
                     count,
                     acks: produce.acks.unwrap_or(first.acks),
@@ -47,13 +49,17 @@ impl Simulation {
                     to: produce.to,
                     stamp,
                     own_sequence: true,
-                }
+                };
+                // A producer that has since taken a new id no longer owns the batch.
+                let identities = &self.cluster.producer.identities;
+                let owns = |own: &usize| stamp.is_some_and(|stamp| stamp.id == identities[*own].id);
+                (spec, first.identity.filter(owns))
             }
             None => {
                 let first_record = self.progress.next_record;
                 self.progress.next_record = first_record.saturating_add(produce.records);
-                let stamp = self.stamp(produce, in_force);
-                CallSpec {
+                let (identity, stamp) = self.stamp(produce, in_force).unzip();
+                let spec = CallSpec {
                     first_record,
                     count: produce.records,
                     acks,
@@ -61,7 +67,8 @@ impl Simulation {
                     to: produce.to,
                     stamp,
                     own_sequence: produce.sequence.is_some(),
-                }
+                };
+                (spec, identity)
             }
         };
         let now = self.now;
@@ -89,7 +96,7 @@ impl Simulation {
                 settings: &cluster.settings,
                 now,
             };
-            cluster.producer.enqueue(&context, &spec, outputs);
+            cluster.producer.enqueue(&context, &spec, identity, outputs);
             if let Some(error) = thrown {
                 cluster.producer.finish(
                     send.0 as usize,
@@ -104,9 +111,9 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Chooses a batch's producer id and epoch: the open transaction's, a named producer's, or the
+    /// Chooses a batch's producer, with its id and epoch: the open transaction's, a named producer's, or the
     /// default idempotent producer's.
-    fn stamp(&mut self, produce: &Produce, idempotent: bool) -> Option<ProducerStamp> {
+    fn stamp(&mut self, produce: &Produce, idempotent: bool) -> Option<(usize, ProducerStamp)> {
         let transactional = produce.transactional && self.progress.transaction.is_some();
         let place = match (&produce.producer, self.progress.transaction) {
             (_, Some(place)) if transactional => place,
@@ -125,7 +132,7 @@ impl Simulation {
         if produce.sequence.is_some() {
             identity.next_sequence = stamp.advanced(produce.records).first_sequence;
         }
-        Some(stamp)
+        Some((place, stamp))
     }
 
     pub(super) fn restart_consumer(

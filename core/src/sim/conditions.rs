@@ -168,14 +168,11 @@ pub(super) fn open_transaction<'a>(
     leader: &Broker,
 ) -> Option<(&'a Transaction, Offset)> {
     let offset = leader.log.first_unstable()?;
-    let producer = leader.log.batch_at(offset).and_then(|batch| batch.producer);
-    let identities = &simulation.cluster.producer.identities;
     let Transactions {
         all, active_from, ..
     } = &simulation.transactions;
-    let owner = all
-        .iter()
-        .rfind(|t| producer.is_some_and(|stamp| stamp.id == identities[t.identity].id));
+    let batch = leader.log.batch_at(offset);
+    let owner = batch.and_then(|batch| all.get(simulation.transaction_of(batch)?));
     // Retention may have deleted the transaction's first batch.
     Some((owner.or(all.get(*active_from)).or(all.last())?, offset))
 }

@@ -15,6 +15,7 @@ use crate::kafka::message::Node;
 use crate::kafka::record::{Batch, Payload};
 use crate::kafka::settings::{Acks, Isolation};
 use crate::kafka::topic::TopicConfig;
+use std::collections::BTreeSet;
 
 /// Determines each record's outcome, and whether the partition is available at the end.
 pub fn verdict(run: &Run) -> Verdict {
@@ -34,9 +35,6 @@ struct Judge<'a> {
     logs: Map<BrokerId, Vec<Batch>>,
     /// The broker that most recently became leader.
     leader: Option<BrokerId>,
-    /// The records in each producer's open transaction. An abort marker aborts these records.
-    open: Map<ProducerId, Vec<u64>>,
-    aborted: Set<u64>,
     /// The sends with a failed attempt that may still have been appended.
     ambiguous: Set<SendId>,
     /// The sends with a request that has no response yet.
@@ -58,8 +56,6 @@ impl<'a> Judge<'a> {
             acks: Map::new(),
             logs: Map::new(),
             leader: None,
-            open: Map::new(),
-            aborted: Set::new(),
             ambiguous: Set::new(),
             in_flight: Set::new(),
             missing_since: Map::new(),
@@ -210,14 +206,6 @@ impl<'a> Judge<'a> {
 
     fn appended(&mut self, broker: BrokerId, batch: Batch, send: Option<SendId>, since: Since) {
         self.logs.entry(broker).or_default().push(batch);
-        if let Payload::Marker { commit } = batch.payload
-            && let Some(stamp) = batch.producer
-        {
-            let records = self.open.remove(&stamp.id).unwrap_or_default();
-            if !commit {
-                self.aborted.extend(records);
-            }
-        }
         let Payload::Records { first } = batch.payload else {
             return;
         };
@@ -232,12 +220,6 @@ impl<'a> Judge<'a> {
                 if let Some(record) = self.record(first.saturating_add(index)) {
                     record.appended.push(fact);
                 }
-            }
-            if let Some(stamp) = batch.producer.filter(|stamp| stamp.transactional) {
-                self.open
-                    .entry(stamp.id)
-                    .or_default()
-                    .extend(first..first.saturating_add(batch.count));
             }
         }
         for number in first..first.saturating_add(batch.count) {
@@ -323,14 +305,43 @@ impl<'a> Judge<'a> {
         if self.run.scenario.settings.isolation == Isolation::ReadUncommitted {
             return;
         }
+        let aborted = self.aborted_from(broker, from);
         for number in self.records_between(broker, from, to) {
-            if self.aborted.contains(&number) {
+            if aborted.contains(&number) {
                 continue;
             }
             if let Some(record) = self.record(number) {
                 record.visible = record.visible.or(Some(since));
             }
         }
+    }
+
+    /// The aborted records from offset `from` on. The producer's next marker in this broker's log decides, even if it
+    /// belongs to a later transaction.
+    fn aborted_from(&self, broker: BrokerId, from: Offset) -> BTreeSet<u64> {
+        let log = self
+            .logs
+            .get(&broker)
+            .map(Vec::as_slice)
+            .unwrap_or_default();
+        let (mut commits, mut aborted) = (Map::new(), BTreeSet::new());
+        for batch in log.iter().rev().take_while(|batch| batch.end() > from) {
+            match (
+                batch.producer.filter(|stamp| stamp.transactional),
+                batch.payload,
+            ) {
+                (Some(stamp), Payload::Marker { commit }) => {
+                    commits.insert(stamp.id, commit);
+                }
+                (Some(stamp), Payload::Records { first })
+                    if commits.get(&stamp.id) == Some(&false) =>
+                {
+                    aborted.extend(first..first.saturating_add(batch.count));
+                }
+                _ => {}
+            }
+        }
+        aborted
     }
 
     fn deleted(&mut self, broker: BrokerId, start: Offset, since: Since) {

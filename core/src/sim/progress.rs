@@ -51,7 +51,7 @@ impl Progress {
         }
     }
 
-    /// Begins a transaction with a new producer identity, and returns that identity's index.
+    /// Begins a transaction, and returns the index of its entry in `Producer::identities`.
     pub(super) fn begin_transaction(&mut self) -> usize {
         self.transactions += 1;
         let place = self.producer_index(format!("transaction {}", self.transactions));

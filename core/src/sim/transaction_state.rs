@@ -37,15 +37,17 @@ pub(super) struct EndCall {
 #[derive(Clone, Debug)]
 pub(super) struct Transaction {
     pub number: u32,
-    /// The index of the transaction's producer in `Producer::identities`. Each transaction gets a new one.
+    /// The index of the transaction's entry in `Producer::identities`. A producer's transactions share its id.
     pub identity: usize,
+    /// The number of the first record that was produced after the transaction began.
+    pub first_record: u64,
     pub phase: Phase,
     pub ending: Option<EndCall>,
     pub committed: bool,
     pub timed_out: bool,
     /// The event in which the transaction was decided as committed or aborted.
     pub decided_by: Option<EventId>,
-    /// The index of the same producer's previous transaction, which has to complete first.
+    /// The index of the same producer's previous transaction, until that has completed.
     pub follows: Option<usize>,
 }
 

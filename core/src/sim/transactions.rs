@@ -11,7 +11,7 @@ use crate::kafka::error::KafkaError;
 use crate::kafka::event::{EventKind, TransactionState};
 use crate::kafka::ids::{BrokerId, MessageId, Millis};
 use crate::kafka::message::ProduceRequest;
-use crate::kafka::record::ProducerStamp;
+use crate::kafka::record::{Batch, Payload, ProducerStamp};
 use crate::scenario::value::StepOutcome;
 
 /// How long the transaction coordinator waits before it resends a commit or abort marker.
@@ -27,6 +27,7 @@ impl Simulation {
         self.transactions.all.push(Transaction {
             number: self.progress.transactions,
             identity,
+            first_record: self.progress.next_record,
             phase: Phase::Empty,
             ending: None,
             committed: false,
@@ -55,12 +56,9 @@ impl Simulation {
             return StepOutcome::Error(error);
         }
         // A transaction that begins while another is open belongs to a second producer.
-        let follows = self
-            .transactions
-            .all
-            .len()
-            .checked_sub(1)
-            .filter(|_| self.progress.transaction.is_none());
+        let all = &self.transactions.all;
+        let has_ended = |last: &usize| self.progress.transaction.is_none() || all[*last].timed_out;
+        let follows = all.len().checked_sub(1).filter(has_ended);
         let identity = self.progress.begin_transaction();
         self.track_transaction(identity, follows);
         let kind = EventKind::TransactionChanged {
@@ -111,6 +109,17 @@ impl Simulation {
         }
     }
 
+    /// The index of the transaction in which a batch was produced.
+    pub(super) fn transaction_of(&self, batch: &Batch) -> Option<usize> {
+        let (id, identities) = (batch.producer?.id, &self.cluster.producer.identities);
+        let is_own = |transaction: &Transaction| identities[transaction.identity].id == id;
+        let mut all = self.transactions.all.iter();
+        match batch.payload {
+            Payload::Records { first } => all.rposition(|t| is_own(t) && t.first_record <= first),
+            _ => all.position(is_own),
+        }
+    }
+
     /// Verifies a transactional batch with the coordinator (KIP-890). Returns false if the leader rejected the batch
     /// because its transaction had already ended.
     pub(super) fn verify_transaction(
@@ -123,12 +132,7 @@ impl Simulation {
         let Some(stamp) = request.batch.producer.filter(|stamp| stamp.transactional) else {
             return true;
         };
-        let identities = &self.cluster.producer.identities;
-        let index = self
-            .transactions
-            .all
-            .iter()
-            .rposition(|own| identities[own.identity].id == stamp.id);
+        let index = self.transaction_of(&request.batch);
         let leader = self
             .cluster
             .broker(broker)
@@ -187,6 +191,9 @@ impl Simulation {
             let previous = &self.transactions.all[previous];
             previous.ending.is_some() || !matches!(previous.phase, Phase::Empty | Phase::Complete)
         });
+        if !blocked {
+            self.continue_producer(index);
+        }
         let producer = &mut self.cluster.producer;
         let released = producer.set_blocked(identity, blocked) && !blocked;
         let aborting = ending.is_some_and(|call| !call.commit).then(|| {
@@ -212,6 +219,20 @@ impl Simulation {
         {
             self.transactions.all[index].ending = None;
             self.send_end(index, call, recorder);
+        }
+    }
+
+    /// Gives a transaction the producer id of the one that it has waited for.
+    fn continue_producer(&mut self, index: usize) {
+        let all = &mut self.transactions.all;
+        let Some(previous) = all[index].follows.take().map(|previous| &all[previous]) else {
+            return;
+        };
+        if previous.phase == Phase::Complete {
+            let is_fenced = previous.timed_out || self.cluster.settings.rules.transaction_v2;
+            self.cluster
+                .producer
+                .succeed(previous.identity, all[index].identity, is_fenced);
         }
     }
 

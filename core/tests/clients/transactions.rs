@@ -3,6 +3,7 @@
 use super::*;
 use highwater_core::kafka::error::KafkaError::*;
 use highwater_core::scenario::value::StepOutcome;
+use highwater_core::sim::{impact, verdict};
 
 #[test]
 fn commit_and_abort_wait_for_batches_in_flight() {
@@ -73,4 +74,80 @@ fn a_late_write_leaves_a_hanging_transaction_before_kip_890() {
         "m1 abort m2"
     );
     assert_eq!(log(&of(&format!("set version=3.6\n{steps}"))), "m1 abort");
+}
+
+#[test]
+fn the_next_marker_decides_a_hanging_transaction() {
+    let ends = [("commit", true), ("abort", false)];
+    for version in ["2.0", "3.9", "4.4"] {
+        for ((lost, _), (next, commits)) in ends.into_iter().flat_map(|a| ends.map(|b| (a, b))) {
+            let text =
+                script("next-transaction").replacen("commit-transaction", "LOST-transaction", 1);
+            let text = text
+                .replace("commit-", &format!("{next}-"))
+                .replace("LOST", lost);
+            let run = of(&format!("set version={version}\n{text}"));
+            assert_eq!(log(&run), format!("m1 m2 m3 m4 {next}"), "{version}");
+            let received = Vec::from_iter(run.last().cluster().consumer.received());
+            assert!(
+                received.contains(&3) && received.contains(&4) == commits,
+                "{version} {text}"
+            );
+            let aborted = impact(&run).writes.into_iter().map(|write| write.aborted);
+            assert_eq!(
+                Vec::from_iter(aborted),
+                [false, !commits, false, !commits],
+                "{version} {text}"
+            );
+        }
+    }
+}
+
+/// The producer id, epoch and first sequence number of each batch of records.
+fn stamps(script: &str) -> Vec<(u64, u32, u32)> {
+    let run = of(script);
+    let batches = run.last().cluster().acting_leader().unwrap().log.batches();
+    let records = batches
+        .iter()
+        .filter(|batch| matches!(batch.payload, Payload::Records { .. }));
+    let stamps = records.filter_map(|batch| batch.producer);
+    stamps
+        .map(|stamp| (stamp.id.0, stamp.epoch, stamp.first_sequence))
+        .collect()
+}
+
+#[test]
+fn a_producer_keeps_its_id_and_takes_a_new_epoch_only_when_it_must() {
+    let send = "after 0 begin-transaction\nafter 0 produce transactional";
+    for (version, between, second) in [
+        ("3.9", "after 0 commit-transaction", (2, 0, 1)),
+        ("3.9", "then abort-transaction", (2, 0, 1)),
+        ("4.4", "after 0 commit-transaction", (2, 1, 0)),
+        (
+            "3.9",
+            "then produce transactional lose=request\nthen abort-transaction",
+            (2, 1, 0),
+        ),
+        ("3.9", "then wait 80s", (2, 1, 0)),
+        ("4.4", "after 80s abort-transaction", (2, 1, 0)),
+        // The first transaction is still open, so the second has its own producer.
+        ("3.9", "then check", (3, 0, 0)),
+    ] {
+        let script = format!("set version={version}\n{send}\n{between}\n{send}");
+        assert_eq!(stamps(&script), [(2, 0, 0), second], "{script}");
+    }
+}
+
+#[test]
+fn a_lagging_follower_does_not_abort_the_next_transaction() {
+    let run = of(
+        "set isolation.level=read_committed min.insync.replicas=1\nthen pause-fetch 3\nthen propose-isr 1,2\n\
+        then begin-transaction\nthen produce transactional\nthen abort-transaction\nthen begin-transaction\n\
+        then produce transactional\nthen catch-up 3\nthen commit-transaction",
+    );
+    let visible = verdict(&run)
+        .records
+        .into_iter()
+        .map(|record| record.visible.is_some());
+    assert_eq!(Vec::from_iter(visible), [false, true]);
 }

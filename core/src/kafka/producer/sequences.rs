@@ -253,6 +253,23 @@ impl Producer {
         }
     }
 
+    /// Lets transaction `next` continue with the producer id of `previous`. It starts a new epoch if the last marker
+    /// raised the epoch (`is_fenced`) or a batch failed (KIP-360). Does nothing if `next` has used its own id already,
+    /// as a raw request does.
+    pub(crate) fn succeed(&mut self, previous: usize, next: usize, is_fenced: bool) {
+        if self.identities[next].next_sequence != 0 {
+            return;
+        }
+        let (mut identity, state) = (self.identities[previous], &self.sequences[previous]);
+        if is_fenced || state.failure.is_some() || state.acked_sequence != identity.next_sequence {
+            (identity.epoch, identity.next_sequence) = (identity.epoch.saturating_add(1), 0);
+        } else {
+            self.sequences[next].acked_offset = state.acked_offset;
+            self.sequences[next].acked_sequence = identity.next_sequence;
+        }
+        self.identities[next] = identity;
+    }
+
     /// The error that prevents this producer's transaction from committing.
     pub(crate) fn transaction_failure(&self, identity: usize) -> Option<KafkaError> {
         self.sequences.get(identity)?.failure

@@ -193,7 +193,7 @@ pub(super) fn writes(run: &Run, verdict: &Verdict) -> Vec<Write> {
         let Some(send) = sends.get(record.send.0 as usize) else {
             continue;
         };
-        let aborted_at = aborted_at(run, record.send);
+        let aborted_at = aborted_at(run, record);
         let hidden = hidden(run, record, aborted_at, &elections);
         match writes.last_mut() {
             Some(last) if last.send == record.send && last.hidden == hidden => {
@@ -213,21 +213,37 @@ pub(super) fn writes(run: &Run, verdict: &Verdict) -> Vec<Write> {
     writes
 }
 
-fn aborted_at(run: &Run, send: SendId) -> Option<Millis> {
+/// When the record was aborted. If its own marker was lost, the producer's next marker decides.
+fn aborted_at(run: &Run, record: &RecordVerdict) -> Option<Millis> {
     let simulation = &run.last().simulation;
-    let identity = simulation
-        .cluster
-        .producer
-        .calls
-        .get(send.0 as usize)?
-        .identity?;
-    let mut transactions = simulation.transactions.all.iter();
-    let decision = transactions
-        .find(|t| t.identity == identity && !t.committed)?
+    let producer = &simulation.cluster.producer;
+    let identity = producer.calls.get(record.send.0 as usize)?.identity?;
+    let all = &simulation.transactions.all;
+    let own = all.iter().position(|t| t.identity == identity)?;
+    let id = |identity: usize| producer.identities[identity].id;
+    let deciding = match is_aborted_in_log(run, record) {
+        Some(false) => return None,
+        Some(true) => &all[own..],
+        None => &all[own..=own],
+    };
+    let mut aborts = deciding.iter().filter(|t| !t.committed);
+    let decision = aborts
+        .find(|t| id(t.identity) == id(identity))?
         .decided_by?;
     // A run made by `run_for_verdict` omits idle events, so an event's id is not always its index.
     let index = run.events.partition_point(|event| event.id < decision);
     run.events.get(index).map(|event| event.at)
+}
+
+/// Whether the final leader's log has the record as aborted. `None` unless the record is below its LSO.
+fn is_aborted_in_log(run: &Run, record: &RecordVerdict) -> Option<bool> {
+    let (log, append) = (
+        &run.last().cluster().acting_leader()?.log,
+        record.appended.last()?,
+    );
+    let batch = log.batch_at(append.offset)?;
+    (batch.epoch == append.epoch && append.offset < log.lso())
+        .then(|| log.producers().is_aborted(batch))
 }
 
 fn hidden(
