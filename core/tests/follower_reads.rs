@@ -5,7 +5,7 @@ use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, Offset};
 use highwater_core::scenario::parse;
-use highwater_core::sim::{Run, run};
+use highwater_core::sim::{Run, impact, run};
 
 /// What happened to the consumer, in order.
 #[derive(Debug, PartialEq, Eq)]
@@ -127,4 +127,32 @@ fn an_offset_that_a_follower_lacks_resets_nothing() {
     let last = run.last();
     assert_eq!(last.cluster().consumer.position, Offset(3), "{seen:?}");
     assert!(last.cluster().broker(BrokerId(3)).is_some());
+}
+
+#[test]
+fn a_follower_wakes_a_waiting_consumer_from_3_3_2() {
+    let script = include_str!("engine/scripts/rack-read-one-second.hw");
+    for (version, wakes) in [
+        ("2.4", false),
+        ("2.8", false),
+        ("3.3.1", false),
+        ("3.3.2", true),
+        ("3.4", true),
+    ] {
+        let run = play(&script.replace(
+            "version=3.2.3",
+            &format!("version={version} fetch.max.wait.ms=10000"),
+        ));
+        let hidden = impact(&run).writes.remove(0).hidden;
+        let readable = hidden.and_then(|wait| wait.end).map_or(0, |end| end.0);
+        let mut events = run.events.iter();
+        let read = events.find(|event| matches!(event.kind, EventKind::Consumed { .. }));
+        // The record is sent at 5 s, and the consumer's fetch expires after 10 s.
+        let expected = if wakes { 5_000..5_600 } else { 10_000..10_100 };
+        assert!(
+            read.is_some_and(|read| expected.contains(&read.at.0)),
+            "{version}"
+        );
+        assert!(expected.contains(&readable), "{version}: {readable}");
+    }
 }

@@ -131,6 +131,12 @@ impl Release {
         self.version >= Version::V2_1
     }
 
+    /// Whether a follower's new HW completes a consumer's waiting fetch (KAFKA-14334,
+    /// `ReplicaFetcherThread.completeDelayedFetchRequests`). It shipped in the same releases as KAFKA-14372.
+    pub(crate) fn follower_wakes_consumer(self) -> bool {
+        self.has(Feature::ReadReplicaInIsr)
+    }
+
     /// Whether the KRaft controller elects only a replica whose log directory is online (KIP-858,
     /// `ReplicationControlManager.LeaderAcceptor`).
     pub(crate) fn checks_log_directory(self) -> bool {

@@ -50,6 +50,8 @@ pub enum Blocker {
     NotInLog,
     /// The record's transaction was aborted, so a `read_committed` consumer skips it.
     Aborted,
+    /// This follower has the record, but before Kafka 3.3.2 it lets the consumer's fetch wait for `fetch.max.wait.ms`.
+    FetchWait(BrokerId),
 }
 
 impl Blocker {
@@ -71,6 +73,7 @@ impl Blocker {
             Blocker::ProducerQueue => "producer_queue",
             Blocker::NotInLog => "not_in_log",
             Blocker::Aborted => "aborted",
+            Blocker::FetchWait(_) => "fetch_wait",
         }
     }
 
@@ -81,6 +84,7 @@ impl Blocker {
             | Blocker::LeaderUnresponsive(broker)
             | Blocker::LeaderChange(broker)
             | Blocker::FollowerHw(broker)
+            | Blocker::FetchWait(broker)
             | Blocker::WrongLeader(broker)
             | Blocker::Unreachable(broker) => BrokerSet::from_iter([*broker]),
             Blocker::NoEligibleLeader(brokers)

@@ -59,8 +59,17 @@ pub(super) struct Conditions {
     pub hw: Series<Option<Blocker>>,
     /// Why the leader's LSO cannot advance.
     pub lso: Series<Option<Blocker>>,
-    /// The follower that the consumer reads from, and the offset up to which it may read there.
-    pub read_replica: Series<Option<(BrokerId, Offset)>>,
+    pub read_replica: Series<Option<ReadReplica>>,
+}
+
+/// The follower that the consumer reads from.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct ReadReplica {
+    pub broker: BrokerId,
+    /// The offset up to which the consumer may read there.
+    pub readable: Offset,
+    /// The offset of a waiting fetch that the follower does not complete when it has records (KAFKA-14334).
+    pub waiting_at: Option<Offset>,
 }
 
 impl Conditions {
@@ -177,7 +186,7 @@ pub(super) fn open_transaction<'a>(
     Some((owner.or(all.get(*active_from)).or(all.last())?, offset))
 }
 
-fn read_replica(simulation: &Simulation) -> Option<(BrokerId, Offset)> {
+fn read_replica(simulation: &Simulation) -> Option<ReadReplica> {
     let cluster = &simulation.cluster;
     let settings = &cluster.settings;
     let pinned = settings.consumer_reads_from.filter(|id| {
@@ -187,11 +196,17 @@ fn read_replica(simulation: &Simulation) -> Option<(BrokerId, Offset)> {
     let follower = cluster
         .broker(id)
         .filter(|broker| broker.follower().is_some())?;
-    let end = match settings.isolation {
+    let readable = match settings.isolation {
         Isolation::ReadUncommitted => follower.hw(),
         Isolation::ReadCommitted => follower.log.lso(),
     };
-    Some((id, end))
+    let waiting = follower.parked_fetches.first();
+    let waiting = waiting.filter(|_| !settings.release().follower_wakes_consumer());
+    Some(ReadReplica {
+        broker: id,
+        readable,
+        waiting_at: waiting.map(|parked| parked.fetch.fetch_offset),
+    })
 }
 
 /// What limits a leader's HW.

@@ -31,6 +31,7 @@ pub fn blocker(text: &Text, blocker: &Blocker) -> String {
             say!(text, BlockerTransaction, n = *transaction)
         }
         Blocker::FollowerHw(_) => say!(text, BlockerFollowerHw, broker = brokers),
+        Blocker::FetchWait(_) => say!(text, BlockerFetchWait, broker = brokers),
         Blocker::WrongLeader(_) => say!(text, BlockerWrongLeader, broker = brokers),
         Blocker::Unreachable(_) => say!(text, BlockerUnreachable, broker = brokers),
         Blocker::Network => say!(text, BlockerNetwork),

@@ -287,8 +287,11 @@ fn hidden(
         .unwrap_or(first);
     for (replica, until) in conditions.read_replica.between(wait.reached(), FOREVER) {
         match *replica {
-            Some((follower, readable)) if readable <= copy.offset => {
-                wait.extend(until, &Blocker::FollowerHw(follower))
+            Some(replica) if replica.readable <= copy.offset => {
+                wait.extend(until, &Blocker::FollowerHw(replica.broker))
+            }
+            Some(replica) if replica.waiting_at.is_some_and(|at| at <= copy.offset) => {
+                wait.extend(until, &Blocker::FetchWait(replica.broker))
             }
             _ => break,
         }
