@@ -76,6 +76,12 @@ impl Consumer {
         self.received.iter().flat_map(|&(first, end)| first..end)
     }
 
+    /// The broker for whose connection the consumer waits, up to
+    /// [`CONNECTION_SETUP_TIMEOUT`](super::producer::CONNECTION_SETUP_TIMEOUT).
+    pub fn connecting_to(&self) -> Option<BrokerId> {
+        self.reachability.connecting.map(|(broker, _)| broker)
+    }
+
     /// Sends the next request, or schedules a retry if no suitable broker is reachable.
     pub fn poll<S: Sink>(
         &mut self,
@@ -154,9 +160,14 @@ impl Consumer {
         let Some(broker) =
             to.filter(|broker| to == self.connected_to || self.reachability.responds(*broker))
         else {
-            self.find_leader(context, sink);
+            if self.reachability.awaits_connection(to, context) {
+                self.poll_later(context, sink);
+            } else {
+                self.find_leader(context, sink);
+            }
             return;
         };
+        self.reachability.connecting = None;
         self.connected_to = to;
         self.in_flight = Some(sink.request(Node::Consumer, Node::Broker(broker), body));
         self.request_expires = context.now.plus(context.settings.consumer_request_timeout);

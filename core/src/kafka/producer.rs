@@ -5,6 +5,7 @@ mod responses;
 mod sequences;
 
 pub use super::call::{Call, CallSpec, CallState, ConnectionId, Identity};
+pub use super::reachability::CONNECTION_SETUP_TIMEOUT;
 
 use super::cause::{Cause, Quantity, Rule};
 use super::context::Context;
@@ -229,9 +230,18 @@ impl Producer {
             return Some(named);
         }
         if !self.is_ready(index, context, lookup.cached_up) {
+            if self
+                .reachability
+                .awaits_connection(self.known_leader, context)
+            {
+                return None;
+            }
             self.refresh_metadata(lookup);
             let accepts = self.known_leader == lookup.leader && lookup.leader_up;
             if !self.is_ready(index, context, accepts) {
+                // The metadata may name the same silent leader again.
+                self.reachability
+                    .awaits_connection(self.known_leader, context);
                 return None;
             }
         }
@@ -388,6 +398,12 @@ impl Producer {
                 cause,
             )
         });
+    }
+
+    /// The cached leader, while the producer waits up to [`CONNECTION_SETUP_TIMEOUT`] for a connection to it.
+    pub fn connecting_to(&self) -> Option<BrokerId> {
+        let (broker, _) = self.reachability.connecting?;
+        self.known_leader.filter(|leader| *leader == broker)
     }
 
     /// Whether any produce call is still queued or in flight.

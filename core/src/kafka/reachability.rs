@@ -1,6 +1,11 @@
 //! The state of the network as a client experiences it.
 
-use super::ids::{BrokerId, BrokerSet};
+use super::context::Context;
+use super::ids::{BrokerId, BrokerSet, Millis};
+
+/// How long a client tries to connect to a broker whose network is silent: Kafka's default
+/// `socket.connection.setup.timeout.ms`.
+pub const CONNECTION_SETUP_TIMEOUT: Millis = Millis(10_000);
 
 /// The brokers that a client cannot talk to although they may be running.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -9,10 +14,31 @@ pub(crate) struct Reachability {
     pub cut: BrokerSet,
     /// The brokers whose connections stay open but deliver no response.
     pub silent: BrokerSet,
+    /// The silent brokers that do not even accept a new connection.
+    pub blackholed: BrokerSet,
+    /// The blackholed broker that the client is connecting to, and when it gives up.
+    pub connecting: Option<(BrokerId, Millis)>,
 }
 
 impl Reachability {
     pub fn responds(&self, broker: BrokerId) -> bool {
         !self.cut.contains(broker) && !self.silent.contains(broker)
+    }
+
+    /// Starts or continues to connect to a blackholed broker. Returns false for any other broker, and when the attempt
+    /// times out. Only then does the client ask for metadata again (`NetworkClient.handleTimedOutConnections`).
+    pub fn awaits_connection(&mut self, broker: Option<BrokerId>, context: &Context<'_>) -> bool {
+        let has_timeout = context.settings.release().limits_connection_setup();
+        let hangs = |id: &BrokerId| self.blackholed.contains(*id) && !self.cut.contains(*id);
+        self.connecting = match (
+            broker.filter(|id| has_timeout && hangs(id)),
+            self.connecting,
+        ) {
+            (Some(broker), Some((to, until))) if to == broker => {
+                (context.now < until).then_some((to, until))
+            }
+            (broker, _) => broker.map(|to| (to, context.now.plus(CONNECTION_SETUP_TIMEOUT))),
+        };
+        self.connecting.is_some()
     }
 }

@@ -137,6 +137,11 @@ impl Release {
         self.has(Feature::ReadReplicaInIsr)
     }
 
+    /// Whether clients have `socket.connection.setup.timeout.ms` (KIP-601).
+    pub(crate) fn limits_connection_setup(self) -> bool {
+        self.version >= Version::V2_7
+    }
+
     /// Whether the KRaft controller elects only a replica whose log directory is online (KIP-858,
     /// `ReplicationControlManager.LeaderAcceptor`).
     pub(crate) fn checks_log_directory(self) -> bool {

@@ -52,6 +52,9 @@ pub enum Blocker {
     Aborted,
     /// This follower has the record, but before Kafka 3.3.2 it lets the consumer's fetch wait for `fetch.max.wait.ms`.
     FetchWait(BrokerId),
+    /// The producer is connecting to this former leader, whose network is silent, until
+    /// [`CONNECTION_SETUP_TIMEOUT`](crate::kafka::producer::CONNECTION_SETUP_TIMEOUT).
+    Connecting(BrokerId),
 }
 
 impl Blocker {
@@ -74,6 +77,7 @@ impl Blocker {
             Blocker::NotInLog => "not_in_log",
             Blocker::Aborted => "aborted",
             Blocker::FetchWait(_) => "fetch_wait",
+            Blocker::Connecting(_) => "connecting",
         }
     }
 
@@ -85,6 +89,7 @@ impl Blocker {
             | Blocker::LeaderChange(broker)
             | Blocker::FollowerHw(broker)
             | Blocker::FetchWait(broker)
+            | Blocker::Connecting(broker)
             | Blocker::WrongLeader(broker)
             | Blocker::Unreachable(broker) => BrokerSet::from_iter([*broker]),
             Blocker::NoEligibleLeader(brokers)

@@ -103,11 +103,13 @@ impl Simulation {
     }
 
     pub(super) fn update_reachability(&mut self) {
-        self.cluster.producer.reachability = self.reachability(Node::Producer);
-        self.cluster.consumer.reachability = self.reachability(Node::Consumer);
+        self.cluster.producer.reachability =
+            self.reachability(Node::Producer, &self.cluster.producer.reachability);
+        self.cluster.consumer.reachability =
+            self.reachability(Node::Consumer, &self.cluster.consumer.reachability);
     }
 
-    fn reachability(&self, client: Node) -> Reachability {
+    fn reachability(&self, client: Node, before: &Reachability) -> Reachability {
         let brokers = || self.cluster.brokers.iter().map(|broker| broker.id);
         let held =
             |broker| self.network.is_held(client, broker) || self.network.is_held(broker, client);
@@ -118,6 +120,8 @@ impl Simulation {
             silent: brokers()
                 .filter(|id| held(Node::Broker(*id)) || self.is_unresponsive(*id))
                 .collect(),
+            blackholed: self.stalls.blackholed.clone(),
+            connecting: before.connecting.filter(|(to, _)| self.is_blackholed(*to)),
         }
     }
 }

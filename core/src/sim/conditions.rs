@@ -48,6 +48,8 @@ pub(super) enum Service {
         leader: BrokerId,
         /// Whether the producer's link to the leader works.
         reachable: bool,
+        /// The silent broker that the producer is connecting to.
+        connecting_to: Option<BrokerId>,
         below_min_isr: Option<Blocker>,
     },
 }
@@ -130,6 +132,7 @@ impl Conditions {
             Service::Led {
                 leader: broker.id,
                 reachable,
+                connecting_to: cluster.producer.connecting_to(),
                 below_min_isr,
             },
         );

@@ -3,6 +3,7 @@
 
 mod consumer;
 mod producer;
+mod reconnection;
 mod recovery;
 mod transactions;
 

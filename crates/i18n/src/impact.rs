@@ -32,6 +32,7 @@ pub fn blocker(text: &Text, blocker: &Blocker) -> String {
         }
         Blocker::FollowerHw(_) => say!(text, BlockerFollowerHw, broker = brokers),
         Blocker::FetchWait(_) => say!(text, BlockerFetchWait, broker = brokers),
+        Blocker::Connecting(_) => say!(text, BlockerConnecting, broker = brokers),
         Blocker::WrongLeader(_) => say!(text, BlockerWrongLeader, broker = brokers),
         Blocker::Unreachable(_) => say!(text, BlockerUnreachable, broker = brokers),
         Blocker::Network => say!(text, BlockerNetwork),

@@ -88,12 +88,13 @@ impl SendProgress {
     fn advance(&mut self, conditions: &Conditions, now: Millis) {
         let wait = &mut self.wait;
         for (service, until) in conditions.service.between(wait.reached(), now) {
-            let (leader, reachable, below_min_isr) = match service {
+            let (leader, reachable, connecting_to, below_min_isr) = match service {
                 Service::Led {
                     leader,
                     reachable,
+                    connecting_to,
                     below_min_isr,
-                } => (*leader, *reachable, below_min_isr),
+                } => (*leader, *reachable, *connecting_to, below_min_isr),
                 Service::NoLeader(blocker) => {
                     wait.extend(until, blocker);
                     continue;
@@ -109,7 +110,10 @@ impl SendProgress {
                     extend_from(wait, &conditions.hw, until, &Blocker::Network)
                 }
                 (Stage::InTransit(_), _) => wait.extend(until, &Blocker::Network),
-                (Stage::InProducer, _) => wait.extend(until, &Blocker::ProducerQueue),
+                (Stage::InProducer, _) => wait.extend(
+                    until,
+                    &connecting_to.map_or(Blocker::ProducerQueue, Blocker::Connecting),
+                ),
             }
         }
     }

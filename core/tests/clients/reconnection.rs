@@ -1,0 +1,69 @@
+//! Clients that time out at a silent leader before it has been replaced.
+
+use super::*;
+use highwater_core::kafka::ids::BrokerId;
+use highwater_core::sim::impact::Blocker;
+use highwater_core::sim::{impact, verdict};
+
+fn silent_leader(settings: &str, steps: &str) -> Run {
+    of(&format!(
+        "set retries=100 {settings}\nat 1s blackhole 1\nat 1s produce\n{steps}"
+    ))
+}
+
+/// The whole seconds from the fault to the acknowledgement.
+fn seconds_to_ack(run: &Run) -> u64 {
+    (verdict(run).records[0].acknowledged.unwrap().at.0 - 1_000) / 1_000
+}
+
+#[test]
+fn a_short_request_timeout_adds_the_connection_setup_timeout() {
+    for (settings, steps, seconds) in [
+        ("request.timeout.ms=5000", "", 15),
+        ("request.timeout.ms=5000 version=2.7", "", 15),
+        (
+            "request.timeout.ms=5000 broker.session.timeout.ms=18000",
+            "",
+            25,
+        ),
+        ("request.timeout.ms=12000", "", 12),
+        ("request.timeout.ms=30000", "", 30),
+        ("request.timeout.ms=5000", "at 8s heal 1", 7),
+        // The model lacks the operating system's timeout, which applied before KIP-601.
+        ("request.timeout.ms=5000 version=2.6", "", 9),
+    ] {
+        assert_eq!(
+            seconds_to_ack(&silent_leader(settings, steps)),
+            seconds,
+            "{settings} {steps}"
+        );
+    }
+}
+
+#[test]
+fn the_wait_after_the_election_is_for_the_connection() {
+    let run = silent_leader("request.timeout.ms=5000", "");
+    let wait = impact(&run).writes.remove(0).ack.unwrap();
+    let long = wait
+        .holds
+        .into_iter()
+        .filter(|hold| hold.length().0 > 1_000);
+    assert_eq!(
+        Vec::from_iter(long.map(|hold| hold.by)),
+        [
+            Blocker::LeaderUnresponsive(BrokerId(1)),
+            Blocker::Connecting(BrokerId(1))
+        ]
+    );
+}
+
+#[test]
+fn the_consumer_waits_for_its_connection_too() {
+    let run = silent_leader(
+        "request.timeout.ms=10000 consumer.request.timeout.ms=5000",
+        "",
+    );
+    let mut events = run.events.iter();
+    let read = events.find(|event| matches!(event.kind, EventKind::Consumed { .. }));
+    assert_eq!(read.unwrap().at.0 / 1_000, 15);
+}
