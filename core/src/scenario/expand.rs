@@ -361,6 +361,7 @@ impl Expander {
                 Some(Process::Registering) => continue,
                 Some(Process::ShuttingDown) => {
                     self.quorum.stopping.insert(host);
+                    self.quorum.down.insert(host);
                     continue;
                 }
                 Some(Process::Running) => self.quorum.down.remove(&host),
