@@ -20,7 +20,7 @@ use client::{Client, RECONNECT_BACKOFF};
 use sequences::SequenceState;
 
 /// The clients' `metadata.max.age.ms`.
-pub(crate) const METADATA_MAX_AGE: Millis = Millis(300_000);
+pub const METADATA_MAX_AGE: Millis = Millis(300_000);
 
 /// The number of retries that the simulator waits for before it may end a run. Applies only before KIP-91
 /// (`delivery.timeout.ms`), when a send has no deadline.
