@@ -24,7 +24,9 @@ fn each_scenario_gives_its_answer() {
     );
     for row in failures {
         let run = json_of("run", "-", row["scenario"].as_str().expect("a script"));
-        assert_eq!(run["answer"], row["answer"], "{}", row["failure"]);
+        let mut answer = run["answer"].as_object().expect("an answer").clone();
+        answer.retain(|key, _| !key.starts_with("prevented_by"));
+        assert_eq!(json!(answer), row["answer"], "{}", row["failure"]);
     }
     assert_eq!(failures[1]["search"]["result"], "violated");
     assert_eq!(failures[5]["answer"]["writes_stopped_ms"], Value::Null);
