@@ -20,12 +20,10 @@ function paste(page: Page, text: string): Promise<void> {
 test("an example is analyzed, and a finding opens in the lab with its broker ids @phone", async ({ page }) => {
   await open(page, "import/en/");
   await page.getByRole("button", { name: "An outage" }).click();
-  await expect(answer(page)).toHaveText("1 of 3 partitions is offline.", ANALYSIS);
+  await expect(answer(page)).toHaveText("audit-0 is offline now (1 of 3 partitions).", ANALYSIS);
   await expect(answer(page)).toBeInViewport();
   await expect(page.getByText("Broker 103 is down")).toBeInViewport();
   await expect(page.getByRole("list", { name: "Partitions most at risk" }).getByRole("link")).toHaveCount(3);
-  await expect(page.getByRole("table", { name: "Failures" })).toHaveAttribute("aria-busy", "false", ANALYSIS);
-  await expect(page.getByRole("row", { name: "A broker crashes" })).toContainText("stay");
   const crash = page.getByRole("row", { name: /^102/ }).getByRole("cell").last();
   await crash.getByText("1 partition goes offline").click();
   await fits(page);
@@ -46,7 +44,6 @@ test("an unknown setting is asked for, survives a reload and can be corrected", 
   await expect(answer(page)).toBeFocused();
   await page.reload();
   await expect(answer(page)).toContainText("stays available", ANALYSIS);
-  await expect(page.getByText("It takes a worse failure")).toBeVisible();
   const field = page.getByRole("textbox", { name: "min.insync.replicas" });
   await expect(field).toHaveAccessibleName(/set by you/);
   await field.fill("many");
@@ -104,7 +101,21 @@ test("a client file is judged against a typical topic", async ({ page }) => {
   await box(page).fill("spring.kafka.producer.acks=1");
   await expect(answer(page)).toContainText("If a leader crashes", ANALYSIS);
   await expect(page.getByText("At risk", { exact: true })).toBeInViewport();
-  await expect(page.getByText("a typical one")).toContainText("replication.factor=3");
+  await expect(page.getByText("a typical one")).toContainText("replication factor 3");
+});
+
+test("files are never called safe, and their settings open in What if @phone", async ({ page }) => {
+  await open(page, "import/en/");
+  await box(page).fill("node.id=1\ndefault.replication.factor=4\nmin.insync.replicas=2\n");
+  await expect(answer(page)).toHaveText("No risk found in these files.", ANALYSIS);
+  await expect(page.getByRole("region", { name: "Findings" })).not.toContainText("Safe");
+  await expect(page.getByText("For a real answer")).toBeInViewport();
+  await fits(page);
+  const link = page.getByRole("link", { name: "replication factor 4" });
+  const [whatIf] = await Promise.all([page.waitForEvent("popup"), link.click()]);
+  await expect(whatIf.getByRole("table", { name: "Failures" })).toBeVisible(ANALYSIS);
+  await expect(whatIf).toHaveURL(/check\/en\/\?.*replicas=1,2,3,4/);
+  await expect(whatIf.getByRole("alert")).toHaveCount(0);
 });
 
 test("pasting tool output in the lab leads here", async ({ page }) => {
@@ -120,13 +131,11 @@ test("a large paste and a UTF-16 file are read together", async ({ page }) => {
   const buffer = Buffer.from("\ufeffmin.insync.replicas=2\r\n", "utf16le");
   await page.getByLabel("Add files").setInputFiles({ name: "server.properties", mimeType: "text/plain", buffer });
   await expect(answer(page)).toContainText("2000 of 2000 partitions are one failure away", ANALYSIS);
-  // The list is below the What if table, which grows as it fills in.
-  await expect(page.getByRole("table", { name: "Failures" })).toHaveAttribute("aria-busy", "false", ANALYSIS);
   const filter = page.getByRole("searchbox", { name: "Filter by topic" });
   await filter.evaluate((element) => element.scrollIntoView({ block: "center" }));
   await filter.fill("topic1999");
   await expect(page.getByRole("link", { name: "topic1999-0" })).toBeInViewport();
   await page.reload();
   await page.getByRole("button", { name: "Remove Pasted text" }).click();
-  await expect(answer(page)).toContainText("depends on replication.factor", ANALYSIS);
+  await expect(answer(page)).toContainText("depends on replication factor", ANALYSIS);
 });

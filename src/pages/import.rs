@@ -83,8 +83,10 @@ pub fn ImportPage() -> impl IntoView {
         None => job.running.get().then(|| say!(text, LadderChecking)),
     };
     let label = move || {
-        let answer = report.get()?.assessment.answer();
-        Some(view! { <AnswerLabel answer /> })
+        let report = report.get()?;
+        let answer = report.assessment.answer();
+        let label = words::answer(text, &report, answer)?;
+        Some(view! { <AnswerLabel answer label /> })
     };
     let on_answer = Callback::new(move |edit| {
         // The button is about to disappear.

@@ -34,10 +34,10 @@ pub struct Args {
     all: bool,
     /// Exit with status 1 if the answer is "at risk" or "unknown"
     ///
-    /// At risk, with --stop: the stop harms a partition or the controller quorum, or a partition is already offline or
-    /// below min ISR. Without it: a partition is one failure away or worse, or one crash or network partition can lose
-    /// a record. Unknown: the input is incomplete, belongs to an unknown chart or image, or does not show a setting
-    /// that the answer depends on.
+    /// At risk: a partition is offline or below min ISR, or the stop harms a partition or the controller quorum.
+    /// Without --stop, also if one failure would, or if one crash or network partition can lose a record. Unknown: the
+    /// input is incomplete, belongs to an unknown chart or image, or does not show a setting that the answer depends
+    /// on, or the quorum needs a voter that is behind.
     #[arg(long)]
     fail_on_risk: bool,
     /// Skip the failure ladders, which take seconds and do not affect --stop

@@ -10,7 +10,7 @@ use crate::cluster::Cluster;
 use crate::config::{Config, TYPICAL_REPLICAS};
 use crate::finding::{Effect, PartitionHealth, Status};
 use crate::impacts::impacts;
-use crate::keys::{INTERNAL_TOPICS, MIN_ISR};
+use crate::keys::{DEFAULT_REPLICATION_FACTOR, INTERNAL_TOPICS, MIN_ISR};
 use crate::limit::Limit;
 use crate::location::Location;
 use crate::partition::Partition;
@@ -70,7 +70,8 @@ pub fn analyze(
     reading.problems.sort_by_key(|(at, _)| *at);
     reading.problems.dedup();
     let is_read = |finding: &PartitionHealth| finding.at.is_some();
-    let basis = if !findings.iter().any(is_read) && !findings.is_empty() {
+    let is_running = findings.iter().any(is_read) || reading.quorum.is_described;
+    let basis = if !is_running && !findings.is_empty() {
         Basis::Files
     } else if reading.has_files {
         Basis::Both
@@ -84,6 +85,7 @@ pub fn analyze(
             .map(|(name, source)| ((*name).to_owned(), (*source).to_owned()))
             .collect(),
         unknown_software: reading.unknown_software,
+        chart_sources: reading.chart_sources.into_iter().collect(),
         unverified_settings: config.unverified_settings(&findings),
         zones: zone::check(&findings, &profiles, &cluster),
         sources,
@@ -107,14 +109,15 @@ pub fn analyze(
 /// A healthy partition for each topic that has settings but no partitions, or one if there is no topic at all.
 fn examples(reading: &Reading, config: &Config) -> Vec<Partition> {
     let mut topics: BTreeSet<&str> = reading.topics.keys().map(|topic| &**topic).collect();
-    if topics.is_empty() && reading.partitions.is_empty() {
+    let has_only_quorum = reading.quorum.is_described
+        && !reading.has_files
+        && config.is_unknown(DEFAULT_REPLICATION_FACTOR);
+    if topics.is_empty() && reading.partitions.is_empty() && !has_only_quorum {
         topics.insert("");
     }
-    for (topic, _) in INTERNAL_TOPICS {
-        if config.is_weak_internal_topic(topic) {
-            topics.insert(topic);
-        }
-    }
+    let internal = INTERNAL_TOPICS.into_iter();
+    let weak = internal.filter(|topic| config.is_weak(*topic, reading));
+    topics.extend(weak.map(|topic| topic.name));
     for (_, partition) in &reading.partitions {
         topics.remove(partition.topic.as_str());
     }
@@ -207,7 +210,10 @@ fn assess(finding: &mut PartitionHealth, simulator: &mut Simulator) {
     finding.status = simulator
         .agree(profile, risks)
         .map_or(Status::Unknown, |_| status(0));
-    finding.weakest = weakest(0).filter(|_| finding.status == Status::OneFailureAway);
+    finding.weakest = weakest(0).filter(|(_, effect)| match finding.status {
+        Status::BelowMinIsr => *effect < Effect::BelowMinIsr,
+        status => status == Status::OneFailureAway,
+    });
 }
 
 fn brokers(

@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::finding::Status;
 use crate::location::Location;
-use crate::problem::Problem;
+use crate::problem::{Problem, UnreadForm};
+use crate::quorum::Majority;
 
 /// The answer to a question, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -18,13 +19,24 @@ pub enum Answer {
     Safe,
 }
 
+/// The event that costs the controller quorum its majority.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Trigger {
+    /// None: this is its present state.
+    Now,
+    /// The stop that was asked about.
+    Stop,
+    /// The failure of one more node.
+    Failure,
+}
+
 /// Why the answer is not "safe".
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Reason {
     /// The stop harms this many partitions.
     StopHarms(usize),
-    /// The stop leaves no majority of the controller quorum.
-    QuorumLost,
+    /// The controller quorum loses its majority, or may.
+    Quorum(Trigger, Majority),
     /// This many of the partitions that were read have this status.
     Partitions(Status, usize),
     /// This many topics, known only by their settings, cannot spare a broker.
@@ -35,6 +47,8 @@ pub enum Reason {
     Hazard(Problem),
     /// This line belongs to a chart, wrapper, image or application whose behaviour is not known.
     UnknownSoftware(Location),
+    /// This line of known software has a form whose effect is not known.
+    UnreadForm(Location, UnreadForm),
     /// The stop would not be safe if these nodes, whose racks are not known, were in the zone.
     UnknownRacks(Vec<u32>),
     /// Part of the input is missing or unreadable.
@@ -43,12 +57,12 @@ pub enum Reason {
     Filtered(Location),
     /// Some partitions are known only from log lines.
     OnlyLogs,
+    /// The input describes a running cluster, but none of its topics.
+    NoPartitions,
     /// Every topic is ignored.
     AllIgnored,
     /// The answer depends on this setting.
     UnknownSetting(String),
-    /// The quorum needs this voter, which is out of sync and may be down.
-    VoterInDoubt(u32),
     /// A partition that could not be simulated, and how many of its replicas stay in sync.
     NotSimulated(String, usize),
 }
@@ -58,7 +72,7 @@ impl Reason {
     pub fn answer(&self) -> Answer {
         match self {
             Reason::StopHarms(_)
-            | Reason::QuorumLost
+            | Reason::Quorum(_, Majority::Lost)
             | Reason::Partitions(..)
             | Reason::WeakTopics(_)
             | Reason::LosesRecord

@@ -2,12 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use crate::answer::{Answer, Assessment, Reason};
+use crate::answer::{Answer, Assessment, Reason, Trigger};
 use crate::cluster::Cluster;
 use crate::finding::{Effect, Impact, PartitionHealth, Status};
 use crate::impacts::impacts;
 use crate::keys::{ACKS, CONTROLLED_SHUTDOWN, MIN_ISR, VOTERS};
+use crate::location::Location;
 use crate::problem::Problem;
+use crate::quorum::Majority;
 use crate::report::Report;
 use crate::scenario::Outage;
 use crate::simulator::Simulator;
@@ -19,10 +21,23 @@ impl Assessment {
         }
     }
 
-    fn add_input(&mut self, report: &Report) {
+    /// Adds what is wrong already. It goes first, so that it precedes what a failure would do.
+    fn add_present(&mut self, report: &Report) {
         if has_problem(report, |problem| *problem == Problem::NoQuorumLeader) {
             self.add(Reason::Hazard(Problem::NoQuorumLeader));
         }
+        self.add_majority(Trigger::Now, report.cluster.quorum.majority_without(&[]));
+        for status in [Status::Offline, Status::BelowMinIsr] {
+            self.add_partitions(report, status);
+        }
+    }
+
+    fn add_partitions(&mut self, report: &Report, status: Status) {
+        let count = report.read_with_status(status).count();
+        self.add_count(count, |n| Reason::Partitions(status, n));
+    }
+
+    fn add_input(&mut self, report: &Report) {
         if has_problem(report, Problem::is_damage) {
             self.add(Reason::Damaged);
         }
@@ -34,7 +49,7 @@ impl Assessment {
             self.add(Reason::OnlyLogs);
         }
         if report.findings.is_empty() {
-            self.add(Reason::AllIgnored);
+            self.add(nothing_checked(report));
         }
     }
 
@@ -56,50 +71,39 @@ impl Assessment {
         ));
     }
 
-    fn add_quorum(&mut self, report: &Report, stopped: &[u32]) {
-        let voters = &report.cluster.voters;
-        let is_fragile = has_problem(report, |problem| {
-            matches!(problem, Problem::FragileQuorum(_))
-        });
-        if voters.is_empty() && report.cluster.combined_nodes && (stopped.len() > 1 || is_fragile) {
-            self.add_unknown([VOTERS]);
+    fn add_majority(&mut self, trigger: Trigger, majority: Majority) {
+        match majority {
+            Majority::Lost | Majority::InDoubt => self.add(Reason::Quorum(trigger, majority)),
+            Majority::Uncounted => self.add_unknown([VOTERS]),
+            Majority::Kept => {}
         }
-        if !voters.iter().any(|id| stopped.contains(id)) {
-            return;
+    }
+
+    /// Adds the majority that an event leaves, if that is worse than the present one.
+    fn add_quorum(&mut self, report: &Report, trigger: Trigger, majority: Majority) {
+        if majority < report.cluster.quorum.majority_without(&[]) {
+            self.add_majority(trigger, majority);
         }
-        let partitions = || {
-            report
-                .findings
-                .iter()
-                .filter(|finding| finding.at.is_some())
-                .map(|finding| &finding.partition)
-        };
-        let is_down = |id: &u32| {
-            stopped.contains(id) || partitions().any(|partition| partition.offline.contains(id))
-        };
-        // With several states of a partition, one ISR that has the voter may be out of date.
-        let is_repeated = has_problem(report, |problem| {
-            matches!(problem, Problem::RepeatedPartition(_))
-        });
-        let is_in_doubt = |id: &u32| {
-            let hosted = || partitions().filter(|partition| partition.replicas.contains(id));
-            let in_sync = hosted()
-                .filter(|partition| partition.isr.contains(id))
-                .count();
-            report.cluster.lagging_voters.contains(id)
-                || (in_sync < hosted().count() && (in_sync == 0 || is_repeated))
-        };
-        let (in_doubt, running): (Vec<u32>, Vec<u32>) = voters
+    }
+
+    /// Adds the line of a file whose settings may have no effect. A form that is not known explains it best.
+    fn add_unverified(&mut self, report: &Report, at: Location) {
+        let form = report
+            .problems
             .iter()
-            .copied()
-            .filter(|id| !is_down(id))
-            .partition(is_in_doubt);
-        let majority = voters.len() / 2 + 1;
-        if running.len() + in_doubt.len() < majority {
-            self.add(Reason::QuorumLost);
-        } else if running.len() < majority {
-            self.add(Reason::VoterInDoubt(in_doubt[0]));
-        }
+            .find_map(|(at, problem)| match problem {
+                Problem::UnreadForm(form) => Some(Reason::UnreadForm(*at, *form)),
+                _ => None,
+            });
+        self.add(form.unwrap_or(Reason::UnknownSoftware(at)));
+    }
+}
+
+fn nothing_checked(report: &Report) -> Reason {
+    if report.ignored.is_empty() {
+        Reason::NoPartitions
+    } else {
+        Reason::AllIgnored
     }
 }
 
@@ -174,23 +178,18 @@ pub fn stop_together(report: &Report, brokers: &[u32]) -> Stop {
     );
 
     let mut assessment = Assessment::default();
+    assessment.add_present(report);
     let harmful = impacts.iter().filter(|impact| impact.effect.is_harm());
     assessment.add_count(
         harmful.map(|impact| impact.partitions.len()).sum(),
         Reason::StopHarms,
     );
-    assessment.add_quorum(report, brokers);
-    let mut unavailable = Vec::new();
+    let majority = report.cluster.quorum.majority_without(brokers);
+    assessment.add_quorum(report, Trigger::Stop, majority);
+    // This records the unknown settings that decide whether a partition is unavailable already.
     for (_, finding) in read() {
         let now = simulator.run(finding.profile, &finding.partition, Outage::Crash, &[]);
-        let is_harmed = simulator.agree(finding.profile, now.iter().map(|effect| effect.is_harm()));
-        if finding.status == Status::Offline || is_harmed == Some(true) {
-            unavailable.push(finding.status);
-        }
-    }
-    for status in [Status::Offline, Status::BelowMinIsr] {
-        let count = unavailable.iter().filter(|other| **other == status).count();
-        assessment.add_count(count, |n| Reason::Partitions(status, n));
+        simulator.agree(finding.profile, now.iter().map(|effect| effect.is_harm()));
     }
 
     assessment.add_input(report);
@@ -198,11 +197,7 @@ pub fn stop_together(report: &Report, brokers: &[u32]) -> Stop {
         assessment.add(Reason::Filtered(at));
     }
     if !report.has_partitions() {
-        assessment.add(if report.ignored.is_empty() {
-            Reason::Damaged
-        } else {
-            Reason::AllIgnored
-        });
+        assessment.add(nothing_checked(report));
     }
     assessment.add_unknown(simulator.deciding_settings());
     // A controlled shutdown loses no write, whatever the producer's acks.
@@ -222,7 +217,7 @@ pub fn stop_together(report: &Report, brokers: &[u32]) -> Stop {
         .unknown_software
         .filter(|_| unverified.any(|name| matters(&name)))
     {
-        assessment.add(Reason::UnknownSoftware(at));
+        assessment.add_unverified(report, at);
     }
     if let Some(impact) = impacts
         .iter()
@@ -238,7 +233,7 @@ pub fn stop_together(report: &Report, brokers: &[u32]) -> Stop {
     }
 }
 
-/// Answers "does the cluster withstand the crash of any one broker?".
+/// Answers "does the cluster withstand the crash of any one node?".
 pub(crate) fn one_failure(
     report: &Report,
     loses_record: bool,
@@ -246,9 +241,19 @@ pub(crate) fn one_failure(
 ) -> Assessment {
     let mut assessment = Assessment::default();
     let findings = || report.findings.iter();
-    for status in [Status::Offline, Status::BelowMinIsr, Status::OneFailureAway] {
-        let read = findings().filter(|finding| finding.at.is_some() && finding.status == status);
-        assessment.add_count(read.count(), |n| Reason::Partitions(status, n));
+    assessment.add_present(report);
+    assessment.add_partitions(report, Status::OneFailureAway);
+    let quorum = &report.cluster.quorum;
+    match quorum.too_few_voters() {
+        Some(count) => assessment.add(Reason::Hazard(Problem::FragileQuorum(count))),
+        None if has_problem(report, |problem| {
+            matches!(problem, Problem::FragileQuorum(_))
+        }) => {}
+        None => assessment.add_quorum(
+            report,
+            Trigger::Failure,
+            quorum.majority_after_one_failure(),
+        ),
     }
     if loses_record {
         assessment.add(Reason::LosesRecord);
@@ -267,12 +272,15 @@ pub(crate) fn one_failure(
     let rests_on_files =
         findings().any(|finding| finding.at.is_none()) || !report.unverified_settings.is_empty();
     if let Some(at) = report.unknown_software.filter(|_| rests_on_files) {
-        assessment.add(Reason::UnknownSoftware(at));
+        assessment.add_unverified(report, at);
     }
     assessment.add_input(report);
     assessment.add_unknown(deciding);
     let unread = report.unread_settings.iter().map(String::as_str);
-    assessment.add_unknown(unread.filter(|name| ![CONTROLLED_SHUTDOWN, VOTERS].contains(name)));
+    // These decide only whether a node of a running cluster can be stopped.
+    let matters =
+        |name: &&str| report.has_partitions() || ![CONTROLLED_SHUTDOWN, VOTERS].contains(name);
+    assessment.add_unknown(unread.filter(matters));
     if let Some(finding) = findings().find(|finding| finding.status == Status::NotSimulated) {
         assessment.add_not_simulated(finding, &[]);
     }

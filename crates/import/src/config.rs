@@ -10,8 +10,7 @@ use crate::entry::Scope;
 use crate::finding::PartitionHealth;
 use crate::keys::{
     self, ACKS, CLIENT, CONTROLLED_SHUTDOWN, CONTROLLER, DEFAULT_REPLICATION_FACTOR, ELR,
-    IDEMPOTENCE, INTERNAL_TOPICS, MIN_ISR, REPLICATION_FACTOR, TRANSACTIONS_MIN_ISR,
-    TRANSACTIONS_TOPIC, UNCLEAN, VERSION, VOTERS,
+    IDEMPOTENCE, InternalTopic, MIN_ISR, REPLICATION_FACTOR, SHARE_TOPIC, UNCLEAN, VERSION, VOTERS,
 };
 use crate::location::Location;
 use crate::precedence::{self, Range};
@@ -22,7 +21,7 @@ use crate::setting::{Edit, Origin, SettingRow, Target};
 /// The settings that decide whether a record can be lost. They are listed even if the input lacks them.
 const DECISIVE: [&str; 5] = [VERSION, ACKS, MIN_ISR, UNCLEAN, ELR];
 
-/// The replication factor of the typical topic.
+/// The replication factor of the typical topic, and the default for internal ones.
 pub const TYPICAL_REPLICAS: usize = 3;
 
 #[derive(Default)]
@@ -261,6 +260,7 @@ impl Config {
                 && !reading.broker_sections.is_empty()
                 && !self.is_unread(MIN_ISR));
         let min_isr = &self.rows[index(MIN_ISR)];
+        let internal = keys::internal_topic(topic);
         let mut config = TopicConfig {
             min_isr: &min_isr.value,
             unclean: &self.rows[index(UNCLEAN)].value,
@@ -268,17 +268,17 @@ impl Config {
             unknown_min_isr: min_isr.origin == Origin::Default && !default_applies,
             unknown_factor: !is_running && self.replication_factor(topic).is_none(),
             unknown_unclean: self.rows[index(UNCLEAN)].origin == Origin::Unknown,
-            overrides_acks: keys::is_internal_topic(topic)
+            overrides_acks: internal.is_some()
                 && self
                     .row(ACKS)
                     .is_some_and(|row| !matches!(row.known_value(), Some("all" | "-1"))),
         };
-        // Kafka creates this topic with a min ISR of its own.
-        if topic == TRANSACTIONS_TOPIC
+        // Kafka creates these topics with a min ISR of their own.
+        if let Some(internal) = internal.filter(|internal| internal.min_isr != MIN_ISR)
             && shown == TopicConfigs::Hidden
             && self.own_row(topic, MIN_ISR).is_none()
         {
-            config.min_isr = self.row(TRANSACTIONS_MIN_ISR).map_or("2", |row| &row.value);
+            config.min_isr = self.row(internal.min_isr).map_or("2", |row| &row.value);
             config.lowest_min_isr = None;
             config.unknown_min_isr = false;
         }
@@ -319,33 +319,38 @@ impl Config {
         let own = self
             .own_row(topic, REPLICATION_FACTOR)
             .map(|index| &self.rows[index]);
-        own.or_else(
-            || match INTERNAL_TOPICS.iter().find(|(name, _)| *name == topic) {
-                Some((_, setting)) => self.row(setting),
-                None => self
-                    .row(REPLICATION_FACTOR)
-                    .or(self.row(DEFAULT_REPLICATION_FACTOR)),
-            },
-        )
+        own.or_else(|| match keys::internal_topic(topic) {
+            Some(internal) => self.row(internal.factor),
+            None => self
+                .row(REPLICATION_FACTOR)
+                .or(self.row(DEFAULT_REPLICATION_FACTOR)),
+        })
     }
 
     /// The replication factor of a topic whose partitions are not in the input, if it is known.
     pub fn replication_factor(&self, topic: &str) -> Option<usize> {
-        self.factor_row(topic)
-            .filter(|row| row.origin != Origin::Unknown)?
-            .value
-            .parse()
-            .ok()
+        match (self.factor_row(topic), keys::internal_topic(topic)) {
+            (Some(row), _) => row.known_value()?.parse().ok(),
+            (None, internal) => (!self.is_unread(internal?.factor)).then_some(TYPICAL_REPLICAS),
+        }
     }
 
-    /// Whether the brokers would create an internal topic with fewer replicas to spare than by default.
-    pub fn is_weak_internal_topic(&self, topic: &str) -> bool {
-        let min_isr = self
-            .row(TRANSACTIONS_MIN_ISR)
-            .filter(|_| topic == TRANSACTIONS_TOPIC);
-        let min_isr: usize = min_isr.and_then(|row| row.value.parse().ok()).unwrap_or(2);
-        self.replication_factor(topic)
-            .is_some_and(|factor| factor <= min_isr)
+    /// Whether an internal topic would have fewer replicas to spare than by default, or more than there are brokers.
+    pub fn is_weak(&self, topic: InternalTopic, reading: &Reading) -> bool {
+        let Some(factor) = self.replication_factor(topic.name) else {
+            return false;
+        };
+        let min_isr = self.row(topic.min_isr);
+        let is_stated = self.row(topic.factor).is_some();
+        // Most clusters never create this one.
+        if topic.name == SHARE_TOPIC && !is_stated && min_isr.is_none() {
+            return false;
+        }
+        // An operator or a service may fit the factor to the cluster.
+        let is_certain = is_stated || !reading.broker_sections.is_empty();
+        let min_isr = min_isr.and_then(|row| row.value.parse().ok());
+        factor <= min_isr.unwrap_or(0).max(2)
+            || (is_certain && reading.fewest_brokers().is_some_and(|count| count < factor))
     }
 
     /// The settings in use whose values come only from unknown software.

@@ -77,7 +77,7 @@ pub struct PartitionHealth {
     pub profile: usize,
     /// Its health.
     pub status: Status,
-    /// For [`Status::OneFailureAway`], the broker whose crash does the most harm.
+    /// The broker whose crash does the most harm, if one would make an unhealthy partition worse.
     pub weakest: Option<(u32, Effect)>,
 }
 

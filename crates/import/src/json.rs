@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 use crate::finding::{Effect, Impact, Status};
 use crate::keys::{self, VERSION};
 use crate::location::Location;
+use crate::quorum::Majority;
 use crate::reading::Format;
 use crate::report::{Basis, Report};
 use crate::setting::{Origin, SettingRow};
@@ -33,6 +34,7 @@ pub struct Document<'a> {
     software: Vec<Value>,
     zones: Vec<ZoneLoss<'a>>,
     nodes_without_zone: &'a [u32],
+    quorum: Option<Value>,
 }
 
 #[derive(Serialize)]
@@ -42,6 +44,7 @@ struct ZoneLoss<'a> {
     impacts: Vec<ImpactSummary<'a>>,
     voters: &'a [u32],
     loses_quorum: bool,
+    may_lose_quorum: bool,
 }
 
 #[derive(Serialize)]
@@ -104,6 +107,7 @@ impl<'a> Document<'a> {
             })
             .collect();
         stated.sort_by_key(|row| row.topics.len());
+        let quorum = &report.cluster.quorum;
         Document {
             form: "highwater-import/1",
             formats: &report.formats,
@@ -136,10 +140,14 @@ impl<'a> Document<'a> {
                     nodes: &zone.nodes,
                     impacts: impacts(report, &zone.impacts),
                     voters: &zone.voters,
-                    loses_quorum: zone.loses_quorum,
+                    loses_quorum: zone.majority == Majority::Lost,
+may_lose_quorum: zone.majority != Majority::Kept,
                 })
                 .collect(),
             nodes_without_zone: &report.cluster.without_rack,
+            quorum: (!quorum.voters.is_empty()).then(|| {
+                json!({"voters": quorum.voters, "down": quorum.down, "behind": quorum.behind, "suspects": quorum.suspects})
+            }),
             brokers: report
                 .brokers
                 .iter()

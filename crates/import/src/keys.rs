@@ -21,7 +21,10 @@ pub const VOTERS: &str = "controller.quorum.voters";
 pub const OFFSETS_FACTOR: &str = "offsets.topic.replication.factor";
 pub const TRANSACTIONS_FACTOR: &str = "transaction.state.log.replication.factor";
 pub const TRANSACTIONS_MIN_ISR: &str = "transaction.state.log.min.isr";
+const SHARE_FACTOR: &str = "share.coordinator.state.topic.replication.factor";
+const SHARE_MIN_ISR: &str = "share.coordinator.state.topic.min.isr";
 
+pub const BOOTSTRAP_CONTROLLERS: &str = "controller.quorum.bootstrap.servers";
 pub const RACK: &str = "broker.rack";
 
 /// The settings for new topics that a KRaft controller takes from its own config. Both default to 1.
@@ -29,15 +32,43 @@ pub const DECIDED_BY_CONTROLLER: [&str; 2] = [DEFAULT_REPLICATION_FACTOR, MIN_IS
 
 pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
 pub const TRANSACTIONS_TOPIC: &str = "__transaction_state";
-/// Kafka's own topics, and the settings for their replication factors.
-pub const INTERNAL_TOPICS: [(&str, &str); 2] = [
-    (OFFSETS_TOPIC, OFFSETS_FACTOR),
-    (TRANSACTIONS_TOPIC, TRANSACTIONS_FACTOR),
+pub const SHARE_TOPIC: &str = "__share_group_state";
+
+/// A topic that only Kafka's coordinators write to, always with `acks=all`.
+#[derive(Clone, Copy)]
+pub struct InternalTopic {
+    pub name: &'static str,
+    /// The setting for its replication factor, which defaults to 3.
+    pub factor: &'static str,
+    /// The setting for its min ISR. One of its own defaults to 2.
+    pub min_isr: &'static str,
+}
+
+pub const INTERNAL_TOPICS: [InternalTopic; 3] = [
+    InternalTopic {
+        name: OFFSETS_TOPIC,
+        factor: OFFSETS_FACTOR,
+        min_isr: MIN_ISR,
+    },
+    InternalTopic {
+        name: TRANSACTIONS_TOPIC,
+        factor: TRANSACTIONS_FACTOR,
+        min_isr: TRANSACTIONS_MIN_ISR,
+    },
+    InternalTopic {
+        name: SHARE_TOPIC,
+        factor: SHARE_FACTOR,
+        min_isr: SHARE_MIN_ISR,
+    },
 ];
 
-/// Whether only Kafka's coordinators write to a topic. They always use `acks=all`.
-pub fn is_internal_topic(topic: &str) -> bool {
-    [OFFSETS_TOPIC, TRANSACTIONS_TOPIC, "__share_group_state"].contains(&topic)
+pub fn internal_topic(name: &str) -> Option<InternalTopic> {
+    INTERNAL_TOPICS.into_iter().find(|topic| topic.name == name)
+}
+
+/// Whether a setting is the min ISR of some topics.
+pub fn is_min_isr(name: &str) -> bool {
+    INTERNAL_TOPICS.iter().any(|topic| topic.min_isr == name)
 }
 
 /// Longer replica lists are treated as garbled input.
@@ -51,12 +82,14 @@ pub enum Owner {
     Consumer,
 }
 
-const KEYS: [(&str, Owner); 29] = [
+const KEYS: [(&str, Owner); 31] = [
     (CONTROLLED_SHUTDOWN, Owner::Broker),
     (VOTERS, Owner::Broker),
     (OFFSETS_FACTOR, Owner::Broker),
     (TRANSACTIONS_FACTOR, Owner::Broker),
     (TRANSACTIONS_MIN_ISR, Owner::Broker),
+    (SHARE_FACTOR, Owner::Broker),
+    (SHARE_MIN_ISR, Owner::Broker),
     (DEFAULT_REPLICATION_FACTOR, Owner::Broker),
     (REPLICATION_FACTOR, Owner::Broker),
     (MIN_ISR, Owner::Broker),
@@ -180,6 +213,8 @@ pub fn is_outside_model(name: &str) -> bool {
             | OFFSETS_FACTOR
             | TRANSACTIONS_FACTOR
             | TRANSACTIONS_MIN_ISR
+            | SHARE_FACTOR
+            | SHARE_MIN_ISR
     )
 }
 
@@ -246,7 +281,9 @@ pub fn validate(name: &str, value: &str) -> Result<(), SettingError> {
         | DEFAULT_REPLICATION_FACTOR
         | OFFSETS_FACTOR
         | TRANSACTIONS_FACTOR
-        | TRANSACTIONS_MIN_ISR => (
+        | TRANSACTIONS_MIN_ISR
+        | SHARE_FACTOR
+        | SHARE_MIN_ISR => (
             value
                 .parse()
                 .is_ok_and(|count: usize| (1..=MAX_LISTED_REPLICAS).contains(&count)),

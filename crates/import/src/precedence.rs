@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use highwater_core::kafka::release::Version;
 
 use crate::entry::{Entry, Scope};
-use crate::keys::{self, ACKS, IDEMPOTENCE, MIN_ISR};
+use crate::keys::{self, ACKS, IDEMPOTENCE};
 use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::Reading;
@@ -90,7 +90,7 @@ fn safety(entry: &Entry) -> i64 {
     match entry.name {
         keys::VERSION => Version::of_release(value).map_or(0, |version| version as i64),
         keys::VOTERS => value.split(',').count() as i64,
-        MIN_ISR | keys::TRANSACTIONS_MIN_ISR | keys::UNCLEAN => -number,
+        name if name == keys::UNCLEAN || keys::is_min_isr(name) => -number,
         _ => number,
     }
 }

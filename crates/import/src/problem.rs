@@ -2,7 +2,26 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::keys::ACKS;
+use crate::keys::{ACKS, MIN_ISR};
+
+/// A form of known software whose effect is not known, so that the settings in it may not apply.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum UnreadForm {
+    /// Settings as a string, a list or a map, where the software expects another of these.
+    WrongType,
+    /// One key replaces another.
+    CompetingKeys,
+    /// A key that the chart of the image's release may not have.
+    NewerKey,
+    /// A resource whose status shows that it has not been applied.
+    NotReady,
+    /// A configuration and a cluster that does not use it.
+    Unattached,
+    /// A cluster that uses a configuration, or a revision of one, which is not in the input.
+    UnseenConfiguration,
+    /// An image that may make every node a quorum of its own.
+    OwnQuorum,
+}
 
 /// Something in the input that was skipped, is doubtful or is dangerous. It never quotes a line, which may hold secrets.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -13,6 +32,10 @@ pub enum Problem {
     InlineComment(String),
     /// This setting's value is a variable or an expression.
     Unresolved(String),
+    /// A container takes its settings from a file that is not in the input.
+    MountedConfig,
+    /// See [`UnreadForm`].
+    UnreadForm(UnreadForm),
     /// The line seems to be about this setting, but was not understood.
     NotUnderstood(String),
     /// A block comment or a multi-line string mentions this setting.
@@ -65,13 +88,15 @@ pub enum Problem {
     EphemeralStorage,
     /// The number of brokers, and a replication factor that exceeds it.
     TooFewBrokers(usize, usize),
+    /// An internal topic, the number of brokers, and the topic's replication factor, which exceeds it.
+    TooFewForInternal(String, usize, usize),
     /// A Compose file has one broker, and a topic needs this many.
     OtherBrokersAssumed(usize),
     /// A component's topic, named as in its settings, has one replica.
     SingleReplica(String),
     /// The controller quorum has no leader.
     NoQuorumLeader,
-    /// The controller quorum runs on brokers, and this many voters cannot spare one.
+    /// The controller quorum has this many voters, and cannot spare one.
     FragileQuorum(usize),
     /// `controlled.shutdown.enable=false`.
     NoControlledShutdown,
@@ -106,6 +131,7 @@ impl Problem {
             self,
             Problem::EphemeralStorage
                 | Problem::TooFewBrokers(..)
+                | Problem::TooFewForInternal(..)
                 | Problem::FragileQuorum(_)
                 | Problem::SingleReplica(_)
         )
@@ -119,6 +145,7 @@ impl Problem {
             | Problem::InComment(name)
             | Problem::InvalidSetting(name, _) => Some(name),
             Problem::ProducerWithoutAcks => Some(ACKS),
+            Problem::MountedConfig => Some(MIN_ISR),
             _ => None,
         }
     }

@@ -107,6 +107,15 @@ impl Profile {
             .then(|| (weakest, changes.collect()))
     }
 
+    /// The settings of [`Profile::ladder`], with those spelled out for which What if has defaults of its own.
+    pub fn what_if(&self) -> Option<Query> {
+        let (mut query, _) = self.ladder()?;
+        for name in [ACKS, ELR] {
+            query.set(name, &query.value(name));
+        }
+        Some(query)
+    }
+
     /// Every combination of plausible values. The first is the one in `query`.
     pub(crate) fn variants(&self) -> Vec<Vec<(&str, &str)>> {
         let mut variants = vec![Vec::new()];

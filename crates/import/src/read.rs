@@ -3,6 +3,7 @@
 //! The readers run from the most distinctive format to the least. Each one blanks the lines it has used, and the last
 //! warns about remaining lines that look relevant.
 
+mod attachment;
 mod blocks;
 mod checkpoint;
 mod client;
@@ -16,6 +17,7 @@ mod deployment;
 mod describe;
 mod document;
 mod fields;
+mod form;
 mod hcl;
 mod identify;
 mod image;
@@ -66,7 +68,9 @@ pub fn read(sources: &[Source]) -> Result<Reading, Limit> {
     reading.index.clear();
     reading.partitions.sort_by_key(|(at, _)| *at);
     reading.entries.sort_by_key(|entry| entry.at);
+    attachment::check(&mut reading);
     sections::apply(&mut reading);
+    quorum::count_controllers(&mut reading);
     producer::check(&mut reading);
     completeness::check_counts(&mut reading);
     Ok(reading)

@@ -11,9 +11,10 @@ use crate::entry::{Entry, Layer, Scope, Section};
 use crate::keys;
 use crate::limit::Limit;
 use crate::location::Location;
+use crate::node_values::NodeValues;
 use crate::partition::Partition;
-use crate::problem::Problem;
-use crate::racks::Racks;
+use crate::problem::{Problem, UnreadForm};
+use crate::quorum::QuorumReading;
 use crate::software::Software;
 
 /// More warnings of one kind would tell the user nothing new.
@@ -41,7 +42,7 @@ pub enum Format {
     IsrLog,
     /// Terraform.
     Terraform,
-    /// `kafka-broker-api-versions.sh` or `kafka-cluster.sh list-endpoints`.
+    /// `kafka-cluster.sh list-endpoints` or `kafka-broker-api-versions.sh`.
     Nodes,
 }
 
@@ -76,6 +77,22 @@ pub enum DeploymentId {
     Compose(Location),
     /// A `Kafka` resource, a chart's values or a managed cluster.
     Single(Location),
+}
+
+impl DeploymentId {
+    /// Like a `server.properties`, a Compose file with one broker may be one host's part of a cluster.
+    pub fn may_be_partial(&self, brokers: usize) -> bool {
+        matches!(self, DeploymentId::Compose(_)) && brokers == 1
+    }
+}
+
+/// A cluster or a configuration of Amazon MSK.
+pub struct MskResource {
+    pub at: Location,
+    /// The section that has its settings or defaults.
+    pub section: Section,
+    /// The name of the configuration, or of the one that the cluster uses. Empty if that cannot be told.
+    pub configuration: Option<String>,
 }
 
 /// Nodes with the same roles.
@@ -136,6 +153,12 @@ pub struct Reading {
     pub software: BTreeMap<&'static str, &'static str>,
     /// The first line that belongs to an unknown chart, wrapper, image or application.
     pub unknown_software: Option<Location>,
+    /// The indexes of the sources that may be a Helm chart's values.
+    pub chart_sources: BTreeSet<usize>,
+    pub msk_clusters: Vec<MskResource>,
+    pub msk_configurations: Vec<MskResource>,
+    /// The named volumes that nothing fills, in the Compose file that is being read.
+    pub empty_volumes: BTreeSet<String>,
     /// Where a container mounts a `server.properties`.
     pub mounted_config: Option<Location>,
     /// A StatefulSet without a known image. It may be what reads a `server.properties`.
@@ -150,13 +173,13 @@ pub struct Reading {
     pub has_files: bool,
     /// The lowest `inter.broker.protocol.version`. The brokers' release is at least this.
     pub protocol_version: Option<Version>,
-    pub racks: Racks,
+    pub racks: NodeValues,
+    /// A rack in a file of unknown software.
+    pub unverified_rack: Option<Location>,
     pub brokers: BTreeSet<u32>,
     /// The nodes that each deployment asks for, by the name of their pool.
     pub deployments: BTreeMap<DeploymentId, BTreeMap<String, Pool>>,
-    /// The voters that have fallen behind the quorum's leader.
-    pub lagging_voters: BTreeSet<u32>,
-    pub combined_nodes: bool,
+    pub quorum: QuorumReading,
     pub filtered: Option<Location>,
     pub has_client: bool,
     /// Whether a key shows that a client is Java's or librdkafka, which have the same default `acks`.
@@ -211,6 +234,21 @@ impl Reading {
         self.unknown_software = Some(self.unknown_software.map_or(at, |first| first.min(at)));
     }
 
+    pub fn add_unread_form(&mut self, at: Location, form: UnreadForm) {
+        self.warn(at, Problem::UnreadForm(form));
+        self.add_unknown_software(at);
+    }
+
+    /// The number of brokers in the smallest deployment that is a whole cluster.
+    pub fn fewest_brokers(&self) -> Option<usize> {
+        let counts = self.deployments.iter().filter_map(|(id, pools)| {
+            let pools = pools.values().filter(|pool| pool.is_broker);
+            let count = pools.map(|pool| pool.count).reduce(usize::saturating_add)?;
+            (!id.may_be_partial(count)).then_some(count)
+        });
+        counts.min()
+    }
+
     /// Records the rack that a tool printed for a node.
     pub fn add_listed_rack(&mut self, node: u32, rack: &str) {
         if self.allows(Limit::Brokers, self.racks.listed_count()) {
@@ -242,7 +280,7 @@ impl Reading {
 
     /// Of two pools with the same name, the smaller counts.
     pub fn add_pool(&mut self, deployment: DeploymentId, name: &str, pool: Pool) {
-        self.combined_nodes |= pool.is_broker && pool.is_controller && pool.count > 0;
+        self.quorum.has_combined_nodes |= pool.is_broker && pool.is_controller && pool.count > 0;
         let pools = self.deployments.entry(deployment).or_default();
         if pools.get(name).is_none_or(|known| pool.count < known.count) {
             pools.insert(name.to_owned(), pool);

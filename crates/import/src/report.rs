@@ -18,12 +18,12 @@ use crate::zone::Zone;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Basis {
-    /// The partitions of a running cluster.
+    /// The state of a running cluster.
     Cluster,
     /// Only settings.
     #[default]
     Files,
-    /// The partitions of a running cluster, and settings from files.
+    /// The state of a running cluster, and settings from files.
     Both,
 }
 
@@ -78,11 +78,13 @@ pub struct Report {
     pub software: Vec<(String, String)>,
     /// The first line that belongs to an unknown chart, wrapper, image or application.
     pub unknown_software: Option<Location>,
+    /// The indexes of the sources that may be a Helm chart's values.
+    pub chart_sources: Vec<usize>,
     /// The settings in use whose values come only from such software.
     pub unverified_settings: Vec<String>,
     /// Every zone, worst first. They do not affect the assessment.
     pub zones: Vec<Zone>,
-    /// Whether the cluster withstands the crash of any one broker.
+    /// Whether the cluster withstands the crash of any one node.
     pub assessment: Assessment,
 }
 
@@ -104,6 +106,12 @@ impl Report {
         indexes
             .iter()
             .map(|index| self.findings[*index].partition.name())
+    }
+
+    /// The partitions with this status, apart from examples.
+    pub fn read_with_status(&self, status: Status) -> impl Iterator<Item = &PartitionHealth> {
+        let findings = self.findings.iter();
+        findings.filter(move |finding| finding.at.is_some() && finding.status == status)
     }
 
     /// Whether the input has partition state, as opposed to only settings.

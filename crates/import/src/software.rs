@@ -19,6 +19,10 @@ pub struct Software {
     pub source: &'static str,
     /// The maps and strings that hold settings under Kafka's own names.
     configs: Paths,
+    /// Those of them that are strings.
+    texts: Paths,
+    /// Those of them that are lists of lines.
+    lists: Paths,
     /// Its own keys for broker and topic settings.
     keys: Paths,
     /// Its own keys for client settings.
@@ -51,10 +55,20 @@ pub enum Usage {
     Unknown,
 }
 
+/// The type of a value that holds settings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ValueType {
+    Text,
+    List,
+    Map,
+}
+
 const NOTHING: Software = Software {
     name: "",
     source: "",
     configs: &[],
+    texts: &[],
+    lists: &[],
     keys: &[],
     client_keys: &[],
     client_configs: &[],
@@ -230,6 +244,7 @@ pub const CONFLUENT_OPERATOR: Software = Software {
     name: "Confluent for Kubernetes",
     source: "confluentinc/confluent-kubernetes-examples",
     configs: &["spec.config.overrides.server", "spec.configs"],
+    lists: &["spec.config.overrides.server"],
     keys: &["spec.replicas"],
     topics: &[""],
     ..NOTHING
@@ -297,6 +312,7 @@ pub const BITNAMI_CHART_24: Software = Software {
         "broker.extra.config.yaml",
         "provisioning.topics.config",
     ],
+    texts: &["*extra.config"],
     keys: &[
         "kraft.controller.quorum.voters",
         "provisioning.topics.replication.factor",
@@ -327,6 +343,7 @@ pub const BITNAMI_CHART_WITH_CONFIG: Software = Software {
         "broker.config",
         "provisioning.topics.config",
     ],
+    texts: &["config", "controller.config", "broker.config"],
     ..BITNAMI_CHART
 };
 
@@ -346,6 +363,7 @@ pub const MSK: Software = Software {
     name: "Amazon MSK",
     source: "AWS: \"Default Amazon MSK configuration\"",
     configs: &["server.properties"],
+    texts: &["server.properties"],
     ..NOTHING
 };
 
@@ -574,6 +592,17 @@ impl Software {
     /// Whether the map or string at this path goes to Kafka unchanged.
     pub fn holds_config(&self, path: &str) -> bool {
         matches(self.configs, path)
+    }
+
+    /// The type that the software expects for the settings at this path.
+    pub fn config_type(&self, path: &str) -> Option<ValueType> {
+        let types = [
+            (self.texts, ValueType::Text),
+            (self.lists, ValueType::List),
+            (self.configs, ValueType::Map),
+        ];
+        let found = types.into_iter().find(|(paths, _)| matches(paths, path));
+        found.map(|(_, value_type)| value_type)
     }
 
     pub fn defines_topic(&self, path: &str) -> bool {

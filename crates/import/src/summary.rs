@@ -9,6 +9,7 @@ use crate::finding::{Effect, PartitionHealth, Status};
 use crate::keys::{MIN_ISR, REPLICATION_FACTOR, UNCLEAN};
 use crate::partition::Partition;
 use crate::report::Report;
+use crate::setting::Origin;
 
 const MAX_EXAMPLES: usize = 3;
 /// More brokers than this are named together.
@@ -23,9 +24,9 @@ pub enum Cause {
     Behind(u32, usize),
     /// These brokers are missing from ISRs, the one that matters most first.
     ManyBehind(Vec<u32>),
-    /// These topics have one replica. An empty name stands for new topics.
+    /// These topics, sorted, have one replica. An empty name stands for new topics.
     SingleReplica(Vec<String>),
-    /// These topics need every replica for a write.
+    /// These topics, sorted, need every replica for a write.
     NoSpareReplica(Vec<String>),
     /// The stop takes several in-sync replicas of this many partitions.
     StoppedTogether(usize),
@@ -33,6 +34,8 @@ pub enum Cause {
     AbruptStop,
     /// Unclean election is on.
     UncleanElection,
+    /// Unclean election is on because the managed service turns it on.
+    UncleanByDefault,
 }
 
 /// The short form of a report.
@@ -57,20 +60,30 @@ impl Summary {
                 let explains_most = |cause: &Cause| matches!(cause, Cause::StoppedTogether(count) if 2 * count > findings.len());
                 causes.sort_by_key(|cause| !explains_most(cause));
             }
-            None => {
-                let is_unclean = report
-                    .profiles
-                    .iter()
-                    .any(|profile| profile.query.value(UNCLEAN) == "true");
-                if is_unclean && report.assessment.reasons.contains(&Reason::LosesRecord) {
-                    causes.push(Cause::UncleanElection);
-                }
+            None if report.assessment.reasons.contains(&Reason::LosesRecord) => {
+                causes.extend(has_unclean_election(report).then(|| unclean_cause(report)));
             }
+            None => {}
         }
         Summary {
             causes,
             examples: examples(report, &affected),
         }
+    }
+}
+
+pub(crate) fn has_unclean_election(report: &Report) -> bool {
+    let mut profiles = report.profiles.iter();
+    profiles.any(|profile| profile.query.value(UNCLEAN) == "true")
+}
+
+fn unclean_cause(report: &Report) -> Cause {
+    let rows = report.settings.iter();
+    let mut rows = rows.filter(|row| row.name == UNCLEAN && row.value == "true");
+    if rows.any(|row| matches!(row.origin, Origin::SoftwareDefault(_) | Origin::Inferred(_))) {
+        Cause::UncleanByDefault
+    } else {
+        Cause::UncleanElection
     }
 }
 

@@ -2,11 +2,13 @@
 
 mod answer;
 mod location;
+mod next_step;
 mod problem;
+mod quorum;
 mod summary;
 
 use highwater_core::scenario::names::MAX_REPLICAS;
-use highwater_i18n::{Text, say};
+use highwater_i18n::{Text, kafka_names, say};
 
 use crate::finding::{Effect, PartitionHealth, Status};
 use crate::keys;
@@ -15,12 +17,14 @@ use crate::profile::Profile;
 use crate::reading::Format;
 use crate::report::Report;
 use crate::setting::Origin;
-pub use answer::{answer, choices, headline, how_to_find, premises, reason};
+pub use answer::{answer, assumptions, choices, headline, how_to_find, premises, question, reason};
 pub use location::location;
+pub use next_step::{how_to_find_racks, next_step, next_steps};
 pub use problem::{error, problem};
+pub use quorum::quorum;
 pub use summary::{
-    basis, cause, cause_label, how_to_find_racks, located_reason, next_step, next_steps, some_ids,
-    warnings, warnings_by_kind, zone, zone_coverage,
+    basis, cause, cause_label, located_reason, some_ids, warnings, warnings_by_kind, zone,
+    zone_coverage,
 };
 
 /// The name of a status, and what it means.
@@ -92,9 +96,16 @@ pub fn remarks(text: &Text, report: &Report, finding: &PartitionHealth) -> Strin
         _ if finding.status == Status::Healthy => None,
         keys::OFFSETS_TOPIC => Some(say!(text, ImportOffsetsTopic)),
         keys::TRANSACTIONS_TOPIC => Some(say!(text, ImportTransactionsTopic)),
+        keys::SHARE_TOPIC => Some(say!(text, ImportShareTopic)),
+        _ => None,
+    };
+    let now = match finding.status {
+        Status::Offline => Some(say!(text, HealthOfflineHelp)),
+        Status::BelowMinIsr => Some(say!(text, ImportRejectsNow)),
         _ => None,
     };
     let remarks = [
+        now,
         may_fail_now.then(|| say!(text, ImportMayFailNow, n = in_sync)),
         threat,
         internal,
@@ -112,7 +123,7 @@ pub fn remarks(text: &Text, report: &Report, finding: &PartitionHealth) -> Strin
 }
 
 /// The settings that distinguish a profile.
-pub fn profile(profile: &Profile) -> String {
+pub fn profile(text: &Text, profile: &Profile) -> String {
     let settings = [
         (keys::REPLICATION_FACTOR, profile.replicas.to_string()),
         (keys::ACKS, profile.query.value(keys::ACKS)),
@@ -120,7 +131,7 @@ pub fn profile(profile: &Profile) -> String {
         (keys::UNCLEAN, profile.query.value(keys::UNCLEAN)),
     ];
     settings
-        .map(|(name, value)| format!("{name}={}", known(profile, name, value)))
+        .map(|(name, value)| kafka_names::setting(text, name, &known(profile, name, value)))
         .join(", ")
 }
 
@@ -193,7 +204,7 @@ pub fn origin(text: &Text, report: &Report, name: &str, origin: Origin) -> Strin
 /// Why a profile has no failure ladder.
 pub fn no_ladder(text: &Text, profile: &Profile) -> String {
     if profile.is_unknown(keys::REPLICATION_FACTOR) {
-        say!(text, ImportDependsOn, name = keys::REPLICATION_FACTOR)
+        answer::depends_on(text, keys::REPLICATION_FACTOR)
     } else {
         status(text, Status::NotSimulated).1
     }

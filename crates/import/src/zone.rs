@@ -1,6 +1,6 @@
 //! What the loss of each zone would do. A zone is the nodes with one value of `broker.rack`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
@@ -8,6 +8,7 @@ use crate::cluster::Cluster;
 use crate::finding::{Effect, Impact, PartitionHealth};
 use crate::impacts::impacts;
 use crate::profile::Profile;
+use crate::quorum::Majority;
 use crate::scenario::Outage;
 use crate::simulator::Simulator;
 
@@ -22,14 +23,14 @@ pub struct Zone {
     pub impacts: Vec<Impact>,
     /// Its voters of the controller quorum.
     pub voters: Vec<u32>,
-    /// Whether the voters that remain are no majority.
-    pub loses_quorum: bool,
+    /// Whether the voters that remain are a majority.
+    pub majority: Majority,
 }
 
 impl Zone {
     /// Whether its loss stops a partition or the quorum, or may.
     pub fn stops_anything(&self) -> bool {
-        self.loses_quorum || self.outages().next().is_some()
+        self.majority != Majority::Kept || self.outages().next().is_some()
     }
 
     /// The impacts that stop partitions, or may. Losing the latest writes takes no zone, only one crash.
@@ -53,13 +54,11 @@ pub(crate) fn check(
     if zones.is_empty() {
         return Vec::new();
     }
-    let mut offline = BTreeSet::<u32>::new();
     for (index, finding) in findings
         .iter()
         .enumerate()
         .filter(|(_, finding)| finding.at.is_some())
     {
-        offline.extend(&finding.partition.offline);
         let racks = finding.partition.replicas.iter();
         for rack in racks.filter_map(|id| cluster.racks.get(id)) {
             let (_, hosted) = zones.entry(rack).or_default();
@@ -73,21 +72,19 @@ pub(crate) fn check(
     let mut simulator = Simulator::new(profiles);
     let zone = |(name, (nodes, hosted)): (&str, (Vec<u32>, Vec<usize>))| {
         let hosted = hosted.into_iter().map(|index| (index, &findings[index]));
-        let (voters, others): (Vec<u32>, Vec<u32>) =
-            cluster.voters.iter().partition(|id| nodes.contains(id));
-        let running = others.iter().filter(|id| !offline.contains(id)).count();
+        let voters = cluster.quorum.voters.iter().copied();
         Zone {
             name: name.to_owned(),
             impacts: impacts(hosted, &mut simulator, Outage::Crash, &nodes),
-            loses_quorum: !voters.is_empty() && running <= cluster.voters.len() / 2,
+            majority: cluster.quorum.majority_without(&nodes),
+            voters: voters.filter(|id| nodes.contains(id)).collect(),
             nodes,
-            voters,
         }
     };
     let mut zones = Vec::from_iter(zones.into_iter().map(zone));
     zones.sort_by_key(|zone| {
         let worst = zone.outages().next().map(|impact| impact.effect);
-        (!zone.loses_quorum, worst.unwrap_or(Effect::Unchanged))
+        (zone.majority, worst.unwrap_or(Effect::Unchanged))
     });
     zones
 }

@@ -11,7 +11,7 @@ use crate::i18n::use_text;
 
 /// "Safe", "At risk" or "Unknown".
 #[component]
-pub fn AnswerLabel(answer: Answer) -> impl IntoView {
+pub fn AnswerLabel(answer: Answer, label: String) -> impl IntoView {
     let severity = match answer {
         Answer::Risk => "bad",
         Answer::Unknown => "warning",
@@ -20,7 +20,7 @@ pub fn AnswerLabel(answer: Answer) -> impl IntoView {
     view! {
         <p class="import-label" data-severity=severity>
             <span class="severity-mark" aria-hidden="true"></span>
-            {words::answer(use_text(), answer)}
+            {label}
         </p>
     }
 }
@@ -40,14 +40,16 @@ pub fn Reasons(
             .skip(1)
             .map(|reason| words::located_reason(text, &report, reason)),
     );
+    // No setting could undo a known risk.
+    let is_open = report.assessment.answer() == Answer::Unknown;
     let questions = reasons.filter_map(|reason| match reason {
-        Reason::UnknownSetting(name) => Some(name.clone()),
+        Reason::UnknownSetting(name) if is_open => Some(name.clone()),
         _ => None,
     });
     let questions = questions
         .map(|name| view! { <Question name on_answer /> })
         .collect_view();
-    let steps = words::next_steps(text, &causes, &report.assessment, |reason| {
+    let steps = words::next_steps(text, &report, &causes, &report.assessment, |reason| {
         words::next_step(text, &report, reason)
     });
     let labelled = |label: String, sentences: String| {
@@ -58,15 +60,22 @@ pub fn Reasons(
         text.sentences(causes.iter().map(|cause| words::cause(text, cause))),
     );
     let next = labelled(say!(text, ImportNext), text.sentences(steps));
-    let (basis, premises) = (words::basis(text, &report), words::premises(text, &report));
+    let assumptions = words::assumptions(text, &report);
+    let premises = assumptions
+        .is_none()
+        .then(|| words::premises(text, &report));
+    let (basis, quorum) = (
+        words::basis(text, &report),
+        words::quorum(text, &report, &report.assessment),
+    );
     view! {
         <div class="import-reasons">
-            <p>{others}</p>
+            <p>{assumptions.unwrap_or(others)}</p>
             {cause}
             {next}
             {questions}
             <Zones report />
-            <p class="quiet">{basis}" "{premises}</p>
+            <p class="quiet">{basis}" "{premises}" "{quorum}</p>
         </div>
     }
 }
@@ -92,7 +101,7 @@ fn Zones(report: Arc<Report>) -> impl IntoView {
 
 /// Asks for a setting. Other values can be typed in the list of settings.
 #[component]
-pub fn Question(name: String, on_answer: Callback<Edit>) -> impl IntoView {
+fn Question(name: String, on_answer: Callback<Edit>) -> impl IntoView {
     let text = use_text();
     let choices = words::choices(&name).iter().map(|&value| {
         let edit = Edit {
@@ -105,7 +114,7 @@ pub fn Question(name: String, on_answer: Callback<Edit>) -> impl IntoView {
     let choices = choices.collect_view();
     view! {
         <fieldset class="import-question">
-            <legend>{say!(text, ImportAsk, name = name)}</legend>
+            <legend>{words::question(text, &name)}</legend>
             <div class="import-buttons">{choices}</div>
             <p class="quiet">{words::how_to_find(text, &name)}</p>
         </fieldset>

@@ -3,15 +3,16 @@
 use std::sync::Arc;
 
 use highwater_i18n::say;
-use highwater_import::{Answer, Edit, Profile, Reason, Report, Summary, text as words};
+use highwater_import::{Edit, Profile, Report, Summary, text as words};
+use highwater_lab::link::query::encode;
 use leptos::prelude::*;
 
-use super::answer::{Question, Reasons};
+use super::answer::Reasons;
 use super::brokers::Brokers;
-use super::paged::{Disclosure, Paged};
+use super::paged::Paged;
 use super::partitions::{Examples, Partitions};
-use crate::components::what_if::WhatIfTable;
 use crate::i18n::use_text;
+use crate::route::Route;
 
 #[component]
 pub fn Findings(report: Arc<Report>, on_answer: Callback<Edit>) -> impl IntoView {
@@ -27,9 +28,9 @@ pub fn Findings(report: Arc<Report>, on_answer: Callback<Edit>) -> impl IntoView
         <Reasons report=report.get_value() causes on_answer />
         <Examples report indexes=examples />
         {has_problems.then(|| view! { <Problems report /> })}
-        <WhatIf report on_answer />
-        {lists_partitions.then(|| view! { <Partitions report /> })}
         {has_partitions.then(|| view! { <Brokers report /> })}
+        {lists_partitions.then(|| view! { <Partitions report /> })}
+        <WhatIfLinks report />
     }
 }
 
@@ -51,52 +52,45 @@ fn Problems(report: StoredValue<Arc<Report>>) -> impl IntoView {
     }
 }
 
-/// A table for each combination of settings.
+/// A link to What if for each combination of settings.
 #[component]
-fn WhatIf(report: StoredValue<Arc<Report>>, on_answer: Callback<Edit>) -> impl IntoView {
+fn WhatIfLinks(report: StoredValue<Arc<Report>>) -> impl IntoView {
     let text = use_text();
-    // The fewer copies a write needs, the sooner it is lost. Only open tables are searched.
+    // The fewer copies a write needs, the sooner it is lost.
     let mut profiles = report.get_value().profiles.clone();
     profiles.sort_by_cached_key(|profile| {
         let is_clean = profile.query.value("unclean.leader.election.enable") == "false";
         (is_clean, profile.replicas.min(profile.min_isr as usize))
     });
     let total = profiles.len();
-    // ELR rarely changes the answer above, but it decides the rungs with a power loss.
-    let name = "eligible.leader.replicas".to_owned();
-    let is_asked = report
-        .get_value()
-        .assessment
-        .reasons
-        .contains(&Reason::UnknownSetting(name.clone()));
-    let is_unknown = profiles.iter().any(|profile| profile.is_unknown(&name));
-    let question = (is_unknown && !is_asked).then(|| view! { <Question name on_answer /> });
-    let item = move |index: usize| {
-        let (profile, open) = (profiles[index].clone(), index == 0);
-        view! { <li><ProfileTable profile open /></li> }
-    };
-    let is_safe = report.get_value().assessment.answer() == Answer::Safe;
-    view! {
-        <h2>{say!(text, CheckerTitle)}</h2>
-        {is_safe.then(|| view! { <p>{say!(text, ImportTakesWorse)}</p> })}
-        <Paged total first=10 item />
-        {question}
-    }
+    let item = move |index: usize| view! { <ProfileLink profile=profiles[index].clone() /> };
+    (total > 0).then(|| {
+        view! {
+            <h2>{say!(text, CheckerTitle)}</h2>
+            <p class="quiet">{say!(text, ImportWhatIfHint)}</p>
+            <div class="import-profiles"><Paged total first=10 item /></div>
+        }
+    })
 }
 
 #[component]
-fn ProfileTable(profile: Profile, open: bool) -> impl IntoView {
+fn ProfileLink(profile: Profile) -> impl IntoView {
     let text = use_text();
     let topics = words::some_names(text, profile.topics.iter().cloned());
-    let summary =
-        view! { <strong>{topics}</strong> <code class="dim">{words::profile(&profile)}</code> }
-            .into_any();
-    let profile = StoredValue::new(profile);
-    let table = move || match profile.read_value().ladder() {
-        Some((settings, alternative)) => {
-            view! { <WhatIfTable settings=Signal::stored(settings) alternative /> }.into_any()
+    let settings = words::profile(text, &profile);
+    let link = match profile.what_if() {
+        Some(query) => {
+            let mut href = Route::Import.href(&Route::Checker, text.locale());
+            for (index, (name, value)) in query.pairs().enumerate() {
+                href.push(if index == 0 { '?' } else { '&' });
+                encode(&mut href, &format!("{name}={value}"));
+            }
+            // An import is not in the URL, so its page stays open.
+            view! { <a href=href target="_blank">{settings}</a> }.into_any()
         }
-        None => words::no_ladder(text, &profile.read_value()).into_any(),
+        None => text
+            .sentences([format!("{settings}."), words::no_ladder(text, &profile)])
+            .into_any(),
     };
-    view! { <Disclosure open summary>{table()}</Disclosure> }
+    view! { <li><strong>{topics}</strong>" "{link}</li> }
 }

@@ -14,9 +14,9 @@ pub fn print(writer: &mut Writer, results: &Results) {
     if let Some(stop) = &results.stop {
         writer.heading(summary::stop_title(text, stop));
         writer.impacts(Outage::Stop, &stop.brokers, &stop.impacts);
-        writer.line(1, summary::quorum(results));
+        writer.line(1, summary::stopped_voters(results).unwrap_or_default());
     }
-    writer.heading(summary::scope(text, report));
+    writer.heading(summary::scope(text, results));
     summary::zones(writer, results, usize::MAX);
     for (at, problem) in words::warnings(report, results.assessment()) {
         let place = words::location(text, report, *at);
@@ -95,7 +95,7 @@ impl Writer<'_> {
     fn durability(&mut self, profile: &Profile, ladder: Option<&LadderReport>) {
         let text = self.text;
         self.line(1, words::some_names(text, profile.topics.iter().cloned()));
-        self.line(1, words::profile(profile));
+        self.line(1, words::profile(text, profile));
         let Some(ladder) = ladder else {
             return self.line(2, words::no_ladder(text, profile));
         };

@@ -49,7 +49,7 @@ impl Results {
 
     /// The stopped nodes that vote in the controller quorum, if the voters are known.
     pub fn stopped_voters(&self) -> Option<Vec<u32>> {
-        let (stop, voters) = (self.stop.as_ref()?, &self.report.cluster.voters);
+        let (stop, voters) = (self.stop.as_ref()?, &self.report.cluster.quorum.voters);
         (!voters.is_empty()).then(|| {
             voters
                 .iter()

@@ -39,14 +39,14 @@ pub fn print(writer: &mut Writer, results: &Results) {
             let effect = words::effect(text, impact.effect, impact.partitions.len());
             format!("{effect}.")
         });
-        let effects = text.sentences(effects.chain([quorum(results)]));
+        let effects = text.sentences(effects.chain(stopped_voters(results)));
         writer.heading(format!("{}: {effects}", stop_title(text, stop)));
     } else if !summary.examples.is_empty() {
         writer.heading("For example:".to_owned());
     }
     examples(writer, &summary, results.stop.as_ref());
 
-    writer.heading(scope(text, report));
+    writer.heading(scope(text, results));
     worse_failure(writer, results);
     zones(writer, results, MAX_ZONES);
     let warnings = words::warnings_by_kind(text, report, results.assessment());
@@ -69,13 +69,16 @@ pub fn print(writer: &mut Writer, results: &Results) {
 pub fn answer(writer: &mut Writer, results: &Results, is_full: bool) -> Summary {
     let (report, text, assessment) = (writer.report, writer.text, results.assessment());
     let limit = |max| if is_full { usize::MAX } else { max };
-    let label = words::answer(text, assessment.answer());
+    let label = words::answer(text, report, assessment.answer()).map(|label| label + ".");
     let reasons = assessment.reasons.iter();
     let mut reasons = reasons.map(|reason| words::located_reason(text, report, reason));
     let first_line = match (reasons.next(), &results.stop) {
-        (Some(reason), _) => format!("{label}. {reason}"),
+        (Some(reason), _) => text.sentences(label.into_iter().chain([reason])),
         (None, Some(_)) => "Safe: every partition that was checked stays available.".to_owned(),
-        (None, None) => format!("{label}. {}", words::headline(text, report)),
+        (None, None) => {
+            let headline = label.into_iter().chain([words::headline(text, report)]);
+            text.sentences(headline.chain(words::assumptions(text, report)))
+        }
     };
     writer.line(0, first_line);
     for reason in reasons.by_ref().take(limit(MAX_OTHER_REASONS)) {
@@ -91,7 +94,7 @@ pub fn answer(writer: &mut Writer, results: &Results, is_full: bool) -> Summary 
         let label = words::cause_label(text, assessment.answer());
         writer.line(0, format!("{label} {causes}"));
     }
-    let steps = words::next_steps(text, &summary.causes, assessment, |reason| {
+    let steps = words::next_steps(text, report, &summary.causes, assessment, |reason| {
         next_step(report, reason)
     });
     for step in steps.into_iter().take(limit(MAX_STEPS)) {
@@ -135,21 +138,22 @@ pub fn stop_title(text: &Text, stop: &Stop) -> String {
     }
 }
 
-pub fn quorum(results: &Results) -> String {
-    match results.stopped_voters().as_deref() {
-        None => "The controller quorum was not checked: the input names no voters.".to_owned(),
-        Some([]) => "No voter of the controller quorum stops.".to_owned(),
-        Some(stopped) => format!(
-            "Controller quorum voters that stop: {} of {}",
-            words::ids(stopped),
-            words::ids(&results.report.cluster.voters)
-        ),
-    }
+pub fn stopped_voters(results: &Results) -> Option<String> {
+    Some(match &results.stopped_voters()?[..] {
+        [] => "No voter of the controller quorum stops.".to_owned(),
+        stopped => format!("Voters that stop: {}.", words::ids(stopped)),
+    })
 }
 
-/// The evidence and the assumptions.
-pub fn scope(text: &Text, report: &Report) -> String {
-    let parts = [words::basis(text, report), words::premises(text, report)];
+/// The evidence, the assumptions that the first line has not stated, and the quorum.
+pub fn scope(text: &Text, results: &Results) -> String {
+    let report = &results.report;
+    let premises = match words::assumptions(text, report) {
+        Some(_) => String::new(),
+        None => words::premises(text, report),
+    };
+    let quorum = words::quorum(text, report, results.assessment());
+    let parts = [words::basis(text, report), premises, quorum];
     text.sentences(parts.into_iter().filter(|part| !part.is_empty()))
 }
 

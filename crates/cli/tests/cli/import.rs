@@ -115,6 +115,41 @@ fn a_safe_answer_says_that_a_loss_takes_a_worse_failure() {
 }
 
 #[test]
+fn files_pass_without_being_called_safe() {
+    let file = "crates/import/tests/cases/spring-no-settings.yml";
+    let arguments = [file, "--fail-on-risk", "--no-ladders"];
+    let output = success(highwater("import", &arguments, ""));
+    let lines = Vec::from_iter(output.lines());
+    assert!(
+        lines[0].starts_with("No risk found in these files. The input has no topic")
+            && lines[0].contains("does not set acks")
+            && lines[1].contains("kafka-topics.sh")
+            && !output.to_lowercase().contains("safe"),
+        "{output}"
+    );
+    let json = success(highwater(
+        "import",
+        &[&arguments[..], &["--json"]].concat(),
+        "",
+    ));
+    assert!(json.contains(r#""answer": "safe""#));
+}
+
+#[test]
+fn a_present_outage_comes_before_the_effect_of_a_stop() {
+    let input = "Topic: orders PartitionCount: 1 Configs: min.insync.replicas=2\n\
+        Topic: orders Partition: 2 Leader: 1 Replicas: 1,2,3 Isr: 1\n";
+    for stop in [&[][..], &["--stop", "1"]] {
+        let arguments = [&["-", "--no-ladders"], stop].concat();
+        let output = success(highwater("import", &arguments, input));
+        assert!(
+            output.starts_with("At risk. orders-2 is rejecting writes now"),
+            "{output}"
+        );
+    }
+}
+
+#[test]
 fn a_zone_can_be_stopped() {
     let file = "crates/import/tests/cases/two-replicas-in-one-zone.txt";
     let run = |options: &[&str]| {

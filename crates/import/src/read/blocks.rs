@@ -3,7 +3,7 @@
 use super::fields::{id, topic_name};
 use super::line::Line;
 use super::properties::pairs;
-use super::release;
+use super::{quorum, release};
 use crate::entry::{Layer, Scope};
 use crate::keys::{self, Owner, RACK};
 use crate::location::Location;
@@ -38,6 +38,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         for (key, value) in pairs(&text) {
             let key = keys::dotted(key);
             release::read_setting(&key, value, line.at, reading);
+            quorum::read_bootstrap(&key, value, line.at, reading);
             match (key.as_str(), &block.scope) {
                 (RACK, Scope::Broker(node)) => reading.add_listed_rack(*node, value),
                 (RACK, Scope::Static) => reading.racks.add_configured(line.section, value),

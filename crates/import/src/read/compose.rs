@@ -1,7 +1,9 @@
 //! The services of a Compose file: how many brokers they run, and where those keep their logs.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
+use super::container;
 use super::image::Image;
 use super::tree::Node;
 
@@ -48,6 +50,31 @@ pub fn data_on_tmpfs<'a>(file: &Node, service: &'a Node, image: Image) -> Option
         .chain(volumes)
         .find(|(_, target)| holds_data(target))
         .map(|(mount, _)| mount)
+}
+
+/// The name of the volume, or the path on the host, that a mount takes its files from.
+pub fn volume_name(mount: &Node) -> Option<&str> {
+    let short = mount.scalar().and_then(|text| text.split(':').next());
+    short.or(mount.text("source"))
+}
+
+/// The volumes that the file creates, and that only brokers mount. They start without a config of the user's.
+pub fn empty_volumes(file: &Node, services: &Node) -> BTreeSet<String> {
+    let declared = file.get("volumes").map(Node::entries).unwrap_or_default();
+    let plain = declared.iter().filter(|(_, it)| it.entries().is_empty());
+    let mut names = BTreeSet::from_iter(plain.map(|(name, _)| name.to_string()));
+    for (_, service) in services.entries() {
+        if service.has_any(&["volumes_from"]) {
+            names.clear();
+        } else if container::broker_image(service).is_none()
+            || service.has_any(&["command", "entrypoint"])
+        {
+            for name in service.items("volumes").iter().filter_map(volume_name) {
+                names.remove(name);
+            }
+        }
+    }
+    names
 }
 
 /// The value of `KAFKA_name` or `KAFKA_CFG_name`.

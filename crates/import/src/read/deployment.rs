@@ -9,16 +9,17 @@ use super::context::Context;
 use super::identify::is_chart;
 use super::release::{self, leading_version};
 use super::tree::Node;
-use super::{compose, container};
+use super::{compose, container, form};
 use crate::entry::{Layer, Scope};
 use crate::keys::{DECIDED_BY_CONTROLLER, MIN_ISR, VERSION};
 use crate::location::Location;
-use crate::problem::Problem;
+use crate::problem::{Problem, UnreadForm};
 use crate::reading::{DeploymentId, Pool, Reading};
 use crate::software::{
     CONFLUENT_OPERATOR, CP_HELM, KAFKA, OWN_CONFIG, PLATFORM, Software, TOOLS,
     confluent_operator_defaults,
 };
+pub use msk::MSK_CONFIGURATION;
 
 struct Roles {
     is_broker: bool,
@@ -36,6 +37,8 @@ pub struct Deployment<'a> {
     pub reading: &'a mut Reading,
     /// The software whose document starts at this map.
     pub identified: Option<&'static Software>,
+    /// The name under which Terraform or CloudFormation declares this map.
+    pub resource_name: &'a str,
 }
 
 impl Deployment<'_> {
@@ -109,7 +112,10 @@ impl Deployment<'_> {
             return;
         };
         self.reading.has_known_image = true;
-        let mount = container::mounted_config(node);
+        let mount = container::mounted_config(node).filter(|mount| {
+            compose::volume_name(mount)
+                .is_none_or(|name| !self.reading.empty_volumes.contains(name))
+        });
         if let Some(file) = node.get("env_file").or(node.get("envFrom")) {
             self.unseen_file(file);
         } else if mount.is_some() || self.context.is(&OWN_CONFIG) {
@@ -169,6 +175,11 @@ impl Deployment<'_> {
     fn controller_resource(&mut self, node: &Node) {
         self.recognize(node);
         let at = (self.locate)(node);
+        let roles = Roles {
+            is_broker: false,
+            is_controller: true,
+        };
+        self.add_pool(self.single(node), "", node.get("spec/replicas"), roles);
         let names = DECIDED_BY_CONTROLLER.into_iter();
         let omitted = names.filter(|name| !node.states(name));
         self.reading
@@ -187,7 +198,7 @@ impl Deployment<'_> {
             is_broker: has_role("broker"),
             is_controller: has_role("controller"),
         };
-        self.reading.combined_nodes |= roles.is_broker && roles.is_controller;
+        self.reading.quorum.has_combined_nodes |= roles.is_broker && roles.is_controller;
         let labels = node
             .get("metadata/labels")
             .map(Node::entries)
@@ -227,6 +238,10 @@ impl Deployment<'_> {
             }
             return;
         }
+        if let Some(status) = form::unready_status(node) {
+            self.reading
+                .add_unread_form((self.locate)(status), UnreadForm::NotReady);
+        }
         let volumes = || pod.items("volumes").iter();
         let persists = node.get("spec/volumeClaimTemplates").is_some()
             || volumes().any(|volume| volume.has_any(&["persistentVolumeClaim", "hostPath"]));
@@ -245,8 +260,12 @@ impl Deployment<'_> {
     }
 
     fn compose_file(&mut self, file: &Node) {
+        let Some(services) = file.get("services") else {
+            return;
+        };
         let id = DeploymentId::Compose((self.locate)(file));
-        for (name, service) in file.get("services").map(Node::entries).unwrap_or_default() {
+        self.reading.empty_volumes = compose::empty_volumes(file, services);
+        for (name, service) in services.entries() {
             let image = container::broker_image(service).map(|(image, ..)| image);
             if let Some(image) = image {
                 self.ephemeral(compose::data_on_tmpfs(file, service, image));

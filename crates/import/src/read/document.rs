@@ -3,11 +3,11 @@
 use super::context::Context;
 use super::deployment::Deployment;
 use super::fields::topic_name;
-use super::identify::{Identity, identify};
+use super::identify::{Identity, identify, is_chart};
 use super::line::{self, Line};
 use super::pair;
 use super::tree::{EXPRESSION, Node, Value};
-use super::{client, kcat, mention, properties, yaml};
+use super::{client, form, kcat, mention, properties, yaml};
 use crate::entry::Scope;
 use crate::keys::{self, MIN_ISR, REPLICATION_FACTOR};
 use crate::location::Location;
@@ -58,6 +58,9 @@ pub fn read(root: &Node, lines: &[Line], format: Format, context: &Context, read
     if kcat::is_json(root) {
         return kcat::read_json(root, |node| locate(lines, node.line), reading);
     }
+    if format == Format::Yaml && !context.embedded && may_be_values(root) {
+        reading.chart_sources.insert(lines[0].at.source);
+    }
     let mut context = Context {
         format,
         ..context.clone()
@@ -70,6 +73,22 @@ pub fn read(root: &Node, lines: &[Line], format: Format, context: &Context, read
         keys: Vec::new(),
     }
     .visit(root, &context);
+}
+
+/// Whether a document may be the values of a Helm chart.
+fn may_be_values(root: &Node) -> bool {
+    let others = [
+        "services",
+        "kind",
+        "spring",
+        "quarkus",
+        "mp",
+        "Resources",
+        "resource",
+    ];
+    let mut values = root.entries().iter();
+    let is_nested = values.any(|(_, value)| !value.entries().is_empty());
+    is_chart(root) || (is_nested && !root.has_any(&others))
 }
 
 fn locate(lines: &[Line], index: usize) -> Location {
@@ -201,13 +220,19 @@ impl<'a> Visitor<'a> {
             self.topic(node, &mut context);
         } else if context.layer.topic().is_none() {
             let locate = &|node: &Node| locate(lines, node.line);
+            let resource_name = self.key(usize::from(self.key(0) == "Properties"));
             Deployment {
+                resource_name,
                 locate,
                 context: &mut context,
                 reading: self.reading,
                 identified,
             }
             .read(node);
+        }
+        if let Some((part, form)) = form::find(node, &self.path, &context) {
+            self.reading.add_unread_form(locate(lines, part.line), form);
+            context.software = None;
         }
         let (is_resource, is_compose) = (node.has_any(&["kind"]), node.has_any(&["services"]));
         for (key, child) in node.entries() {

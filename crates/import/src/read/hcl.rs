@@ -8,6 +8,7 @@ use hcl_edit::expr::{Expression, ObjectKey};
 use hcl_edit::structure::{Body, Structure};
 
 use super::context::Context;
+use super::deployment::MSK_CONFIGURATION;
 use super::document;
 use super::line::{Line, mark_used};
 use super::tree::{EXPRESSION, Node, Value};
@@ -165,6 +166,10 @@ impl Converter<'_> {
                     (key.into(), self.expression(value.expr()))
                 });
                 Value::Map(entries.collect())
+            }
+            // The reference shows which configuration a cluster uses.
+            _ if source.contains(MSK_CONFIGURATION) && source.contains(".arn") => {
+                Value::Scalar(format!("${{{source}}}").into())
             }
             _ => match self
                 .variables

@@ -4,6 +4,7 @@ use super::release::{after_scala, leading_version};
 use crate::entry::Scope;
 use crate::keys::VERSION;
 use crate::location::Location;
+use crate::problem::UnreadForm;
 use crate::reading::Reading;
 use crate::software::{self as known, Software};
 
@@ -72,10 +73,13 @@ impl Image {
         }
     }
 
-    /// Records the Kafka release that a tag names.
+    /// Records what a tag shows, above all the Kafka release.
     pub fn read_tag(self, tag: &str, at: Location, reading: &mut Reading) {
         // `${TAG:-7.6.1}`
         let tag = tag.split_once(":-").map_or(tag, |(_, default)| default);
+        if self == Image::Debezium && !reads_voters(tag) {
+            reading.add_unread_form(at, UnreadForm::OwnQuorum);
+        }
         let release = match self {
             Image::Confluent | Image::ConfluentLocal => confluent_release(leading_version(tag)),
             Image::Debezium => None,
@@ -97,6 +101,13 @@ impl Image {
             _ => {}
         }
     }
+}
+
+/// From 3.4, Debezium's image ignores the voters and formats every node with `--standalone`.
+fn reads_voters(debezium_tag: &str) -> bool {
+    let mut numbers = leading_version(debezium_tag).split('.');
+    let mut next = || numbers.next()?.parse::<u32>().ok();
+    next().is_some_and(|major| (major, next().unwrap_or(u32::MAX)) < (3, 4))
 }
 
 /// The Kafka release in a Confluent Platform release.

@@ -5,7 +5,7 @@ use crate::keys::{
 };
 
 /// Parts of [`keys::dotted`] text, and the setting that each suggests.
-const PHRASES: [(&str, &str); 23] = [
+const PHRASES: [(&str, &str); 24] = [
     (".acks.", ACKS),
     (".requiredacks.", ACKS),
     (".producer.ack.", ACKS),
@@ -20,7 +20,6 @@ const PHRASES: [(&str, &str); 23] = [
     (".replica.factor.", REPLICATION_FACTOR),
     (".replica.assignment", REPLICATION_FACTOR),
     (".replicas.assignment", REPLICATION_FACTOR),
-    (".topic.builder.name.", REPLICATION_FACTOR),
     (".admin.create.topic", REPLICATION_FACTOR),
     (".client.create.topic", REPLICATION_FACTOR),
     (".topic.create.", REPLICATION_FACTOR),
@@ -28,7 +27,25 @@ const PHRASES: [(&str, &str); 23] = [
     (".unclean.election", UNCLEAN),
     (".controlled.shutdown.enable", CONTROLLED_SHUTDOWN),
     (".quorum.voters.", VOTERS),
+    (".current.voters.", VOTERS),
+    (".last.caught.up.timestamp.", VOTERS),
     (".enable.idempot", IDEMPOTENCE),
+];
+
+/// Code that builds a topic, whose replication factor is an argument or a default that is not read.
+const TOPIC_BUILDERS: [&str; 12] = [
+    "TopicBuilder",
+    "NewTopic(",
+    "NewTopic::new",
+    "TopicSpecification",
+    "TopicDetail{",
+    "TopicConfig{",
+    "RetryableTopic",
+    ".createTopics(",
+    ".create_topics(",
+    ".CreateTopic(",
+    ".CreateTopics(",
+    ".CreateTopicsAsync(",
 ];
 
 /// Words in the names of real settings that only resemble ours, such as `config.storage.replication.factor`.
@@ -53,8 +70,9 @@ const OTHER_COMPONENTS: [&str; 18] = [
     "dfs",
 ];
 
-/// The topics that Connect, MirrorMaker and Schema Registry create, as named before `.replication.factor`.
-const COMPONENT_TOPICS: [&str; 9] = [
+/// The topics that tiered storage, Connect, MirrorMaker and Schema Registry create, as named before `.replication.factor`.
+const COMPONENT_TOPICS: [&str; 10] = [
+    "remote.log.metadata.topic",
     "topic.creation.default",
     "config.storage",
     "offset.storage",
@@ -80,11 +98,16 @@ pub fn settings(text: &str) -> Vec<&'static str> {
     let found = PHRASES.iter().filter(|(phrase, _)| words.contains(phrase));
     let mut names = Vec::from_iter(found.map(|(_, name)| *name));
     names.dedup();
-    // Its replication factor is a positional argument.
-    if text.contains("NewTopic(") && !names.contains(&REPLICATION_FACTOR) {
+    if builds_topic(text) && !names.contains(&REPLICATION_FACTOR) {
         names.push(REPLICATION_FACTOR);
     }
     names
+}
+
+pub fn builds_topic(code: &str) -> bool {
+    code.contains("opic")
+        && !code.starts_with("import ")
+        && TOPIC_BUILDERS.iter().any(|mark| code.contains(mark))
 }
 
 /// The setting that a key resembles, unless it belongs to another component.

@@ -2,14 +2,15 @@
 
 use super::context::Context;
 use super::fields::{id, topic_name};
-use super::{client, mention, release};
+use super::{client, mention, quorum, release};
 use crate::entry::{Layer, Scope};
 use crate::keys::{self, MIN_ISR, Owner, RACK, REPLICATION_FACTOR, UNCLEAN};
 use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::{Format, Reading, TopicConfigs};
 use crate::software::{
-    CONNECT_IMAGE, KAFKA, Key, STRIMZI_CONNECT, Usage, WURSTMEISTER_IMAGE, is_variable, join,
+    CONNECT_IMAGE, DEBEZIUM_IMAGE, KAFKA, Key, STRIMZI_CONNECT, Usage, WURSTMEISTER_IMAGE,
+    is_variable, join,
 };
 
 /// Keys that identify a broker's config even if it leaves every imported setting at its default.
@@ -107,6 +108,9 @@ pub fn read(
     let path = if is_variable { &own_key } else { path };
     let mut layer = context.layer.clone();
     release::read_setting(&own_key, value, at, reading);
+    if quorum::read_bootstrap(&own_key, value, at, reading) {
+        return None;
+    }
     read_signature(&own_key, &pair, reading);
     client::read_framework(path, key, value, at, context, &mut layer, reading);
     if !reading.has_standard_client {
@@ -116,7 +120,7 @@ pub fn read(
             || (key.ends_with("bootstrap.servers")
                 && pair.usage("bootstrap.servers", Owner::Producer, reading) == Usage::Read);
     }
-    if key == "KAFKA_CREATE_TOPICS" {
+    if key == "KAFKA_CREATE_TOPICS" || (key == "CREATE_TOPICS" && context.is(&DEBEZIUM_IMAGE)) {
         read_created_topics(&pair, reading);
     }
 
@@ -219,7 +223,7 @@ fn read_signature(key: &str, pair: &Pair, reading: &mut Reading) {
         if usage != Usage::Ignored {
             reading.formats.insert(context.format);
             if usage == Usage::Unknown {
-                reading.racks.unverified.get_or_insert(at);
+                reading.unverified_rack.get_or_insert(at);
             }
             reading.racks.add_configured(section, value);
         }
@@ -252,19 +256,23 @@ fn read_signature(key: &str, pair: &Pair, reading: &mut Reading) {
             _ => {}
         }
     }
-    if signature == "process.roles" && value.contains("controller") && !value.contains("broker") {
-        reading.controllers.insert(section, at);
+    if signature == "process.roles" {
+        reading.quorum.roles.add_configured(section, value);
+        if value.contains("controller") && !value.contains("broker") {
+            reading.controllers.insert(section, at);
+        }
     }
     if let Some(id) = id(value).filter(|_| signature.ends_with(".id")) {
         reading.add_broker(id);
         reading.racks.add_id(section, id);
+        reading.quorum.roles.add_id(section, id);
     }
     if !reading.signatures.insert((section, signature)) {
         reading.joined_sections.insert(section);
     }
 }
 
-/// Reads `name:partitions:replicas,…`, which wurstmeister's image creates at startup.
+/// Reads `name:partitions:replicas,…`, which wurstmeister's and Debezium's images create at startup.
 fn read_created_topics(pair: &Pair, reading: &mut Reading) {
     let Pair {
         value: list,
@@ -272,7 +280,7 @@ fn read_created_topics(pair: &Pair, reading: &mut Reading) {
         at,
         ..
     } = *pair;
-    let is_read = context.is(&WURSTMEISTER_IMAGE);
+    let is_read = context.is(&WURSTMEISTER_IMAGE) || pair.key == "CREATE_TOPICS";
     if !is_read && pair.usage(REPLICATION_FACTOR, Owner::Broker, reading) == Usage::Ignored {
         return reading.warn(at, Problem::IgnoredKey(REPLICATION_FACTOR.to_owned()));
     }

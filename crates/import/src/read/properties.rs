@@ -36,9 +36,12 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
             context.software = None;
         }
 
-        if let Some((key, value)) =
-            assignment(text).or_else(|| pair_without_equals(text, line.indent()))
-        {
+        let pair = assignment(text).or_else(|| pair_without_equals(text, line.indent()));
+        let builds_topic = mention::builds_topic(text);
+        if builds_topic {
+            reading.formats.insert(context.format);
+        }
+        if let Some((key, value)) = pair.filter(|_| !builds_topic) {
             context.layer.key = Some(key.into());
             let name = pair::read(&keys::dotted(key), key, value, line.at, &context, reading);
             // Shells and most languages do have such comments.
@@ -144,7 +147,8 @@ fn pair_without_equals(line: &str, indent: usize) -> Option<(&str, &str)> {
         .trim_end_matches([',', ' ']);
     // An indented `retries: 3` is a piece of YAML whose parent is unknown.
     let is_ambiguous = indent > 0 && key == "retries";
-    let is_key = key.chars().all(is_key_character) && !key.starts_with('-');
+    let is_statement = ["return", "new", "await"].contains(&key);
+    let is_key = key.chars().all(is_key_character) && !key.starts_with('-') && !is_statement;
     (is_key && !is_ambiguous && !value.is_empty() && !line.contains('=') && !value.contains(' '))
         .then_some((key, value))
 }
@@ -181,11 +185,10 @@ pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
                 .trim_start_matches(is_padding)
                 .split(is_padding)
                 .next()?;
-            // A comma separates pairs, except in `30,000`, which must not be read as 30.
+            // A comma separates pairs, except in a list and in `30,000`, which must not be read as 30.
             let value = match value.split_once([',', ';']) {
                 Some((value, rest))
-                    if !key.ends_with("TOPICS")
-                        && !rest.starts_with(|c: char| c.is_ascii_digit()) =>
+                    if !is_list(key) && !rest.starts_with(|c: char| c.is_ascii_digit()) =>
                 {
                     value
                 }
@@ -198,4 +201,15 @@ pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
             };
             Some((key, value))
         })
+}
+
+fn is_list(key: &str) -> bool {
+    let ends = [
+        "TOPICS",
+        "ROLES",
+        ".roles",
+        "QUORUM_BOOTSTRAP_SERVERS",
+        "quorum.bootstrap.servers",
+    ];
+    ends.iter().any(|end| key.ends_with(end))
 }

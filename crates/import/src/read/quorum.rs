@@ -1,20 +1,24 @@
-//! `kafka-metadata-quorum.sh describe`, with `--status` or `--replication`.
+//! The voters: from `kafka-metadata-quorum.sh describe`, or from the configs of a dynamic quorum.
+
+use std::collections::BTreeSet;
 
 use super::fields::id;
 use super::line::{Line, mark_used};
 use super::release;
 use crate::entry::Scope;
-use crate::keys::{MAX_LISTED_REPLICAS, VOTERS};
+use crate::keys::{BOOTSTRAP_CONTROLLERS, MAX_LISTED_REPLICAS, VOTERS};
 use crate::location::Location;
 use crate::partition::ids;
 use crate::problem::Problem;
+use crate::quorum::MIN_VOTERS;
 use crate::reading::{Format, Reading};
 
 /// The default of `controller.quorum.fetch.timeout.ms`.
-const FETCH_TIMEOUT_MS: u64 = 2_000;
+const FETCH_TIMEOUT_MS: i64 = 2_000;
 const MAX_COLUMNS: usize = 20;
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
+    read_status_lag(lines, reading);
     read_status(lines, reading);
     let mut rest = lines;
     while let Some(start) = rest.iter().position(is_table_header) {
@@ -26,6 +30,30 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         read_replication(&table[0], &table[1..], reading);
         mark_used(table);
         rest = after;
+    }
+}
+
+/// Whether a follower may be down, given its lag in records and, if it is known, in milliseconds.
+fn is_behind(lag: Option<&str>, delay: Option<i64>) -> bool {
+    delay.map_or(lag != Some("0"), |delay| delay > FETCH_TIMEOUT_MS)
+}
+
+/// `--status` shows the lag of the voter that is furthest behind, without naming it.
+fn read_status_lag(lines: &[Line], reading: &mut Reading) {
+    let value = |index: usize, label: &str| {
+        let text = lines.get(index)?.text.trim_start();
+        Some(text.strip_prefix(label)?.trim())
+    };
+    let mut leader = None;
+    for index in 0..lines.len() {
+        if let Some(node) = value(index, "LeaderId:") {
+            leader = id(node);
+        } else if let Some(lag) = value(index, "MaxFollowerLag:") {
+            let delay = value(index + 1, "MaxFollowerLagTimeMs:").and_then(|ms| ms.parse().ok());
+            if is_behind(Some(lag), delay.filter(|delay| *delay != -1)) {
+                reading.quorum.leaders_with_lag.insert(leader);
+            }
+        }
     }
 }
 
@@ -66,30 +94,22 @@ fn node_id(line: &Line) -> Option<u32> {
     line.text.split_whitespace().next().and_then(id)
 }
 
-/// Reads the table of `--replication`, whose first row is the leader's.
+/// Reads the table of `--replication`.
 fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
     let mut titles = header.text.split_whitespace().take(MAX_COLUMNS);
     let lag_column = titles.position(|title| title == "Lag");
     let mut voters = Vec::new();
-    // The time at which the leader was last caught up. With `--human-readable` it is not a number.
-    let mut leader: Option<Option<u64>> = None;
+    let is_leader = |row: &&Line| row.text.split_whitespace().next_back() == Some("Leader");
+    let leader = rows.iter().find(is_leader);
+    let now = leader.and_then(caught_up);
     for row in rows {
-        let mut cells = row.text.split_whitespace().rev();
-        let status = cells.next();
-        let caught_up = cells.next().and_then(|time| time.parse::<u64>().ok());
-        match (node_id(row), status) {
-            (Some(id), Some("Leader")) => {
-                leader = Some(caught_up);
-                voters.push(id);
-            }
+        match (node_id(row), row.text.split_whitespace().next_back()) {
+            (Some(id), Some("Leader")) => voters.push(id),
             (Some(id), Some("Follower")) => {
                 let lag = lag_column.and_then(|column| row.text.split_whitespace().nth(column));
-                let delay = leader
-                    .flatten()
-                    .zip(caught_up)
-                    .map(|(now, then)| now.saturating_sub(then));
-                if lag != Some("0") && delay.is_none_or(|delay| delay > FETCH_TIMEOUT_MS) {
-                    reading.lagging_voters.insert(id);
+                let times = now.zip(caught_up(row));
+                if is_behind(lag, times.map(|(now, then)| now.saturating_sub(then))) {
+                    reading.quorum.lagging.insert(id);
                 }
                 voters.push(id);
             }
@@ -105,7 +125,17 @@ fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
     }
 }
 
+/// The time at which a node was last caught up: since 1970, or with `--human-readable` relative to now.
+fn caught_up(row: &Line) -> Option<i64> {
+    let mut cells = row.text.split_whitespace().rev().skip(1);
+    match cells.next()? {
+        "ago" => cells.nth(1)?.parse::<i64>().ok()?.checked_neg(),
+        time => time.parse().ok().filter(|time| *time >= 0),
+    }
+}
+
 fn add_voters(at: Location, voters: &str, reading: &mut Reading) {
+    reading.quorum.is_described = true;
     release::uses_kraft(at, reading);
     reading.add_setting(
         Format::Properties,
@@ -114,4 +144,45 @@ fn add_voters(at: Location, voters: &str, reading: &mut Reading) {
         VOTERS,
         voters,
     );
+}
+
+/// Counts the addresses of a dynamic quorum. Returns whether the dotted key is the one that lists them.
+pub fn read_bootstrap(key: &str, value: &str, at: Location, reading: &mut Reading) -> bool {
+    if !key.ends_with(BOOTSTRAP_CONTROLLERS) {
+        return false;
+    }
+    let addresses = value.split(',').map(str::trim).take(MAX_LISTED_REPLICAS);
+    let addresses = BTreeSet::from_iter(addresses.filter(|it| !["", "null"].contains(it)));
+    let count = match addresses.len() {
+        0 => return true,
+        // A variable may hold any number of them.
+        1 if value.starts_with(['$', '{']) && value.ends_with('}') => 0,
+        count => count,
+    };
+    release::uses_kraft(at, reading);
+    let longest = reading.quorum.bootstrap.get_or_insert((at, count));
+    if count > longest.1 {
+        *longest = (at, count);
+    }
+    true
+}
+
+/// Takes the controllers of a dynamic quorum for its voters, if the input seems to have them all.
+pub fn count_controllers(reading: &mut Reading) {
+    let Some((at, addresses)) = reading.quorum.bootstrap else {
+        return;
+    };
+    let roles = std::mem::take(&mut reading.quorum.roles).resolve();
+    let controllers = roles
+        .iter()
+        .filter_map(|(id, roles)| roles.as_ref()?.contains("controller").then_some(*id));
+    let controllers = Vec::from_iter(controllers);
+    // Fewer nodes than this may be one host's part of a cluster.
+    let seems_whole = roles.len() >= MIN_VOTERS && !controllers.is_empty();
+    if seems_whole && controllers.len() >= addresses {
+        reading.add_hint(at, Scope::Inferred, VOTERS, &ids(&controllers));
+    } else {
+        reading.quorum.may_be_small =
+            (1..MIN_VOTERS).contains(&addresses) || (seems_whole && controllers.len() < MIN_VOTERS);
+    }
 }

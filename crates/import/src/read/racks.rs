@@ -1,4 +1,4 @@
-//! The racks in the output of `kafka-broker-api-versions.sh` and `kafka-cluster.sh list-endpoints`.
+//! The racks in the output of `kafka-cluster.sh list-endpoints` and `kafka-broker-api-versions.sh`.
 
 use super::fields::id;
 use super::line::Line;
@@ -16,10 +16,10 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         if text.starts_with("ID") && words().starts_with(&["ID", "HOST", "PORT", "RACK"]) {
             trailing_columns = Some(words().len() - 4);
         } else if let Some((node, rack)) = trailing_columns.and_then(|n| endpoint(&words(), n)) {
-            add(node, &rack, reading);
+            add(node, &rack, words().contains(&"fenced"), reading);
         } else if let Some((node, rack)) = api_heading(text) {
-            add(node, rack, reading);
-            in_api_list = true;
+            add(node, rack, text.contains("isFenced: true"), reading);
+            in_api_list = text.contains("->");
         } else if in_api_list && (text == ")" || text.contains("): ")) {
             in_api_list = text != ")";
         } else {
@@ -30,7 +30,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-fn add(node: u32, rack: &str, reading: &mut Reading) {
+fn add(node: u32, rack: &str, is_fenced: bool, reading: &mut Reading) {
+    reading.quorum.fenced.extend(is_fenced.then_some(node));
     reading.formats.insert(Format::Nodes);
     reading.add_listed_rack(node, rack);
 }
@@ -49,7 +50,12 @@ fn api_heading(text: &str) -> Option<(u32, &str)> {
     if !text.contains("(id: ") {
         return None;
     }
-    let (node, _) = text.split_once(") ->")?;
-    let (number, rest) = node.split_once("(id: ")?.1.split_once(" rack: ")?;
+    let (address, node) = text.split_once("(id: ")?;
+    // Runbooks cut off the arrow. Clients log nodes in the same way, but after other words.
+    let bare = node
+        .strip_suffix(')')
+        .filter(|_| !address.trim().contains(' '));
+    let node = node.split_once(") ->").map(|(node, _)| node).or(bare)?;
+    let (number, rest) = node.split_once(" rack: ")?;
     Some((id(number)?, rest.split(" isFenced:").next()?))
 }

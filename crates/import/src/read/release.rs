@@ -83,7 +83,8 @@ pub fn read_setting(key: &str, value: &str, at: Location, reading: &mut Reading)
     } else if key.ends_with("eligible.leader.replicas.version") {
         read_elr(value, at, reading);
     } else if key.ends_with("process.roles") {
-        reading.combined_nodes |= value.contains("broker") && value.contains("controller");
+        reading.quorum.has_combined_nodes |=
+            value.contains("broker") && value.contains("controller");
         if value.contains("broker") || value.contains("controller") {
             uses_kraft(at, reading);
         }

@@ -6,8 +6,7 @@ use std::mem::take;
 use super::mention;
 use crate::entry::Scope;
 use crate::keys::{
-    self, DECIDED_BY_CONTROLLER, DEFAULT_REPLICATION_FACTOR, IDEMPOTENCE, MIN_ISR,
-    REPLICATION_FACTOR,
+    self, DECIDED_BY_CONTROLLER, DEFAULT_REPLICATION_FACTOR, IDEMPOTENCE, REPLICATION_FACTOR,
 };
 use crate::problem::Problem;
 use crate::reading::Reading;
@@ -72,7 +71,7 @@ fn check_software(reading: &mut Reading) {
         reading.add_unknown_software(at);
     }
     if let Some(at) = reading.mounted_config.filter(|_| !reading.has_broker_file) {
-        reading.warn(at, Problem::Unresolved(MIN_ISR.to_owned()));
+        reading.warn(at, Problem::MountedConfig);
     }
 }
 

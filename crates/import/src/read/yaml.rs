@@ -58,7 +58,7 @@ fn parse_document(
     let text = lines
         .iter()
         .flat_map(|line| [if line.is_comment() { "" } else { line.text }, "\n"]);
-    let text = iter::once(start).chain(text).flat_map(str::chars);
+    let text = without_surrogates(iter::once(start).chain(text).flat_map(str::chars));
     let text = text.flat_map(|c| {
         if c == '\t' {
             iter::repeat_n(' ', 8)
@@ -92,6 +92,15 @@ fn parse_document(
         parsed.complete_lines.min(lines.len())
     };
     mark_used(&mut lines[..used]);
+}
+
+/// JSON escapes an emoji as a pair like `\ud83d\ude00`, which YAML rejects. No name that is read has such a character.
+fn without_surrogates(text: impl Iterator<Item = char>) -> impl Iterator<Item = char> {
+    text.scan([' '; 2], |previous, c| {
+        let is_surrogate = matches!(c, 'd' | 'D') && *previous == ['\\', 'u'];
+        *previous = [previous[1], c];
+        Some(if is_surrogate { 'e' } else { c })
+    })
 }
 
 /// The first entry that is indented with a tab. YAML forbids that, so the nesting that was read is a guess.

@@ -1,26 +1,30 @@
 //! The answer in words, with its reasons and premises.
 
-use highwater_i18n::{Text, say};
+use highwater_i18n::{Text, kafka_names, say};
 
 use super::location::location;
 use super::problem::problem;
 use super::summary::{located_reason, some_ids, weak_acks};
+use super::{quorum, some_names};
 use crate::answer::{Answer, Reason};
 use crate::finding::Status;
 use crate::keys::{
     ACKS, CONTROLLED_SHUTDOWN, CONTROLLER, ELR, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, VERSION,
     VOTERS,
 };
-use crate::partition::ids;
+use crate::problem::Problem;
 use crate::report::Report;
 use crate::setting::Origin;
+use crate::summary::has_unclean_election;
 
-/// The answer in a word or two.
-pub fn answer(text: &Text, answer: Answer) -> String {
+/// The answer in a word or two. Files cannot show that a cluster is safe, so they never get that word.
+pub fn answer(text: &Text, report: &Report, answer: Answer) -> Option<String> {
     match answer {
-        Answer::Risk => say!(text, ImportAnswerRisk),
-        Answer::Unknown => say!(text, ImportAnswerUnknown),
-        Answer::Safe => say!(text, ImportAnswerSafe),
+        Answer::Risk => Some(say!(text, ImportAnswerRisk)),
+        Answer::Unknown => Some(say!(text, ImportAnswerUnknown)),
+        Answer::Safe => report
+            .has_partitions()
+            .then(|| say!(text, ImportAnswerSafe)),
     }
 }
 
@@ -29,7 +33,29 @@ pub fn headline(text: &Text, report: &Report) -> String {
     match report.assessment.reasons.first() {
         Some(first) => located_reason(text, report, first),
         None if report.has_partitions() => say!(text, ImportHeadHealthy),
-        None => say!(text, ImportHeadSettings),
+        None => say!(text, ImportHeadFiles),
+    }
+}
+
+/// The assumptions behind finding no risk in files. They follow that headline, and include the [`premises`].
+pub fn assumptions(text: &Text, report: &Report) -> Option<String> {
+    let applies = report.assessment.reasons.is_empty() && !report.has_partitions();
+    let parts = [premises(text, report), say!(text, ImportFilesAssumed)];
+    applies.then(|| text.sentences(parts.into_iter().filter(|part| !part.is_empty())))
+}
+
+pub(super) fn depends_on(text: &Text, name: &str) -> String {
+    match name {
+        CONTROLLER => say!(text, ImportDependsOnController),
+        _ => say!(text, ImportDependsOn, name = kafka_names::name(text, name)),
+    }
+}
+
+/// Asks for an unknown setting.
+pub fn question(text: &Text, name: &str) -> String {
+    match name {
+        CONTROLLER => say!(text, ImportAskController),
+        _ => say!(text, ImportAsk, name = kafka_names::name(text, name)),
     }
 }
 
@@ -40,19 +66,38 @@ pub fn reason(text: &Text, report: &Report, reason: &Reason) -> String {
         .iter()
         .filter(|finding| finding.at.is_some())
         .count();
+    let names = |status| {
+        let findings = Vec::from_iter(report.read_with_status(status));
+        some_names(text, findings.iter().map(|it| it.partition.name()))
+    };
     match reason {
         Reason::StopHarms(n) => say!(text, ImportStopHarms, n = *n),
-        Reason::QuorumLost => say!(text, ImportQuorumLost, names = ids(&report.cluster.voters)),
+        Reason::Quorum(trigger, majority) => {
+            quorum::reason(text, &report.cluster.quorum, *trigger, *majority)
+        }
         Reason::Partitions(Status::Offline, n) => {
-            say!(text, ImportHeadOffline, n = *n, total = total)
+            say!(
+                text,
+                ImportHeadOffline,
+                names = names(Status::Offline),
+                n = *n,
+                total = total
+            )
         }
         Reason::Partitions(Status::BelowMinIsr, n) => {
-            say!(text, ImportHeadBelow, n = *n, total = total)
+            say!(
+                text,
+                ImportHeadBelow,
+                names = names(Status::BelowMinIsr),
+                n = *n,
+                total = total
+            )
         }
         Reason::Partitions(_, n) => say!(text, ImportHeadAway, n = *n, total = total),
         Reason::WeakTopics(n) => say!(text, ImportWeakTopics, n = *n),
         Reason::LosesRecord => match weak_acks(report) {
             Some(value) => say!(text, ImportLosesRecordByAcks, value = value),
+            None if has_unclean_election(report) => say!(text, ImportLosesRecordUnclean),
             None => say!(text, ImportLosesRecord),
         },
         Reason::UnknownSoftware(at) => say!(
@@ -62,12 +107,13 @@ pub fn reason(text: &Text, report: &Report, reason: &Reason) -> String {
         ),
         Reason::UnknownRacks(ids) => say!(text, ImportUnknownRacks, names = some_ids(text, ids)),
         Reason::Hazard(hazard) => problem(text, hazard),
+        Reason::UnreadForm(_, form) => problem(text, &Problem::UnreadForm(*form)),
+        Reason::NoPartitions => say!(text, ImportNoPartitions),
         Reason::Damaged => say!(text, ImportDamaged),
         Reason::Filtered(at) => say!(text, ImportFiltered, place = location(text, report, *at)),
         Reason::OnlyLogs => say!(text, ImportOnlyLogs),
         Reason::AllIgnored => say!(text, ImportAllIgnored),
-        Reason::UnknownSetting(name) => say!(text, ImportDependsOn, name = *name),
-        Reason::VoterInDoubt(broker) => say!(text, ImportVoterInDoubt, broker = *broker),
+        Reason::UnknownSetting(name) => depends_on(text, name),
         Reason::NotSimulated(name, n) => say!(text, ImportNotSimulated, name = *name, n = *n),
     }
 }
@@ -105,10 +151,8 @@ pub fn choices(name: &str) -> &'static [&'static str] {
 pub fn premises(text: &Text, report: &Report) -> String {
     let rows = || report.settings.iter();
     let typical = rows().filter(|row| row.origin == Origin::Typical);
-    let typical = Vec::from_iter(
-        typical.map(|row| format!("{}={}", row.name.trim_start_matches("default."), row.value)),
-    )
-    .join(", ");
+    let typical = typical.map(|row| (row.name.trim_start_matches("default."), row.value.as_str()));
+    let typical = kafka_names::settings(text, typical);
     let producer = rows()
         .filter(|row| row.name == ACKS)
         .find_map(|row| match row.origin {

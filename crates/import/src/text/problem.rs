@@ -1,12 +1,12 @@
 //! Warnings and errors in words.
 
 use highwater_i18n::mistake::expected;
-use highwater_i18n::{Text, say};
+use highwater_i18n::{Text, kafka_names, say};
 
 use super::location::line;
 use crate::keys;
 use crate::limit::Limit;
-use crate::problem::Problem;
+use crate::problem::{Problem, UnreadForm};
 use crate::source::{ImportError, MAX_BYTES};
 
 /// Why nothing could be imported.
@@ -41,6 +41,7 @@ fn limit(text: &Text, limit: Limit) -> String {
 
 /// What is wrong with a line.
 pub fn problem(text: &Text, problem: &Problem) -> String {
+    let real = |name: &String| kafka_names::name(text, name);
     match problem {
         Problem::InvalidSetting(name, found) => {
             let wanted = keys::validate(name, found)
@@ -62,11 +63,11 @@ pub fn problem(text: &Text, problem: &Problem) -> String {
             say!(text, ImportMissing, name = *name, n = *n, total = *total)
         }
         Problem::InlineComment(name) => say!(text, ImportInlineComment, name = *name),
-        Problem::Unresolved(name) => say!(text, ImportUnresolved, name = *name),
-        Problem::NotUnderstood(name) => say!(text, ImportNotUnderstood, name = *name),
-        Problem::IgnoredKey(name) => say!(text, ImportIgnoredKey, name = *name),
+        Problem::Unresolved(name) => say!(text, ImportUnresolved, name = real(name)),
+        Problem::NotUnderstood(name) => say!(text, ImportNotUnderstood, name = real(name)),
+        Problem::IgnoredKey(name) => say!(text, ImportIgnoredKey, name = real(name)),
         Problem::TopicError(name) => say!(text, ImportTopicError, name = *name),
-        Problem::InComment(name) => say!(text, ImportInComment, name = *name),
+        Problem::InComment(name) => say!(text, ImportInComment, name = real(name)),
         Problem::RepeatedPartition(name) => say!(text, ImportRepeatedPartition, name = *name),
         Problem::UndescribedTopic(name) => say!(text, ImportUndescribedTopic, name = *name),
         Problem::SingleReplica(name) => say!(text, ImportSingleReplica, name = *name),
@@ -92,8 +93,31 @@ pub fn problem(text: &Text, problem: &Problem) -> String {
         Problem::TooFewBrokers(n, factor) => {
             say!(text, ImportTooFewBrokers, n = *n, total = *factor)
         }
+        Problem::TooFewForInternal(name, n, factor) => {
+            say!(
+                text,
+                ImportTooFewForInternal,
+                name = *name,
+                n = *n,
+                total = *factor
+            )
+        }
+        Problem::MountedConfig => say!(text, ImportMountedConfig),
+        Problem::UnreadForm(form) => unread_form(text, *form),
         Problem::FragileQuorum(n) => say!(text, ImportFragileQuorum, n = *n),
         Problem::InvalidCheckpoint => say!(text, ImportInvalidCheckpoint),
         Problem::UnusedCheckpoint => say!(text, ImportUnusedCheckpoint),
+    }
+}
+
+fn unread_form(text: &Text, form: UnreadForm) -> String {
+    match form {
+        UnreadForm::WrongType => say!(text, ImportFormWrongType),
+        UnreadForm::CompetingKeys => say!(text, ImportFormCompeting),
+        UnreadForm::NewerKey => say!(text, ImportFormNewerKey),
+        UnreadForm::NotReady => say!(text, ImportFormNotReady),
+        UnreadForm::Unattached => say!(text, ImportFormUnattached),
+        UnreadForm::UnseenConfiguration => say!(text, ImportFormUnseen),
+        UnreadForm::OwnQuorum => say!(text, ImportFormOwnQuorum),
     }
 }

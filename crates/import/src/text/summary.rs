@@ -1,28 +1,40 @@
-//! The short report in words: causes, next steps, warnings, zones and the evidence.
+//! The short report in words: causes, warnings, zones and the evidence.
 
 use std::mem::discriminant;
 
 use highwater_i18n::{Text, say};
 
+use super::answer::depends_on;
 use super::location::location;
 use super::{effect, problem, reason, some_names};
 use crate::answer::{Answer, Assessment, Reason};
-use crate::keys::{self, ACKS};
+use crate::finding::Status;
+use crate::keys::{ACKS, VOTERS};
 use crate::location::Location;
 use crate::problem::Problem;
+use crate::quorum::Majority;
 use crate::report::{Basis, Report};
 use crate::summary::Cause;
 use crate::zone::Zone;
 
-/// A reason, with the line of a hazard, which is then not repeated as a warning.
+/// A reason, with the line of the problem behind it, which is then not repeated as a warning.
 pub fn located_reason(text: &Text, report: &Report, cause: &Reason) -> String {
     let sentence = reason(text, report, cause);
-    let Reason::Hazard(hazard) = cause else {
-        return sentence;
-    };
-    match report.problems.iter().find(|(_, other)| other == hazard) {
+    match report
+        .problems
+        .iter()
+        .find(|(_, problem)| states(cause, problem))
+    {
         Some((at, _)) => format!("{sentence} ({})", location(text, report, *at)),
         None => sentence,
+    }
+}
+
+fn states(reason: &Reason, problem: &Problem) -> bool {
+    match reason {
+        Reason::Hazard(hazard) => hazard == problem,
+        Reason::UnreadForm(_, form) => Problem::UnreadForm(*form) == *problem,
+        _ => false,
     }
 }
 
@@ -32,11 +44,6 @@ pub fn cause_label(text: &Text, answer: Answer) -> String {
         Answer::Risk => say!(text, ImportCause),
         Answer::Unknown | Answer::Safe => say!(text, ImportNote),
     }
-}
-
-/// The inputs that show racks.
-pub fn how_to_find_racks(text: &Text) -> String {
-    say!(text, ImportNextRacks)
 }
 
 /// What the findings share.
@@ -50,67 +57,8 @@ pub fn cause(text: &Text, cause: &Cause) -> String {
         Cause::StoppedTogether(n) => say!(text, ImportCauseTogether, n = *n),
         Cause::AbruptStop => say!(text, ImportCauseAbrupt),
         Cause::UncleanElection => say!(text, ImportCauseUnclean),
+        Cause::UncleanByDefault => say!(text, ImportCauseUncleanByDefault),
     }
-}
-
-/// What to do about a cause.
-fn remedy(text: &Text, cause: &Cause) -> String {
-    match cause {
-        Cause::Down(broker, _) => say!(text, ImportNextStart, broker = *broker),
-        Cause::Behind(broker, _) => say!(text, ImportNextCatchUp, broker = *broker),
-        Cause::ManyBehind(_) => say!(text, ImportNextCatchUpAll),
-        Cause::SingleReplica(names) if names.iter().all(|name| keys::is_internal_topic(name)) => {
-            say!(text, ImportNextInternal)
-        }
-        Cause::SingleReplica(_) | Cause::NoSpareReplica(_) => say!(text, ImportNextReplicas),
-        Cause::StoppedTogether(_) => say!(text, ImportNextOneAtATime),
-        Cause::AbruptStop => say!(text, ImportNextControlled),
-        Cause::UncleanElection => say!(text, ImportNextDurable),
-    }
-}
-
-/// What to do about a reason that no cause explains. For an unknown setting, see [`super::how_to_find`].
-pub fn next_step(text: &Text, report: &Report, reason: &Reason) -> Option<String> {
-    Some(match reason {
-        Reason::LosesRecord if weak_acks(report).is_some() => say!(text, ImportNextAcks),
-        Reason::LosesRecord => say!(text, ImportNextDurable),
-        Reason::QuorumLost => say!(text, ImportNextMajority),
-        Reason::VoterInDoubt(broker) => say!(text, ImportNextCatchUp, broker = *broker),
-        Reason::Hazard(Problem::EphemeralStorage) => say!(text, ImportNextStorage),
-        Reason::Hazard(Problem::TooFewBrokers(_, n)) => say!(text, ImportNextBrokers, n = *n),
-        Reason::Hazard(Problem::SingleReplica(_)) => say!(text, ImportNextReplicas),
-        Reason::Hazard(_) => say!(text, ImportNextVoters),
-        Reason::UnknownSoftware(_) => say!(text, ImportNextRender),
-        Reason::UnknownRacks(_) => how_to_find_racks(text),
-        Reason::Damaged => say!(text, ImportNextWarnings),
-        Reason::Filtered(_) | Reason::OnlyLogs => say!(text, ImportNextDescribe),
-        _ => return None,
-    })
-}
-
-/// The steps for the causes, then for the reasons, each once. `for_reason` is [`next_step`] or a variation of it.
-pub fn next_steps(
-    text: &Text,
-    causes: &[Cause],
-    assessment: &Assessment,
-    for_reason: impl Fn(&Reason) -> Option<String>,
-) -> Vec<String> {
-    let is_behind = |cause: &Cause| matches!(cause, Cause::Behind(..) | Cause::ManyBehind(_));
-    let are_several_behind = causes.iter().filter(|cause| is_behind(cause)).count() > 1;
-    let remedies = causes.iter().map(|cause| {
-        if are_several_behind && is_behind(cause) {
-            say!(text, ImportNextCatchUpAll)
-        } else {
-            remedy(text, cause)
-        }
-    });
-    let mut steps = Vec::new();
-    for step in remedies.chain(assessment.reasons.iter().filter_map(for_reason)) {
-        if !steps.contains(&step) {
-            steps.push(step);
-        }
-    }
-    steps
 }
 
 /// The value of `acks`, if it is known to be 0 or 1.
@@ -126,7 +74,7 @@ pub fn warnings<'a>(
 ) -> impl Iterator<Item = &'a (Location, Problem)> {
     let is_reason = |problem: &Problem| {
         let mut reasons = assessment.reasons.iter();
-        reasons.any(|reason| matches!(reason, Reason::Hazard(hazard) if hazard == problem))
+        reasons.any(|reason| states(reason, problem))
     };
     report
         .problems
@@ -186,9 +134,17 @@ pub fn zone(text: &Text, report: &Report, zone: &Zone) -> String {
             names = some_names(text, impact.partitions.iter().map(describe))
         )
     });
-    let quorum = zone
-        .loses_quorum
-        .then(|| say!(text, ImportZoneQuorum, names = some_ids(text, &zone.voters)));
+    let quorum = match zone.majority {
+        Majority::Lost if zone.voters.is_empty() => Some(say!(text, ImportQuorumDown)),
+        Majority::Lost => Some(say!(
+            text,
+            ImportZoneQuorum,
+            names = some_ids(text, &zone.voters)
+        )),
+        Majority::InDoubt => Some(say!(text, ImportZoneQuorumInDoubt)),
+        Majority::Uncounted => Some(depends_on(text, VOTERS)),
+        Majority::Kept => None,
+    };
     let effects = text.sentences(outages.chain(quorum));
     say!(text, ImportZoneLost, name = zone.name, effect = effects)
 }
@@ -201,6 +157,9 @@ pub fn zone_coverage(text: &Text, report: &Report) -> String {
     let without_rack = &report.cluster.without_rack;
     let spared = report.zones.iter().filter(|zone| !zone.stops_anything());
     let spared = Vec::from_iter(spared.map(|zone| zone.name.clone()));
+    // No zone can be spared while a partition is unavailable.
+    let mut findings = report.findings.iter();
+    let has_outage = findings.any(|finding| finding.status <= Status::BelowMinIsr);
     if !without_rack.is_empty() {
         say!(
             text,
@@ -209,7 +168,7 @@ pub fn zone_coverage(text: &Text, report: &Report) -> String {
         )
     } else if !report.has_partitions() {
         say!(text, ImportZonesNoPartitions)
-    } else if spared.is_empty() {
+    } else if spared.is_empty() || has_outage {
         String::new()
     } else {
         say!(

@@ -4,6 +4,7 @@ mod analysis;
 mod cases;
 mod guard;
 mod mutation;
+mod quorum;
 mod quoted;
 mod reading;
 mod software;

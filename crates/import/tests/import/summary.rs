@@ -1,7 +1,7 @@
 //! The causes that findings share.
 
 use highwater_i18n::Text;
-use highwater_import::{Basis, Cause, Summary, samples, stop_together, text};
+use highwater_import::{Basis, Cause, Report, Summary, samples, stop_together, text};
 
 use crate::support::import;
 
@@ -96,7 +96,13 @@ fn brokers_that_are_behind_share_one_next_step() {
     let report = import(include_str!("../cases/kcat-isr-one-unknown-min-isr.txt"));
     let causes = Summary::new(&report, None).causes;
     assert_eq!(causes, [Cause::Behind(2, 1), Cause::Behind(3, 1)]);
-    let steps = text::next_steps(&Text::english(), &causes, &report.assessment, |_| None);
+    let steps = text::next_steps(
+        &Text::english(),
+        &report,
+        &causes,
+        &report.assessment,
+        |_| None,
+    );
     assert_eq!(steps.len(), 1, "{steps:?}");
 }
 
@@ -104,4 +110,77 @@ fn brokers_that_are_behind_share_one_next_step() {
 fn a_terraform_resource_is_not_a_client() {
     let report = import(include_str!("../cases/confluent-terraform-no-client.tf"));
     assert!(text::premises(&Text::english(), &report).contains("default Java producer"));
+}
+
+fn steps(report: &Report) -> String {
+    let (english, causes) = (Text::english(), Summary::new(report, None).causes);
+    let for_reason = |reason: &_| text::next_step(&english, report, reason);
+    text::next_steps(&english, report, &causes, &report.assessment, for_reason).join(" ")
+}
+
+#[test]
+fn the_next_step_fits_the_input_and_asks_for_nothing_that_is_set() {
+    let describe =
+        "For a real answer, add the output of kafka-topics.sh --bootstrap-server HOST --describe.";
+    for (input, step) in [
+        (
+            include_str!("../cases/msk-attached.tf"),
+            "Set unclean.leader.election.enable=false.",
+        ),
+        (include_str!("../cases/msk-module.tf"), describe),
+        (include_str!("../cases/good-server.properties"), describe),
+        (
+            include_str!("../cases/transaction-min-isr.properties"),
+            "Set transaction.state.log.min.isr=2.",
+        ),
+        (
+            include_str!("../cases/share-state-one-replica.yml"),
+            "Set share.coordinator.state.topic.min.isr=2, share.coordinator.state.topic.replication.factor=3.",
+        ),
+        (
+            "node.id=1\nmin.insync.replicas=2",
+            "Set default.replication.factor=3.",
+        ),
+        (
+            "kafka-topics.sh --create --topic t --replication-factor 3 --config min.insync.replicas=3",
+            "Set min.insync.replicas=2.",
+        ),
+        (
+            "kafka-topics.sh --create --topic t --replication-factor 2 --config min.insync.replicas=2",
+            "Use replication factor 3. An existing topic gets more replicas by a reassignment.",
+        ),
+    ] {
+        assert_eq!(steps(&import(input)), step, "{input}");
+    }
+    let chart = import(include_str!("../cases/helm-wrapped-one-broker.yaml"));
+    assert!(steps(&chart).contains("helm template"));
+    assert!(steps(&import("kafka.acks=all")).contains("ProducerConfig values"));
+}
+
+#[test]
+fn a_default_of_the_service_is_named_as_the_cause() {
+    let report = import(include_str!("../cases/msk-attached.tf"));
+    assert_eq!(
+        Summary::new(&report, None).causes,
+        [Cause::UncleanByDefault]
+    );
+}
+
+#[test]
+fn the_headline_names_the_voter_where_the_input_shows_it() {
+    for (input, start) in [
+        (
+            include_str!("../cases/quorum-only.txt"),
+            "Voter 3 is behind",
+        ),
+        (
+            include_str!("../cases/status-lag.txt"),
+            "At least one of voters 102 and 103 is behind",
+        ),
+    ] {
+        let report = import(input);
+        let headline = text::headline(&Text::english(), &report);
+        assert!(headline.starts_with(start), "{headline}");
+        assert_eq!(report.basis, Basis::Cluster);
+    }
 }

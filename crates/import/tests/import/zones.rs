@@ -31,6 +31,8 @@ fn racks_are_read_from_tools_and_configs() {
          b2.example:9092 (id: 2 rack: b isFenced: false) -> (\n)\nb3.example:9092 (id: 3 rack: null) -> (\n)",
         "ID  HOST  PORT  RACK  STATE  ENDPOINT_TYPE\n1  b1.example  9092  a  unfenced  broker\n\
          2  b2.example  9092  b  fenced  broker\n3  b3.example  9092  null  unfenced  broker",
+        "b1.example:9092 (id: 1 rack: a)\nb2.example:9092 (id: 2 rack: b isFenced: false)\n\
+         INFO Discovered group coordinator b3.example:9092 (id: 2147483644 rack: c)",
         "broker.id=1\nnode.id=1\nbroker.rack=a\n---\nbroker.rack=x\nbroker.rack=b\nnode.id=2",
         "broker.rack=a\nbroker.id=1\nbroker.rack=b\nbroker.id=2",
         "one/server.properties:broker.id=1\none/server.properties:broker.rack=a\n\
@@ -74,6 +76,7 @@ fn json_names_the_partitions_and_voters_of_a_zone() {
             ],
             "voters": [1, 2],
             "loses_quorum": true,
+            "may_lose_quorum": true,
         })
     );
     assert_eq!(found["zones"][1]["loses_quorum"], false);

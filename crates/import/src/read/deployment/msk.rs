@@ -4,7 +4,11 @@ use super::{BROKER, Deployment};
 use crate::entry::Scope;
 use crate::read::release::{self, leading_version};
 use crate::read::tree::Node;
+use crate::reading::MskResource;
 use crate::software::{MSK, msk_defaults};
+
+/// The start of a reference to a configuration in Terraform.
+pub const MSK_CONFIGURATION: &str = "aws_msk_configuration.";
 
 impl Deployment<'_> {
     pub(super) fn msk(&mut self, node: &Node) {
@@ -14,9 +18,18 @@ impl Deployment<'_> {
             return;
         }
         let is_known = self.recognize(node).is_some();
+        self.context.layer.section = self.reading.new_section();
+        let (at, section) = ((self.locate)(node), self.context.layer.section);
+        let resource = |configuration: Option<&str>| MskResource {
+            at,
+            section,
+            configuration: configuration.map(str::to_owned),
+        };
         let version = either("kafka_version", "KafkaVersion");
         if count.is_none() && version.is_none() {
-            // A configuration. Unless its cluster is in the input, the riskier default counts.
+            let configuration = resource(Some(self.resource_name));
+            self.reading.msk_configurations.push(configuration);
+            // Unless its cluster is in the input, the riskier default counts.
             for (name, value) in msk_defaults(0, false) {
                 self.add_default(node, Scope::Inferred, name, value);
             }
@@ -34,6 +47,9 @@ impl Deployment<'_> {
         if !is_known {
             return;
         }
+        self.reading
+            .msk_clusters
+            .push(resource(configuration_name(node)));
 
         let scalar = |node: Option<&Node>| node.and_then(Node::scalar).map(str::to_owned);
         let instance = either(
@@ -48,4 +64,28 @@ impl Deployment<'_> {
             self.add_default(node, Scope::ServiceDefault, name, value);
         }
     }
+}
+
+/// The name of the resource that configures a cluster. It is empty for a variable or a fixed revision in Terraform.
+fn configuration_name(cluster: &Node) -> Option<&str> {
+    if let Some(info) = cluster.get("ConfigurationInfo") {
+        let attribute = info.items("Arn/Fn::GetAtt").iter().chain(info.items("Arn"));
+        let references = ["Arn", "Arn/Ref", "Arn/Fn::GetAtt"].map(|path| info.get(path));
+        let mut nodes = references.into_iter().flatten().chain(attribute);
+        return Some(
+            nodes
+                .find_map(Node::scalar)
+                .unwrap_or_default()
+                .trim_end_matches(".Arn"),
+        );
+    }
+    let info = cluster.get("configuration_info");
+    let info = info.or(cluster.get("dynamic/configuration_info/content"))?;
+    let is_latest = info.text("revision").is_none_or(|it| it.contains('$'));
+    let reference = info
+        .text("arn")
+        .and_then(|arn| arn.split_once(MSK_CONFIGURATION));
+    let reference = reference.filter(|(before, _)| is_latest && !before.ends_with("data."));
+    let name = reference.and_then(|(_, rest)| rest.split(['.', '[']).next());
+    Some(name.unwrap_or_default())
 }

@@ -1,0 +1,71 @@
+//! Each node's value of one setting, such as its rack, collected from tool output and from config files.
+
+use std::collections::BTreeMap;
+
+use crate::entry::Section;
+
+/// A longer value is not taken for a name.
+const MAX_NAME_BYTES: usize = 100;
+
+#[derive(Default)]
+pub struct NodeValues {
+    /// The values that a running cluster reports. `None` for a node without one, or with several.
+    listed: BTreeMap<u32, Option<String>>,
+    /// The ids and the values in each section, in their order.
+    configured: BTreeMap<Section, (Vec<u32>, Vec<Option<String>>)>,
+}
+
+impl NodeValues {
+    pub fn add_listed(&mut self, node: u32, value: &str) {
+        insert(&mut self.listed, node, name(value));
+    }
+
+    pub fn listed_count(&self) -> usize {
+        self.listed.len()
+    }
+
+    pub fn add_id(&mut self, section: Section, node: u32) {
+        let (nodes, _) = self.configured.entry(section).or_default();
+        // A file may have both `broker.id` and `node.id`.
+        if nodes.last() != Some(&node) {
+            nodes.push(node);
+        }
+    }
+
+    pub fn add_configured(&mut self, section: Section, value: &str) {
+        let (_, values) = self.configured.entry(section).or_default();
+        values.push(name(value));
+    }
+
+    /// Each node that was seen, with its value. A running cluster overrides a file.
+    pub fn resolve(self) -> BTreeMap<u32, Option<String>> {
+        let mut all = BTreeMap::new();
+        for (nodes, mut values) in self.configured.into_values() {
+            if nodes.len() == 1 {
+                values = Vec::from_iter(values.pop());
+            }
+            // In files that were joined, a missing line would shift the values to other nodes.
+            if nodes.len() == values.len() {
+                for (node, value) in nodes.into_iter().zip(values) {
+                    insert(&mut all, node, value);
+                }
+            }
+        }
+        all.extend(self.listed);
+        all
+    }
+}
+
+fn insert(values: &mut BTreeMap<u32, Option<String>>, node: u32, value: Option<String>) {
+    let known = values.entry(node).or_insert_with(|| value.clone());
+    if *known != value {
+        *known = None;
+    }
+}
+
+fn name(value: &str) -> Option<String> {
+    let name = value.trim().trim_matches(['"', '\'']);
+    let is_literal = !name.contains(['$', '{', '<', '%', '`']) && !name.contains(char::is_control);
+    (is_literal && !["", "null"].contains(&name) && name.len() <= MAX_NAME_BYTES)
+        .then(|| name.to_owned())
+}

@@ -1,0 +1,187 @@
+//! The controller quorum: its voters, their state, and whether a majority remains when nodes go down.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use crate::config::Config;
+use crate::finding::PartitionHealth;
+use crate::keys::VOTERS;
+use crate::location::Location;
+use crate::node_values::NodeValues;
+use crate::problem::Problem;
+use crate::reading::Reading;
+
+/// The smallest quorum that can lose a voter.
+pub const MIN_VOTERS: usize = 3;
+
+/// Whether more than half of the voters run, worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Majority {
+    /// Too few run.
+    Lost,
+    /// A majority needs a voter that is behind, and may be down.
+    InDoubt,
+    /// It depends on which brokers vote, and the input does not name them.
+    Uncounted,
+    /// Enough run, or the input says nothing about the quorum.
+    Kept,
+}
+
+/// The facts about the quorum that the readers collect, apart from the voters, which are a setting.
+#[derive(Default)]
+pub struct QuorumReading {
+    /// Whether the input has the output of `kafka-metadata-quorum.sh`.
+    pub is_described: bool,
+    /// The voters that `--replication` shows as behind.
+    pub lagging: BTreeSet<u32>,
+    pub fenced: BTreeSet<u32>,
+    /// For each `--status` that shows a follower's lag, the leader if it is named.
+    pub leaders_with_lag: BTreeSet<Option<u32>>,
+    /// The longest `controller.quorum.bootstrap.servers`, and its number of addresses.
+    pub bootstrap: Option<(Location, usize)>,
+    /// The `process.roles` of each node.
+    pub roles: NodeValues,
+    /// Whether a node is both broker and controller.
+    pub has_combined_nodes: bool,
+    /// Whether a dynamic quorum may have fewer than [`MIN_VOTERS`].
+    pub may_be_small: bool,
+}
+
+/// The voters and their state.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Quorum {
+    /// Empty if the input does not name them.
+    pub voters: Vec<u32>,
+    /// The voters that are down.
+    pub down: Vec<u32>,
+    /// The voters that lag behind the quorum's leader, are fenced, or host replicas and are in no ISR.
+    pub behind: Vec<u32>,
+    /// At least one of these voters is behind, and the input does not show which.
+    pub suspects: Vec<u32>,
+    /// Whether the input shows the voters' lag.
+    pub shows_lag: bool,
+    /// If the voters are brokers but are not named, the brokers that are down or behind.
+    absent_brokers: Option<Vec<u32>>,
+    /// Whether the voters are not named, and may be too few to spare one.
+    may_be_small: bool,
+}
+
+impl Quorum {
+    pub(crate) fn inspect(
+        reading: &Reading,
+        config: &Config,
+        findings: &[PartitionHealth],
+    ) -> Quorum {
+        let facts = &reading.quorum;
+        let ids = config.row(VOTERS).into_iter();
+        let ids = ids.flat_map(|row| row.value.split(','));
+        let voters = BTreeSet::from_iter(ids.filter_map(|id| id.parse::<u32>().ok()));
+        let mut quorum = Quorum {
+            voters: voters.iter().copied().collect(),
+            shows_lag: facts.is_described,
+            may_be_small: voters.is_empty() && facts.may_be_small,
+            ..Quorum::default()
+        };
+        if voters.is_empty() && !facts.has_combined_nodes {
+            return quorum;
+        }
+        let (down, mut behind) = absent_brokers(reading, findings);
+        behind.extend(facts.lagging.union(&facts.fenced));
+        if voters.is_empty() {
+            quorum.absent_brokers = Some(down.union(&behind).copied().collect());
+            return quorum;
+        }
+        // `--replication` names every voter that lags, which settles the lag in `--status`.
+        let is_explained = !facts.lagging.is_empty();
+        let follows = |id: &u32| {
+            let mut leaders = facts.leaders_with_lag.iter();
+            !is_explained && leaders.any(|leader| *leader != Some(*id))
+        };
+        let mut suspects = BTreeSet::from_iter(voters.iter().copied().filter(follows));
+        if suspects.len() == 1 {
+            behind.append(&mut suspects);
+        }
+        quorum.down = voters.intersection(&down).copied().collect();
+        quorum.behind = (&voters - &down).intersection(&behind).copied().collect();
+        quorum.suspects = suspects.into_iter().collect();
+        quorum
+    }
+
+    /// The majority after these nodes have gone down too.
+    pub fn majority_without(&self, nodes: &[u32]) -> Majority {
+        if self.voters.is_empty() {
+            return self.unnamed_majority_without(nodes);
+        }
+        let needed = self.voters.len() / 2 + 1;
+        let remaining = || {
+            let voters = self.voters.iter();
+            voters.filter(|id| !nodes.contains(id) && !self.down.contains(id))
+        };
+        let current = || remaining().filter(|id| !self.behind.contains(id));
+        // The quorum had a leader when it reported the lag, so only a minority of the voters can have been down.
+        let suspects = current().filter(|id| self.suspects.contains(id)).count();
+        let suspects = suspects.min(self.voters.len() - needed);
+        let loses_voter = self.voters.iter().any(|id| nodes.contains(id));
+        if remaining().count() < needed {
+            Majority::Lost
+        } else if current().count() < needed + if loses_voter { suspects } else { 0 } {
+            Majority::InDoubt
+        } else {
+            Majority::Kept
+        }
+    }
+
+    /// Any broker may be a voter, and a quorum of the usual size can spare only one.
+    fn unnamed_majority_without(&self, nodes: &[u32]) -> Majority {
+        let (Some(absent), [first, ..]) = (&self.absent_brokers, nodes) else {
+            return Majority::Kept;
+        };
+        if self.may_be_small || nodes.iter().chain(absent).any(|id| id != first) {
+            Majority::Uncounted
+        } else {
+            Majority::Kept
+        }
+    }
+
+    /// The majority after the worst failure of one node.
+    pub(crate) fn majority_after_one_failure(&self) -> Majority {
+        let has_absent = self.absent_brokers.iter().flatten().next().is_some();
+        if self.may_be_small || has_absent {
+            return Majority::Uncounted;
+        }
+        let majorities = self.voters.iter().map(|id| self.majority_without(&[*id]));
+        majorities.min().unwrap_or(Majority::Kept)
+    }
+
+    /// The number of voters, if the quorum cannot spare one even when all of them run.
+    pub(crate) fn too_few_voters(&self) -> Option<usize> {
+        Some(self.voters.len()).filter(|count| (1..MIN_VOTERS).contains(count))
+    }
+}
+
+/// The brokers that are known to be down, and those that host replicas but are in no ISR with a leader.
+fn absent_brokers(
+    reading: &Reading,
+    findings: &[PartitionHealth],
+) -> (BTreeSet<u32>, BTreeSet<u32>) {
+    // With several states of a partition, one ISR that has the broker may be out of date.
+    let mut problems = reading.problems.iter();
+    let is_repeated = problems.any(|(_, problem)| matches!(problem, Problem::RepeatedPartition(_)));
+    let (mut down, mut in_sync) = (BTreeSet::new(), BTreeMap::new());
+    for finding in findings.iter().filter(|finding| finding.at.is_some()) {
+        let partition = &finding.partition;
+        down.extend(&partition.offline);
+        for id in &partition.replicas {
+            let is_here = partition.leader.is_some() && partition.isr.contains(id);
+            let known = in_sync.entry(*id).or_insert(is_here);
+            *known = if is_repeated {
+                *known && is_here
+            } else {
+                *known || is_here
+            };
+        }
+    }
+    in_sync.retain(|_, is_in_sync| !*is_in_sync);
+    (down, in_sync.into_keys().collect())
+}

@@ -1,0 +1,47 @@
+//! Matches Amazon MSK's configurations with the clusters that use them, which may be in other files.
+
+use std::collections::BTreeSet;
+use std::mem::{replace, take};
+
+use crate::entry::Scope;
+use crate::problem::UnreadForm;
+use crate::reading::Reading;
+
+/// Demotes the settings, and drops the defaults, that may not apply. A configuration without any cluster counts as it is written.
+pub fn check(reading: &mut Reading) {
+    let clusters = take(&mut reading.msk_clusters);
+    let configurations = take(&mut reading.msk_configurations);
+    let names = configurations.iter();
+    let defined = BTreeSet::from_iter(names.filter_map(|it| it.configuration.as_deref()));
+    let used = BTreeSet::from_iter(clusters.iter().map(|it| it.configuration.as_deref()));
+
+    let unused = configurations
+        .iter()
+        .filter(|it| !clusters.is_empty() && !used.contains(&it.configuration.as_deref()));
+    let undefined = clusters.iter().filter(|cluster| {
+        let name = cluster.configuration.as_deref();
+        name.is_some_and(|name| !defined.contains(name))
+    });
+    let mut doubtful = BTreeSet::new();
+    let unused = unused.map(|it| (it, UnreadForm::Unattached));
+    for (resource, form) in unused.chain(undefined.map(|it| (it, UnreadForm::UnseenConfiguration)))
+    {
+        reading.add_unread_form(resource.at, form);
+        doubtful.insert(resource.section);
+    }
+    // Another cluster's configuration would hide the defaults of a cluster that has none.
+    if used.iter().flatten().any(|name| defined.contains(name))
+        && let Some(bare) = clusters.iter().find(|it| it.configuration.is_none())
+    {
+        reading.add_unread_form(bare.at, UnreadForm::Unattached);
+    }
+    reading.entries.retain_mut(|entry| {
+        let layer = &mut entry.layer;
+        if !doubtful.contains(&layer.section) {
+            return true;
+        }
+        layer.is_unverified = true;
+        // As a guess, a stated value yields to the cluster's defaults.
+        replace(&mut layer.scope, Scope::Inferred) == Scope::Static
+    });
+}

@@ -1,0 +1,131 @@
+//! Finds the forms of known software whose effect is not known.
+
+use std::collections::BTreeSet;
+
+use highwater_core::kafka::release::Version;
+
+use super::context::Context;
+use super::identify::is_set;
+use super::release::leading_version;
+use super::tree::{EXPRESSION, Node, Value};
+use crate::keys;
+use crate::problem::UnreadForm;
+use crate::reading::Format;
+use crate::software::{
+    BITNAMI_CHART_24, BITNAMI_CHART_32, BITNAMI_CHART_WITH_CONFIG, KAFKA, PLATFORM, TOOLS,
+    ValueType, join,
+};
+
+/// Keys of Bitnami's chart, and the first release of Kafka whose charts all have them.
+const BITNAMI_KEYS: [(&str, Version); 3] = [
+    ("extraConfig", Version::V3_5),
+    ("extraConfigYaml", Version::V3_7),
+    ("overrideConfiguration", Version::V4_0),
+];
+
+/// The first part of the map at `path` whose effect is not known.
+pub fn find<'a>(map: &'a Node, path: &str, context: &Context) -> Option<(&'a Node, UnreadForm)> {
+    context.software?;
+    if [&KAFKA, &PLATFORM, &TOOLS]
+        .iter()
+        .any(|any| context.is(any))
+    {
+        return None;
+    }
+    let is_root = path.len() == context.root && context.prefix.is_none();
+    let as_form = |form| move |node| (node, form);
+    wrong_type(map, path, context)
+        .map(as_form(UnreadForm::WrongType))
+        .or_else(|| repeated_key(map, context).map(as_form(UnreadForm::CompetingKeys)))
+        .or_else(|| {
+            let root = Some(map).filter(|_| is_root)?;
+            let status = unready_status(root).map(as_form(UnreadForm::NotReady));
+            status.or_else(|| in_bitnami_chart(root, context))
+        })
+}
+
+/// The type of a value that holds anything.
+fn value_type(node: &Node) -> Option<ValueType> {
+    match &node.value {
+        Value::Scalar(text) => (is_set(text) && &**text != EXPRESSION).then_some(ValueType::Text),
+        Value::List(items) => (!items.is_empty()).then_some(ValueType::List),
+        Value::Map(entries) => (!entries.is_empty()).then_some(ValueType::Map),
+    }
+}
+
+/// Whether a key may hold settings. This spares most keys the cost of building their path.
+fn may_hold_config(key: &str) -> bool {
+    key.contains("onfig") || key.contains("erver")
+}
+
+fn wrong_type<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&'a Node> {
+    let mut entries = map.entries().iter().filter(|(key, _)| may_hold_config(key));
+    entries.find_map(|(key, value)| {
+        let path = join(&context.relative(path), &keys::dotted(key));
+        (context.software?.config_type(&path)? != value_type(value)?).then_some(value)
+    })
+}
+
+/// Parsers keep the last of two blocks with one key, or reject the file. Terraform repeats blocks on purpose.
+fn repeated_key<'a>(map: &'a Node, context: &Context) -> Option<&'a Node> {
+    let mut seen = BTreeSet::new();
+    let entries = map.entries().iter();
+    entries
+        .filter(|_| context.format == Format::Yaml)
+        .filter(|(key, value)| value.scalar().is_none() || may_hold_config(key))
+        .find(|(key, _)| !seen.insert(key))
+        .map(|(_, value)| value)
+}
+
+/// The status of a Kubernetes resource, if it shows that what runs may differ from the `spec`.
+pub fn unready_status(resource: &Node) -> Option<&Node> {
+    let status = resource.get("status")?;
+    let is_failure = |condition: &Node| {
+        let holds = condition.text("status");
+        let holds = holds.is_some_and(|value| value.eq_ignore_ascii_case("true"));
+        match condition.text("type") {
+            Some("Ready") => !holds,
+            Some("NotReady" | "ReconciliationPaused" | "Unmanaged") => holds,
+            _ => false,
+        }
+    };
+    let lags = |wanted, found| {
+        let values = resource.text(wanted).zip(status.text(found));
+        values.is_some_and(|(wanted, found)| wanted != found)
+    };
+    // Confluent's operator reports a state.
+    let state = status.text("state").or(status.text("phase"));
+    let is_unready = status.items("conditions").iter().any(is_failure)
+        || status.has_any(&["replicasChange"])
+        || lags("metadata/generation", "observedGeneration")
+        || lags("spec/replicas", "replicas")
+        || lags("spec/replicas", "readyReplicas")
+        || state.is_some_and(|state| !["CREATED", "RUNNING", "SUCCEEDED"].contains(&state));
+    is_unready.then_some(status)
+}
+
+fn in_bitnami_chart<'a>(values: &'a Node, context: &Context) -> Option<(&'a Node, UnreadForm)> {
+    let charts = [
+        &BITNAMI_CHART_24,
+        &BITNAMI_CHART_32,
+        &BITNAMI_CHART_WITH_CONFIG,
+    ];
+    if !charts.iter().any(|chart| context.is(chart)) {
+        return None;
+    }
+    let stated = |path: &str| values.get(path).filter(|node| value_type(node).is_some());
+    let in_group = |key| stated(&format!("controller/{key}")).or(stated(&format!("broker/{key}")));
+    // A group's `config` replaces the shared one instead of adding to it.
+    if let Some(own) = stated("config").and(in_group("config")) {
+        return Some((own, UnreadForm::CompetingKeys));
+    }
+    let tag = leading_version(values.text("image/tag")?);
+    let release = Version::of_release(tag)?;
+    // `extraConfigYaml` arrived in chart 29.2, midway through the charts for Kafka 3.7.0.
+    let is_newer = |(key, since): &(&str, Version)| {
+        release < *since || (*key == "extraConfigYaml" && tag == "3.7.0")
+    };
+    let mut newer = BITNAMI_KEYS.into_iter().filter(is_newer);
+    let key = newer.find_map(|(key, _)| stated(key).or(in_group(key)))?;
+    Some((key, UnreadForm::NewerKey))
+}

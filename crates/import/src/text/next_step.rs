@@ -1,0 +1,143 @@
+//! The next steps in words. They fit the input, and ask for nothing that is already set.
+
+use std::collections::BTreeSet;
+
+use highwater_i18n::{Text, say};
+
+use super::answer::how_to_find;
+use super::quorum;
+use super::summary::weak_acks;
+use crate::answer::{Assessment, Reason};
+use crate::finding::PartitionHealth;
+use crate::keys::{self, ACKS, DEFAULT_REPLICATION_FACTOR, MIN_ISR, UNCLEAN};
+use crate::problem::Problem;
+use crate::report::Report;
+use crate::summary::{Cause, has_unclean_election};
+
+/// The inputs that show racks.
+pub fn how_to_find_racks(text: &Text) -> String {
+    say!(text, ImportNextRacks)
+}
+
+/// The steps for the causes, then for the reasons, each once. `for_reason` is [`next_step`] or a variation of it.
+pub fn next_steps(
+    text: &Text,
+    report: &Report,
+    causes: &[Cause],
+    assessment: &Assessment,
+    for_reason: impl Fn(&Reason) -> Option<String>,
+) -> Vec<String> {
+    let is_behind = |cause: &Cause| matches!(cause, Cause::Behind(..) | Cause::ManyBehind(_));
+    let are_several_behind = causes.iter().filter(|cause| is_behind(cause)).count() > 1;
+    let remedies = causes.iter().filter_map(|cause| {
+        if are_several_behind && is_behind(cause) {
+            Some(say!(text, ImportNextCatchUpAll))
+        } else {
+            remedy(text, report, cause)
+        }
+    });
+    let for_files = assessment.reasons.is_empty() && !report.has_partitions();
+    let for_files = for_files.then(|| say!(text, ImportNextRealAnswer));
+    let for_reasons = assessment.reasons.iter().filter_map(for_reason);
+    let mut steps = Vec::new();
+    for step in remedies.chain(for_reasons).chain(for_files) {
+        if !steps.contains(&step) {
+            steps.push(step);
+        }
+    }
+    steps
+}
+
+fn remedy(text: &Text, report: &Report, cause: &Cause) -> Option<String> {
+    Some(match cause {
+        Cause::Down(broker, _) => say!(text, ImportNextStart, broker = *broker),
+        Cause::Behind(broker, _) => say!(text, ImportNextCatchUp, broker = *broker),
+        Cause::ManyBehind(_) => say!(text, ImportNextCatchUpAll),
+        Cause::SingleReplica(topics) | Cause::NoSpareReplica(topics) => {
+            let findings = report.findings.iter();
+            let weak = findings.filter(|it| topics.binary_search(&it.partition.topic).is_ok());
+            return replication(text, report, weak);
+        }
+        Cause::StoppedTogether(_) => say!(text, ImportNextOneAtATime),
+        Cause::AbruptStop => say!(text, ImportNextControlled),
+        Cause::UncleanElection | Cause::UncleanByDefault => clean_election(text),
+    })
+}
+
+/// The step for a reason that no cause explains. For an unknown setting, see [`how_to_find`].
+pub fn next_step(text: &Text, report: &Report, reason: &Reason) -> Option<String> {
+    Some(match reason {
+        Reason::LosesRecord if weak_acks(report).is_some() => say!(text, ImportNextAcks),
+        Reason::LosesRecord if has_unclean_election(report) => clean_election(text),
+        Reason::LosesRecord => return replication(text, report, report.findings.iter()),
+        Reason::Quorum(..) => quorum::next_step(text, &report.cluster.quorum),
+        Reason::Hazard(Problem::EphemeralStorage) => say!(text, ImportNextStorage),
+        Reason::Hazard(Problem::TooFewBrokers(_, n) | Problem::TooFewForInternal(_, _, n)) => {
+            say!(text, ImportNextBrokers, n = *n)
+        }
+        Reason::Hazard(Problem::SingleReplica(topic)) => {
+            let change = format!("{topic}.{}=3", keys::REPLICATION_FACTOR);
+            say!(text, ImportNextSet, names = change)
+        }
+        Reason::Hazard(Problem::NoQuorumLeader) => say!(text, ImportNextMajority),
+        Reason::Hazard(_) => say!(text, ImportNextVoters),
+        Reason::UnknownSoftware(at) | Reason::UnreadForm(at, _) => {
+            let unverified = &report.unverified_settings;
+            if unverified.iter().any(|name| name == ACKS) {
+                say!(text, ImportNextProducerConfig)
+            } else if let Some(name) = unverified.first().filter(|_| report.has_partitions()) {
+                how_to_find(text, name)
+            } else if report.chart_sources.contains(&at.source) {
+                say!(text, ImportNextRender)
+            } else if report.has_partitions() {
+                return None;
+            } else {
+                say!(text, ImportNextRealAnswer)
+            }
+        }
+        Reason::UnknownRacks(_) => how_to_find_racks(text),
+        Reason::Damaged => say!(text, ImportNextWarnings),
+        Reason::Filtered(_) | Reason::OnlyLogs => say!(text, ImportNextDescribe),
+        Reason::NoPartitions => say!(text, ImportNextRealAnswer),
+        _ => return None,
+    })
+}
+
+fn clean_election(text: &Text) -> String {
+    say!(text, ImportNextSet, names = format!("{UNCLEAN}=false"))
+}
+
+/// The changes that give these partitions at least three replicas, a min ISR above 1, and a replica to spare.
+fn replication<'a>(
+    text: &Text,
+    report: &Report,
+    findings: impl Iterator<Item = &'a PartitionHealth>,
+) -> Option<String> {
+    let (mut changes, mut needs_replicas) = (BTreeSet::new(), false);
+    for finding in findings {
+        let (topic, profile) = (&finding.partition.topic, &report.profiles[finding.profile]);
+        // The brokers' settings decide only for the topics that they have yet to create.
+        let internal = keys::internal_topic(topic).filter(|_| finding.at.is_none());
+        match internal {
+            _ if profile.replicas >= 3 => {}
+            Some(internal) => _ = changes.insert((internal.factor, 3)),
+            None if topic.is_empty() && finding.at.is_none() => {
+                let mut rows = report.settings.iter();
+                let own = rows.find(|row| row.name == keys::REPLICATION_FACTOR);
+                changes.insert((own.map_or(DEFAULT_REPLICATION_FACTOR, |row| &row.name), 3));
+            }
+            None => needs_replicas = true,
+        }
+        let has_spare = (profile.min_isr as usize) < profile.replicas.max(3);
+        if (!has_spare || profile.lowest_min_isr < 2) && !profile.is_unknown(MIN_ISR) {
+            changes.insert((internal.map_or(MIN_ISR, |internal| internal.min_isr), 2));
+        }
+    }
+    let changes = changes.iter().map(|(name, n)| format!("{name}={n}"));
+    let changes = Vec::from_iter(changes).join(", ");
+    let steps = [
+        needs_replicas.then(|| say!(text, ImportNextReplicas)),
+        (!changes.is_empty()).then(|| say!(text, ImportNextSet, names = changes)),
+    ];
+    Some(text.sentences(steps.into_iter().flatten())).filter(|step| !step.is_empty())
+}

@@ -1,0 +1,72 @@
+//! The controller quorum in words.
+
+use highwater_core::kafka::ids::BrokerId;
+use highwater_i18n::{Text, say};
+
+use super::answer::depends_on;
+use crate::answer::{Assessment, Reason, Trigger};
+use crate::keys::{CONTROLLER, VOTERS};
+use crate::quorum::{Majority, Quorum};
+use crate::report::Report;
+
+fn nodes(ids: &[u32]) -> Vec<BrokerId> {
+    ids.iter().copied().map(BrokerId).collect()
+}
+
+/// The voters that are down or behind.
+fn absences(text: &Text, quorum: &Quorum) -> impl Iterator<Item = String> {
+    let some = |ids: &[u32]| (!ids.is_empty()).then(|| nodes(ids));
+    let sentences = [
+        some(&quorum.down).map(|ids| say!(text, ImportVotersDown, brokers = ids)),
+        some(&quorum.behind).map(|ids| say!(text, ImportVotersBehind, brokers = ids)),
+        some(&quorum.suspects).map(|ids| say!(text, ImportVotersSuspect, brokers = ids)),
+    ];
+    sentences.into_iter().flatten()
+}
+
+/// The voters that are missing now, and then the effect on the majority.
+pub(super) fn reason(text: &Text, quorum: &Quorum, trigger: Trigger, majority: Majority) -> String {
+    let effect = match (trigger, majority) {
+        (_, Majority::Uncounted | Majority::Kept) => return depends_on(text, VOTERS),
+        (Trigger::Now, Majority::Lost) => say!(text, ImportQuorumDown),
+        (Trigger::Now, Majority::InDoubt) => say!(text, ImportQuorumMayBeDown),
+        (Trigger::Stop, Majority::Lost) => {
+            say!(text, ImportQuorumLost, brokers = nodes(&quorum.voters))
+        }
+        (Trigger::Stop, Majority::InDoubt) => say!(text, ImportQuorumMayBeLost),
+        (Trigger::Failure, Majority::Lost) => say!(text, ImportQuorumNoSpare),
+        (Trigger::Failure, Majority::InDoubt) => say!(text, ImportQuorumMayHaveNoSpare),
+    };
+    text.sentences(absences(text, quorum).chain([effect]))
+}
+
+pub(super) fn next_step(text: &Text, quorum: &Quorum) -> String {
+    let absent = [&quorum.down[..], &quorum.behind].concat();
+    if !absent.is_empty() {
+        say!(text, ImportNextVoterCatchUp, brokers = nodes(&absent))
+    } else if !quorum.suspects.is_empty() {
+        say!(text, ImportNextReplication)
+    } else {
+        say!(text, ImportNextMajority)
+    }
+}
+
+/// How far the quorum was checked, with the missing voters that the assessment does not name. May be empty.
+pub fn quorum(text: &Text, report: &Report, assessment: &Assessment) -> String {
+    let quorum = &report.cluster.quorum;
+    let row = |name| report.settings.iter().find(|row| row.name == name);
+    let brokers = nodes(&quorum.voters);
+    let voters = match row(VOTERS) {
+        None if row(CONTROLLER).and_then(|row| row.known_value()) == Some("zookeeper") => {
+            return String::new();
+        }
+        None => return say!(text, ImportQuorumUnchecked),
+        Some(row) if row.is_assumed() => say!(text, ImportVotersAssumed, brokers = brokers),
+        Some(_) => say!(text, ImportVoters, brokers = brokers),
+    };
+    let mut reasons = assessment.reasons.iter();
+    let are_named = reasons.any(|reason| matches!(reason, Reason::Quorum(..)));
+    let absences = absences(text, quorum).filter(|_| !are_named);
+    let lag = (!quorum.shows_lag).then(|| say!(text, ImportVotersLagUnseen));
+    text.sentences([voters].into_iter().chain(absences).chain(lag))
+}
