@@ -2,7 +2,7 @@
 
 use highwater_checker::{Failure, LadderReport, Outcome, text as ladder_words};
 use highwater_i18n::say;
-use highwater_import::{Answer, Impact, Outage, Profile, Status, text as words};
+use highwater_import::{Impact, Outage, Profile, Status, text as words};
 
 use super::results::Results;
 use super::summary;
@@ -34,10 +34,7 @@ pub fn print(writer: &mut Writer, results: &Results) {
     }
     let durability = results.durability();
     if !durability.is_empty() {
-        writer.heading(match results.assessment().answer() {
-            Answer::Safe => say!(text, ImportWorseFailures),
-            _ => say!(text, ImportFailures),
-        });
+        writer.heading(summary::loss_question(text, results));
     }
     for (profile, ladder) in durability {
         writer.durability(profile, ladder);

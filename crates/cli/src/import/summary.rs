@@ -174,6 +174,14 @@ pub fn zones(writer: &mut Writer, results: &Results, limit: usize) {
     writer.line(0, more + &words::zone_coverage(text, report));
 }
 
+/// The question that a ladder's headline answers.
+pub fn loss_question(text: &Text, results: &Results) -> String {
+    match results.assessment().answer() {
+        Answer::Safe => say!(text, ImportWorseFailures),
+        _ => say!(text, ImportFailures),
+    }
+}
+
 /// The mildest failure that loses a record, unless the answer has said so already.
 fn worse_failure(writer: &mut Writer, results: &Results) {
     let text = writer.text;
@@ -187,13 +195,12 @@ fn worse_failure(writer: &mut Writer, results: &Results) {
     if results.assessment().reasons.contains(&Reason::LosesRecord) {
         return;
     }
-    let name = ladder_words::failure(text, failure).to_lowercase();
-    let sentence = match results.assessment().answer() {
-        Answer::Safe => format!("It takes a worse failure to lose a record, such as {name}."),
-        _ => format!("A record can be lost by {name}."),
-    };
-    let advice = ladder_words::advice(text, ladder).filter(|_| ladder.fix.is_some());
-    writer.line(0, text.sentences([sentence].into_iter().chain(advice)));
+    let sentences = [
+        Some(loss_question(text, results)),
+        Some(ladder_words::headline(text, ladder)),
+        ladder_words::advice(text, ladder).filter(|_| ladder.fix.is_some()),
+    ];
+    writer.line(0, text.sentences(sentences.into_iter().flatten()));
     if let Some(Outcome::Violated { script, .. }) = &ladder.rung(failure).outcome {
         writer.link(|| script.clone());
     }
