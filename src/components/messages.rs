@@ -8,10 +8,12 @@ mod state;
 
 use highwater_i18n::say;
 use highwater_lab::messages;
+use highwater_lab::session::Command;
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 
 use crate::i18n::use_text;
+use crate::store::use_lab;
 use arrows::Arrows;
 use details::MessageDetails;
 pub use diagram::Diagrams;
@@ -21,7 +23,7 @@ use state::MessagesState;
 /// Draws every request and response as a sequence diagram.
 #[component]
 pub fn MessagesView() -> impl IntoView {
-    let (text, state) = (use_text(), MessagesState::new());
+    let (lab, text, state) = (use_lab(), use_text(), MessagesState::new());
     let announcement = move || {
         let result = state.active().result.get();
         let record = messages::find(&result.run, state.selected.get()?)?;
@@ -39,11 +41,11 @@ pub fn MessagesView() -> impl IntoView {
             <div class="messages-tools">
                 <p>{say!(text, MessagesHint)}</p>
                 <label>
-                    <input type="checkbox" on:change=move |event| state.show_idle.set(event_target_checked(&event)) />
+                    <input type="checkbox" prop:checked=state.show_idle on:change=move |event| lab.dispatch(Command::ShowIdle(event_target_checked(&event))) />
                     {move || say!(text, IdleShow, n = state.active().index.get().idle())}
                 </label>
             </div>
-            <Diagrams idle=state.show_idle overlay />
+            <Diagrams overlay />
             <MessageList state />
             <Show when=move || state.selected.get().is_some()>
                 <MessageDetails state />

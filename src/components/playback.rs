@@ -201,8 +201,8 @@ fn describe(
         Caption::Scenes(scenes) => {
             let (index, is_over) = scenes[side].filter(|_| !run.steps.is_empty())?;
             let scene = result.scenes.all().get(index)?;
-            let effect = is_over.then(|| story::consequences(text, run, scene));
-            let parts = [story::title(text, run, scene, limit)]
+            let effect = is_over.then(|| story::consequences(text, run, result.index(), scene));
+            let parts = [story::title(text, run, result.index(), scene, limit)]
                 .into_iter()
                 .chain(effect);
             let parts = parts.filter(|part| !part.is_empty());

@@ -13,6 +13,7 @@ use highwater_i18n::answer::{self, Answer};
 use highwater_i18n::transcript::{Detail, transcript, verdict_text};
 use highwater_i18n::warnings::{Severity, script_warnings, warnings};
 use highwater_i18n::{Locale, Text, other_clients, prevention, say};
+use highwater_summary::Summary;
 use highwater_summary::prevention::{Prevention, PreventionJson};
 use serde_json::{Value, json};
 
@@ -108,9 +109,13 @@ impl Args {
         if !title.is_empty() {
             out.push_str(&format!("{title}\n\n"));
         }
-        let answer = Answer::of(run);
+        let verdict = sim::verdict(run);
+        let impact = sim::Impact::new(run, &verdict);
+        let summary = Summary::new(run, &verdict, &impact);
         if self.story {
-            out.push_str(&story::text(&text, script, run, &answer));
+            out.push_str(&story::text(
+                &text, script, run, &verdict, &impact, &summary,
+            ));
         } else {
             let detail = if self.all {
                 Detail::Everything
@@ -123,6 +128,7 @@ impl Args {
                 verdict_text(&text, run)
             ));
         }
+        let answer = summary.answer;
         out.push_str(&format!("\n{}\n", answer::lines(&text, &answer).join("\n")));
         if self.story
             && let Some(found) = Prevention::of(script, run, &answer)

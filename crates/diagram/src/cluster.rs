@@ -5,7 +5,7 @@
 
 mod clients;
 mod drawing;
-mod history;
+pub(crate) mod history;
 pub mod labels;
 mod log;
 mod network;

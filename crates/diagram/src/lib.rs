@@ -1,7 +1,7 @@
 //! The views of a run, without a browser.
 //!
 //! [`timeline`] models a run's producer acks, follower HW lag and consumer visibility. [`story`] shows these three
-//! timelines with a row for each of the [`scenes`], [`steps`] with a row for each change, and [`charts`] on a linear
+//! timelines with a row for each of the [scenes](highwater_summary::scenes), [`steps`] with a row for each change, and [`charts`] on a linear
 //! time axis. [`messages`] is a sequence diagram, [`cluster`] shows one instant and [`outcomes`] compares a few runs.
 //! [`figure`], [`file`](mod@file) and [`style`] write exported pictures.
 
@@ -13,7 +13,6 @@ pub mod file;
 pub mod messages;
 pub mod outcomes;
 mod pause;
-pub mod scenes;
 pub mod steps;
 pub mod story;
 pub mod style;

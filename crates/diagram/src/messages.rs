@@ -11,5 +11,6 @@ mod rows;
 mod tests;
 mod write;
 
+pub use changes::Roles;
 pub use layout::{Diagram, Layout};
 pub use rows::{Arrow, End, Kind, Row};

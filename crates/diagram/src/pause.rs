@@ -3,14 +3,17 @@
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
 use highwater_core::kafka::ids::{EventId, Millis};
+use highwater_core::kafka::message::Node;
 use highwater_core::sim::Run;
 use highwater_i18n::{Text, say};
+
+use crate::steps::labels::duration;
 
 /// How far back from an event to search for the timer that caused it. An older timer did not end the idle period.
 const RECENT: Millis = Millis(100);
 
-/// Names the timer that led to an event, by following its triggers back.
-pub fn reason(text: &Text, run: &Run, event: EventId) -> Option<String> {
+/// Names the timer that led to an event, by following its triggers back. The idle period began at `from`.
+pub fn reason(text: &Text, run: &Run, from: Millis, event: EventId) -> Option<String> {
     let find = |id: EventId| run.events.get(id.0 as usize);
     let last = find(event)?;
     std::iter::successors(Some(last), |event| find(event.cause.trigger?))
@@ -29,9 +32,30 @@ pub fn reason(text: &Text, run: &Run, event: EventId) -> Option<String> {
                                 | EventKind::IsrProposed { .. }
                         )
                 })
-                .and_then(|decision| timer(text, decision)),
+                .and_then(|decision| {
+                    empty_fetches(text, run, from, decision).or_else(|| timer(text, decision))
+                }),
             _ => timer(text, event),
         })
+}
+
+/// Counts the waiting fetches that one node saw expire since `from`, if `last` is one of several.
+fn empty_fetches(text: &Text, run: &Run, from: Millis, last: &Event) -> Option<String> {
+    let fetcher = |event: &Event| match event.kind {
+        EventKind::FetchServed { by, .. } if event.cause.rule == Rule::DelayedFetchExpired => {
+            Some(by)
+        }
+        _ => None,
+    };
+    let (by, settings) = (fetcher(last)?, &run.scenario.settings);
+    let earlier = run.events[..=last.id.0 as usize].iter().rev();
+    let during = earlier.take_while(|event| event.at > from);
+    let n = during.filter(|event| fetcher(event) == Some(by)).count();
+    let wait = match by {
+        Node::Consumer => settings.consumer_fetch_wait_max,
+        _ => settings.replica_fetch_wait_max,
+    };
+    (n > 1).then(|| say!(text, PauseFetchWaits, n = n, wait = duration(wait)))
 }
 
 fn timer(text: &Text, event: &Event) -> Option<String> {

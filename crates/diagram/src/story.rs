@@ -4,6 +4,7 @@
 
 mod clients;
 mod consequences;
+mod frame;
 mod log;
 mod partition;
 mod replica;
@@ -14,17 +15,18 @@ mod title;
 
 use std::sync::Arc;
 
-use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::ids::{BrokerId, LeaderEpoch};
 use highwater_core::scenario::Placement;
 use highwater_core::sim::{Impact, Instant, Verdict};
 use highwater_i18n::{Key, Text, say};
+use highwater_summary::scenes::Scenes;
 
-use crate::scenes::{Role, Scenes};
 use crate::steps::labels::of_broker;
 use crate::steps::{Fill, Label, Line, Tone};
 use crate::view::Source;
 
 pub use consequences::consequences;
+pub use highwater_summary::scenes::Role;
 pub use title::title;
 
 /// A run to tell as a story.
@@ -41,17 +43,49 @@ pub struct StorySource<'a> {
     pub impact: &'a Impact,
 }
 
+/// The optional marks of a story.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct StoryFormat {
+    /// Whether a follower's cell says how late its HW was.
+    pub lateness: bool,
+    /// Whether each broker's cell states its LEO, HW and role, and each heading the ISR if it changed.
+    pub offsets: bool,
+    /// Whether the scenes that caused the answer are marked.
+    pub causes: bool,
+}
+
+impl StoryFormat {
+    /// The format without the marks that `names` lists. The offsets take the place of a hidden lateness.
+    pub fn without(names: &[String]) -> StoryFormat {
+        let shows = |mark: &str| names.iter().all(|name| name != mark);
+        StoryFormat {
+            lateness: shows("lateness"),
+            offsets: !shows("lateness") && shows("offsets"),
+            causes: shows("causes"),
+        }
+    }
+}
+
+/// An abbreviation that the legend explains if a row uses it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StoryTerm {
+    /// The in-sync replicas.
+    Isr,
+    /// The eligible leader replicas.
+    Elr,
+}
+
 /// The scenes of a run, or of two compared runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Story {
     /// The brokers that have a column.
     pub brokers: Vec<BrokerId>,
-    /// The heading of each broker's column, with its zone if it has one.
-    pub log_titles: Vec<String>,
+    /// The title and subtitle of each broker's column. Columns that have a subtitle share their title.
+    pub log_headings: Vec<(String, String)>,
+    /// The names that the brokers' cells repeat in a narrow layout. Empty if the lateness needs their space.
+    pub cell_names: Vec<String>,
     /// The rows in order. In a comparison, a scene that differs has a row for A and then one for B.
     pub rows: Vec<Arc<Row>>,
-    /// Whether the followers' late HWs are left out, and with them their heading.
-    pub hides_lateness: bool,
 }
 
 /// One scene of one run, or of both if it is the same in both.
@@ -86,8 +120,10 @@ pub struct Heading {
     pub title: String,
     /// What follows from it. May be empty.
     pub consequences: String,
-    /// The ISR if it is new, such as "ISR {1, 2, 3} → {1, 2}". Only a story that depends on it names it.
+    /// The ISR if it is new, such as "ISR {1, 2, 3} → {1, 2}". Only a story with offsets names it.
     pub isr: String,
+    /// The abbreviations in these words.
+    pub terms: Vec<StoryTerm>,
     /// The scene's part in the answer.
     pub role: Role,
     /// Whether records are lost here, or a broker drops records on the way to that loss.
@@ -112,9 +148,9 @@ pub struct ReplicaCell {
     pub fill: Option<Fill>,
     /// Its log, followed by the records that it dropped in this scene.
     pub blocks: Vec<Block>,
-    /// Its role or fault, if that changed in this scene. A story that names the ISR repeats all but "in sync".
+    /// Its role or fault, if that changed in this scene. A story with offsets repeats all but "in sync".
     pub role: String,
-    /// Its LEO and HW while it runs, in a story that names the ISR.
+    /// Its LEO and HW while it runs, in a story with offsets.
     pub offsets: String,
     /// How late its HW was.
     pub lag: Option<Lag>,
@@ -136,6 +172,10 @@ pub struct Block {
     pub name: String,
     /// Their state.
     pub kind: BlockKind,
+    /// Whether they are from before the first step, and so named by their offsets.
+    pub is_initial: bool,
+    /// Their leader epoch, if the name gives it.
+    pub epoch: Option<LeaderEpoch>,
 }
 
 /// The state of a log entry in one replica.
@@ -186,7 +226,7 @@ pub struct Legend {
     /// The kinds of log entries, each with its explanation.
     pub blocks: Vec<(BlockKind, Key)>,
     /// Whether a log has records from before the first step, which are named by their offsets.
-    pub has_offsets: bool,
+    pub has_initial: bool,
     /// Whether a cell shows a stalled or cut off broker without saying so.
     pub has_stall: bool,
     /// Whether a follower's HW was late.
@@ -198,53 +238,36 @@ pub struct Legend {
 }
 
 impl Story {
-    /// Removes the marks that `names` lists: `lateness` for the followers' late HWs, and `causes` for the filled numbers.
-    pub fn without(mut self, names: &[String]) -> Story {
-        let [lateness, causes] =
-            ["lateness", "causes"].map(|mark| names.iter().any(|name| name == mark));
-        self.hides_lateness = lateness;
-        for row in self.rows.iter_mut().filter(|_| lateness || causes) {
-            let row = Arc::make_mut(row);
-            for cell in &mut row.replicas {
-                cell.lag.take_if(|_| lateness);
-            }
-            if causes && row.heading.role != Role::Loss {
-                row.heading.role = Role::Context;
-            }
-        }
-        self
-    }
-
     /// The marks in use, with or without the brokers' columns.
     pub fn legend(&self, has_logs: bool) -> Legend {
         use BlockKind::*;
         let cells = || (self.rows.iter().filter(|_| has_logs)).flat_map(|row| &row.replicas);
         let blocks = || cells().flat_map(|cell| &cell.blocks);
         let used = [Committed, Unaware, Uncommitted, Dropped].into_iter();
-        // An abbreviation is the same in every language.
-        let mentions = |word: &str| {
-            let mut headings = self.rows.iter().map(|row| &row.heading);
-            headings.any(|h| {
-                [&h.title, &h.consequences, &h.isr]
-                    .iter()
-                    .any(|words| words.contains(word))
-            })
-        };
+        let mentions = |term| (self.rows.iter()).any(|row| row.heading.terms.contains(&term));
         let terms = [
-            ("ISR", "isr", Key::StoryKeyIsr),
-            ("ELR", "elr", Key::StoryKeyElr),
+            (mentions(StoryTerm::Isr), "isr", Key::StoryKeyIsr),
+            (mentions(StoryTerm::Elr), "elr", Key::StoryKeyElr),
+            (
+                cells().any(|cell| !cell.offsets.is_empty()),
+                "leo",
+                Key::StoryKeyLeo,
+            ),
+            (
+                blocks().any(|block| block.epoch.is_some()),
+                "epoch",
+                Key::StoryKeyEpoch,
+            ),
         ];
-        let has_leo = cells().any(|cell| !cell.offsets.is_empty());
         Legend {
             has_lag: cells().any(|cell| cell.lag.is_some()),
             terms: (terms.into_iter())
-                .filter_map(|(word, id, key)| mentions(word).then_some((id, key)))
-                .chain(has_leo.then_some(("leo", Key::StoryKeyLeo)))
+                .filter_map(|(is_used, id, key)| is_used.then_some((id, key)))
                 .collect(),
             blocks: (used.filter(|kind| blocks().any(|block| block.kind == *kind)))
                 .filter_map(|kind| Some((kind, kind.meaning()?)))
                 .collect(),
-            has_offsets: blocks().any(|block| block.name.starts_with('#')),
+            has_initial: blocks().any(|block| block.is_initial),
             has_stall: cells().any(|cell| cell.fill == Some(Fill::Stalled) && cell.role.is_empty()),
             has_cause: (self.rows.iter())
                 .any(|row| matches!(row.heading.role, Role::Cause | Role::AckOfLost)),

@@ -13,11 +13,9 @@ mod tests;
 
 use highwater_core::kafka::event::{Event, Outcome};
 use highwater_core::kafka::ids::{BrokerId, EventId, LeaderEpoch, Millis, Offset};
-use highwater_core::kafka::message::Node;
 use highwater_core::sim::impact::{Blocker, Hold, Impact, OutageKind};
 use highwater_core::sim::{Instant, Run, Verdict};
-
-use highwater_summary::Prominence;
+use highwater_summary::{BrokerFault, Prominence, RunIndex};
 
 /// A run as point events ([`Mark`]) and intervals ([`Span`]), each assigned to a column ([`Lane`]).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -121,8 +119,10 @@ pub enum MarkKind {
     /// The write ended without an ack. Holds the last attempt's outcome (`None` for a delivery timeout) and the
     /// latency.
     NotAcked(Option<Outcome>, Waits),
-    /// Acknowledged or readable records were lost.
+    /// Records were lost that were acknowledged, readable or sent with `acks=0`.
     Lost,
+    /// These offsets, which were committed before the first step, were lost (the end is exclusive).
+    LostOffsets(Offset, Offset),
     /// The records were appended again, and the log keeps more than one copy.
     Duplicated,
     /// The broker became leader.
@@ -178,28 +178,15 @@ pub enum SpanKind {
     /// A running follower, and whether it is in the controller's ISR.
     Follower(bool),
     /// The broker is down, frozen, cut off or not fetching.
-    Fault(Fault),
+    Fault(BrokerFault),
+    /// The broker has begun a controlled shutdown, and still runs.
+    ShuttingDown,
     /// This follower keeps the leader's HW from advancing for at least one second.
     HoldsHw,
     /// The follower's HW is this many records behind the leader's, possibly none.
     HwLag(u64),
     /// The follower's LEO is this many records behind the leader's, possibly none.
     LeoLag(u64),
-}
-
-/// The ways in which a broker can be impaired.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fault {
-    /// The broker process is not running.
-    Down,
-    /// The broker process is suspended, as in a long GC pause.
-    Frozen,
-    /// The broker can reach neither the other replicas nor the controller.
-    Isolated,
-    /// The broker's link to the leader or to the controller is cut.
-    CutFrom(Node),
-    /// The broker runs, but its replica fetching is paused.
-    Paused,
 }
 
 /// The time from sending a batch until it was acknowledged, and until it became readable.
@@ -250,6 +237,7 @@ struct Known<'a> {
     run: &'a Run,
     verdict: &'a Verdict,
     impact: &'a Impact,
+    index: &'a RunIndex,
     events: &'a [Event],
     /// The time from which significant events are hidden, or `None` if the whole run is shown.
     horizon: Option<Millis>,
@@ -268,7 +256,13 @@ impl Known<'_> {
 impl Timeline {
     /// Builds the timeline of a run. If `until` is set, the timeline stops at that instant, and unfinished spans
     /// have no end. This hides the answer to a question about what happens next.
-    pub fn new(run: &Run, verdict: &Verdict, impact: &Impact, until: Option<Instant>) -> Timeline {
+    pub fn new(
+        run: &Run,
+        verdict: &Verdict,
+        impact: &Impact,
+        index: &RunIndex,
+        until: Option<Instant>,
+    ) -> Timeline {
         let count = until.map_or(run.events.len(), |until| run.events_before(until));
         let (events, later) = run.events.split_at(count);
         let horizon = until.map(|until| {
@@ -281,6 +275,7 @@ impl Timeline {
             run,
             verdict,
             impact,
+            index,
             events,
             horizon,
         };

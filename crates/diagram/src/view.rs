@@ -3,10 +3,11 @@
 use highwater_core::kafka::map::Set;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_core::scenario::Action;
 use highwater_core::sim::Run;
 
 use highwater_i18n::{Text, say};
+use highwater_summary::RunIndex;
+use highwater_summary::scenes::has_traffic;
 
 use crate::timeline::{Lane, Timeline};
 
@@ -59,6 +60,8 @@ impl Panel {
 pub struct Source<'a> {
     /// The run.
     pub run: &'a Run,
+    /// The run's faults, roles and ISR.
+    pub index: &'a RunIndex,
     /// The run's timeline.
     pub timeline: &'a Timeline,
     /// The run's name in a comparison, such as "B: acks=1".
@@ -84,16 +87,6 @@ impl Default for Options {
             unfolded: Set::new(),
         }
     }
-}
-
-/// A run with more sends than this has steady traffic.
-const MAX_SENDS_IN_STORY: usize = 20;
-
-/// Whether a run has so many sends that they are the background of its incidents.
-pub fn has_traffic(run: &Run) -> bool {
-    let steps = run.scenario.steps.iter();
-    let sends = steps.filter(|step| matches!(step.action, Action::Produce(_)));
-    sends.count() > MAX_SENDS_IN_STORY
 }
 
 /// How the timelines are drawn.

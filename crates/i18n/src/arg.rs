@@ -245,13 +245,11 @@ pub fn broker_set(members: impl Iterator<Item = BrokerId>) -> String {
     format!("{{{}}}", ids.join(", "))
 }
 
-/// "ISR {1, 2, 3} → {1, 2}", or the one set if both are equal.
-pub fn isr_change(before: &BrokerSet, after: &BrokerSet) -> String {
-    let [from, to] = [before, after].map(|set| broker_set(set.iter()));
-    match from == to {
-        true => format!("ISR {to}"),
-        false => format!("ISR {from} → {to}"),
-    }
+/// Successive ISRs without repeats, such as `ISR {1, 2, 3} → {1, 2}`.
+pub fn isr_path<'a>(isrs: impl IntoIterator<Item = &'a BrokerSet>) -> String {
+    let mut sets = Vec::from_iter(isrs.into_iter().map(|set| broker_set(set.iter())));
+    sets.dedup();
+    format!("ISR {}", sets.join(" → "))
 }
 
 /// Lets a browser wrap Kafka's long error names after their underscores.

@@ -133,6 +133,8 @@ pub struct View {
     pub record: Option<Option<u64>>,
     /// The expanded idle periods, each identified by a time within it, in ms.
     pub open: Vec<u64>,
+    /// Whether the Messages view draws all idle polling.
+    pub idle: bool,
     /// Whether to show the sequence diagram (the Messages view) instead of the timelines.
     pub messages: bool,
     /// How the timelines are drawn. `None` chooses by the number of sends in the run.

@@ -6,8 +6,9 @@ mod status;
 #[cfg(test)]
 mod tests;
 
-use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::event::{EventKind, TransactionState};
 use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::map::Map;
 use highwater_core::sim::{Impact, Run, Verdict};
 
 pub use status::{BrokerFault, ClusterStatus, ReplicaRole};
@@ -22,6 +23,8 @@ pub struct RunIndex {
     pub stops: Stops,
     /// The initial status, then each change in order.
     changes: Vec<StatusChange>,
+    /// When each transaction was committed or aborted, by its number.
+    transaction_ends: Map<u32, (Millis, TransactionState)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,9 +66,18 @@ impl RunIndex {
             status: status.clone(),
         }];
         let (replicas, mut action) = (run.scenario.all_replicas(), None);
+        let mut transaction_ends = Map::new();
         for event in &run.events {
-            if let EventKind::Step { step } = event.kind {
-                action = Some(&run.scenario.steps[step as usize].action);
+            match event.kind {
+                EventKind::Step { step } => {
+                    action = Some(&run.scenario.steps[step as usize].action)
+                }
+                EventKind::TransactionChanged { transaction, state }
+                    if state != TransactionState::Began =>
+                {
+                    transaction_ends.insert(transaction, (event.at, state));
+                }
+                _ => {}
             }
             if status.apply(&event.kind, action, &replicas)
                 && status != changes[changes.len() - 1].status
@@ -80,6 +92,7 @@ impl RunIndex {
         RunIndex {
             stops: Stops::default(),
             changes,
+            transaction_ends,
         }
     }
 
@@ -98,6 +111,13 @@ impl RunIndex {
     /// The status at the end of the run.
     pub fn last(&self) -> &ClusterStatus {
         self.after(u32::MAX)
+    }
+
+    /// The coordinator's state of a transaction at time `at`. The leader's log may not have its marker.
+    pub fn transaction_at(&self, transaction: u32, at: Millis) -> TransactionState {
+        let end = self.transaction_ends.get(&transaction);
+        end.filter(|(ended, _)| *ended <= at)
+            .map_or(TransactionState::Began, |(_, state)| *state)
     }
 
     /// The periods in which `property` has a value, in order. Only the last status of each millisecond counts.

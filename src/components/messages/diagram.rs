@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use highwater_diagram::clock::SegmentKind;
 use highwater_diagram::messages::idle::MessageIndex;
-use highwater_diagram::messages::{Diagram, Kind, Layout, Row};
+use highwater_diagram::messages::{Diagram, Kind, Row};
 use highwater_lab::session::{Command, query};
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -32,9 +32,6 @@ pub struct Drawing {
 /// Draws the messages of the [`Lab`](crate::store::Lab) in context, and follows the playhead.
 #[component]
 pub fn Diagrams(
-    /// Whether to draw idle polling too.
-    #[prop(optional, into)]
-    idle: Signal<bool>,
     /// Adds SVG elements that make the rows selectable. Without it the diagram is an image.
     #[prop(optional)]
     overlay: Option<Callback<Drawing, AnyView>>,
@@ -42,8 +39,8 @@ pub fn Diagrams(
     let (lab, models) = (use_lab(), use_models());
     view! {
         <div class="messages-runs">
-            <RunDiagram is_b=false models idle overlay />
-            <Show when=move || lab.run_b.read().is_some()><RunDiagram is_b=true models idle overlay /></Show>
+            <RunDiagram is_b=false models overlay />
+            <Show when=move || lab.run_b.read().is_some()><RunDiagram is_b=true models overlay /></Show>
         </div>
     }
 }
@@ -52,11 +49,10 @@ pub fn Diagrams(
 fn RunDiagram(
     is_b: bool,
     models: Models,
-    idle: Signal<bool>,
     overlay: Option<Callback<Drawing, AnyView>>,
 ) -> impl IntoView {
     let (lab, text, scroller) = (use_lab(), use_text(), NodeRef::<Div>::new());
-    let diagram = use_diagram(is_b, models, idle, use_width(scroller));
+    let diagram = use_diagram(is_b, models, use_width(scroller));
     let scrolled = RwSignal::new(0);
     let measure = move |_| {
         scrolled.set(
@@ -133,18 +129,10 @@ fn RunDiagram(
     }
 }
 
-fn use_diagram(
-    is_b: bool,
-    models: Models,
-    idle: Signal<bool>,
-    width: Memo<u32>,
-) -> Memo<Arc<Diagram>> {
+fn use_diagram(is_b: bool, models: Models, width: Memo<u32>) -> Memo<Arc<Diagram>> {
     let (lab, text) = (use_lab(), use_text());
     let Hidden(hide) = use_context().unwrap_or_default();
-    let layout = lab.select(move |session| Layout {
-        idle: idle.get(),
-        ..query::message_layout(session, width.get(), &hide)
-    });
+    let layout = lab.select(move |session| query::message_layout(session, width.get(), &hide));
     let clock = shared_memo(move || lab.with(|session| session.clock().clone()));
     shared_memo(move || {
         let (models, clock, layout) = (models.get(), clock.get(), layout.get());

@@ -27,7 +27,7 @@ pub struct MessagesState {
     /// Whether the selection and the list belong to run B.
     pub in_b: RwSignal<bool>,
     pub selected: RwSignal<Option<MessageId>>,
-    pub show_idle: RwSignal<bool>,
+    pub show_idle: Memo<bool>,
 }
 
 impl MessagesState {
@@ -55,7 +55,7 @@ impl MessagesState {
             sides,
             in_b,
             selected,
-            show_idle: RwSignal::new(false),
+            show_idle: lab.select(|session| session.idle),
         }
     }
 

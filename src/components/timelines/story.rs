@@ -32,7 +32,7 @@ struct Board {
     editor: Option<StepEditor>,
     story: Memo<Arc<Story>>,
     panels: Memo<[bool; 3]>,
-    /// The headings that each row repeats on a phone. Only a story without lateness has room for them.
+    /// The names that the brokers' cells repeat on a phone.
     log_names: Memo<Vec<String>>,
     /// The number of the scene at the playhead, unless the whole story is shown as finished.
     current: Memo<Option<usize>>,
@@ -48,8 +48,7 @@ pub fn use_story(models: Models, options: Memo<Options>) -> Memo<Arc<Story>> {
     let Hidden(hide) = use_context().unwrap_or_default();
     shared_memo(move || {
         let (models, _) = (models.get(), range.get());
-        let story = lab.peek(|session| query::story_of(text, session, &models));
-        Arc::new(story.without(&hide))
+        Arc::new(lab.peek(|session| query::story_of(text, session, &models, &hide)))
     })
 }
 
@@ -75,7 +74,7 @@ pub fn StoryView(
         Some(begun.map(|row| row.heading.number).max().unwrap_or(0))
     });
     let opened = RwSignal::new(None);
-    let logs = Memo::new(move |_| story.read().log_titles.clone());
+    let logs = Memo::new(move |_| story.read().log_headings.clone());
     let board = Board {
         lab,
         models,
@@ -83,10 +82,7 @@ pub fn StoryView(
         editor,
         story,
         panels: Memo::new(move |_| options.read().panels),
-        log_names: Memo::new(move |_| match story.read().hides_lateness {
-            true => logs.get(),
-            false => Vec::new(),
-        }),
+        log_names: Memo::new(move |_| story.read().cell_names.clone()),
         current,
         opened,
         folding: Folding::new(story, scroller, compact, opened),
@@ -124,12 +120,8 @@ pub fn StoryView(
         }
     };
     let log_headings = move || {
-        let heading = |(index, title): (usize, String)| {
-            let (name, log) = match story.read_untracked().hides_lateness {
-                true => (title, None),
-                false => (Panel::Lag.title(text), Some(title)),
-            };
-            let is_repeated = index > 0 && log.is_some();
+        let heading = |(index, (name, log)): (usize, (String, String))| {
+            let is_repeated = index > 0 && !log.is_empty();
             view! {
                 <div class="st-log" role="columnheader">
                     <b class:unseen=is_repeated>{name}</b>" "

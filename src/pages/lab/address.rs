@@ -68,6 +68,7 @@ pub fn synchronize(page: Page) {
         (
             session.revision(),
             session.messages,
+            session.idle,
             session.style,
             paused_at,
             session.selected(),

@@ -1,30 +1,37 @@
 //! Prints the scenes of a run.
 
 use highwater_core::scenario::Script;
-use highwater_core::sim::{self, Impact, Run};
-use highwater_diagram::scenes::Scenes;
-use highwater_diagram::story::{Story, StorySource};
+use highwater_core::sim::{Impact, Run, Verdict};
+use highwater_diagram::story::{Story, StoryFormat, StorySource};
 use highwater_diagram::timeline::Timeline;
 use highwater_diagram::view::Source;
-use highwater_i18n::answer::Answer;
 use highwater_i18n::{Text, say};
+use highwater_summary::Summary;
+use highwater_summary::scenes::Scenes;
 
 /// Each scene's title, with its consequences and cells indented below.
-pub fn text(text: &Text, script: &Script, run: &Run, answer: &Answer) -> String {
-    let verdict = sim::verdict(run);
-    let impact = Impact::new(run, &verdict);
+pub fn text(
+    text: &Text,
+    script: &Script,
+    run: &Run,
+    verdict: &Verdict,
+    impact: &Impact,
+    summary: &Summary,
+) -> String {
+    let index = &summary.index;
     let source = StorySource {
         source: Source {
             run,
-            timeline: &Timeline::new(run, &verdict, &impact, None),
+            index,
+            timeline: &Timeline::new(run, verdict, impact, index, None),
             name: String::new(),
         },
         placement: script.placement(),
-        scenes: &Scenes::of_script(script, run, &verdict, answer),
-        verdict: &verdict,
-        impact: &impact,
+        scenes: &Scenes::new(script, run, verdict, impact, &summary.answer),
+        verdict,
+        impact,
     };
-    let story = Story::new(&[source], None, None, text);
+    let story = Story::new(&[source], None, None, StoryFormat::without(&[]), text);
     let mut out = String::new();
     for row in &story.rows {
         if row.omitted > 0 {

@@ -2,14 +2,14 @@
 
 use std::cmp::Ordering;
 
-use highwater_core::kafka::event::{ChangeReason, EventKind, Stop};
+use highwater_core::kafka::event::{ChangeReason, EventKind};
 use highwater_core::kafka::ids::{BrokerId, Millis};
-use highwater_core::scenario::Action;
 use highwater_core::sim::Run;
 use highwater_i18n::{Text, say};
+use highwater_summary::{BrokerFault, NOTICEABLE};
 
 use crate::steps::labels::{duration, incident, of_broker};
-use crate::timeline::{Fault, Lane, Mark, MarkKind, SpanKind};
+use crate::timeline::{Lane, Mark, MarkKind, SpanKind};
 use crate::view::Source;
 
 /// An incident that recurs more often than this gets one label for all its occurrences.
@@ -84,16 +84,31 @@ pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text)
             continue;
         };
         let (broker, name, class) = match (span.lane, span.kind) {
-            (Lane::Broker(id), SpanKind::Fault(Fault::Down))
-                if crashed(source.run, id, span.start) =>
+            (Lane::Broker(id), SpanKind::Fault(BrokerFault::Down))
+                if source.index.at(span.start).crashed.contains(id) =>
             {
                 (Some(id), say!(text, ChartCrashed), "chart-down")
             }
-            (Lane::Broker(id), SpanKind::Fault(Fault::Down)) => (Some(id), name, "chart-down"),
+            (Lane::Broker(id), SpanKind::Fault(BrokerFault::Down)) => {
+                (Some(id), name, "chart-down")
+            }
             (Lane::Broker(id), _) => (Some(id), name, "chart-stall"),
             _ => (None, name, "chart-outage"),
         };
         let length = span.end.map(|end| end.since(span.start));
+        // A shutdown that takes one round trip has no width on the axis.
+        if let (Some(broker), SpanKind::ShuttingDown) = (broker, span.kind)
+            && length.is_some_and(|length| length < NOTICEABLE)
+        {
+            let name = say!(text, TimelineShutsDown, broker = broker);
+            add(
+                None,
+                name,
+                "chart-instant",
+                ((span.start, span.start), None),
+            );
+            continue;
+        }
         add(
             broker,
             name,
@@ -107,17 +122,13 @@ pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text)
         .collect()
 }
 
-/// Labels a point event that helps to explain the charts: the start of a shutdown, a follower that leaves or rejoins
-/// the ISR, or a duplicated record. Returns `None` for other events.
+/// Labels a point event that helps to explain the charts: a follower that leaves or rejoins the ISR, or a duplicated
+/// record. Returns `None` for other events.
 fn turning_point(text: &Text, run: &Run, mark: &Mark) -> Option<String> {
     if mark.kind == MarkKind::Duplicated {
         return Some(say!(text, ChartDuplicate));
     }
     match &run.events.get(mark.event?.0 as usize)?.kind {
-        EventKind::Step { step } => match run.scenario.steps.get(*step as usize)?.action {
-            Action::Stop(broker) => Some(say!(text, TimelineShutsDown, broker = broker)),
-            _ => None,
-        },
         EventKind::PartitionChanged {
             before,
             after,
@@ -130,15 +141,4 @@ fn turning_point(text: &Text, run: &Run, mark: &Mark) -> Option<String> {
         },
         _ => None,
     }
-}
-
-fn crashed(run: &Run, id: BrokerId, at: Millis) -> bool {
-    let later = &run.events[run.events.partition_point(|event| event.at < at)..];
-    later
-        .iter()
-        .take_while(|event| event.at == at)
-        .any(|event| match event.kind {
-            EventKind::BrokerStopped { broker, how, .. } => broker == id && how != Stop::Clean,
-            _ => false,
-        })
 }

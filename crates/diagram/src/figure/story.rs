@@ -3,11 +3,11 @@
 use std::fmt::Write;
 
 use highwater_i18n::{Key, Text, say};
+use highwater_summary::scenes::Role;
 
 use super::flow::{Flow, LINE_HEIGHT};
 use super::steps::{HATCH, background, style};
 use super::{Figure, TextStyle};
-use crate::scenes::Role;
 use crate::steps::{Fill, Line};
 use crate::story::{BlockKind, ClientCell, ReplicaCell, Row, Story};
 use crate::view::Panel;
@@ -131,29 +131,22 @@ impl Grid {
 /// Draws the chosen timelines of a story, with their headings and legend.
 pub fn story(text: &Text, story: &Story, panels: [bool; 3], width: u32) -> Figure {
     let grid = Grid::new(story.brokers.len(), panels, width);
-    // Under a title, a log is far from the heading of its column. Without the lateness, its cell has room for it.
+    // Under a title, a log is far from the heading of its column.
     let log_names =
-        Some(&story.log_titles[..]).filter(|_| grid.names_clients && story.hides_lateness);
+        Some(&story.cell_names[..]).filter(|names| grid.names_clients && !names.is_empty());
     let heading = |column, width| {
         let (title, subtitle) = match column {
             _ if log_names.is_some() => return Figure::default(),
             Column::Producer | Column::Consumer if grid.names_clients => return Figure::default(),
             Column::Producer => (Panel::Acks.title(text), String::new()),
             Column::Consumer => (Panel::Visibility.title(text), String::new()),
-            Column::Replica(index) if story.hides_lateness => {
-                (story.log_titles[index].clone(), String::new())
-            }
-            Column::Replica(index) => (
-                if index == 0 {
-                    Panel::Lag.title(text)
-                } else {
-                    "\u{a0}".to_owned()
-                },
-                story.log_titles[index].clone(),
-            ),
+            Column::Replica(index) => match story.log_headings[index].clone() {
+                (_, log) if index > 0 && !log.is_empty() => ("\u{a0}".to_owned(), log),
+                heading => heading,
+            },
         };
-        // The heading of the logs runs on over the other brokers' columns.
-        let span = if matches!(column, Column::Replica(0)) && !story.hides_lateness {
+        // A shared title runs on over the other brokers' columns.
+        let span = if matches!(column, Column::Replica(0)) && !subtitle.is_empty() {
             story.brokers.len().min(2) as u32
         } else {
             1
@@ -333,7 +326,7 @@ fn legend(text: &Text, story: &Story, panels: [bool; 3], width: u32) -> Figure {
         .collect();
     entries.extend(
         legend
-            .has_offsets
+            .has_initial
             .then(|| entry(None, say!(text, StoryKeyOffsets))),
     );
     entries.extend(

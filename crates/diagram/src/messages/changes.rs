@@ -1,22 +1,32 @@
-//! Follows the brokers through a run's events, and words the changes that the diagram notes on their lines.
+//! Words the changes that the diagram notes on the brokers' lines.
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::kafka::map::Map;
-use highwater_core::sim::{Instant, Run};
 use highwater_i18n::{Text, say};
+use highwater_summary::{ClusterStatus, RunIndex};
 
 /// The brokers that act as leader, which a deposed one still does, and those that are down.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Roles {
+    /// The brokers with a thick line.
     pub leaders: BrokerSet,
+    /// The brokers with a dotted line.
     pub down: BrokerSet,
 }
 
-/// The state of the brokers after the events so far.
+impl From<&ClusterStatus> for Roles {
+    fn from(status: &ClusterStatus) -> Roles {
+        Roles {
+            leaders: status.leaders.clone(),
+            down: status.down.clone(),
+        }
+    }
+}
+
+/// The offsets that the notes so far have reported.
 #[derive(Default)]
 pub struct Brokers {
-    pub roles: Roles,
     /// The LEO that each leader knows for each follower.
     reported: Map<(BrokerId, BrokerId), Offset>,
     /// The LEO before the batches that are being appended.
@@ -24,16 +34,6 @@ pub struct Brokers {
 }
 
 impl Brokers {
-    pub fn new(run: &Run) -> Brokers {
-        let (mut brokers, start) = (Brokers::default(), run.at(Instant::default()));
-        for broker in &start.cluster().brokers {
-            if broker.leader().is_some() {
-                brokers.roles.leaders.insert(broker.id);
-            }
-        }
-        brokers
-    }
-
     /// Whether the message that arrives just before `later` is a fetch that raises the LEO known for its follower.
     pub fn takes_as_ack(&self, later: &[Event]) -> bool {
         later.first().is_some_and(|event| match event.kind {
@@ -52,10 +52,10 @@ impl Brokers {
     pub fn apply(
         &mut self,
         text: &Text,
+        index: &RunIndex,
         event: &Event,
         later: &[Event],
     ) -> Option<(BrokerId, String)> {
-        let roles = &mut self.roles;
         match event.kind {
             EventKind::Appended {
                 broker, batch, leo, ..
@@ -104,31 +104,19 @@ impl Brokers {
             }
             EventKind::BecameLeader { broker, epoch, .. } => {
                 // The diagram names the first leader above its rows.
-                if event.at == Millis(0) && roles.leaders.contains(broker) {
+                if event.at == Millis(0) && index.after(event.id.0).leaders.contains(broker) {
                     return None;
                 }
-                roles.leaders.insert(broker);
                 self.reported.retain(|(leader, _), _| *leader != broker);
                 Some((
                     broker,
                     format!("{}, epoch {epoch}", say!(text, ClusterLeader)),
                 ))
             }
-            EventKind::BecameFollower { broker, .. } => {
-                roles.leaders.remove(broker);
-                None
-            }
-            EventKind::BrokerStopped { broker, .. } | EventKind::BrokerExited { broker, .. } => {
-                roles.leaders.remove(broker);
-                roles.down.insert(broker);
-                Some((broker, say!(text, ClusterDown)))
-            }
+            EventKind::BrokerStopped { broker, .. } => Some((broker, say!(text, ClusterDown))),
             EventKind::BrokerStarted {
                 broker, leo, hw, ..
-            } => {
-                roles.down.remove(broker);
-                Some((broker, format!("LEO {leo}, HW {hw}")))
-            }
+            } => Some((broker, format!("LEO {leo}, HW {hw}"))),
             _ => None,
         }
     }

@@ -57,6 +57,8 @@ pub struct Diagram {
     pub rows: Vec<Row>,
     /// The width of the drawing.
     pub width: u32,
+    /// Whether any idle message in the range is left out.
+    pub omits_idle: bool,
     pub(super) lanes: Vec<Lane>,
     /// The distance between two lanes.
     pub(super) pitch: u32,
@@ -78,7 +80,7 @@ impl Diagram {
         clock: &Clock,
         layout: Layout,
     ) -> Diagram {
-        let (roles, rows) = rows(text, source, index, clock, layout);
+        let (roles, rows, omits_idle) = rows(text, source, index, clock, layout);
         let width = layout.width.clamp(240, 10_000);
         let times = rows.iter().map(|row| FONT.width(&arg::millis(row.at)));
         let gutter = times.max().unwrap_or(0) + PADDING;
@@ -111,6 +113,7 @@ impl Diagram {
         let mut diagram = Diagram {
             rows: Vec::new(),
             width,
+            omits_idle,
             lanes: lanes.collect(),
             pitch,
             gutter,

@@ -8,6 +8,7 @@ use highwater_core::kafka::map::Map;
 use highwater_core::kafka::message::{Body, Node};
 use highwater_core::sim::{MessageRecord, Run};
 use highwater_i18n::{Text, say};
+use highwater_summary::ClusterStatus;
 
 use super::changes::{Brokers, Roles};
 use super::idle::MessageIndex;
@@ -35,10 +36,11 @@ pub struct Row {
     pub top: u32,
     /// The y of the bottom edge.
     pub bottom: u32,
-    pub(super) at: Millis,
     /// The first event that the row shows. For a pause, the event that ends it.
-    pub(super) event: EventId,
-    pub(super) roles: Roles,
+    pub event: EventId,
+    /// The brokers' lines beside the row.
+    pub roles: Roles,
+    pub(super) at: Millis,
 }
 
 /// The kinds of [`Row`].
@@ -89,7 +91,7 @@ impl Row {
         }
     }
 
-    fn new(kind: Kind, label: String, event: &Event, roles: &Roles) -> Row {
+    fn new(kind: Kind, label: String, event: &Event, status: &ClusterStatus) -> Row {
         Row {
             kind,
             label,
@@ -97,19 +99,20 @@ impl Row {
             bottom: 0,
             at: event.at,
             event: event.id,
-            roles: roles.clone(),
+            roles: status.into(),
         }
     }
 }
 
-/// Returns the roles at the start of the layout's range, and the rows, which have no positions yet.
+/// Returns the roles at the start of the layout's range, the rows, which have no positions yet, and whether they leave
+/// out any idle message.
 pub fn rows(
     text: &Text,
     source: &Source<'_>,
     index: &MessageIndex,
     clock: &Clock,
     layout: Layout,
-) -> (Roles, Vec<Row>) {
+) -> (Roles, Vec<Row>, bool) {
     let run = source.run;
     let (from, to) = layout.range.unwrap_or((Millis(0), clock.end()));
     let known = layout
@@ -124,8 +127,8 @@ pub fn rows(
     for mark in marks {
         steps.insert(mark.event, mark);
     }
-    let (labeller, mut brokers) = (Labeller::new(text, run), Brokers::new(run));
-    let mut start = brokers.roles.clone();
+    let (labeller, mut brokers) = (Labeller::new(text, source), Brokers::default());
+    let mut start = source.index.after(0);
     let mut list = List {
         text,
         run,
@@ -133,15 +136,16 @@ pub fn rows(
         rows: Vec::new(),
         latest: from,
         idle: Vec::new(),
+        omits_idle: false,
     };
     // Whether the last message to arrive is idle or left out. If it is a fetch, its wait gets no note.
     let mut is_quiet = false;
     let events = &run.events[..known.min(run.events.partition_point(|event| event.at <= to))];
     for (place, event) in events.iter().enumerate() {
-        let note = brokers.apply(text, event, &events[place + 1..]);
-        let roles = &brokers.roles;
+        let note = brokers.apply(text, source.index, event, &events[place + 1..]);
+        let status = source.index.after(event.id.0 + 1);
         if event.at < from {
-            start.clone_from(roles);
+            start = status;
         } else if let Some((record, end)) = ending(run, event) {
             let ends = [record.message.from, record.message.to];
             if !ends.into_iter().all(|node| layout.parts.has_node(node)) {
@@ -166,7 +170,7 @@ pub fn rows(
                 }),
                 label,
                 event,
-                roles,
+                status,
             );
             match is_quiet && !layout.idle {
                 true => list.idle.push(Some(row)),
@@ -178,15 +182,15 @@ pub fn rows(
         {
             let mut parts = vec![label.strong, label.rest];
             parts.retain(|part| !part.is_empty());
-            list.push(Row::new(Kind::Step, parts.join(" · "), event, roles));
+            list.push(Row::new(Kind::Step, parts.join(" · "), event, status));
         } else if let Some((broker, note)) = note {
-            list.push(Row::new(Kind::Note(broker), note, event, roles));
+            list.push(Row::new(Kind::Note(broker), note, event, status));
         } else if let (EventKind::FetchParked { broker, .. }, false) = (&event.kind, is_quiet) {
             list.push(Row::new(
                 Kind::Note(*broker),
                 say!(text, MessagesParked),
                 event,
-                roles,
+                status,
             ));
         }
     }
@@ -199,10 +203,11 @@ pub fn rows(
             Kind::Pause(None),
             String::new(),
             last,
-            &brokers.roles,
+            source.index.after(last.id.0 + 1),
         ));
     }
-    (start, list.rows)
+    let omits_idle = list.omits_idle || !list.idle.is_empty();
+    (start.into(), list.rows, omits_idle)
 }
 
 /// The message whose row belongs at this event: its arrival, its loss or, if it has neither, its departure.
@@ -265,6 +270,7 @@ struct List<'a> {
     latest: Millis,
     /// The idle messages since the last row. Only those in an expanded period have a row.
     idle: Vec<Option<Row>>,
+    omits_idle: bool,
 }
 
 impl List<'_> {
@@ -282,13 +288,31 @@ impl List<'_> {
         folds.any(|fold| fold.kind == SegmentKind::Opened)
     }
 
-    /// Adds the pause and the expanded idle messages that precede `next`.
+    /// Adds the pause that precedes `next`. An expanded one has its idle messages, and the pauses between them.
     fn advance(&mut self, next: &Row) {
-        let wait = next.at.since(self.latest);
-        if wait > LONG || (wait > NOTICEABLE && !self.idle.is_empty()) {
-            self.push_pause(wait, next);
+        let (wait, n) = (next.at.since(self.latest), self.idle.len());
+        let middle = self.latest.plus(Millis(wait.0 / 2));
+        let fold = self.fold(middle).copied().filter(|_| n > 0);
+        let shown = Vec::from_iter(self.idle.drain(..).flatten());
+        self.omits_idle |= shown.len() < n;
+        if let Some(first) = shown.first() {
+            if wait > NOTICEABLE {
+                self.push_pause(fold, say!(self.text, FoldOpened, n = n), first);
+            }
+            shown.into_iter().for_each(|row| self.push(row));
+            return self.advance(next);
         }
-        self.rows.extend(self.idle.drain(..).flatten());
+        if wait > LONG || (wait > NOTICEABLE && n > 0) {
+            let text = self.text;
+            let mut label = say!(text, TimelineLater, wait = duration(wait));
+            if let Some(reason) = pause::reason(text, self.run, self.latest, next.event) {
+                label = say!(text, TimelineDetail, a = label, b = reason);
+            }
+            if n > 0 {
+                label = say!(text, FoldHolds, pause = label, n = n);
+            }
+            self.push_pause(fold, label, next);
+        }
         self.latest = next.at;
     }
 
@@ -303,24 +327,13 @@ impl List<'_> {
         }
     }
 
-    fn push_pause(&mut self, wait: Millis, next: &Row) {
-        let text = self.text;
-        let mut label = say!(text, TimelineLater, wait = duration(wait));
-        if let Some(reason) = pause::reason(text, self.run, next.event) {
-            label = say!(text, TimelineDetail, a = label, b = reason);
-        }
-        let mut fold = None;
-        if !self.idle.is_empty() {
-            label = say!(text, FoldHolds, pause = label, n = self.idle.len());
-            fold = self.fold(self.latest.plus(Millis(wait.0 / 2))).copied();
-        }
-        let first = self.idle.iter().flatten().next().unwrap_or(next);
+    fn push_pause(&mut self, fold: Option<Segment>, label: String, next: &Row) {
         let roles = self.rows.last().unwrap_or(next).roles.clone();
         self.rows.push(Row {
             kind: Kind::Pause(fold),
             label,
             roles,
-            ..*first
+            ..*next
         });
     }
 }

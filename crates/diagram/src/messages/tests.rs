@@ -1,12 +1,13 @@
 #![allow(clippy::unwrap_used)] // A test that fails may panic.
 
 use highwater_core::kafka::event::Loss;
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::message::{Body, Node};
 use highwater_core::scenario::parse;
 use highwater_core::sim::{Run, impact, run, verdict};
 use highwater_i18n::{Locale, Text};
+use highwater_summary::Summary;
 
 use super::idle::{MessageIndex, loss};
 use super::layout::{BOLD, FONT};
@@ -38,9 +39,12 @@ fn of(script: &str) -> (Run, MessageIndex) {
 }
 
 fn draw(text: &Text, run: &Run, layout: Layout, expanded: &Set<Millis>) -> Diagram {
-    let timeline = &Timeline::new(run, &verdict(run), &impact(run), layout.until);
+    let (verdict, impact) = (verdict(run), impact(run));
+    let index = &Summary::new(run, &verdict, &impact).index;
+    let timeline = &Timeline::new(run, &verdict, &impact, index, layout.until);
     let source = Source {
         run,
+        index,
         timeline,
         name: String::new(),
     };
@@ -313,6 +317,48 @@ fn an_expanded_pause_shows_the_messages_that_it_counts() {
             pauses += 1;
         }
         assert!(pauses > 0);
+    }
+}
+
+#[test]
+fn a_pause_gives_the_time_of_each_fetch_whether_folded_or_expanded() {
+    let (run, _) = of("set replication.factor=2\nat 1200ms produce");
+    let pauses = |diagram: &Diagram| {
+        let rows = diagram.rows.iter();
+        let pauses = rows.filter(|row| matches!(row.kind, Kind::Pause(_)));
+        Vec::from_iter(pauses.map(|row| row.label.replace('\u{a0}', " ")))
+    };
+    let closed = diagram(&run, WIDE);
+    let expected = "1 s later: 2 empty fetches, 500 ms each";
+    assert!(
+        pauses(&closed)[0].starts_with(expected),
+        "{:?}",
+        pauses(&closed)
+    );
+    let mut expanded = Set::new();
+    expanded.extend(
+        Clock::new(&[&run], &Set::new())
+            .folds()
+            .map(|fold| fold.from),
+    );
+    let open = pauses(&draw(&Text::english(), &run, WIDE, &expanded));
+    assert!(
+        open[1].starts_with("500 ms later") && !open.concat().contains("1 s later"),
+        "{open:?}"
+    );
+    assert!(closed.omits_idle && !diagram(&run, Layout { idle: true, ..WIDE }).omits_idle);
+}
+
+#[test]
+fn a_line_is_dotted_only_while_the_model_has_its_broker_down() {
+    let (run, _) = of("start leader=1 isr=1,2\nbroker 1\nbroker 2\nbroker 3 down\nthen produce");
+    assert!(diagram(&run, WIDE).start.0.down.contains(BrokerId(3)));
+    let (run, _) = of(include_str!(
+        "../../../../core/tests/engine/scripts/exit-on-truncation-1-0.hw"
+    ));
+    let last = diagram(&run, WIDE).rows.pop().unwrap();
+    for broker in &run.last().cluster().brokers {
+        assert_eq!(last.roles.down.contains(broker.id), !broker.is_up());
     }
 }
 

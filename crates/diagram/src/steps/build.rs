@@ -6,10 +6,11 @@ use std::sync::Arc;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Isolation;
 use highwater_i18n::{Text, say};
+use highwater_summary::BrokerFault;
 
 use super::labels::Labeller;
 use super::{Cell, Fill, Heading, Line, PanelHeading, Row, Section, Side, Steps, gaps};
-use crate::timeline::{Fault, Lane, Span, SpanKind};
+use crate::timeline::{Lane, Span, SpanKind};
 use crate::view::{Options, Panel, Source};
 
 impl Steps {
@@ -27,7 +28,7 @@ impl Steps {
             })
             .collect();
         for source in sources {
-            let labeller = Labeller::new(text, source.run);
+            let labeller = Labeller::new(text, source);
             for (row, side) in rows
                 .iter_mut()
                 .zip(sides(source, &labeller, &lanes, &times))
@@ -113,7 +114,7 @@ fn times(sources: &[Source<'_>], options: &Options, lanes: &[Lane]) -> Vec<Milli
 
 fn fill_of(span: &Span) -> Option<Fill> {
     match span.kind {
-        SpanKind::NoLeader | SpanKind::Fault(Fault::Down) => Some(Fill::Down),
+        SpanKind::NoLeader | SpanKind::Fault(BrokerFault::Down) => Some(Fill::Down),
         SpanKind::Fault(_) => Some(Fill::Stalled),
         SpanKind::HwLag(1..) => Some(Fill::Lag),
         _ => None,

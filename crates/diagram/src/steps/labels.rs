@@ -4,7 +4,7 @@ mod events;
 
 use highwater_core::kafka::cause::{Quantity, Value};
 use highwater_core::kafka::error::KafkaError;
-use highwater_core::kafka::event::{Event, EventKind, Outcome};
+use highwater_core::kafka::event::{Event, EventKind, Outcome, TransactionState};
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::record::Payload;
 use highwater_core::sim::Run;
@@ -13,13 +13,16 @@ use highwater_i18n::arg::record_range;
 use highwater_i18n::because::Narrator;
 use highwater_i18n::impact::blocker;
 use highwater_i18n::{Arg, Text, say};
+use highwater_summary::{BrokerFault, RunIndex};
 
 use super::{Label, Tone};
-use crate::timeline::{Fault, Mark, MarkKind, Missing, Span, SpanKind, Waits};
+use crate::timeline::{Mark, MarkKind, Missing, Span, SpanKind, Waits};
+use crate::view::Source;
 
 pub struct Labeller<'a> {
     text: &'a Text,
     run: &'a Run,
+    index: &'a RunIndex,
     narrator: Narrator<'a>,
 }
 
@@ -50,14 +53,28 @@ pub fn incident(text: &Text, kind: SpanKind) -> Option<String> {
     Some(match kind {
         SpanKind::NoLeader => say!(text, TimelineNoLeader),
         SpanKind::BelowMinIsr => say!(text, TimelineBelowMinIsr),
+        SpanKind::ShuttingDown => say!(text, TimelineShuttingDown),
         SpanKind::HoldsHw => say!(text, TimelineHoldsHw),
-        SpanKind::Fault(Fault::Down) => say!(text, TimelineDown),
-        SpanKind::Fault(Fault::Frozen) => say!(text, TimelineFrozen),
-        SpanKind::Fault(Fault::Isolated) => say!(text, TimelineIsolated),
-        SpanKind::Fault(Fault::CutFrom(node)) => say!(text, TimelineCutFrom, node = node),
-        SpanKind::Fault(Fault::Paused) => say!(text, TimelinePaused),
+        SpanKind::Fault(BrokerFault::Down) => say!(text, TimelineDown),
+        SpanKind::Fault(BrokerFault::Frozen) => say!(text, TimelineFrozen),
+        SpanKind::Fault(BrokerFault::Isolated) => say!(text, TimelineIsolated),
+        SpanKind::Fault(BrokerFault::CutFrom(node)) => say!(text, TimelineCutFrom, node = node),
+        SpanKind::Fault(BrokerFault::Paused) => say!(text, TimelinePaused),
         _ => return None,
     })
+}
+
+/// The reason that a record is hidden at time `at`. A transaction that has ended holds the LSO back until the leader
+/// has committed its marker, but is no longer open.
+pub fn why_hidden(text: &Text, index: &RunIndex, by: &Blocker, at: Millis) -> String {
+    let Blocker::OpenTransaction { transaction: n, .. } = *by else {
+        return blocker(text, by);
+    };
+    match index.transaction_at(n, at) {
+        TransactionState::Began => blocker(text, by),
+        TransactionState::Committed => say!(text, BlockerCommitMarker, n = n),
+        TransactionState::Aborted => say!(text, BlockerAbortMarker, n = n),
+    }
 }
 
 fn label(tone: Tone, strong: String, rest: String) -> Label {
@@ -82,10 +99,11 @@ pub(crate) fn plain(rest: String) -> Label {
 }
 
 impl<'a> Labeller<'a> {
-    pub fn new(text: &'a Text, run: &'a Run) -> Self {
+    pub fn new(text: &'a Text, &Source { run, index, .. }: &Source<'a>) -> Self {
         Labeller {
             text,
             run,
+            index,
             narrator: Narrator::new(text, run),
         }
     }
@@ -161,6 +179,10 @@ impl<'a> Labeller<'a> {
                 say!(text, TimelineDuplicated, records = records),
             ),
             MarkKind::Lost => strong(Tone::Lost, say!(text, TimelineLost, records = records)),
+            MarkKind::LostOffsets(from, end) => strong(
+                Tone::Lost,
+                say!(text, TimelineLost, records = offsets(from, end)),
+            ),
             MarkKind::Leads(epoch) => label(
                 Tone::Leader,
                 say!(text, TimelineLeader),
@@ -198,7 +220,7 @@ impl<'a> Labeller<'a> {
                         TimelineHwWaits,
                         brokers = brokers.iter().collect::<Vec<_>>()
                     ),
-                    Some(by) => blocker(text, by),
+                    Some(by) => why_hidden(text, self.index, by, mark.at),
                 };
                 plain(say!(text, TimelineDetail, a = hidden, b = reason))
             }

@@ -1,32 +1,29 @@
 //! The producer's and the consumer's cell of a scene.
 
-use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Wait, Write};
-use highwater_i18n::impact::blocker;
 use highwater_i18n::keys::slot;
 use highwater_i18n::{Arg, Key, say};
 
 use super::ClientCell;
-use super::rows::Frame;
-use crate::steps::labels::{duration, plain};
+use super::frame::Frame;
+use crate::steps::labels::{duration, plain, why_hidden};
 use crate::steps::{Label, Tone};
-use crate::timeline::{Lane, MarkKind, Missing, SpanKind};
+use crate::timeline::{Lane, MarkKind, Missing};
 
 /// A shorter time between an append and its commit is normal replication.
 const NOTICEABLY_HIDDEN: Millis = Millis(200);
 
 /// The producer's cell and the consumer's. `was_offline` is the state after the previous scene.
-pub fn cells(frame: &Frame<'_>, cluster: &Cluster, was_offline: bool) -> [ClientCell; 2] {
-    let is_offline = frame
-        .states(Lane::Story)
-        .any(|kind| kind == SpanKind::NoLeader);
+pub fn cells(frame: &Frame<'_>, was_offline: bool) -> [ClientCell; 2] {
+    let (is_offline, status) = (frame.is_offline(), frame.status);
+    let has_leader = (status.partition.leader).is_some_and(|id| status.leaders.contains(id));
     [producer(frame), consumer(frame)].map(|mut labels| {
         if is_offline && (!was_offline || frame.is_last) {
-            labels.push(plain(match cluster.acting_leader() {
-                Some(_) => say!(frame.text, StoryLeaderSilent),
-                None => say!(frame.text, TimelineNoLeader),
+            labels.push(plain(match has_leader {
+                true => say!(frame.text, StoryLeaderSilent),
+                false => say!(frame.text, TimelineNoLeader),
             }));
         }
         ClientCell { labels, is_offline }
@@ -169,7 +166,10 @@ fn consumer(frame: &Frame<'_>) -> Vec<Label> {
         plain(match by {
             // The cell says "no leader" by itself.
             None | Some(Blocker::LeaderDown(_) | Blocker::NoEligibleLeader(_)) => words,
-            Some(by) => say!(text, TimelineDetail, a = words, b = blocker(text, by)),
+            Some(by) => {
+                let reason = why_hidden(text, frame.index(), by, frame.end.at);
+                say!(text, TimelineDetail, a = words, b = reason)
+            }
         })
     });
     let labels = [
@@ -193,7 +193,21 @@ fn consumer(frame: &Frame<'_>) -> Vec<Label> {
         ),
         hidden,
     ];
-    labels.into_iter().flatten().collect()
+    let lost_offsets = frame
+        .marks(Lane::Consumer)
+        .filter_map(|mark| match mark.kind {
+            MarkKind::LostOffsets(from, end) => Some(Label {
+                tone: Tone::Lost,
+                strong: say!(
+                    text,
+                    TimelineLost,
+                    records = format!("#{}", Arg::Offsets { from, end }.write(text))
+                ),
+                ..Label::default()
+            }),
+            _ => None,
+        });
+    labels.into_iter().flatten().chain(lost_offsets).collect()
 }
 
 /// The records whose wait goes on at the end of the scene, and what the first of them waits for.

@@ -10,29 +10,30 @@ use highwater_core::sim::Run;
 use highwater_i18n::arg::broker_list;
 use highwater_i18n::because::Narrator;
 use highwater_i18n::{Arg, Text, say, step};
-use highwater_summary::Faults;
+use highwater_summary::RunIndex;
+use highwater_summary::scenes::{LONG_PAUSE, Opening, Scene};
 
-use super::rows::Frame;
+use super::frame::Frame;
 use super::{clients, partition};
-use crate::scenes::{LONG_PAUSE, Opening, Scene, is_on_controller};
 use crate::steps::labels::duration;
 
 /// The most phrases in one line.
 const MAX_PHRASES: usize = 3;
 
 /// Describes what followed from a whole scene. May be empty.
-pub fn consequences(text: &Text, run: &Run, scene: &Scene) -> String {
+pub fn consequences(text: &Text, run: &Run, index: &RunIndex, scene: &Scene) -> String {
     let events = &run.events[scene.events.start as usize..scene.events.end as usize];
-    line(text, phrases(text, run, scene, events, true, &[]))
+    line(text, phrases(text, run, index, scene, events, true, &[]))
 }
 
 /// The line of a row. It lists the ISR's members, unless the row shows them separately.
 pub(super) fn of_frame(frame: &Frame<'_>, scene: &Scene) -> String {
-    let with_isr = !frame.has_offsets;
+    let with_isr = !frame.format.offsets;
     let mut all = Vec::from_iter(script_wait(frame, scene));
     all.extend(phrases(
         frame.text,
         frame.run(),
+        frame.index(),
         scene,
         frame.events(),
         with_isr,
@@ -60,6 +61,7 @@ fn line(text: &Text, phrases: Vec<String>) -> String {
 fn phrases(
     text: &Text,
     run: &Run,
+    index: &RunIndex,
     scene: &Scene,
     events: &[Event],
     with_isr: bool,
@@ -83,7 +85,7 @@ fn phrases(
     phrases.extend(truncations(text, events));
     // After an election, the brokers' cells say who is in sync.
     phrases.extend(isr.filter(|_| with_isr && !has_election));
-    phrases.extend(unexpected_copy(text, run, events));
+    phrases.extend(unexpected_copy(text, run, index, events));
     // A retry finds the new leader, so being sent to the old one matters only if the send fails.
     let has_failure = events.iter().any(|e| {
         matches!(
@@ -148,26 +150,25 @@ fn failed_step(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
         .map(without_full_stop)
 }
 
-/// What a step on a voter or a zone did to the controller.
+/// The effect that a step on a voter or a zone had on the controller.
 fn quorum_change(text: &Text, run: &Run, scene: &Scene) -> Option<String> {
-    let steps = scene.steps.iter().filter(|_| scene.steps.len() > 1);
-    let mut actions = steps.map(|step| &run.scenario.steps[*step as usize].action);
-    let first = actions.find(|action| is_on_controller(action))?;
-    Some(match *first {
-        Action::CONTROLLER_FAILOVER => match actions.next() {
-            Some(Action::StartController) => say!(text, SceneHandover),
-            _ => say!(text, SceneFailover),
-        },
-        Action::CONTROLLER_RETURN => say!(text, SceneControllerStays),
-        Action::KillController => say!(text, SceneQuorumLost),
-        _ => say!(text, SceneQuorumBack),
+    let steps = scene.quorum_steps.iter();
+    let actions = Vec::from_iter(steps.map(|step| &run.scenario.steps[*step as usize].action));
+    actions.iter().find_map(|action| match **action {
+        Action::CONTROLLER_FAILOVER if actions.contains(&&Action::StartController) => {
+            Some(say!(text, SceneHandover))
+        }
+        Action::CONTROLLER_FAILOVER => Some(say!(text, SceneFailover)),
+        Action::CONTROLLER_RETURN => Some(say!(text, SceneControllerStays)),
+        Action::KillController => Some(say!(text, SceneQuorumLost)),
+        Action::StartController => Some(say!(text, SceneQuorumBack)),
+        _ => None,
     })
 }
 
 /// Explains why a follower's log grew although it is paused, or was removed from the ISR for lacking those records.
-fn unexpected_copy(text: &Text, run: &Run, events: &[Event]) -> Option<String> {
-    let is_paused =
-        |broker, before: &Event| Faults::after(run, before.id.0).paused.contains(broker);
+fn unexpected_copy(text: &Text, run: &Run, index: &RunIndex, events: &[Event]) -> Option<String> {
+    let is_paused = |broker, before: &Event| index.after(before.id.0).paused.contains(broker);
     let first = events.first()?;
     // A script that drives every fetch explains them in its titles.
     let is_manual = run.scenario.settings.fetch_mode == FetchMode::Manual;

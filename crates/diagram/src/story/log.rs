@@ -3,10 +3,11 @@
 use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::EventKind;
-use highwater_core::kafka::ids::{EventId, Offset};
+use highwater_core::kafka::ids::{EventId, LeaderEpoch, Offset};
 use highwater_core::kafka::record::{Batch, Payload};
+use highwater_core::sim::Run;
 
-use super::rows::Frame;
+use super::frame::Frame;
 use super::{Block, BlockKind};
 
 /// This many consecutive entries in one state become one block.
@@ -16,20 +17,38 @@ const MAX_BLOCKS: usize = 6;
 
 /// Entries whose names are consecutive, and whose state is the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Stretch {
-    pub batch: Batch,
-    pub kind: BlockKind,
+struct Stretch {
+    batch: Batch,
+    kind: BlockKind,
+    /// The leader epoch, if it is part of the name.
+    epoch: Option<LeaderEpoch>,
+}
+
+impl Stretch {
+    fn new(batch: Batch, kind: BlockKind, with_epochs: bool) -> Stretch {
+        let epoch = (with_epochs && batch.payload == Payload::Before).then_some(batch.epoch);
+        Stretch { batch, kind, epoch }
+    }
+}
+
+/// Whether two logs begin with different records at one offset. Only their epochs tell such records apart.
+pub fn initial_logs_diverge(run: &Run) -> bool {
+    let replicas = run.scenario.start.iter().flat_map(|start| &start.replicas);
+    let batches = Vec::from_iter(replicas.flat_map(|replica| replica.batches()));
+    let conflict =
+        |a: &Batch, b: &Batch| a.epoch != b.epoch && a.base < b.end() && b.base < a.end();
+    batches
+        .iter()
+        .any(|a| batches.iter().any(|b| conflict(a, b)))
 }
 
 pub fn blocks(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> Vec<Block> {
-    let mut stretches = stretches(cluster, broker);
+    let with_epochs = frame.names_epochs;
+    let mut stretches = stretches(cluster, broker, with_epochs);
     for batch in dropped(frame, broker) {
         push(
             &mut stretches,
-            Stretch {
-                batch,
-                kind: BlockKind::Dropped,
-            },
+            Stretch::new(batch, BlockKind::Dropped, with_epochs),
             None,
         );
     }
@@ -38,6 +57,8 @@ pub fn blocks(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> Vec<Bloc
         let elided = Block {
             name: "…".to_owned(),
             kind: BlockKind::Elided,
+            is_initial: false,
+            epoch: None,
         };
         blocks.splice(..=blocks.len() - MAX_BLOCKS, [elided]);
     }
@@ -45,7 +66,7 @@ pub fn blocks(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> Vec<Bloc
 }
 
 /// The whole log, split where its state changes and where the part that all replicas share ends.
-pub(super) fn stretches(cluster: &Cluster, broker: &Broker) -> Vec<Stretch> {
+fn stretches(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<Stretch> {
     let agreed = |other: &Broker| {
         broker
             .log
@@ -75,10 +96,7 @@ pub(super) fn stretches(cluster: &Cluster, broker: &Broker) -> Vec<Stretch> {
             if let Some(batch) = batch.starting_at(from).and_then(|rest| rest.up_to(border)) {
                 push(
                     &mut stretches,
-                    Stretch {
-                        batch,
-                        kind: kind(from),
-                    },
+                    Stretch::new(batch, kind(from), with_epochs),
                     Some(shared),
                 );
                 from = batch.end();
@@ -97,7 +115,9 @@ fn push(stretches: &mut Vec<Stretch>, next: Stretch, border: Option<Offset>) {
             (Payload::Before, Payload::Before) => last.batch.end() == next.batch.base,
             _ => false,
         };
-        is_consecutive && last.kind == next.kind && border != Some(next.batch.base)
+        is_consecutive
+            && (last.kind, last.epoch) == (next.kind, next.epoch)
+            && border != Some(next.batch.base)
     };
     match stretches.last_mut() {
         Some(last) if continues(last) => last.batch.count += next.batch.count,
@@ -157,8 +177,16 @@ fn is_back(broker: &Broker, batch: &Batch) -> bool {
         .is_some_and(|now| now.agrees_at(batch, last))
 }
 
-fn names(Stretch { batch, kind }: Stretch) -> Vec<Block> {
-    let block = |name| Block { name, kind };
+fn names(Stretch { batch, kind, epoch }: Stretch) -> Vec<Block> {
+    let block = |name| Block {
+        name: match epoch {
+            Some(epoch) => format!("{name}\u{a0}e{epoch}"),
+            None => name,
+        },
+        kind,
+        is_initial: batch.payload == Payload::Before,
+        epoch,
+    };
     let (prefix, first) = match batch.payload {
         Payload::Records { first } => ("m", first),
         Payload::Before => ("#", batch.base.0),
@@ -167,7 +195,7 @@ fn names(Stretch { batch, kind }: Stretch) -> Vec<Block> {
         }
     };
     let last = first + (batch.count - 1);
-    if batch.count >= MIN_FOLDED {
+    if batch.count >= MIN_FOLDED || (epoch.is_some() && batch.count > 1) {
         return vec![block(format!("{prefix}{first}–{last}"))];
     }
     (first..=last)

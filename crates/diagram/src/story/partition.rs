@@ -1,14 +1,15 @@
-//! Follows the ISR through a story that depends on it.
+//! The words of a row that are about the ISR.
 
-use highwater_core::kafka::cause::Rule;
-use highwater_core::kafka::cluster::Cluster;
-use highwater_core::kafka::event::{ChangeReason, EventKind};
+use highwater_core::kafka::event::{ChangeReason, Election, EventKind};
 use highwater_core::kafka::ids::BrokerSet;
+use highwater_core::scenario::Action;
 use highwater_core::sim::Run;
-use highwater_i18n::arg::{broker_list, isr_change};
+use highwater_i18n::arg::{broker_list, isr_path};
 use highwater_i18n::{Text, say};
+use highwater_summary::scenes::{Opening, Scene};
 
-use crate::scenes::{Opening, Scene};
+use super::StoryTerm;
+use super::frame::Frame;
 
 /// Whether the scene opens with a leader's removal of a follower that lags.
 pub fn is_removal(run: &Run, scene: &Scene) -> bool {
@@ -22,31 +23,41 @@ pub fn is_removal(run: &Run, scene: &Scene) -> bool {
     )
 }
 
-/// The ISR that the rows so far have shown.
-#[derive(Default)]
-pub struct Tracker {
-    isr: Option<BrokerSet>,
+/// Names the ISR at the end of a row, if the story has offsets and the ISR differs from the `last` one that it named.
+pub fn isr(frame: &Frame<'_>, last: &mut Option<BrokerSet>) -> String {
+    let isr = &frame.status.partition.isr;
+    match last.replace(isr.clone()) {
+        before if !frame.format.offsets || before.as_ref() == Some(isr) => String::new(),
+        before => isr_path(before.iter().chain([isr])),
+    }
 }
 
-impl Tracker {
-    /// A tracker if, in these scenes, a follower is removed for lagging or drops records by truncating to its HW.
-    pub fn for_scenes(run: &Run, scenes: &[Scene], events: usize) -> Option<Tracker> {
-        let truncates_to_hw = run.events[..events].iter().any(|event| {
-            event.cause.rule == Rule::TruncateToHw
-                && matches!(event.kind, EventKind::Truncated { from, to, .. } if to < from)
-        });
-        (truncates_to_hw || scenes.iter().any(|scene| is_removal(run, scene)))
-            .then(Tracker::default)
-    }
-
-    /// Names the ISR at the end of the next row. Empty if it has not changed.
-    pub fn isr(&mut self, cluster: &Cluster) -> String {
-        let isr = &cluster.controller.partition.isr;
-        match self.isr.replace(isr.clone()) {
-            Some(before) if before == *isr => String::new(),
-            before => isr_change(before.as_ref().unwrap_or(isr), isr),
+/// The abbreviations that a row's heading uses. `isr` is its line for the ISR.
+pub fn terms(frame: &Frame<'_>, scene: &Scene, isr: &str) -> Vec<StoryTerm> {
+    let steps = &frame.run().scenario.steps;
+    let of_event = frame.events().iter().filter_map(|event| match &event.kind {
+        EventKind::PartitionChanged {
+            election: Election::FromElr,
+            ..
+        } => Some(StoryTerm::Elr),
+        EventKind::PartitionChanged {
+            reason: ChangeReason::SessionExpired(_),
+            ..
+        } => None,
+        EventKind::PartitionChanged { before, after, .. } => {
+            let is_title = scene.opening == Opening::Timer(event.id);
+            (is_title && before.leader == after.leader).then_some(StoryTerm::Isr)
         }
-    }
+        EventKind::AlterPartitionRefused { .. } => Some(StoryTerm::Isr),
+        EventKind::Step { step } => {
+            let action = &steps[*step as usize].action;
+            matches!(action, Action::ProposeIsr(_) | Action::IsrCheck(_)).then_some(StoryTerm::Isr)
+        }
+        _ => None,
+    });
+    let mut terms = Vec::from_iter(of_event.chain((!isr.is_empty()).then_some(StoryTerm::Isr)));
+    terms.dedup();
+    terms
 }
 
 /// Says which followers caught up in a scene whose title is about something else.

@@ -2,16 +2,15 @@
 
 use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::cluster::Cluster;
-use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_i18n::say;
-use highwater_summary::Faults;
+use highwater_summary::{BrokerFault, ReplicaRole};
 
-use super::rows::Frame;
+use super::frame::Frame;
 use super::{Lag, ReplicaCell, log};
 use crate::steps::labels::{duration, incident};
 use crate::steps::{Fill, Line};
-use crate::timeline::{Fault, Lane, SpanKind};
+use crate::timeline::{Lane, SpanKind};
 
 /// The words for each broker's role or fault, with which the next scene's are compared.
 pub type Roles = Option<Vec<String>>;
@@ -37,8 +36,8 @@ pub fn cells(
         let is_plain = cell.line == Some(Line::InSync) && cell.fill.is_none();
         let is_unchanged = (before.as_ref()).map_or(is_plain, |before| before[index] == cell.role);
         // The last row says who leads at the end.
-        let is_needed =
-            (frame.has_offsets && !is_plain) || (frame.is_last && cell.line == Some(Line::Leader));
+        let is_needed = (frame.format.offsets && !is_plain)
+            || (frame.is_last && cell.line == Some(Line::Leader));
         if is_unchanged && !is_needed {
             cell.role.clear();
         }
@@ -47,68 +46,41 @@ pub fn cells(
 }
 
 fn cell(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> ReplicaCell {
-    let (text, partition) = (frame.text, &cluster.controller.partition);
-    let fault = broker.is_up().then(|| stall(frame, broker.id)).flatten();
-    let (line, role) = if !broker.is_up() {
-        (None, say!(text, TimelineDown))
-    } else if broker.leader().is_some() && partition.leader == Some(broker.id) {
-        (Some(Line::Leader), say!(text, TimelineLeader))
-    } else if broker.leader().is_some() {
-        (Some(Line::OutOfSync), say!(text, StoryDeposed))
-    } else if !partition.replicas.contains(&broker.id) {
-        (None, say!(text, StoryNotReplica))
-    } else if partition.isr.contains(broker.id) {
-        (Some(Line::InSync), say!(text, StoryInSync))
-    } else {
-        (Some(Line::OutOfSync), say!(text, StoryOutOfSync))
+    let (text, status) = (frame.text, frame.status);
+    let (line, role) = match status.role_of(broker.id) {
+        ReplicaRole::Down => (None, say!(text, TimelineDown)),
+        ReplicaRole::Leader => (Some(Line::Leader), say!(text, TimelineLeader)),
+        ReplicaRole::Deposed => (Some(Line::OutOfSync), say!(text, StoryDeposed)),
+        ReplicaRole::Unassigned => (None, say!(text, StoryNotReplica)),
+        ReplicaRole::InSync => (Some(Line::InSync), say!(text, StoryInSync)),
+        ReplicaRole::OutOfSync => (Some(Line::OutOfSync), say!(text, StoryOutOfSync)),
     };
+    let is_up = !status.down.contains(broker.id);
+    let fault = (status.fault_of(broker.id)).filter(|fault| *fault != BrokerFault::Down);
     let role = match fault.and_then(|fault| incident(text, SpanKind::Fault(fault))) {
         // Nobody can tell what a silent machine believes.
-        Some(_) if is_silent(frame, broker.id) => say!(text, StorySilent),
+        Some(_) if status.silent.contains(broker.id) => say!(text, StorySilent),
         Some(fault) if line == Some(Line::InSync) => fault,
         Some(fault) => say!(text, ListMore, a = role, b = fault),
         None => role,
     };
     ReplicaCell {
         line,
-        fill: if broker.is_up() {
+        fill: if is_up {
             fault.map(|_| Fill::Stalled)
         } else {
             Some(Fill::Down)
         },
         blocks: log::blocks(frame, cluster, broker),
         role,
-        offsets: match frame.has_offsets && broker.is_up() {
+        offsets: match frame.format.offsets && is_up {
             true => format!("LEO {}, HW {}", broker.leo(), broker.hw().min(broker.leo())),
             false => String::new(),
         },
-        lag: lag(frame, broker.id),
+        lag: (frame.format.lateness)
+            .then(|| lag(frame, broker.id))
+            .flatten(),
     }
-}
-
-fn is_silent(frame: &Frame<'_>, broker: BrokerId) -> bool {
-    Faults::after(frame.run(), frame.events.end)
-        .silent
-        .contains(broker)
-}
-
-fn stall(frame: &Frame<'_>, broker: BrokerId) -> Option<Fault> {
-    // The timeline has one state per millisecond, which may already include the next scene's fault.
-    let is_fault = |kind: &EventKind| {
-        matches!(
-            kind,
-            EventKind::LinkChanged { .. } | EventKind::Incident { .. }
-        )
-    };
-    let earlier = &frame.run().events[..frame.events.end as usize];
-    let may_be_early =
-        frame.next == Some(frame.end.at) && !earlier.iter().any(|event| is_fault(&event.kind));
-    frame
-        .states(Lane::Broker(broker))
-        .find_map(|kind| match kind {
-            SpanKind::Fault(fault) if fault != Fault::Down && !may_be_early => Some(fault),
-            _ => None,
-        })
 }
 
 /// The longest time that the follower's HW stayed behind, among those that began in this scene.

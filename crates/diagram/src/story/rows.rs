@@ -1,79 +1,23 @@
 //! Builds the rows of a story, and lines up those of two runs.
 
-use std::ops::Range;
 use std::sync::Arc;
 
-use highwater_core::kafka::event::Event;
-use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
-use highwater_core::sim::{Instant, Run};
+use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::sim::Instant;
 use highwater_i18n::{Text, say};
+use highwater_summary::scenes::{LONG_PAUSE, Role, Scene};
 
+use super::frame::Frame;
 use super::{
-    Heading, ReplicaCell, Row, Story, StorySource, clients, consequences, partition, replica, title,
+    Heading, ReplicaCell, Row, Story, StoryFormat, StorySource, clients, consequences, log,
+    partition, replica, title,
 };
-use crate::scenes::{LONG_PAUSE, Role, Scene};
+use crate::cluster::history;
 use crate::steps::labels::duration;
-use crate::timeline::{Lane, Mark, Span, SpanKind, Timeline};
+use crate::view::Panel;
 
 /// A longer story keeps its causes, its beginning and its end. Each row costs a replay.
 const MAX_SCENES: usize = 60;
-
-/// The part of a run that one row shows.
-pub(super) struct Frame<'a> {
-    pub text: &'a Text,
-    pub of: &'a StorySource<'a>,
-    /// The ids of the events so far in the scene.
-    pub events: Range<u32>,
-    pub start: Millis,
-    pub end: Instant,
-    /// When the next scene opens, unless that is hidden.
-    pub next: Option<Millis>,
-    pub is_last: bool,
-    /// Whether the story depends on the ISR and the offsets, so that each row states them in full.
-    pub has_offsets: bool,
-}
-
-impl<'a> Frame<'a> {
-    pub fn run(&self) -> &'a Run {
-        self.of.source.run
-    }
-
-    pub fn timeline(&self) -> &'a Timeline {
-        self.of.source.timeline
-    }
-
-    pub fn events(&self) -> &'a [Event] {
-        &self.run().events[self.events.start as usize..self.events.end as usize]
-    }
-
-    pub fn has_happened(&self, event: EventId) -> bool {
-        event.0 < self.events.end
-    }
-
-    /// The marks of the scene in one lane.
-    pub fn marks(&self, lane: Lane) -> impl Iterator<Item = &'a Mark> {
-        let marks = &self.timeline().marks;
-        let later = &marks[marks.partition_point(|mark| mark.at < self.start)..];
-        let (events, end) = (self.events.clone(), self.end.at);
-        let during = later.iter().take_while(move |mark| mark.at <= end);
-        during.filter(move |mark| {
-            mark.lane == lane && mark.event.is_some_and(|id| events.contains(&id.0))
-        })
-    }
-
-    /// The states that hold in a lane at the end of the scene.
-    pub fn states(&self, lane: Lane) -> impl Iterator<Item = SpanKind> {
-        let now = self.end.at;
-        let holds = move |span: &&Span| {
-            span.lane == lane && span.start <= now && span.end.is_none_or(|end| now < end)
-        };
-        self.timeline()
-            .spans
-            .iter()
-            .filter(holds)
-            .map(|span| span.kind)
-    }
-}
 
 impl Story {
     /// Builds the story of one run, or of two compared runs. It shows the scenes that overlap `range`, and cuts the
@@ -82,6 +26,7 @@ impl Story {
         sources: &[StorySource<'_>],
         range: Option<(Millis, Millis)>,
         until: Option<Instant>,
+        format: StoryFormat,
         text: &Text,
     ) -> Story {
         let mut brokers: Vec<BrokerId> = Vec::new();
@@ -92,7 +37,7 @@ impl Story {
         }
         let mut each = sources
             .iter()
-            .map(|of| rows(of, &brokers, range, until, text));
+            .map(|of| rows(of, &brokers, range, until, format, text));
         let rows = match (each.next().unwrap_or_default(), each.next()) {
             (a, Some(b)) => line_up(a, b),
             (only, None) => only.into_iter().map(|(_, row)| row).collect(),
@@ -109,11 +54,16 @@ impl Story {
                 None => say!(text, StoryLog, broker = broker),
             }
         };
+        let logs = Vec::from_iter(brokers.iter().map(log_title));
+        let heading = |log: &String| match format.lateness {
+            true => (Panel::Lag.title(text), log.clone()),
+            false => (log.clone(), String::new()),
+        };
         Story {
-            log_titles: brokers.iter().map(log_title).collect(),
+            log_headings: logs.iter().map(heading).collect(),
+            cell_names: if format.lateness { Vec::new() } else { logs },
             rows: rows.into_iter().map(Arc::new).collect(),
             brokers,
-            hides_lateness: false,
         }
     }
 }
@@ -126,6 +76,7 @@ fn rows(
     brokers: &[BrokerId],
     range: Option<(Millis, Millis)>,
     until: Option<Instant>,
+    format: StoryFormat,
     text: &Text,
 ) -> Vec<(Place, Row)> {
     let (run, scenes) = (of.source.run, of.scenes.all());
@@ -137,8 +88,7 @@ fn rows(
     let is_spoiler_free = until.is_some_and(|until| until < scenes[scenes.len() - 1].end);
     let has_loss = scenes.iter().any(|scene| scene.role == Role::Loss);
     let places: Vec<Place> = of.scenes.places().collect();
-    let mut tracker =
-        partition::Tracker::for_scenes(run, &scenes[..count], run.events_before(limit));
+    let (names_epochs, mut last_isr) = (log::initial_logs_diverge(run), None);
 
     let mut rows: Vec<(Place, Row)> = Vec::new();
     let (mut previous, mut expected) = (None, first);
@@ -161,14 +111,15 @@ fn rows(
             end,
             next: scenes[..count].get(index + 1).map(|next| next.start.at),
             is_last: index + 1 == count,
-            has_offsets: tracker.is_some(),
+            status: (of.source.index).after(history::events(run, end).len() as u32),
+            format,
+            names_epochs,
         };
         let state = run.at(end);
         let replicas = replica::cells(&frame, state.cluster(), brokers, &mut previous);
-        let isr =
-            (tracker.as_mut()).map_or_else(String::new, |tracker| tracker.isr(state.cluster()));
+        let isr = partition::isr(&frame, &mut last_isr);
         let was_offline = rows.last().is_some_and(|(_, row)| row.producer.is_offline);
-        let [producer, consumer] = clients::cells(&frame, state.cluster(), was_offline);
+        let [producer, consumer] = clients::cells(&frame, was_offline);
         let role = if is_spoiler_free {
             Role::Context
         } else {
@@ -178,10 +129,14 @@ fn rows(
             number: index + 1,
             run: "",
             pause: pause(text, scene, index),
-            title: title(text, run, scene, end),
+            title: title(text, run, of.source.index, scene, end),
             consequences: consequences::of_frame(&frame, scene),
+            terms: partition::terms(&frame, scene, &isr),
             isr,
-            role,
+            role: match role {
+                Role::Cause | Role::AckOfLost if !format.causes => Role::Context,
+                role => role,
+            },
             is_harmful: role == Role::Loss
                 || (role == Role::Cause
                     && has_loss

@@ -3,7 +3,7 @@ use highwater_core::kafka::ids::Offset;
 use highwater_core::scenario::parse;
 use highwater_core::sim::{self, Run};
 use highwater_i18n::every_language;
-use highwater_summary::Answer;
+use highwater_summary::Summary;
 
 use super::*;
 use crate::timeline::Timeline;
@@ -15,40 +15,47 @@ fn run(script: &str) -> Run {
 }
 
 fn story_in(text: &Text, runs: &[&Run], until: Option<Instant>) -> Story {
+    story_without(text, runs, until, &[])
+}
+
+fn story_without(text: &Text, runs: &[&Run], until: Option<Instant>, hide: &[String]) -> Story {
     let facts: Vec<_> = (runs.iter())
         .map(|run| {
             let (verdict, impact) = (sim::verdict(run), sim::impact(run));
-            let scenes = Scenes::new(run, &verdict, &Answer::of(run));
-            (
-                Timeline::new(run, &verdict, &impact, until),
-                scenes,
-                verdict,
-                impact,
-            )
+            let Summary { answer, index, .. } = Summary::new(run, &verdict, &impact);
+            let script = run.scenario.clone().into();
+            let scenes = Scenes::new(&script, run, &verdict, &impact, &answer);
+            let timeline = Timeline::new(run, &verdict, &impact, &index, until);
+            (timeline, scenes, verdict, impact, index)
         })
         .collect();
     let placement = Placement::default();
     let sources: Vec<_> = (runs.iter().zip(&facts))
-        .map(|(run, (timeline, scenes, verdict, impact))| StorySource {
-            source: Source {
-                run,
-                timeline,
-                name: String::new(),
+        .map(
+            |(run, (timeline, scenes, verdict, impact, index))| StorySource {
+                source: Source {
+                    run,
+                    index,
+                    timeline,
+                    name: String::new(),
+                },
+                placement: &placement,
+                scenes,
+                verdict,
+                impact,
             },
-            placement: &placement,
-            scenes,
-            verdict,
-            impact,
-        })
+        )
         .collect();
-    Story::new(&sources, None, until, text)
+    Story::new(&sources, None, until, StoryFormat::without(hide), text)
 }
 
 fn lines(runs: &[&Run], until: Option<Instant>) -> Vec<String> {
-    let text = Text::english();
-    let story = story_in(&text, runs, until);
+    lines_of(&story_in(&Text::english(), runs, until))
+}
+
+fn lines_of(story: &Story) -> Vec<String> {
     let line = |row: &Arc<Row>| {
-        row.describe(&text, &story.brokers)
+        row.describe(&Text::english(), &story.brokers)
             .join(" | ")
             .replace('\u{a0}', " ")
     };
@@ -58,7 +65,19 @@ fn lines(runs: &[&Run], until: Option<Instant>) -> Vec<String> {
 /// Checks that the story has these phrases, separated by " … ", in order.
 #[track_caller]
 fn assert_tells(runs: &[&Run], phrases: &str) {
-    let story = lines(runs, None).join("\n");
+    assert_has(&lines(runs, None), phrases);
+}
+
+/// Like [`assert_tells`], for a story that has offsets in place of the lateness.
+#[track_caller]
+fn assert_tells_with_offsets(run: &Run, phrases: &str) {
+    let story = story_without(&Text::english(), &[run], None, &["lateness".to_owned()]);
+    assert_has(&lines_of(&story), phrases);
+}
+
+#[track_caller]
+fn assert_has(lines: &[String], phrases: &str) {
+    let story = lines.join("\n");
     let rest = phrases
         .split(" … ")
         .try_fold(&*story, |rest, phrase| Some(rest.split_once(phrase)?.1));
@@ -97,12 +116,6 @@ fn scenes_name_waits_gaps_and_rigged_sends() {
             "start leader=1 isr=1,2 / broker 1 / broker 2 / broker 3 down / pause-fetch 3",
             "Broker 3 will not fetch after a restart",
         ),
-        (
-            "set acks=1 / at 0 pause-fetch 3 / at 1s produce / at 50s resume-fetch 3",
-            "stops fetching | ISR {1, 2, 3} … LEO 0, HW 0 … Send m1 … Broker 1: m1 (not committed); LEO 1, HW 0 \
-             … from the ISR | Not caught up for over 30 s, checked every 15 s | ISR {1, 2, 3} → {1, 2} … LEO 1, HW 1 \
-             … again | Broker 3 catches up and joins the ISR | ISR {1, 2} → {1, 2, 3}",
-        ),
         ("title Empty", "Nothing has happened yet"),
         ("produce 500", "Send m1–m500 … m1–500"),
         (
@@ -140,12 +153,62 @@ const TRUNCATION: &str = "set version=0.10 defaults=kafka acks=all min.insync.re
 
 #[test]
 fn a_story_of_a_stale_hw_states_each_replica_in_full() {
-    assert_tells(
-        &[&run(TRUNCATION)],
+    assert_tells_with_offsets(
+        &run(TRUNCATION),
         "2. Broker 3 is cut off from brokers 1 and 2 … Broker 1: m1 m2; LEO 2, HW 2; leader \
          … 3. Broker 1 shuts down … Broker 2: m1 m2; LEO 2, HW 2; leader … m2 (dropped); LEO 1, HW 1 \
          … 4. Broker 2 shuts down | Broker 3 is elected leader without m2 \
          … Broker 1: m1 m2; down | Broker 2: m1 m2; down | Broker 3: m1; LEO 1, HW 1; leader",
+    );
+}
+
+#[test]
+fn only_the_format_decides_whether_a_story_has_offsets() {
+    let run = run("set acks=1 / at 0 pause-fetch 3 / at 1s produce / at 50s resume-fetch 3");
+    assert_tells_with_offsets(
+        &run,
+        "stops fetching | ISR {1, 2, 3} … LEO 0, HW 0 … Send m1 … Broker 1: m1 (not committed); LEO 1, HW 0 \
+         … from the ISR | Not caught up for over 30 s, checked every 15 s | ISR {1, 2, 3} → {1, 2} … LEO 1, HW 1 \
+         … again | Broker 3 catches up and joins the ISR | ISR {1, 2} → {1, 2, 3}",
+    );
+    for hide in [&[][..], &["lateness", "offsets"].map(String::from)] {
+        let story = story_without(&Text::english(), &[&run], None, hide);
+        assert!(!lines_of(&story).concat().contains("LEO"), "{hide:?}");
+        assert_eq!(story.legend(true).terms, [("isr", Key::StoryKeyIsr)]);
+    }
+}
+
+#[test]
+fn a_record_sent_with_acks_0_is_lost_in_the_row_of_the_election() {
+    let run = run("set acks=0 / pause-fetch 2,3 / after 1s produce / after 20ms kill 1");
+    assert_tells(
+        &[&run],
+        "elected leader without m1 | Producer acks: ✕ m1 lost silently",
+    );
+    let rows = story_in(&Text::english(), &[&run], None).rows;
+    assert_eq!(rows[3].heading.role, Role::Loss);
+}
+
+#[test]
+fn a_committed_transaction_without_its_marker_is_not_called_open() {
+    let run = run(
+        "set defaults=kafka rf=2 unclean=true isolation.level=read_committed / begin-transaction \
+         / then produce transactional / then stop 2 / then commit-transaction / then stop 1 / then start 2 / then produce",
+    );
+    assert_tells(
+        &[&run],
+        "m1 hidden: transaction 1 is open … m2 hidden: transaction 1 is committed, but waits for its COMMIT marker",
+    );
+}
+
+#[test]
+fn logs_that_start_out_diverged_name_their_epochs() {
+    assert_tells(
+        &[&run(
+            "set rf=2 version=2.6 min.insync.replicas=1 / start leader=1 epoch=7 isr=1 / broker 1 log=5:2,6:3,7:2 hw=7 \
+             / broker 2 log=5:2,6:6 hw=5 down / at 10ms start 2",
+        )],
+        "Broker 1: #0–1 e5 #2–4 e6 #5–6 e7; leader | Broker 2: #0–1 e5 #2–4 e6 #5–7 e6; down … #5–6 e7 #5–7 e6 (dropped)",
     );
 }
 
@@ -284,8 +347,9 @@ fn runs_with_different_futures_look_the_same_at_a_question() {
 
 /// The names of the entries in a block, such as m1, m2 and m3 for "m1–3".
 fn expand(block: &Block) -> Vec<String> {
-    let Some((first, last)) = block.name.split_once('–') else {
-        return vec![block.name.clone()];
+    let name = block.name.split('\u{a0}').next().unwrap();
+    let Some((first, last)) = name.split_once('–') else {
+        return vec![name.to_owned()];
     };
     let (prefix, first) = first.split_at(1);
     let numbers = first.parse::<u64>().unwrap()..=last.parse().unwrap();

@@ -10,15 +10,20 @@ use highwater_i18n::arg::{broker_list, list};
 use highwater_i18n::keys::slot;
 use highwater_i18n::step::step_of_run;
 use highwater_i18n::{Arg, Key, Text, say};
-use highwater_summary::Faults;
-
-use crate::scenes::{Opening, Scene, is_on_controller, zone_phrase};
+use highwater_summary::RunIndex;
+use highwater_summary::scenes::{Opening, Scene, ZoneChange};
 
 /// The title of a scene, covering its steps up to `until`.
-pub fn title(text: &Text, run: &Run, scene: &Scene, until: Instant) -> String {
-    if let Some((verb, zone)) = &scene.zone
-        && let Some(phrase) = zone_phrase(verb)
-    {
+pub fn title(text: &Text, run: &Run, index: &RunIndex, scene: &Scene, until: Instant) -> String {
+    if let Some((change, zone)) = &scene.zone {
+        let phrase = match change {
+            ZoneChange::Kill => Key::SceneZoneKill,
+            ZoneChange::Stop => Key::SceneZoneStop,
+            ZoneChange::Start => Key::SceneZoneRestart,
+            ZoneChange::Blackhole => Key::SceneZoneBlackhole,
+            ZoneChange::Isolate => Key::SceneZoneIsolate,
+            ZoneChange::Heal => Key::SceneZoneHeal,
+        };
         return text.fill(phrase, &[(slot::name, Arg::from(zone))]);
     }
     match scene.opening {
@@ -28,11 +33,13 @@ pub fn title(text: &Text, run: &Run, scene: &Scene, until: Instant) -> String {
         Opening::Step(first) => {
             let action = |step: u32| &run.scenario.steps[step as usize].action;
             // Where a voter takes the controller along, the title is the voter's.
-            let mut others = scene
+            let is_written = |step: &u32| !scene.quorum_steps.contains(step);
+            let first = scene
                 .steps
                 .iter()
-                .filter(|step| !is_on_controller(action(**step)));
-            let first = others.next().copied().unwrap_or(first);
+                .copied()
+                .find(is_written)
+                .unwrap_or(first);
             let is_send = |step: u32| matches!(action(step), Action::Produce(_));
             let has_begun = |step: u32| {
                 run.steps[step as usize]
@@ -42,12 +49,12 @@ pub fn title(text: &Text, run: &Run, scene: &Scene, until: Instant) -> String {
             // Under traffic, sends go on during other scenes.
             let mut steps = scene.steps.clone();
             steps.retain(|&step| {
-                let is_alike = is_send(step) == is_send(first) && !is_on_controller(action(step));
+                let is_alike = is_send(step) == is_send(first) && is_written(&step);
                 step == first || (has_begun(step) && is_alike)
             });
             of_sends(text, run, scene, &steps, until)
                 .or_else(|| of_cuts(text, run, &steps))
-                .or_else(|| of_brokers(text, run, &steps))
+                .or_else(|| of_brokers(text, run, index, &steps))
                 .unwrap_or_else(|| as_written(text, run, &steps))
         }
     }
@@ -106,7 +113,7 @@ fn of_cuts(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
 }
 
 /// "Brokers 2 and 3 restart", if the steps have such a phrase and all took effect.
-fn of_brokers(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
+fn of_brokers(text: &Text, run: &Run, index: &RunIndex, steps: &[u32]) -> Option<String> {
     let (mut brokers, mut phrase) = (BrokerSet::new(), None);
     for step in steps {
         let action = &run.scenario.steps[*step as usize].action;
@@ -123,7 +130,8 @@ fn of_brokers(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
             _ => {}
         }
         let (broker, mut key) = broker_phrase(action)?;
-        if matches!(action, Action::PauseFetch(_)) && is_down_at(run, *step, broker) {
+        let before = index.after(run.steps[*step as usize].event.map_or(0, |event| event.0));
+        if matches!(action, Action::PauseFetch(_)) && before.down.contains(broker) {
             key = Key::SceneWillNotFetch;
         }
         brokers.insert(broker);
@@ -133,11 +141,6 @@ fn of_brokers(text: &Text, run: &Run, steps: &[u32]) -> Option<String> {
         phrase?,
         &[(slot::brokers, Arg::from(&broker_list(&brokers)))],
     ))
-}
-
-fn is_down_at(run: &Run, step: u32, broker: BrokerId) -> bool {
-    let end = run.steps[step as usize].event.map_or(0, |event| event.0);
-    Faults::after(run, end).down.contains(broker)
 }
 
 fn broker_phrase(action: &Action) -> Option<(BrokerId, Key)> {

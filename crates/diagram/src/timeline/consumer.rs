@@ -3,7 +3,8 @@
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::RecordVerdict;
-use highwater_core::sim::impact::{Blocker, Write};
+use highwater_core::sim::impact::{Blocker, Delivery, Write};
+use highwater_summary::losses::{initial_losses, loss_event};
 
 use super::producer::Call;
 use super::{Known, Lane, Mark, MarkKind, Missing, Records, SendLatency, Span, SpanKind, Timeline};
@@ -14,7 +15,7 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>, calls: &[Call]) {
     let key = |record: &RecordVerdict| {
         (
             write_of(record).map(|write| write.records.start),
-            record.lost,
+            (record.lost, record.in_final_log, record.duplicated),
         )
     };
     for group in known.verdict.records.chunk_by(|a, b| key(a) == key(b)) {
@@ -34,18 +35,20 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>, calls: &[Call]) {
                 _ if known.horizon.is_some() => Err(Missing::Pending),
                 _ => Err(Missing::NeverReadable),
             });
-        let loss = record.lost.and_then(|lost| known.event(lost.event));
+        // A record that no broker has stored yet may still arrive after a question's pause.
+        let is_certain = known.horizon.is_none() || !record.appended.is_empty();
+        let loss = loss_event(known.run, known.impact, record).filter(|_| is_certain);
+        let loss = loss.and_then(|event| known.event(event));
         if let Some(event) = loss {
-            let acked = record
-                .acknowledged
-                .is_some_and(|ack| known.event(ack.event).is_some());
+            let is_written = write.delivery == Delivery::Unconfirmed
+                || (record.acknowledged).is_some_and(|ack| known.event(ack.event).is_some());
             let marks = [
                 (
                     matches!(event.kind, EventKind::BecameLeader { .. }),
                     Lane::Story,
                     MarkKind::Event,
                 ),
-                (acked, Lane::Producer, MarkKind::Lost),
+                (is_written, Lane::Producer, MarkKind::Lost),
                 (readable.is_ok(), Lane::Consumer, MarkKind::Lost),
             ];
             for (_, lane, kind) in marks.into_iter().filter(|(applies, ..)| *applies) {
@@ -73,6 +76,11 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>, calls: &[Call]) {
             readable: readable.map(|at| at.since(call.at)),
             lost: loss.is_some(),
         });
+    }
+    for (event, offsets) in initial_losses(known.run, known.verdict) {
+        let kind = MarkKind::LostOffsets(offsets.start, offsets.end);
+        let mark = |event| Mark::of(Lane::Consumer, event, kind, None);
+        timeline.marks.extend(known.event(event).map(mark));
     }
 }
 

@@ -6,7 +6,7 @@ use highwater_core::sim::impact::{Blocker, Hold};
 use super::{Known, Lane, Span, SpanKind, Timeline};
 
 /// The minimum time that a follower must hold back the HW to be shown as stalling it. Shorter waits are normal.
-const MIN_STALL: Millis = Millis(1_000);
+const MIN_HW_HOLD: Millis = Millis(1_000);
 
 pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) {
     for &broker in &timeline.brokers {
@@ -17,7 +17,7 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>) {
         for holds in parts.filter(|holds| blocks(&holds[0])) {
             let start = holds[0].start;
             let end = holds[holds.len() - 1].end.filter(|end| known.covers(*end));
-            if end.unwrap_or(timeline.end).since(start) < MIN_STALL {
+            if end.unwrap_or(timeline.end).since(start) < MIN_HW_HOLD {
                 continue;
             }
             // Merge overlapping intervals, because several records can wait for the same follower at once.

@@ -1,4 +1,5 @@
 use highwater_core::check::random;
+use highwater_core::kafka::broker::Process;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::scenario::parse;
 use highwater_core::sim;
@@ -15,23 +16,28 @@ fn run(script: &str) -> Run {
     sim::run(&parse(script).expect("a valid script"))
 }
 
-fn timeline(run: &Run, until: Option<Instant>) -> Timeline {
-    Timeline::new(run, &sim::verdict(run), &sim::impact(run), until)
+fn index(run: &Run) -> RunIndex {
+    highwater_summary::Summary::new(run, &sim::verdict(run), &sim::impact(run)).index
 }
 
-fn end_of(at: Millis) -> Instant {
-    Instant {
-        at,
-        position: u32::MAX,
-    }
+fn timeline(run: &Run, until: Option<Instant>) -> Timeline {
+    Timeline::new(
+        run,
+        &sim::verdict(run),
+        &sim::impact(run),
+        &index(run),
+        until,
+    )
 }
 
 fn views(runs: &[&Run], until: Option<Instant>) -> (Steps, Charts) {
     let timelines: Vec<_> = runs.iter().map(|run| timeline(run, until)).collect();
-    let pairs = runs.iter().zip(&timelines);
+    let indexes: Vec<_> = runs.iter().map(|run| index(run)).collect();
+    let pairs = runs.iter().zip(&timelines).zip(&indexes);
     let sources: Vec<_> = pairs
-        .map(|(run, timeline)| Source {
+        .map(|((run, timeline), index)| Source {
             run,
+            index,
             timeline,
             name: String::new(),
         })
@@ -81,7 +87,7 @@ fn lags_and_faults_match_the_simulators_states() {
             .flat_map(|span| [span.start, span.end.unwrap_or(run.end).since(Millis(1))]);
         let times: std::collections::BTreeSet<_> = edges.filter(|at| *at < run.end).collect();
         for at in times {
-            let state = run.at(end_of(at));
+            let state = run.at(Instant::end_of(at));
             let (cluster, partition) = (state.cluster(), &state.cluster().controller.partition);
             let leader = partition
                 .leader
@@ -90,7 +96,7 @@ fn lags_and_faults_match_the_simulators_states() {
             for broker in timeline.brokers.iter().filter_map(|id| cluster.broker(*id)) {
                 let mut expected = Vec::new();
                 if !broker.is_up() {
-                    expected.push(SpanKind::Fault(Fault::Down));
+                    expected.push(SpanKind::Fault(BrokerFault::Down));
                 } else if broker.leader().is_some() {
                     expected.push(SpanKind::Leader);
                 } else if partition.replicas.contains(&broker.id) {
@@ -101,8 +107,11 @@ fn lags_and_faults_match_the_simulators_states() {
                         lagging += usize::from(leader.hw() > broker.hw());
                     }
                 }
+                if broker.process == Process::ShuttingDown {
+                    expected.push(SpanKind::ShuttingDown);
+                }
                 if state.simulation.is_frozen(broker.id) {
-                    expected.push(SpanKind::Fault(Fault::Frozen));
+                    expected.push(SpanKind::Fault(BrokerFault::Frozen));
                 }
                 let found: Vec<_> = (timeline.spans.iter())
                     .filter(|span| {
@@ -114,7 +123,11 @@ fn lags_and_faults_match_the_simulators_states() {
                     .filter(|kind| {
                         !matches!(
                             kind,
-                            SpanKind::Fault(Fault::Isolated | Fault::CutFrom(_) | Fault::Paused)
+                            SpanKind::Fault(
+                                BrokerFault::Isolated
+                                    | BrokerFault::CutFrom(_)
+                                    | BrokerFault::Paused
+                            )
                         )
                     })
                     .collect();
@@ -143,6 +156,7 @@ fn durations_match_the_events() {
     let mut checked = 0;
     for (seed, run) in random_runs() {
         let (timeline, verdict) = (timeline(&run, None), sim::verdict(&run));
+        let answer = highwater_summary::Answer::of(&run);
         let reads_from_leader = run.scenario.settings.consumer_reads_from.is_none()
             && !run
                 .events
@@ -172,7 +186,11 @@ fn durations_match_the_events() {
                 ack.map(|ack| ack.at.since(record.sent.at)),
                 "{context}"
             );
-            assert_eq!(send.lost, record.lost.is_some(), "{context}");
+            assert_eq!(
+                send.lost,
+                answer.data.lost().contains(&record.record),
+                "{context}"
+            );
             if let (Some(ack), Ok(wait)) = (ack, send.ack) {
                 assert!(kinds_at(ack.at).any(|kind| matches!(*kind, MarkKind::Acked((min, max)) if min <= wait && wait <= max)), "{context}");
             }
@@ -259,7 +277,7 @@ fn a_deposed_leaders_write_is_not_written_off_during_a_question() {
     let run = run(include_str!("../../../../scenarios/gc-pause.hw"));
     assert_says(&lines(&run, None), 12_000, "m2 never readable");
     assert!(
-        !lines(&run, Some(end_of(Millis(12_000))))
+        !lines(&run, Some(Instant::end_of(Millis(12_000))))
             .concat()
             .contains("never")
     );
@@ -396,4 +414,13 @@ fn chart_values_give_a_reason_in_place_of_a_missing_latency() {
 #[test]
 fn a_replaced_leader_stops_leading() {
     assert_says(&lines(&run("at 1s elect 2"), None), 1_001, "stops leading");
+}
+
+#[test]
+fn charts_account_for_the_whole_time_from_a_shutdown_to_the_restart() {
+    let script = include_str!("../../../../scenarios/crash-or-shutdown.hw");
+    let charts = views(&[&run(script)], None).1;
+    let words = charts.describe(0).replace('\u{a0}', " ");
+    let expected = "Broker 1: shutting down for 2.9 s; Broker 1: down for 2.1 s";
+    assert!(words.contains(expected), "{words}");
 }

@@ -97,7 +97,7 @@ pub fn draw(
         Style::Story => {
             blocks.push(figure::story(
                 text,
-                &query::story(text, session).without(options.hide),
+                &query::story_of(text, session, &query::timelines(session), options.hide),
                 panels,
                 width,
             ));

@@ -29,7 +29,9 @@ pub fn figure(
     diagram.rows.truncate(MAX_ROWS);
     let omitted = Some(all - diagram.arrows().count()).filter(|n| *n > 0);
     let omitted = omitted.map(|n| say!(text, NotInPicture, n = n));
-    let note = text.sentences(omitted.into_iter().chain([say!(text, MessagesKey)]));
+    let folded = (diagram.omits_idle).then(|| say!(text, MessagesIdleOmitted));
+    let key = Some(say!(text, MessagesKey));
+    let note = text.sentences([omitted, key, folded].into_iter().flatten());
     let height = diagram.height();
     let drawing = Figure {
         markup: format!(r#"<g class="arrows">{}</g>"#, diagram.markup(0, height)),

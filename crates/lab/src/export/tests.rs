@@ -273,6 +273,17 @@ fn hidden_marks_of_a_story_are_not_drawn() {
 }
 
 #[test]
+fn a_picture_keeps_idle_polling_and_says_so_only_if_it_is_left_out() {
+    let draw = |open| {
+        let link = format!("?script=1200_produce&show=messages{open}&v=1");
+        export_widget(&Text::english(), &link, 668)
+    };
+    let (folded, all) = (draw(""), draw("&open=all"));
+    assert!(draws(&folded, "Idle polling is left out") && !draws(&all, "Idle polling"));
+    assert!(all.link.contains("open=all"), "{}", all.link);
+}
+
+#[test]
 fn a_narrow_story_without_lateness_names_the_logs_in_each_scene() {
     let names = |hide, width| {
         let link = format!("?scenario=four-toggles&view=story&answer=off&hide={hide}");
@@ -316,10 +327,10 @@ fn a_storys_legend_has_the_marks_in_use() {
     assert!(draws(&draw("scenario=leo-6-4-5"), "stalled or cut off"));
     assert!(!draws(&draw("script=0_produce&v=1"), "stalled or cut off"));
     // Here every hatched cell names its fault.
-    let offsets = draw("scenario=stalled-follower");
+    let offsets = draw("scenario=stalled-follower&hide=lateness");
     assert!(draws(&offsets, "LEO: log end offset") && !draws(&offsets, "stalled or cut off"));
     assert!(!draws(
-        &draw("scenario=stalled-follower&show=acks"),
+        &draw("scenario=stalled-follower&hide=lateness&show=acks"),
         "LEO: log end offset"
     ));
     // The scene of a loss keeps its own mark.

@@ -32,7 +32,10 @@ fn any_view() -> impl Strategy<Value = View> {
     ];
     let against = prop::option::of(settings());
     let record = prop::option::of(prop::option::of(0_u64..100));
-    let open = prop::collection::vec(0_u64..=86_400_000, 0..4);
+    let open = (
+        prop::collection::vec(0_u64..=86_400_000, 0..4),
+        any::<bool>(),
+    );
     let language = prop::option::of(prop::sample::select(vec!["en", "ko", "zh"]));
     (
         content,
@@ -57,7 +60,8 @@ fn any_view() -> impl Strategy<Value = View> {
                     against,
                     playhead,
                     record,
-                    open,
+                    open: open.0,
+                    idle: open.1,
                     messages,
                     style,
                     language: language.map(str::to_owned),

@@ -29,6 +29,8 @@ const NAMES: &[&str] = &[
 const CONTENT: &[&str] = &["scenario", "recording", "script"];
 /// The valid values of the `view` query parameter. The first is the default.
 const VIEWS: &[&str] = &["timelines", "messages", "story", "steps", "charts"];
+/// The item of the `open` parameter that draws all idle polling.
+const OPEN_ALL: &str = "all";
 /// The languages that a link can ask for.
 const LANGUAGES: &[&str] = &["en", "ko", "zh"];
 
@@ -120,6 +122,7 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), (Expected, Opti
             for word in value.split(',') {
                 match time::read(word).filter(|at| *at <= time::LONGEST) {
                     Some(at) => view.open.push(at.0),
+                    None if word == OPEN_ALL => view.idle = true,
                     None => {
                         let (min, max) = (Millis(0), time::LONGEST);
                         return wrong(Expected::Time { min, max });
@@ -239,8 +242,9 @@ pub fn write(view: &View) -> String {
         Some(None) => add("record", "none"),
         Some(Some(record)) => add("record", &record.to_string()),
     }
-    if !view.open.is_empty() {
-        let open: Vec<String> = view.open.iter().map(u64::to_string).collect();
+    let mut open = Vec::from_iter(view.idle.then(|| OPEN_ALL.to_owned()));
+    open.extend(view.open.iter().map(u64::to_string));
+    if !open.is_empty() {
         add("open", &open.join(","));
     }
     if view.messages {

@@ -39,6 +39,7 @@ pub const HIDEABLE: &[&str] = &[
     "slots",
     "names",
     "lateness",
+    "offsets",
     "causes",
     "data",
     "copies",

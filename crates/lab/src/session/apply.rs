@@ -86,6 +86,7 @@ impl Session {
             Command::Play { from, to } => self.play(from, to),
             Command::Pause => self.player.playing = false,
             Command::Tick(elapsed) => self.advance(elapsed),
+            Command::ShowIdle(shown) => self.idle = shown,
             Command::ShowMessages(shown) if shown != self.messages => {
                 self.messages = shown;
                 self.follow_default_focus();

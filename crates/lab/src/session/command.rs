@@ -129,6 +129,8 @@ pub enum Command {
     // View
     /// Opens or closes the Messages view.
     ShowMessages(bool),
+    /// Draws or folds the idle polling of the Messages view.
+    ShowIdle(bool),
     /// Selects a record, or none.
     Select(Option<u64>),
     /// Expands or collapses the idle period that starts at this time.

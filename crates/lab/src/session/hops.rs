@@ -11,8 +11,8 @@ use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::value::{Action, StepOutcome};
 use highwater_core::sim::{Instant, Run};
 use highwater_diagram::cluster::Flight;
-use highwater_diagram::view::has_traffic;
 use highwater_summary::Prominence;
+use highwater_summary::scenes::has_traffic;
 
 /// The importance of an event, which decides how long playback stops at it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

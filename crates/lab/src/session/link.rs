@@ -60,7 +60,7 @@ impl Session {
             .folds()
             .filter(|s| self.unfolded.contains(&s.from));
         view.open = open.map(|pause| pause.from.0).collect();
-        view.messages = self.messages;
+        (view.messages, view.idle) = (self.messages, self.idle);
         // A link that points inside a scene and names no view opens Steps.
         let style = query::style(self);
         let points_inside = view.playhead.is_some() || !view.open.is_empty();
@@ -228,7 +228,7 @@ impl Session {
 
     /// Applies the link's view, comparison, playhead and selection.
     fn apply_link_view(&mut self, read: &mut Link) {
-        self.messages = read.view.messages;
+        (self.messages, self.idle) = (read.view.messages, read.view.idle);
         self.style = read.view.style;
         if read.view.playhead.is_some() || !read.view.open.is_empty() {
             self.prefer_steps();

@@ -3,8 +3,8 @@
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::Motion;
-use highwater_diagram::scenes::{LONG_PAUSE, Scene};
 use highwater_diagram::view::Style;
+use highwater_summary::scenes::{LONG_PAUSE, Scene};
 
 use super::hops::{Hop, Weight};
 use super::player::SPEEDS;

@@ -4,7 +4,7 @@ use highwater_diagram::charts::Charts;
 use highwater_diagram::cluster::Parts;
 use highwater_diagram::messages::Layout;
 use highwater_diagram::steps::Steps;
-use highwater_diagram::story::{Story, StorySource};
+use highwater_diagram::story::{Story, StoryFormat, StorySource};
 use highwater_diagram::timeline::Timeline;
 use highwater_diagram::view::{Options, Source, Style};
 use highwater_i18n::Text;
@@ -26,6 +26,7 @@ pub fn timelines(session: &Session) -> Vec<Timeline> {
             &result.run,
             &result.verdict,
             &result.impact,
+            result.index(),
             session.until(),
         )
     })
@@ -38,6 +39,7 @@ pub fn sources<'a>(session: &'a Session, timelines: &'a [Timeline]) -> Vec<Sourc
     sides
         .map(|(side, (result, timeline))| Source {
             run: &result.run,
+            index: result.index(),
             timeline,
             name: run_name(session, side),
         })
@@ -70,11 +72,11 @@ pub fn options(session: &Session, panels: [bool; 3]) -> Options {
 
 /// The Story view of the session.
 pub fn story(text: &Text, session: &Session) -> Story {
-    story_of(text, session, &timelines(session))
+    story_of(text, session, &timelines(session), &[])
 }
 
-/// Like [`story`], for a caller that already has the session's [`timelines`].
-pub fn story_of(text: &Text, session: &Session, timelines: &[Timeline]) -> Story {
+/// Like [`story`], for a caller that already has the session's [`timelines`]. `hide` is the widget's attribute.
+pub fn story_of(text: &Text, session: &Session, timelines: &[Timeline], hide: &[String]) -> Story {
     let runs = sources(session, timelines).into_iter().zip(session.runs());
     let sources: Vec<_> = runs
         .map(|(source, result)| StorySource {
@@ -85,7 +87,8 @@ pub fn story_of(text: &Text, session: &Session, timelines: &[Timeline]) -> Story
             impact: &result.impact,
         })
         .collect();
-    Story::new(&sources, session.shown(), session.until(), text)
+    let format = StoryFormat::without(hide);
+    Story::new(&sources, session.shown(), session.until(), format, text)
 }
 
 /// The Steps view of the session.
@@ -120,7 +123,7 @@ pub fn cluster_parts(session: &Session, hide: &[String], tree: bool) -> Parts {
 pub fn message_layout(session: &Session, width: u32, hide: &[String]) -> Layout {
     Layout {
         width,
-        idle: false,
+        idle: session.idle,
         record: session.selected(),
         range: session.shown(),
         until: session.until(),

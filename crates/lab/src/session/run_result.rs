@@ -7,10 +7,10 @@ use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::{Action, Scenario, Script};
 use highwater_core::sim::verdict::Verdict;
 use highwater_core::sim::{Impact, Instant, Run};
-use highwater_diagram::scenes::Scenes;
 use highwater_i18n::Text;
 use highwater_i18n::headline::{Headline, headline};
-use highwater_summary::{Answer, Summary};
+use highwater_summary::scenes::Scenes;
+use highwater_summary::{Answer, RunIndex, Summary};
 
 use super::hops::Hops;
 use super::moments::Moments;
@@ -54,7 +54,7 @@ impl RunResult {
         let times = script::times(&run.scenario, &run.steps);
         let summary = Summary::new(&run, &verdict, &impact);
         Arc::new(RunResult {
-            scenes: Scenes::of_script(&script, &run, &verdict, &summary.answer),
+            scenes: Scenes::new(&script, &run, &verdict, &impact, &summary.answer),
             hops: Hops::new(&run, &verdict.chain),
             summary,
             script,
@@ -69,6 +69,11 @@ impl RunResult {
     /// The outcome in four parts.
     pub fn answer(&self) -> &Answer {
         &self.summary.answer
+    }
+
+    /// The faults, roles and ISR throughout the run.
+    pub fn index(&self) -> &RunIndex {
+        &self.summary.index
     }
 
     /// Whether this is the run of `script`. Comments and layout make no difference.

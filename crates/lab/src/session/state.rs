@@ -107,6 +107,8 @@ pub struct Session {
     pub(super) until: Option<Instant>,
     /// Whether to show the sequence diagram (the Messages view) instead of the timelines.
     pub messages: bool,
+    /// Whether the Messages view draws idle polling too.
+    pub idle: bool,
     /// The view that the user chose. With `None`, the number of sends in the run decides.
     pub style: Option<Style>,
 }
@@ -170,6 +172,7 @@ impl Session {
             question: None,
             until: None,
             messages: false,
+            idle: false,
             style: None,
         };
         session.focus_on_outcome();

@@ -1,6 +1,7 @@
 //! The parts that an author can leave out of a figure.
 
 use highwater_diagram::cluster;
+use highwater_diagram::story::StoryFormat;
 use highwater_diagram::view::{Panel, Style};
 use highwater_i18n::answer::Part;
 use highwater_i18n::{Key, Text};
@@ -29,12 +30,15 @@ const OF_CLUSTER: Parts = &[
     ("legend", Key::PartLegend),
 ];
 const OF_STORY: Parts = &[("lateness", Key::PartLateness), ("causes", Key::PartCauses)];
+/// A story has these only in place of its lateness.
+const OF_PLAIN_STORY: Parts = &[("offsets", Key::PartOffsets)];
 const OF_ANY: Parts = &[("settings", Key::PartSettings)];
 
 impl EmbedForm {
     /// The parts of the chosen diagrams, each with its name in the `hide` attribute and its label.
     pub fn parts(&self, text: &Text) -> Vec<(&'static str, String)> {
         let is_run = self.has_diagram_options();
+        let is_story = is_run && self.views[Panel::Lag.place()] && self.style == Style::Story;
         let of_table = Part::ALL.map(table::names);
         let diagrams = [
             (
@@ -42,9 +46,10 @@ impl EmbedForm {
                 NODES,
             ),
             (is_run && self.views[CLUSTER], OF_CLUSTER),
+            (is_story, OF_STORY),
             (
-                is_run && self.views[Panel::Lag.place()] && self.style == Style::Story,
-                OF_STORY,
+                is_story && !StoryFormat::without(&self.hide).lateness,
+                OF_PLAIN_STORY,
             ),
             (self.kind == Kind::Table, &of_table),
             (is_run || self.kind == Kind::Table, OF_ANY),

@@ -22,9 +22,16 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
     let step = &lesson.steps[index];
     let result = &lesson.runs[&step.show[0]];
     let until = Some(Instant::from(step.scene.pause)).filter(|pause| *pause < result.end());
-    let timeline = Timeline::new(&result.run, &result.verdict, &result.impact, until);
+    let timeline = Timeline::new(
+        &result.run,
+        &result.verdict,
+        &result.impact,
+        result.index(),
+        until,
+    );
     let source = Source {
         run: &result.run,
+        index: result.index(),
         timeline: &timeline,
         name: String::new(),
     };

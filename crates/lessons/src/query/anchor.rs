@@ -1,7 +1,7 @@
 //! Names for the instants and events of a run: `m3.acknowledged`, `step 4`, `leader 2`, `530ms`.
 
 use highwater_core::kafka::event::{Event, EventKind};
-use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Millis, Offset};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Offset};
 use highwater_core::scenario::time;
 use highwater_core::sim::{Instant, RecordVerdict};
 use highwater_lab::session::RunResult;

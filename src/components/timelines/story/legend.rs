@@ -32,7 +32,7 @@ pub fn StoryLegend(story: Memo<Arc<Story>>, panels: Signal<[bool; 3]>) -> impl I
             {legend.has_lag.then(|| view! { <li><i class="st-bar" />{say!(text, StoryKeyLag)}</li> })}
             {legend.terms.into_iter().map(term).collect_view()}
             {legend.has_stall.then(|| view! { <li><i class="st-swatch tl-stalled" />{say!(text, StoryKeyStalled)}</li> })}
-            {legend.has_offsets.then(|| view! { <li>{say!(text, StoryKeyOffsets)}</li> })}
+            {legend.has_initial.then(|| view! { <li>{say!(text, StoryKeyOffsets)}</li> })}
             {legend.has_cause.then(|| view! { <li class="st-cause"><i class="st-number" />{say!(text, StoryKeyCause)}</li> })}
         }
     };

@@ -2,8 +2,7 @@
 
 use std::sync::Arc;
 
-use highwater_diagram::scenes::Role;
-use highwater_diagram::story::Row;
+use highwater_diagram::story::{Role, Row};
 use highwater_diagram::view::{Options, Panel};
 use highwater_i18n::say;
 use highwater_lab::session::Command;

@@ -1,10 +1,8 @@
 //! Puts the runs of a table into words. A part of the answer that is alike in all of them is stated once.
 
-use highwater_core::kafka::message::Node;
-use highwater_core::sim::Instant;
 use highwater_diagram::outcomes::{Cell, Heading, Table, Tone};
 use highwater_i18n::answer::{self, Answer, Part};
-use highwater_i18n::arg::isr_change;
+use highwater_i18n::arg::isr_path;
 use highwater_i18n::{Key, Text, say};
 
 use super::{Outcomes, Variant};
@@ -156,16 +154,21 @@ fn share(part: Part) -> u32 {
     }
 }
 
-/// The ISR at the start of a run, and at its end if it differs.
+/// The ISR at the start of a run and at its end, and between them the smallest if it is smaller than both. A row's
+/// copies at an ack would otherwise seem to be fewer than the ISR.
 fn isr(text: &Text, session: &Session) -> String {
-    let run = &session.result.run;
-    let states = [Instant::default(), run.end()].map(|at| run.at(at));
-    let [first, last] = states
-        .each_ref()
-        .map(|state| &state.cluster().controller.partition);
-    let isr = isr_change(&first.isr, &last.isr);
+    let index = session.result.index();
+    let (first, last) = (&index.after(0).partition, &index.last().partition);
+    let isrs = index.spans(|status| Some(status.partition.isr.clone()));
+    let smallest = (isrs.iter().map(|span| &span.value)).min_by_key(|isr| isr.len());
+    let dip = smallest.filter(|isr| isr.len() < first.isr.len().min(last.isr.len()));
+    let isr = isr_path(
+        [Some(&first.isr), dip, Some(&last.isr)]
+            .into_iter()
+            .flatten(),
+    );
     // Without ELR, the last member stays in the ISR while it is down.
-    let is_down = |id| !states[1].cluster().is_up(Node::Broker(id));
+    let is_down = |id| index.last().down.contains(id);
     if !last.isr.is_empty() && last.isr.iter().all(is_down) {
         return say!(text, TableAllDown, value = isr);
     }

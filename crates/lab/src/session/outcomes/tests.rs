@@ -107,7 +107,7 @@ fn a_table_has_the_isr_and_only_the_columns_that_differ() {
     assert_eq!(
         lines(&table(rows, "")),
         [
-            "Copies at ack | Writes",
+            "Fewest copies at an ack | Writes",
             "min.insync.replicas=2, ISR {1} | no ack | rejected; NOT_ENOUGH_REPLICAS",
             "Two stop, ISR {1, 2, 3} → {1} | 1 of 3 | acknowledged; but one failure can lose them",
             "Every run – Data: nothing lost; Reads: never stopped."
@@ -125,8 +125,8 @@ fn a_grid_tells_a_rejected_write_from_one_that_has_a_single_copy() {
         lines(&table),
         [
             "Healthy, ISR {1, 2, 3} | Alone, ISR {1}",
-            "Strict, min.insync.replicas=2 | Writes: acknowledged; Copies at ack: 3 of 3 | Writes: rejected; NOT_ENOUGH_REPLICAS",
-            "min.insync.replicas=1 | Writes: acknowledged; Copies at ack: 3 of 3 | Writes: acknowledged; but one failure can lose them; Copies at ack: 1 of 3",
+            "Strict, min.insync.replicas=2 | Writes: acknowledged; Fewest copies at an ack: 3 of 3 | Writes: rejected; NOT_ENOUGH_REPLICAS",
+            "min.insync.replicas=1 | Writes: acknowledged; Fewest copies at an ack: 3 of 3 | Writes: acknowledged; but one failure can lose them; Fewest copies at an ack: 1 of 3",
             "Every run – Data: nothing lost; Reads: never stopped."
         ]
     );
@@ -198,7 +198,7 @@ fn hidden_columns_are_left_out_unless_none_would_remain() {
     assert_eq!(head("copies,reads,legend"), "Data | Writes");
     assert_eq!(
         head("data,copies,writes,reads"),
-        "Data | Copies at ack | Writes | Reads"
+        "Data | Fewest copies at an ack | Writes | Reads"
     );
 }
 
@@ -206,7 +206,7 @@ fn hidden_columns_are_left_out_unless_none_would_remain() {
 fn rows_that_are_all_alike_keep_every_column() {
     for rows in ["scenario=state-a", "scenario=state-a | scenario=state-a"] {
         let lines = lines(&table(rows, ""));
-        assert_eq!(lines[0], "Data | Copies at ack | Writes | Reads");
+        assert_eq!(lines[0], "Data | Fewest copies at an ack | Writes | Reads");
         assert!(
             lines[1].contains("stopped for 312 ms; waiting for broker 3"),
             "{lines:?}"
@@ -289,4 +289,10 @@ fn a_table_has_at_most_twelve_runs_and_three_columns() {
         assert_eq!(mistakes, [(part.into(), found.into())]);
         assert_eq!(outcomes.unwrap().runs.len(), MAX_RUNS);
     }
+}
+
+#[test]
+fn a_heading_shows_the_smaller_isr_between_the_first_and_the_last() {
+    let table = table("All: scenario=acknowledged-by-one acks=all", "");
+    assert_eq!(table.rows[0].0.isr, "ISR {1, 2, 3} → {2, 3} → {1, 2, 3}");
 }

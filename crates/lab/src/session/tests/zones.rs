@@ -124,7 +124,9 @@ fn a_step_on_a_zone_is_one_scene() {
          at 1s kill zone:c\nat 2s isolate zone:b\nat 3s kill zone:a\nat 4s kill 3\n",
     );
     let RunResult { run, scenes, .. } = &**session.result();
-    let title = |scene| highwater_diagram::story::title(&Text::english(), run, scene, run.end());
+    let index = session.result().index();
+    let title =
+        |scene| highwater_diagram::story::title(&Text::english(), run, index, scene, run.end());
     assert_eq!(
         Vec::from_iter(scenes.all().iter().map(title))[..4],
         [

@@ -146,7 +146,14 @@ fn share_offers_every_part_that_can_be_hidden_and_each_changes_the_picture() {
         let whole = draw(&form);
         for (name, _) in form.parts(&text) {
             form.set_part(name, false);
-            assert_ne!(draw(&form), whole, "{name}");
+            let without = draw(&form);
+            assert_ne!(without, whole, "{name}");
+            if form.parts(&text).iter().any(|(part, _)| *part == "offsets") {
+                form.set_part("offsets", false);
+                assert_ne!(draw(&form), without);
+                form.set_part("offsets", true);
+                offered.push("offsets");
+            }
             form.set_part(name, true);
             offered.push(name);
         }

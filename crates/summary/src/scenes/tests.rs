@@ -2,10 +2,13 @@ use highwater_core::check::random;
 use highwater_core::kafka::broker::Broker;
 use highwater_core::sim;
 
+use super::builder::only_waits;
 use super::*;
 
 fn scenes(run: &Run) -> Scenes {
-    Scenes::new(run, &sim::verdict(run), &Answer::of(run))
+    let (verdict, impact) = (sim::verdict(run), sim::impact(run));
+    let script = run.scenario.clone().into();
+    Scenes::new(&script, run, &verdict, &impact, &Answer::of(run))
 }
 
 #[test]

@@ -4,13 +4,14 @@ use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind, LinkState};
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::kafka::message::Node;
-use highwater_core::sim::{Instant, Run, Verdict};
-use highwater_summary::answer::Data;
-use highwater_summary::{Answer, Cause, Finding, Part, Severity};
+use highwater_core::sim::{Impact, Instant, Run, Verdict};
 
 use super::{Role, Scenes};
+use crate::answer::Data;
+use crate::losses::{initial_losses, loss_event};
+use crate::{Answer, Cause, Finding, Part, Severity};
 
-pub fn mark(scenes: &mut Scenes, run: &Run, verdict: &Verdict, answer: &Answer) {
+pub fn mark(scenes: &mut Scenes, run: &Run, verdict: &Verdict, impact: &Impact, answer: &Answer) {
     let mut mark = |event: EventId, role: Role| {
         let index = scenes
             .0
@@ -25,13 +26,14 @@ pub fn mark(scenes: &mut Scenes, run: &Run, verdict: &Verdict, answer: &Answer) 
         }
     }
     if let Data::Lost { .. } = answer.data {
-        let mut lost: Vec<_> = verdict.lost().collect();
-        lost.dedup_by_key(|record| (record.send, record.lost));
-        for record in lost {
-            record.lost.inspect(|lost| mark(lost.event, Role::Loss));
-            record
-                .acknowledged
-                .inspect(|ack| mark(ack.event, Role::AckOfLost));
+        for record in &verdict.records {
+            if let Some(event) = loss_event(run, impact, record) {
+                mark(event, Role::Loss);
+                (record.acknowledged).inspect(|ack| mark(ack.event, Role::AckOfLost));
+            }
+        }
+        for (event, _) in initial_losses(run, verdict) {
+            mark(event, Role::Loss);
         }
         let first = verdict
             .lost()

@@ -1,0 +1,73 @@
+//! The part of a run from which one row's cells are built.
+
+use std::ops::Range;
+
+use highwater_core::kafka::event::Event;
+use highwater_core::kafka::ids::{EventId, Millis};
+use highwater_core::sim::{Instant, Run};
+use highwater_i18n::Text;
+use highwater_summary::{ClusterStatus, RunIndex};
+
+use super::{StoryFormat, StorySource};
+use crate::timeline::{Lane, Mark, SpanKind, Timeline};
+
+/// The part of a run that one row shows.
+pub struct Frame<'a> {
+    pub text: &'a Text,
+    pub of: &'a StorySource<'a>,
+    /// The ids of the events so far in the scene.
+    pub events: Range<u32>,
+    pub start: Millis,
+    pub end: Instant,
+    /// When the next scene opens, unless that is hidden.
+    pub next: Option<Millis>,
+    pub is_last: bool,
+    /// The faults, roles and ISR at `end`.
+    pub status: &'a ClusterStatus,
+    pub format: StoryFormat,
+    /// Whether records from before the first step are named with their leader epochs.
+    pub names_epochs: bool,
+}
+
+impl<'a> Frame<'a> {
+    pub fn run(&self) -> &'a Run {
+        self.of.source.run
+    }
+
+    pub fn index(&self) -> &'a RunIndex {
+        self.of.source.index
+    }
+
+    pub fn timeline(&self) -> &'a Timeline {
+        self.of.source.timeline
+    }
+
+    pub fn events(&self) -> &'a [Event] {
+        &self.run().events[self.events.start as usize..self.events.end as usize]
+    }
+
+    pub fn has_happened(&self, event: EventId) -> bool {
+        event.0 < self.events.end
+    }
+
+    /// The marks of the scene in one lane.
+    pub fn marks(&self, lane: Lane) -> impl Iterator<Item = &'a Mark> {
+        let marks = &self.timeline().marks;
+        let later = &marks[marks.partition_point(|mark| mark.at < self.start)..];
+        let (events, end) = (self.events.clone(), self.end.at);
+        let during = later.iter().take_while(move |mark| mark.at <= end);
+        during.filter(move |mark| {
+            mark.lane == lane && mark.event.is_some_and(|id| events.contains(&id.0))
+        })
+    }
+
+    /// Whether no leader serves clients at the end of the scene.
+    pub fn is_offline(&self) -> bool {
+        let now = self.end.at;
+        self.timeline().spans.iter().any(|span| {
+            span.kind == SpanKind::NoLeader
+                && span.start <= now
+                && span.end.is_none_or(|end| now < end)
+        })
+    }
+}

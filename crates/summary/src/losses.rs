@@ -1,0 +1,61 @@
+//! Finds the event in which each lost record was lost, so that the views mark the losses that the answer reports.
+
+use std::ops::Range;
+
+use highwater_core::kafka::event::{Event, EventKind, Stop};
+use highwater_core::kafka::ids::{EventId, Offset};
+use highwater_core::sim::impact::Delivery;
+use highwater_core::sim::{Impact, RecordVerdict, Run, Verdict};
+
+use crate::facts::is_missing;
+
+/// The event that lost a record, if it was acknowledged, readable or sent with `acks=0`, and is gone.
+pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<EventId> {
+    if let Some(lost) = record.lost {
+        return Some(lost.event);
+    }
+    if !is_missing(record) || run.cut_off {
+        return None;
+    }
+    let write = impact.record(record.record);
+    let write = write.filter(|write| write.delivery == Delivery::Unconfirmed)?;
+    let Some(append) = record.appended.last() else {
+        // No broker stored it, so it is lost once the producer considers it sent.
+        let sent = record.last_outcome.map_or(record.sent, |(_, since)| since);
+        return Some(sent.event);
+    };
+    let dropped = write
+        .discarded_at()
+        .unwrap_or_default()
+        .max(append.since.at);
+    let later = &run.events[run.events.partition_point(|event| event.at < dropped)..];
+    let mut same_time = later.iter().take_while(|event| event.at == dropped);
+    let election = same_time.find(|event| {
+        event.id > append.since.event && matches!(event.kind, EventKind::BecameLeader { .. })
+    });
+    Some(election.map_or(append.since.event, |event| event.id))
+}
+
+/// The lost offsets that were committed before the first step, each with the event that lost them.
+pub fn initial_losses(run: &Run, verdict: &Verdict) -> Vec<(EventId, Range<Offset>)> {
+    let loss = |offsets: &Range<Offset>| {
+        let elects_shorter_log = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { epoch_start, .. } if epoch_start < offsets.end);
+        let drops_copy = |event: &&Event| match event.kind {
+            EventKind::Truncated { from, to, .. } => offsets.start < from && to < offsets.end,
+            EventKind::BrokerStopped {
+                how: Stop::PowerLoss(_),
+                leo,
+                ..
+            } => leo < offsets.end,
+            _ => false,
+        };
+        let elects = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { .. });
+        let events = || run.events.iter();
+        // A leader can also have other records at these offsets, and a partition without one can lose its last copy.
+        let event = (events().find(elects_shorter_log))
+            .or_else(|| events().rfind(drops_copy))
+            .or_else(|| events().rfind(elects));
+        (event.map_or(EventId(0), |event| event.id), offsets.clone())
+    };
+    verdict.lost_initial.iter().map(loss).collect()
+}

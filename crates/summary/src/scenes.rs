@@ -1,0 +1,186 @@
+//! Divides a run into scenes, the level above events.
+//!
+//! A scene opens at a step that does something, or where a timer changes the cluster, and lasts until the next one.
+//! Story has a row for each scene, and playback moves by scene.
+
+mod builder;
+mod causes;
+#[cfg(test)]
+mod tests;
+
+use std::ops::Range;
+
+use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::ids::{EventId, Millis};
+use highwater_core::scenario::{Action, Script};
+use highwater_core::sim::{Impact, Instant, Run, Verdict};
+
+use crate::{Answer, Prominence};
+
+/// A run with more sends than this has steady traffic.
+const MAX_SENDS_IN_STORY: usize = 20;
+
+/// Whether a run has so many sends that they are the background of its incidents.
+pub fn has_traffic(run: &Run) -> bool {
+    let steps = run.scenario.steps.iter();
+    let sends = steps.filter(|step| matches!(step.action, Action::Produce(_)));
+    sends.count() > MAX_SENDS_IN_STORY
+}
+
+/// A scene that follows at least this much time says so.
+pub const LONG_PAUSE: Millis = Millis(2_000);
+
+/// The scenes of a run, in order. There is at least one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Scenes(Vec<Scene>);
+
+/// A part of a run with one title.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Scene {
+    /// The reason that the scene begins.
+    pub opening: Opening,
+    /// The indexes of its script steps, without those that only wait.
+    pub steps: Vec<u32>,
+    /// The steps among them that the voters added, because they lost or regained their majority.
+    pub quorum_steps: Vec<u32>,
+    /// The ids of its events.
+    pub events: Range<u32>,
+    /// The instant just after the event that opens it.
+    pub start: Instant,
+    /// The instant from which nothing visible changes until the next scene.
+    pub end: Instant,
+    /// The time since the previous scene's opening or last step.
+    pub pause: Millis,
+    /// The scene's part in the run's answer.
+    pub role: Role,
+    /// The change and the zone's name, if the scene is a step on a whole zone.
+    pub zone: Option<(ZoneChange, String)>,
+}
+
+/// The steps on a whole zone that make one scene. Others are grouped like steps on single brokers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(missing_docs, reason = "each names an action of a script")]
+pub enum ZoneChange {
+    Kill,
+    Stop,
+    Start,
+    Blackhole,
+    Isolate,
+    Heal,
+}
+
+/// The reason that a scene begins.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Opening {
+    /// The run begins from a prepared state, or has no steps.
+    Start,
+    /// The script step with this index.
+    Step(u32),
+    /// A timer caused this event.
+    Timer(EventId),
+}
+
+/// A scene's part in the run's answer, from least to most important.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Role {
+    /// The scene did not cause the answer.
+    #[default]
+    Context,
+    /// The scene is one of the causes.
+    Cause,
+    /// A record that is lost later is acknowledged here.
+    AckOfLost,
+    /// Records are lost here.
+    Loss,
+}
+
+impl Scenes {
+    /// Finds the scenes of a script's run, and marks those that caused its answer.
+    pub fn new(
+        script: &Script,
+        run: &Run,
+        verdict: &Verdict,
+        impact: &Impact,
+        answer: &Answer,
+    ) -> Scenes {
+        let mut scenes = Scenes(builder::scenes(script, run));
+        scenes.close(run);
+        causes::mark(&mut scenes, run, verdict, impact, answer);
+        scenes
+    }
+
+    /// The scenes in order.
+    pub fn all(&self) -> &[Scene] {
+        &self.0
+    }
+
+    /// The index of the scene that is playing or has just ended at `instant`.
+    pub fn index_at(&self, instant: Instant) -> usize {
+        let begun = self.0.partition_point(|scene| scene.start <= instant);
+        begun.saturating_sub(1)
+    }
+
+    /// The scene at [`Scenes::index_at`].
+    pub fn at(&self, instant: Instant) -> &Scene {
+        &self.0[self.index_at(instant)]
+    }
+
+    /// The ends of the last scene that is over at `instant`, and of the one after it.
+    pub fn ends_around(&self, instant: Instant) -> (Option<Instant>, Option<Instant>) {
+        let (over, later) = self
+            .0
+            .split_at(self.0.partition_point(|s| s.end <= instant));
+        (over.last().map(|s| s.end), later.first().map(|s| s.end))
+    }
+
+    /// A place in the script for each scene: the last step so far, and the number of timers since then.
+    /// Scenes of two runs of one script correspond if their places are equal.
+    pub fn places(&self) -> impl Iterator<Item = (Option<u32>, usize)> {
+        self.0.iter().scan((None, 0), |place, scene| {
+            *place = match scene.opening {
+                Opening::Start => (None, 0),
+                Opening::Step(step) => (Some(step), 0),
+                Opening::Timer(_) => (place.0, place.1 + 1),
+            };
+            Some(*place)
+        })
+    }
+
+    /// Ends each scene where the next one begins.
+    fn close(&mut self, run: &Run) {
+        let mut next = run.events.len() as u32;
+        for scene in self.0.iter_mut().rev() {
+            scene.events.end = next;
+            let events = &run.events[scene.events.start as usize..next as usize];
+            let is_own_step = |e: &Event| matches!(e.kind, EventKind::Step { step } if scene.steps.last() == Some(&step));
+            let last = events
+                .iter()
+                .rposition(|e| changes_picture(e) || is_own_step(e));
+            // The events of one millisecond are shown together.
+            let settled = last.and_then(|last| {
+                let same_time = events[last..]
+                    .iter()
+                    .take_while(|e| e.at == events[last].at);
+                same_time.last()
+            });
+            scene.end = settled.map_or(scene.start, |e| run.after(e.id).max(scene.start));
+            next = scene.events.start;
+        }
+    }
+}
+
+/// Whether an event changes the cluster view. A failed attempt that will be repeated does not.
+fn changes_picture(event: &Event) -> bool {
+    let is_repeated = matches!(
+        event.kind,
+        EventKind::MessageLost { .. }
+            | EventKind::FetchFailed { .. }
+            | EventKind::RegistrationRefused { .. }
+            | EventKind::Step { .. }
+    );
+    let is_role = matches!(
+        event.kind,
+        EventKind::BecameFollower { .. } | EventKind::IsrLearned { .. }
+    );
+    is_role || (!is_repeated && Prominence::Change.includes(event))
+}

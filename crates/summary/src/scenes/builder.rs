@@ -1,0 +1,254 @@
+//! Decides where each scene opens.
+
+use std::mem::discriminant;
+
+use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
+use highwater_core::kafka::ids::{EventId, Millis};
+use highwater_core::scenario::{Action, Script, Statement, StepOrigin};
+use highwater_core::sim::{Instant, Run};
+
+use super::{LONG_PAUSE, Opening, Role, Scene, ZoneChange, has_traffic};
+
+/// The scenes of a run, without their ends and roles.
+pub fn scenes(script: &Script, run: &Run) -> Vec<Scene> {
+    let mut builder = Builder::new(script, run);
+    run.events.iter().for_each(|event| builder.add(event));
+    builder.scenes
+}
+
+/// Whether a step only lets time pass.
+pub(super) fn only_waits(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::AwaitFenced(_)
+            | Action::AwaitUnfenced(_)
+            | Action::AwaitIsr(_)
+            | Action::AwaitAck(_)
+            | Action::Wait(_)
+            | Action::Check
+    )
+}
+
+/// The client that gives up on a request or a send in this event: 0 for the producer, 1 for the consumer.
+fn timed_out_client(event: &Event) -> Option<usize> {
+    match (&event.kind, event.cause.rule) {
+        (
+            EventKind::DeliveryTimedOut { .. }
+            | EventKind::ProduceCompleted {
+                timed_out: true, ..
+            },
+            _,
+        )
+        | (_, Rule::ProducerRequestTimeout) => Some(0),
+        (_, Rule::ConsumerRequestTimeout) => Some(1),
+        _ => None,
+    }
+}
+
+/// Whether a send is rigged to lose a message or repeats another, which makes it a scene of its own.
+fn is_rigged_send(action: &Action) -> bool {
+    matches!(action, Action::Produce(call) if call.retry_of.is_some() || call.lose_request || call.lose_response)
+}
+
+/// Whether two steps can share a title. Sends with different `acks` cannot.
+fn is_same_kind(a: &Action, b: &Action) -> bool {
+    match (a, b) {
+        (Action::Produce(a), Action::Produce(b)) => a.acks == b.acks,
+        _ => discriminant(a) == discriminant(b),
+    }
+}
+
+/// The change and the zone, if a statement acts on a whole zone.
+fn zone_change(statement: &Statement) -> Option<(ZoneChange, String)> {
+    let StepOrigin::Zone { name, action, .. } = statement.origin() else {
+        return None;
+    };
+    let change = match action {
+        Action::Kill(_) => ZoneChange::Kill,
+        Action::Stop(_) => ZoneChange::Stop,
+        Action::Start { .. } => ZoneChange::Start,
+        Action::Blackhole(_) => ZoneChange::Blackhole,
+        Action::Isolate(_) => ZoneChange::Isolate,
+        Action::Heal(_) => ZoneChange::Heal,
+        _ => return None,
+    };
+    Some((change, name.to_owned()))
+}
+
+struct Builder<'a> {
+    run: &'a Run,
+    script: &'a Script,
+    has_traffic: bool,
+    scenes: Vec<Scene>,
+    /// When the current scene opened or, if later, had its last step.
+    last_action: Millis,
+    /// Whether something has happened since then that separates two steps of one kind.
+    is_eventful: bool,
+    /// Whether the producer and the consumer have timed out since the last scene that was not a send. Later timeouts
+    /// only repeat that.
+    has_timed_out: [bool; 2],
+}
+
+impl<'a> Builder<'a> {
+    fn new(script: &'a Script, run: &'a Run) -> Builder<'a> {
+        let first = Scene {
+            opening: Opening::Start,
+            steps: Vec::new(),
+            quorum_steps: Vec::new(),
+            events: 0..0,
+            start: Instant::default(),
+            end: Instant::default(),
+            pause: Millis(0),
+            role: Role::Context,
+            zone: None,
+        };
+        Builder {
+            run,
+            script,
+            has_traffic: has_traffic(run),
+            scenes: vec![first],
+            last_action: Millis(0),
+            is_eventful: false,
+            has_timed_out: [false; 2],
+        }
+    }
+
+    fn action(&self, step: u32) -> &'a Action {
+        &self.run.scenario.steps[step as usize].action
+    }
+
+    /// The statement that expands to a step. Those that set up the voters' initial state have none.
+    fn statement(&self, step: u32) -> Option<&'a Statement> {
+        let statement = &self.script.statements()[self.script.statement_of(step as usize)?];
+        statement
+            .steps
+            .contains(&(step as usize))
+            .then_some(statement)
+    }
+
+    fn add(&mut self, event: &Event) {
+        if let EventKind::Step { step } = event.kind {
+            return self.add_step(step, event);
+        }
+        if !event.idle && self.is_timer(event) {
+            match timed_out_client(event) {
+                Some(client) => self.has_timed_out[client] = true,
+                None => self.has_timed_out = [false; 2],
+            }
+            let earlier = self.run.events[..event.id.0 as usize].iter().rev();
+            let first = earlier.take_while(|other| other.at == event.at).last();
+            self.open(Opening::Timer(event.id), first.unwrap_or(event).id, event);
+        }
+        self.is_eventful |= matches!(
+            event.kind,
+            EventKind::PartitionChanged { .. } | EventKind::Truncated { .. }
+        );
+    }
+
+    fn add_step(&mut self, step: u32, event: &Event) {
+        let action = self.action(step);
+        let statement = self.statement(step);
+        let zone = statement.and_then(zone_change);
+        let is_of_quorum = self.script.origin_of(step as usize) == Some(StepOrigin::Quorum);
+        // A zone that holds only a voter has no other step to show.
+        if only_waits(action) && zone.is_none() {
+            return;
+        }
+        let scene = &self.scenes[self.scenes.len() - 1];
+        let is_send = matches!(action, Action::Produce(_));
+        let continues = match scene.opening {
+            Opening::Start => false,
+            _ if is_rigged_send(action) && !self.has_traffic => false,
+            _ if is_send && self.has_traffic => true,
+            Opening::Timer(_) => false,
+            Opening::Step(first) if zone.is_some() || scene.zone.is_some() => {
+                scene.zone.is_some() && self.statement(first) == statement
+            }
+            // The steps that the voters add belong to the statement that caused them.
+            Opening::Step(_) if is_of_quorum || !scene.quorum_steps.is_empty() => {
+                let mut earlier = scene.steps.iter().rev();
+                earlier.any(|step| self.statement(*step) == statement)
+            }
+            Opening::Step(first) => {
+                is_same_kind(self.action(first), action)
+                    && !is_rigged_send(self.action(first))
+                    && !self.is_eventful
+                    && event.at.since(self.last_action) < LONG_PAUSE
+            }
+        };
+        if !continues {
+            self.has_timed_out = self.has_timed_out.map(|before| before && is_send);
+            self.open(Opening::Step(step), event.id, event);
+        } else if !(is_send && self.has_traffic) {
+            self.last_action = event.at;
+        }
+        if let Some(scene) = self.scenes.last_mut() {
+            scene.steps.push(step);
+            scene.quorum_steps.extend(is_of_quorum.then_some(step));
+            if !continues {
+                scene.zone = zone;
+            }
+        }
+    }
+
+    fn is_timer(&self, event: &Event) -> bool {
+        let since = event.at.since(self.last_action);
+        let last = &self.scenes[self.scenes.len() - 1];
+        let last_step = last
+            .steps
+            .last()
+            .and_then(|s| self.run.steps.get(*s as usize)?.began);
+        if since == Millis(0) || last_step == Some(event.at) || event.cause.rule == Rule::Script {
+            return false;
+        }
+        match &event.kind {
+            EventKind::BrokerFenced {
+                session_expired, ..
+            } => *session_expired,
+            EventKind::PartitionChanged {
+                before,
+                after,
+                reason,
+                ..
+            } => {
+                let shrinks = matches!(reason, ChangeReason::AlterPartition(_))
+                    && after.isr.len() < before.isr.len();
+                let is_visible = (before.leader, &before.isr) != (after.leader, &after.isr);
+                let is_timed = matches!(reason, ChangeReason::SessionExpired(_));
+                is_visible && (since >= LONG_PAUSE || is_timed || (shrinks && since > Millis(100)))
+            }
+            EventKind::TransactionChanged { .. } => event.cause.rule == Rule::TransactionTimeout,
+            // The application sees an expired send even if its requests had timed out before.
+            EventKind::DeliveryTimedOut { .. } => {
+                since >= LONG_PAUSE && !(self.has_timed_out[0] && self.has_traffic)
+            }
+            _ => timed_out_client(event).is_some_and(|client| !self.has_timed_out[client]),
+        }
+    }
+
+    fn open(&mut self, opening: Opening, mut first: EventId, event: &Event) {
+        // An empty cluster needs no scene of its own.
+        let is_plain_start = self.run.scenario.start.is_none();
+        if self
+            .scenes
+            .pop_if(|last| last.opening == Opening::Start && is_plain_start)
+            .is_some()
+        {
+            first = EventId(0);
+        }
+        let start = self.run.after(event.id);
+        self.scenes.push(Scene {
+            opening,
+            steps: Vec::new(),
+            quorum_steps: Vec::new(),
+            events: first.0..first.0,
+            start,
+            end: start,
+            pause: event.at.since(self.last_action),
+            role: Role::Context,
+            zone: None,
+        });
+        (self.last_action, self.is_eventful) = (event.at, false);
+    }
+}
