@@ -9,6 +9,7 @@ mod log;
 mod partition;
 mod replica;
 mod rows;
+mod stops;
 #[cfg(test)]
 mod tests;
 mod title;

@@ -15,6 +15,7 @@ use highwater_core::kafka::event::{Event, Outcome};
 use highwater_core::kafka::ids::{BrokerId, EventId, LeaderEpoch, Millis, Offset};
 use highwater_core::sim::impact::{Blocker, Hold, Impact, OutageKind};
 use highwater_core::sim::{Instant, Run, Verdict};
+use highwater_summary::losses::UnnamedLoss;
 use highwater_summary::{BrokerFault, Prominence, RunIndex};
 
 /// A run as point events ([`Mark`]) and intervals ([`Span`]), each assigned to a column ([`Lane`]).
@@ -121,8 +122,8 @@ pub enum MarkKind {
     NotAcked(Option<Outcome>, Waits),
     /// Records were lost that were acknowledged, readable or sent with `acks=0`.
     Lost,
-    /// These offsets, which were committed before the first step, were lost (the end is exclusive).
-    LostOffsets(Offset, Offset),
+    /// Entries other than the script's records were lost.
+    LostUnnamed(UnnamedLoss),
     /// The records were appended again, and the log keeps more than one copy.
     Duplicated,
     /// The broker became leader.

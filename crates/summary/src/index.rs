@@ -7,13 +7,14 @@ mod status;
 mod tests;
 
 use highwater_core::kafka::event::{EventKind, TransactionState};
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::kafka::map::Map;
 use highwater_core::sim::{Impact, Run, Verdict};
 
 pub use status::{BrokerFault, ClusterStatus, ReplicaRole};
 
 use crate::facts::Facts;
+use crate::losses::{UnnamedLoss, unnamed_losses};
 use crate::stops::Stops;
 
 /// The [`ClusterStatus`] at every point of a run. A lookup is a binary search.
@@ -21,6 +22,8 @@ use crate::stops::Stops;
 pub struct RunIndex {
     /// The times in which writes or reads stopped.
     pub stops: Stops,
+    /// The lost entries other than the script's records, each with the event that lost them.
+    pub unnamed_losses: Vec<(EventId, UnnamedLoss)>,
     /// The initial status, then each change in order.
     changes: Vec<StatusChange>,
     /// When each transaction was committed or aborted, by its number.
@@ -49,12 +52,13 @@ pub struct StatusSpan<T> {
 impl RunIndex {
     pub(crate) fn new(run: &Run, verdict: &Verdict, impact: &Impact) -> RunIndex {
         let mut index = RunIndex::without_stops(run);
-        index.stops = Stops::new(Facts {
+        let facts = Facts {
             run,
             index: &index,
             verdict,
             impact,
-        });
+        };
+        (index.stops, index.unnamed_losses) = (Stops::new(facts), unnamed_losses(facts));
         index
     }
 
@@ -91,6 +95,7 @@ impl RunIndex {
         }
         RunIndex {
             stops: Stops::default(),
+            unnamed_losses: Vec::new(),
             changes,
             transaction_ends,
         }

@@ -5,9 +5,23 @@ use std::ops::Range;
 use highwater_core::kafka::event::{Event, EventKind, Stop};
 use highwater_core::kafka::ids::{EventId, Offset};
 use highwater_core::sim::impact::Delivery;
-use highwater_core::sim::{Impact, RecordVerdict, Run, Verdict};
+use highwater_core::sim::{Impact, RecordVerdict, Run};
 
-use crate::facts::is_missing;
+use crate::cause::lost_marker;
+use crate::facts::{Facts, is_missing};
+use crate::interval::FOREVER;
+
+/// Lost entries of the log that are not the script's records, and so have no name like m1.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum UnnamedLoss {
+    /// These offsets were committed before the first step (the end is exclusive).
+    Offsets(Offset, Offset),
+    /// The marker that ended a transaction.
+    Marker {
+        /// Whether it committed the transaction.
+        commit: bool,
+    },
+}
 
 /// The event that lost a record, if it was acknowledged, readable or sent with `acks=0`, and is gone.
 pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<EventId> {
@@ -36,8 +50,9 @@ pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<
     Some(election.map_or(append.since.event, |event| event.id))
 }
 
-/// The lost offsets that were committed before the first step, each with the event that lost them.
-pub fn initial_losses(run: &Run, verdict: &Verdict) -> Vec<(EventId, Range<Offset>)> {
+/// Each loss of entries without a name, with the event that lost them.
+pub(crate) fn unnamed_losses(facts: Facts<'_>) -> Vec<(EventId, UnnamedLoss)> {
+    let run = facts.run;
     let loss = |offsets: &Range<Offset>| {
         let elects_shorter_log = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { epoch_start, .. } if epoch_start < offsets.end);
         let drops_copy = |event: &&Event| match event.kind {
@@ -55,7 +70,21 @@ pub fn initial_losses(run: &Run, verdict: &Verdict) -> Vec<(EventId, Range<Offse
         let event = (events().find(elects_shorter_log))
             .or_else(|| events().rfind(drops_copy))
             .or_else(|| events().rfind(elects));
-        (event.map_or(EventId(0), |event| event.id), offsets.clone())
+        (
+            event.map_or(EventId(0), |event| event.id),
+            UnnamedLoss::Offsets(offsets.start, offsets.end),
+        )
     };
-    verdict.lost_initial.iter().map(loss).collect()
+    let initial = facts.verdict.lost_initial.iter().map(loss);
+    initial.chain(marker_loss(facts)).collect()
+}
+
+fn marker_loss(facts: Facts<'_>) -> Option<(EventId, UnnamedLoss)> {
+    let lost = lost_marker(facts, facts.hanging_transaction()?.offset, FOREVER)?;
+    let election = facts.run.events.iter().find(|event| {
+        event.at == lost.at
+            && matches!(event.kind, EventKind::BecameLeader { broker, .. } if broker == lost.broker)
+    })?;
+    let commit = lost.commit;
+    Some((election.id, UnnamedLoss::Marker { commit }))
 }

@@ -1,7 +1,7 @@
 //! Divides a run into scenes, the level above events.
 //!
-//! A scene opens at a step that does something, or where a timer changes the cluster, and lasts until the next one.
-//! Story has a row for each scene, and playback moves by scene.
+//! A scene opens at a step that does something, where a timer changes the cluster, or where a long stop ends. It lasts
+//! until the next one. Story has a row for each scene, and playback moves by scene.
 
 mod builder;
 mod causes;
@@ -15,7 +15,7 @@ use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::{Action, Script};
 use highwater_core::sim::{Impact, Instant, Run, Verdict};
 
-use crate::{Answer, Prominence};
+use crate::{Prominence, Service, Summary};
 
 /// A run with more sends than this has steady traffic.
 const MAX_SENDS_IN_STORY: usize = 20;
@@ -78,6 +78,8 @@ pub enum Opening {
     Step(u32),
     /// A timer caused this event.
     Timer(EventId),
+    /// A long stop ends without a step or a change of the cluster, as when a client refreshes its metadata.
+    Recovery(Service),
 }
 
 /// A scene's part in the run's answer, from least to most important.
@@ -101,11 +103,11 @@ impl Scenes {
         run: &Run,
         verdict: &Verdict,
         impact: &Impact,
-        answer: &Answer,
+        summary: &Summary,
     ) -> Scenes {
-        let mut scenes = Scenes(builder::scenes(script, run));
+        let mut scenes = Scenes(builder::scenes(script, run, &summary.index.stops));
         scenes.close(run);
-        causes::mark(&mut scenes, run, verdict, impact, answer);
+        causes::mark(&mut scenes, run, verdict, impact, summary);
         scenes
     }
 
@@ -140,7 +142,7 @@ impl Scenes {
             *place = match scene.opening {
                 Opening::Start => (None, 0),
                 Opening::Step(step) => (Some(step), 0),
-                Opening::Timer(_) => (place.0, place.1 + 1),
+                Opening::Timer(_) | Opening::Recovery(_) => (place.0, place.1 + 1),
             };
             Some(*place)
         })

@@ -9,6 +9,7 @@ use highwater_core::sim::verdict::Unavailable;
 
 use crate::cause::{Cause, WaitCause, causes_of};
 use crate::facts::Facts;
+use crate::finding::LONG_WAIT;
 use crate::interval::{Gap, Interval, Period};
 
 pub(crate) use reads::read_times;
@@ -20,6 +21,15 @@ pub struct Stops {
     pub writes: Vec<ServiceStop>,
     /// The times in which the consumer could receive no committed record.
     pub reads: Vec<ServiceStop>,
+}
+
+/// The two ways in which an application uses the partition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Service {
+    /// The producer's writes.
+    Writes,
+    /// The consumer's reads.
+    Reads,
 }
 
 /// An unbroken time in which a client was not served.
@@ -54,6 +64,15 @@ impl Stops {
             writes: writes::stops(facts),
             reads: reads::stops(facts),
         }
+    }
+
+    /// The stops that are long enough for a story to show.
+    pub fn long(&self, service: Service) -> impl Iterator<Item = &ServiceStop> {
+        let stops = match service {
+            Service::Writes => &self.writes,
+            Service::Reads => &self.reads,
+        };
+        stops.iter().filter(|stop| stop.length() >= LONG_WAIT)
     }
 }
 

@@ -27,7 +27,7 @@ pub fn text(
             name: String::new(),
         },
         placement: script.placement(),
-        scenes: &Scenes::new(script, run, verdict, impact, &summary.answer),
+        scenes: &Scenes::new(script, run, verdict, impact, summary),
         verdict,
         impact,
     };

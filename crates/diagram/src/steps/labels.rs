@@ -13,6 +13,7 @@ use highwater_i18n::arg::record_range;
 use highwater_i18n::because::Narrator;
 use highwater_i18n::impact::blocker;
 use highwater_i18n::{Arg, Text, say};
+use highwater_summary::losses::UnnamedLoss;
 use highwater_summary::{BrokerFault, RunIndex};
 
 use super::{Label, Tone};
@@ -75,6 +76,20 @@ pub fn why_hidden(text: &Text, index: &RunIndex, by: &Blocker, at: Millis) -> St
         TransactionState::Committed => say!(text, BlockerCommitMarker, n = n),
         TransactionState::Aborted => say!(text, BlockerAbortMarker, n = n),
     }
+}
+
+/// Such as "✕ #5–7 lost" or "✕ COMMIT lost".
+pub fn unnamed_loss(text: &Text, loss: UnnamedLoss) -> Label {
+    let name = match loss {
+        UnnamedLoss::Offsets(from, end) => format!("#{}", Arg::Offsets { from, end }.write(text)),
+        UnnamedLoss::Marker { commit } => marker_name(commit),
+    };
+    strong(Tone::Lost, say!(text, TimelineLost, records = name))
+}
+
+/// The name of a transaction's marker in a log.
+pub fn marker_name(commit: bool) -> String {
+    if commit { "COMMIT" } else { "ABORT" }.to_owned()
 }
 
 fn label(tone: Tone, strong: String, rest: String) -> Label {
@@ -179,10 +194,7 @@ impl<'a> Labeller<'a> {
                 say!(text, TimelineDuplicated, records = records),
             ),
             MarkKind::Lost => strong(Tone::Lost, say!(text, TimelineLost, records = records)),
-            MarkKind::LostOffsets(from, end) => strong(
-                Tone::Lost,
-                say!(text, TimelineLost, records = offsets(from, end)),
-            ),
+            MarkKind::LostUnnamed(loss) => unnamed_loss(text, loss),
             MarkKind::Leads(epoch) => label(
                 Tone::Leader,
                 say!(text, TimelineLeader),
@@ -251,7 +263,7 @@ impl<'a> Labeller<'a> {
         let Payload::Marker { commit } = batch.payload else {
             return None;
         };
-        Some(if commit { "COMMIT" } else { "ABORT" }.to_owned())
+        Some(marker_name(commit))
     }
 
     /// The reason why an attempt to write failed.

@@ -5,10 +5,11 @@ use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Wait, Write};
 use highwater_i18n::keys::slot;
 use highwater_i18n::{Arg, Key, say};
+use highwater_summary::Service;
 
-use super::ClientCell;
 use super::frame::Frame;
-use crate::steps::labels::{duration, plain, why_hidden};
+use super::{ClientCell, stops};
+use crate::steps::labels::{duration, plain, unnamed_loss, why_hidden};
 use crate::steps::{Label, Tone};
 use crate::timeline::{Lane, MarkKind, Missing};
 
@@ -19,18 +20,25 @@ const NOTICEABLY_HIDDEN: Millis = Millis(200);
 pub fn cells(frame: &Frame<'_>, was_offline: bool) -> [ClientCell; 2] {
     let (is_offline, status) = (frame.is_offline(), frame.status);
     let has_leader = (status.partition.leader).is_some_and(|id| status.leaders.contains(id));
-    [producer(frame), consumer(frame)].map(|mut labels| {
-        if is_offline && (!was_offline || frame.is_last) {
-            labels.push(plain(match has_leader {
-                true => say!(frame.text, StoryLeaderSilent),
-                false => say!(frame.text, TimelineNoLeader),
-            }));
-        }
+    let cell = |service, mut labels: Vec<Label>| {
+        let mut offline = is_offline.then(|| match has_leader {
+            true => say!(frame.text, StoryLeaderSilent),
+            false => say!(frame.text, TimelineNoLeader),
+        });
+        // A record that becomes readable would otherwise seem to reach a consumer that is stuck.
+        let repeats = service == Service::Reads && !is_offline && !labels.is_empty();
+        let stops = stops::phrases(frame, service, repeats, &mut offline);
+        let offline = offline.filter(|_| !was_offline || frame.is_last);
+        labels.extend(stops.into_iter().chain(offline).map(plain));
         ClientCell { labels, is_offline }
-    })
+    };
+    [
+        cell(Service::Writes, producer(frame)),
+        cell(Service::Reads, consumer(frame)),
+    ]
 }
 
-/// The acknowledged records that are lost in a scene.
+/// The records that the producer considers written, and that are lost in a scene.
 pub fn lost(frame: &Frame<'_>) -> Vec<u64> {
     Group::lost(frame).records
 }
@@ -193,21 +201,13 @@ fn consumer(frame: &Frame<'_>) -> Vec<Label> {
         ),
         hidden,
     ];
-    let lost_offsets = frame
+    let unnamed = frame
         .marks(Lane::Consumer)
         .filter_map(|mark| match mark.kind {
-            MarkKind::LostOffsets(from, end) => Some(Label {
-                tone: Tone::Lost,
-                strong: say!(
-                    text,
-                    TimelineLost,
-                    records = format!("#{}", Arg::Offsets { from, end }.write(text))
-                ),
-                ..Label::default()
-            }),
+            MarkKind::LostUnnamed(loss) => Some(unnamed_loss(text, loss)),
             _ => None,
         });
-    labels.into_iter().flatten().chain(lost_offsets).collect()
+    labels.into_iter().flatten().chain(unnamed).collect()
 }
 
 /// The records whose wait goes on at the end of the scene, and what the first of them waits for.

@@ -14,7 +14,7 @@ use highwater_summary::RunIndex;
 use highwater_summary::scenes::{LONG_PAUSE, Opening, Scene};
 
 use super::frame::Frame;
-use super::{clients, partition};
+use super::{clients, partition, stops};
 use crate::steps::labels::duration;
 
 /// The most phrases in one line.
@@ -29,7 +29,7 @@ pub fn consequences(text: &Text, run: &Run, index: &RunIndex, scene: &Scene) -> 
 /// The line of a row. It lists the ISR's members, unless the row shows them separately.
 pub(super) fn of_frame(frame: &Frame<'_>, scene: &Scene) -> String {
     let with_isr = !frame.format.offsets;
-    let mut all = Vec::from_iter(script_wait(frame, scene));
+    let mut all = Vec::from_iter(script_wait(frame, scene).or_else(|| stops::cause(frame, scene)));
     all.extend(phrases(
         frame.text,
         frame.run(),

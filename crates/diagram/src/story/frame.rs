@@ -21,6 +21,14 @@ pub struct Frame<'a> {
     pub end: Instant,
     /// When the next scene opens, unless that is hidden.
     pub next: Option<Millis>,
+    /// The times that belong to this row: from the scene's opening to the next one, or to the `limit`.
+    pub times: Range<Millis>,
+    /// The last time that the story shows.
+    pub limit: Millis,
+    /// Whether a question hides the rest of the run.
+    pub hides_future: bool,
+    /// The number of each scene up to the limit.
+    pub numbers: &'a [usize],
     pub is_last: bool,
     /// The faults, roles and ISR at `end`.
     pub status: &'a ClusterStatus,
@@ -44,6 +52,12 @@ impl<'a> Frame<'a> {
 
     pub fn events(&self) -> &'a [Event] {
         &self.run().events[self.events.start as usize..self.events.end as usize]
+    }
+
+    /// The number of the scene that a time belongs to.
+    pub fn number_at(&self, at: Millis) -> usize {
+        let index = self.of.scenes.index_at(Instant::end_of(at));
+        self.numbers[index.min(self.numbers.len() - 1)]
     }
 
     pub fn has_happened(&self, event: EventId) -> bool {

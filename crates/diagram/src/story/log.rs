@@ -9,6 +9,7 @@ use highwater_core::sim::Run;
 
 use super::frame::Frame;
 use super::{Block, BlockKind};
+use crate::steps::labels::marker_name;
 
 /// This many consecutive entries in one state become one block.
 const MIN_FOLDED: u64 = 3;
@@ -190,9 +191,7 @@ fn names(Stretch { batch, kind, epoch }: Stretch) -> Vec<Block> {
     let (prefix, first) = match batch.payload {
         Payload::Records { first } => ("m", first),
         Payload::Before => ("#", batch.base.0),
-        Payload::Marker { commit } => {
-            return vec![block(if commit { "COMMIT" } else { "ABORT" }.to_owned())];
-        }
+        Payload::Marker { commit } => return vec![block(marker_name(commit))],
     };
     let last = first + (batch.count - 1);
     if batch.count >= MIN_FOLDED || (epoch.is_some() && batch.count > 1) {

@@ -35,12 +35,33 @@ impl Story {
                 brokers.push(*broker);
             }
         }
-        let mut each = sources
-            .iter()
-            .map(|of| rows(of, &brokers, range, until, format, text));
+        let (from, to) = range.unwrap_or((Millis(0), Millis(u64::MAX)));
+        let limit = until.map_or(Instant::end_of(to), |until| until.min(Instant::end_of(to)));
+        let places = |of: &StorySource<'_>| {
+            Vec::from_iter(of.scenes.places().take(of.scenes.index_at(limit) + 1))
+        };
+        // Scenes of two runs share a number if they have the same place in the script.
+        let mut all = Vec::from_iter(sources.iter().flat_map(places));
+        all.sort();
+        all.dedup();
+        let number = |place| all.partition_point(|other| *other <= place);
+        let mut each = sources.iter().map(|of| {
+            let numbers = Vec::from_iter(places(of).into_iter().map(number));
+            let last = of.scenes.all().last();
+            let hides_future = until
+                .zip(last)
+                .is_some_and(|(until, last)| until < last.end);
+            let extent = Extent {
+                from,
+                limit,
+                hides_future,
+                numbers: &numbers,
+            };
+            rows(of, &brokers, extent, format, text)
+        });
         let rows = match (each.next().unwrap_or_default(), each.next()) {
             (a, Some(b)) => line_up(a, b),
-            (only, None) => only.into_iter().map(|(_, row)| row).collect(),
+            (only, None) => only,
         };
         let log_title = |&broker: &BrokerId| {
             let mut zones = sources.iter().map(|of| of.placement.zone_of(broker));
@@ -68,29 +89,34 @@ impl Story {
     }
 }
 
-/// A scene's place in the script.
-type Place = (Option<u32>, usize);
+/// The part of one run that a story shows.
+struct Extent<'a> {
+    from: Millis,
+    limit: Instant,
+    /// Whether a question hides the rest of the run.
+    hides_future: bool,
+    /// The number of each scene up to the limit.
+    numbers: &'a [usize],
+}
 
 fn rows(
     of: &StorySource<'_>,
     brokers: &[BrokerId],
-    range: Option<(Millis, Millis)>,
-    until: Option<Instant>,
+    Extent {
+        from,
+        limit,
+        hides_future,
+        numbers,
+    }: Extent<'_>,
     format: StoryFormat,
     text: &Text,
-) -> Vec<(Place, Row)> {
-    let (run, scenes) = (of.source.run, of.scenes.all());
-    let (from, to) = range.unwrap_or((Millis(0), Millis(u64::MAX)));
-    let range_end = Instant::end_of(to);
-    let limit = until.map_or(range_end, |until| until.min(range_end));
-    let count = of.scenes.index_at(limit) + 1;
+) -> Vec<Row> {
+    let (run, scenes, count) = (of.source.run, of.scenes.all(), numbers.len());
     let first = scenes[..count - 1].partition_point(|scene| scene.end.at < from);
-    let is_spoiler_free = until.is_some_and(|until| until < scenes[scenes.len() - 1].end);
     let has_loss = scenes.iter().any(|scene| scene.role == Role::Loss);
-    let places: Vec<Place> = of.scenes.places().collect();
     let (names_epochs, mut last_isr) = (log::initial_logs_diverge(run), None);
 
-    let mut rows: Vec<(Place, Row)> = Vec::new();
+    let mut rows: Vec<Row> = Vec::new();
     let (mut previous, mut expected) = (None, first);
     for index in shown(&scenes[..count], first) {
         let scene = &scenes[index];
@@ -99,6 +125,12 @@ fn rows(
             scene.events.end
         } else {
             run.events_before(end) as u32
+        };
+        let next = scenes[..count].get(index + 1).map(|next| next.start.at);
+        let opens = if index == 0 {
+            Millis(0)
+        } else {
+            scene.start.at
         };
         let frame = Frame {
             text,
@@ -109,7 +141,11 @@ fn rows(
                 .get(scene.events.start as usize)
                 .map_or(Millis(0), |e| e.at),
             end,
-            next: scenes[..count].get(index + 1).map(|next| next.start.at),
+            next,
+            times: opens..next.unwrap_or(limit.at.plus(Millis(1))),
+            limit: limit.at,
+            hides_future,
+            numbers,
             is_last: index + 1 == count,
             status: (of.source.index).after(history::events(run, end).len() as u32),
             format,
@@ -118,15 +154,15 @@ fn rows(
         let state = run.at(end);
         let replicas = replica::cells(&frame, state.cluster(), brokers, &mut previous);
         let isr = partition::isr(&frame, &mut last_isr);
-        let was_offline = rows.last().is_some_and(|(_, row)| row.producer.is_offline);
+        let was_offline = rows.last().is_some_and(|row| row.producer.is_offline);
         let [producer, consumer] = clients::cells(&frame, was_offline);
-        let role = if is_spoiler_free {
+        let role = if hides_future {
             Role::Context
         } else {
             scene.role
         };
         let heading = Heading {
-            number: index + 1,
+            number: numbers[index],
             run: "",
             pause: pause(text, scene, index),
             title: title(text, run, of.source.index, scene, end),
@@ -151,7 +187,7 @@ fn rows(
             end,
             omitted: index - expected,
         };
-        rows.push((places[index], row));
+        rows.push(row);
         expected = index + 1;
     }
     rows
@@ -182,22 +218,13 @@ fn pause(text: &Text, scene: &Scene, index: usize) -> String {
     say!(text, TimelineLater, wait = duration(scene.pause))
 }
 
-/// Merges the rows of A and B by their place in the script. A scene that looks the same in both appears once.
-fn line_up(a: Vec<(Place, Row)>, b: Vec<(Place, Row)>) -> Vec<Row> {
+/// Merges the rows of A and B by their numbers. A scene that looks the same in both appears once.
+fn line_up(a: Vec<Row>, b: Vec<Row>) -> Vec<Row> {
     let (mut a, mut b) = (a.into_iter().peekable(), b.into_iter().peekable());
-    let (mut rows, mut number) = (Vec::new(), 0);
-    while let Some(place) = [a.peek(), b.peek()]
-        .into_iter()
-        .flatten()
-        .map(|(p, _)| *p)
-        .min()
-    {
-        number += 1;
-        let [in_a, in_b] = [&mut a, &mut b].map(|rows| {
-            let (_, mut row) = rows.next_if(|(other, _)| *other == place)?;
-            row.heading.number = number;
-            Some(row)
-        });
+    let mut rows = Vec::new();
+    let number = |row: &Row| row.heading.number;
+    while let Some(next) = [a.peek(), b.peek()].into_iter().flatten().map(number).min() {
+        let [in_a, in_b] = [&mut a, &mut b].map(|rows| rows.next_if(|row| number(row) == next));
         match (in_a, in_b) {
             (Some(mut in_a), Some(in_b)) if looks_same(&in_a, &in_b) => {
                 in_a.heading.role = in_a.heading.role.max(in_b.heading.role);

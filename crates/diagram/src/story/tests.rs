@@ -22,9 +22,10 @@ fn story_without(text: &Text, runs: &[&Run], until: Option<Instant>, hide: &[Str
     let facts: Vec<_> = (runs.iter())
         .map(|run| {
             let (verdict, impact) = (sim::verdict(run), sim::impact(run));
-            let Summary { answer, index, .. } = Summary::new(run, &verdict, &impact);
+            let summary = Summary::new(run, &verdict, &impact);
             let script = run.scenario.clone().into();
-            let scenes = Scenes::new(&script, run, &verdict, &impact, &answer);
+            let scenes = Scenes::new(&script, run, &verdict, &impact, &summary);
+            let index = summary.index;
             let timeline = Timeline::new(run, &verdict, &impact, &index, until);
             (timeline, scenes, verdict, impact, index)
         })
@@ -197,7 +198,30 @@ fn a_committed_transaction_without_its_marker_is_not_called_open() {
     );
     assert_tells(
         &[&run],
-        "m1 hidden: transaction 1 is open … m2 hidden: transaction 1 is committed, but waits for its COMMIT marker",
+        "m1 hidden: transaction 1 is open … ✕ COMMIT lost … m2 hidden: transaction 1 is committed, but waits for its COMMIT marker",
+    );
+}
+
+#[test]
+fn a_stuck_consumer_has_a_row_where_it_stops_and_one_where_it_recovers() {
+    assert_tells(
+        &[&run(
+            "at 0 produce / at 600ms isolate 1 / after 10ms produce / after 50s produce / at 310s check",
+        )],
+        "4. … reads stop: broker 1 is not the leader … Send m3 … m3 readable; reads still stopped (since scene 4) \
+         … s later: The consumer can read again … metadata.max.age.ms … reads m3; reads resume after 290.1 s (since scene 4)",
+    );
+}
+
+#[test]
+fn a_row_says_since_which_scene_a_stop_is_counted() {
+    let stops = "4. Broker 3 shuts down … writes stop … 6. … reads stop: no leader \
+        … 8. … writes resume after 10.1 s (since scene 4) … reads resume after 10.1 s (since scene 6)";
+    assert_tells(&[&run("four-toggles")], stops);
+    let endless = run("stop 2 / then stop 3 / then produce / then produce acks=1");
+    assert_tells(
+        &[&endless],
+        "writes stop … writes stay stopped (since scene 2)",
     );
 }
 

@@ -10,8 +10,8 @@ use highwater_i18n::arg::{broker_list, list};
 use highwater_i18n::keys::slot;
 use highwater_i18n::step::step_of_run;
 use highwater_i18n::{Arg, Key, Text, say};
-use highwater_summary::RunIndex;
 use highwater_summary::scenes::{Opening, Scene, ZoneChange};
+use highwater_summary::{RunIndex, Service};
 
 /// The title of a scene, covering its steps up to `until`.
 pub fn title(text: &Text, run: &Run, index: &RunIndex, scene: &Scene, until: Instant) -> String {
@@ -30,6 +30,8 @@ pub fn title(text: &Text, run: &Run, index: &RunIndex, scene: &Scene, until: Ins
         Opening::Start if run.scenario.start.is_some() => say!(text, SceneStart),
         Opening::Start => say!(text, SceneEmpty),
         Opening::Timer(event) => of_timer(text, run, &run.events[event.0 as usize]),
+        Opening::Recovery(Service::Writes) => say!(text, SceneWritesResume),
+        Opening::Recovery(Service::Reads) => say!(text, SceneReadsResume),
         Opening::Step(first) => {
             let action = |step: u32| &run.scenario.steps[step as usize].action;
             // Where a voter takes the controller along, the title is the voter's.

@@ -4,7 +4,7 @@ use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
-use highwater_summary::losses::{initial_losses, loss_event};
+use highwater_summary::losses::loss_event;
 
 use super::producer::Call;
 use super::{Known, Lane, Mark, MarkKind, Missing, Records, SendLatency, Span, SpanKind, Timeline};
@@ -77,8 +77,8 @@ pub(super) fn add(timeline: &mut Timeline, known: &Known<'_>, calls: &[Call]) {
             lost: loss.is_some(),
         });
     }
-    for (event, offsets) in initial_losses(known.run, known.verdict) {
-        let kind = MarkKind::LostOffsets(offsets.start, offsets.end);
+    for &(event, loss) in &known.index.unnamed_losses {
+        let kind = MarkKind::LostUnnamed(loss);
         let mark = |event| Mark::of(Lane::Consumer, event, kind, None);
         timeline.marks.extend(known.event(event).map(mark));
     }

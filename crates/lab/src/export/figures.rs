@@ -8,6 +8,7 @@ use highwater_i18n::answer::{self, Part};
 use highwater_i18n::arg::millis;
 use highwater_i18n::warnings::{Severity, script_warnings};
 use highwater_i18n::{Text, prevention, say};
+use highwater_summary::Finding;
 use highwater_summary::prevention::Prevention;
 
 use super::messages;
@@ -123,8 +124,11 @@ pub fn draw(
 fn verdict(text: &Text, session: &Session, result: &RunResult, width: u32) -> Figure {
     let parts = Part::ALL.map(|part| answer::part(text, result.answer(), part));
     let mut cause = answer::cause(text, result.answer());
-    // The cluster view may show an earlier instant.
-    if session.progress() != Progress::Finished {
+    if result.answer().reasons == [Finding::SendHint] {
+        // A picture's reader cannot follow the hint.
+        cause.clear();
+    } else if session.progress() != Progress::Finished {
+        // The cluster view may show an earlier instant.
         cause = format!("{} · {cause}", say!(text, EndResult));
     }
     let warnings = script_warnings(text, &result.script, &result.run).into_iter();

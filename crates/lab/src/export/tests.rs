@@ -284,6 +284,12 @@ fn a_picture_keeps_idle_polling_and_says_so_only_if_it_is_left_out() {
 }
 
 #[test]
+fn a_picture_gives_no_instruction() {
+    let picture = export_widget(&Text::english(), "?script=1s_check&view=story&v=1", 668);
+    assert!(draws(&picture, "Nothing has happened") && !draws(&picture, "Send a record"));
+}
+
+#[test]
 fn a_narrow_story_without_lateness_names_the_logs_in_each_scene() {
     let names = |hide, width| {
         let link = format!("?scenario=four-toggles&view=story&answer=off&hide={hide}");

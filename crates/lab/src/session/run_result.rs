@@ -54,7 +54,7 @@ impl RunResult {
         let times = script::times(&run.scenario, &run.steps);
         let summary = Summary::new(&run, &verdict, &impact);
         Arc::new(RunResult {
-            scenes: Scenes::new(&script, &run, &verdict, &impact, &summary.answer),
+            scenes: Scenes::new(&script, &run, &verdict, &impact, &summary),
             hops: Hops::new(&run, &verdict.chain),
             summary,
             script,

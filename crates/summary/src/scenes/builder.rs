@@ -5,15 +5,32 @@ use std::mem::discriminant;
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
 use highwater_core::kafka::ids::{EventId, Millis};
+use highwater_core::kafka::map::Map;
 use highwater_core::scenario::{Action, Script, Statement, StepOrigin};
 use highwater_core::sim::{Instant, Run};
 
 use super::{LONG_PAUSE, Opening, Role, Scene, ZoneChange, has_traffic};
+use crate::{NOTICEABLE, Service, Stops};
 
 /// The scenes of a run, without their ends and roles.
-pub fn scenes(script: &Script, run: &Run) -> Vec<Scene> {
+pub fn scenes(script: &Script, run: &Run, stops: &Stops) -> Vec<Scene> {
+    let ends = |service| {
+        let met = stops
+            .long(service)
+            .filter(|stop| stop.hypothetical.is_none());
+        met.filter_map(move |stop| Some((stop.period.end?, service)))
+    };
+    let mut recoveries = Map::new();
+    for (at, service) in ends(Service::Reads).chain(ends(Service::Writes)) {
+        recoveries.insert(at, service);
+    }
     let mut builder = Builder::new(script, run);
-    run.events.iter().for_each(|event| builder.add(event));
+    for events in run.events.chunk_by(|a, b| a.at == b.at) {
+        events.iter().for_each(|event| builder.add(event));
+        if let Some(service) = recoveries.get(&events[0].at) {
+            builder.recover(*service, &events[events.len() - 1]);
+        }
+    }
     builder.scenes
 }
 
@@ -146,6 +163,20 @@ impl<'a> Builder<'a> {
         );
     }
 
+    /// Opens a scene where a stop ends, unless the current one is recent. `last` is the last event of that millisecond.
+    fn recover(&mut self, service: Service, last: &Event) {
+        let earlier = self.run.events[..=last.id.0 as usize].iter().rev();
+        // The requests that ended the stop belong to the new scene.
+        let requests = earlier.take_while(|event| {
+            last.at.since(event.at) < NOTICEABLE && !matches!(event.kind, EventKind::Step { .. })
+        });
+        if let Some(first) = requests.last()
+            && last.at.since(self.last_action) >= LONG_PAUSE
+        {
+            self.open(Opening::Recovery(service), first.id, last);
+        }
+    }
+
     fn add_step(&mut self, step: u32, event: &Event) {
         let action = self.action(step);
         let statement = self.statement(step);
@@ -161,7 +192,7 @@ impl<'a> Builder<'a> {
             Opening::Start => false,
             _ if is_rigged_send(action) && !self.has_traffic => false,
             _ if is_send && self.has_traffic => true,
-            Opening::Timer(_) => false,
+            Opening::Timer(_) | Opening::Recovery(_) => false,
             Opening::Step(first) if zone.is_some() || scene.zone.is_some() => {
                 scene.zone.is_some() && self.statement(first) == statement
             }

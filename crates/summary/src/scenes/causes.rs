@@ -8,10 +8,11 @@ use highwater_core::sim::{Impact, Instant, Run, Verdict};
 
 use super::{Role, Scenes};
 use crate::answer::Data;
-use crate::losses::{initial_losses, loss_event};
-use crate::{Answer, Cause, Finding, Part, Severity};
+use crate::losses::loss_event;
+use crate::{Answer, Cause, Finding, Part, Severity, Summary};
 
-pub fn mark(scenes: &mut Scenes, run: &Run, verdict: &Verdict, impact: &Impact, answer: &Answer) {
+pub fn mark(scenes: &mut Scenes, run: &Run, verdict: &Verdict, impact: &Impact, summary: &Summary) {
+    let answer = &summary.answer;
     let mut mark = |event: EventId, role: Role| {
         let index = scenes
             .0
@@ -25,15 +26,15 @@ pub fn mark(scenes: &mut Scenes, run: &Run, verdict: &Verdict, impact: &Impact, 
             mark(*event, Role::Cause);
         }
     }
+    for (event, _) in &summary.index.unnamed_losses {
+        mark(*event, Role::Loss);
+    }
     if let Data::Lost { .. } = answer.data {
         for record in &verdict.records {
             if let Some(event) = loss_event(run, impact, record) {
                 mark(event, Role::Loss);
                 (record.acknowledged).inspect(|ack| mark(ack.event, Role::AckOfLost));
             }
-        }
-        for (event, _) in initial_losses(run, verdict) {
-            mark(event, Role::Loss);
         }
         let first = verdict
             .lost()

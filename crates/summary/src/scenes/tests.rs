@@ -8,7 +8,13 @@ use super::*;
 fn scenes(run: &Run) -> Scenes {
     let (verdict, impact) = (sim::verdict(run), sim::impact(run));
     let script = run.scenario.clone().into();
-    Scenes::new(&script, run, &verdict, &impact, &Answer::of(run))
+    Scenes::new(
+        &script,
+        run,
+        &verdict,
+        &impact,
+        &Summary::new(run, &verdict, &impact),
+    )
 }
 
 #[test]
