@@ -3,6 +3,7 @@
 pub mod claims;
 pub mod incidents;
 pub mod prevention;
+pub mod views;
 
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -81,6 +82,25 @@ pub const EXPERIMENTS: &[Experiment] = &[
         claims::named_settings,
     ),
     experiment("prevented by", 8, random::scenario, prevention::check),
+    experiment("roles", 9, random::scenario, views::agree_on_roles),
+    experiment(
+        "roles in incidents",
+        23,
+        incidents::script,
+        views::agree_on_roles,
+    ),
+    experiment(
+        "stories",
+        6,
+        random::scenario,
+        views::story_shows_every_harm,
+    ),
+    experiment(
+        "stories of incidents",
+        10,
+        incidents::script,
+        views::story_shows_every_harm,
+    ),
 ];
 
 /// A seed whose run fails.

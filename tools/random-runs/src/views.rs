@@ -1,0 +1,342 @@
+//! Checks the views of a run against the simulator and against the answer.
+//!
+//! The checks read what a user sees: the lines and backgrounds of the cells, and their English text.
+
+use std::collections::BTreeSet;
+
+use highwater_core::kafka::broker::Broker;
+use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
+use highwater_core::kafka::map::Set;
+use highwater_core::scenario::{Scenario, Script};
+use highwater_core::sim::{self, Impact, Run, Simulation, Verdict};
+use highwater_diagram::charts::Charts;
+use highwater_diagram::clock::Clock;
+use highwater_diagram::messages::idle::MessageIndex;
+use highwater_diagram::messages::{Diagram, Kind, Layout};
+use highwater_diagram::steps::{Fill, Label, Line, Steps};
+use highwater_diagram::story::{Role, Row, Story, StoryFormat, StorySource};
+use highwater_diagram::timeline::{Lane, Timeline};
+use highwater_diagram::view::{Options, Source};
+use highwater_i18n::Text;
+use highwater_i18n::impact::duration;
+use highwater_summary::answer::Data;
+use highwater_summary::scenes::Scenes;
+use highwater_summary::{ServiceStop, Summary};
+
+use crate::MOST_EVENTS;
+
+/// Checks that Story, Steps, Charts, Messages and the answer agree with the simulator on who is down and who leads.
+/// Returns the number of times that a broker went down or the leaders changed.
+///
+/// # Errors
+///
+/// The first broker that a view shows in another state.
+pub fn agree_on_roles(scenario: &Scenario) -> Result<u64, String> {
+    let mut states = Vec::new();
+    let run = sim::run_watched(scenario, MOST_EVENTS, &mut |simulation, events| {
+        states.push((events.len(), simulation.now, BrokerStates::of(simulation)));
+    });
+    let at = |at: Millis| &states[states.partition_point(|(_, now, _)| *now <= at) - 1].2;
+    let (views, text) = (Views::of(run), Text::english());
+    let (run, options) = (&views.run, Options::default());
+
+    let story = views.story();
+    for row in &story.rows {
+        let state = BrokerStates::of(&run.at(row.end).simulation);
+        for (&id, cell) in story.brokers.iter().zip(&row.replicas) {
+            let shown = (
+                cell.fill == Some(Fill::Down),
+                cell.line == Some(Line::Leader),
+            );
+            let (is_down, leads) = state.of_broker(id);
+            let expected = (is_down, leads && state.elected == Some(id));
+            compare("Story", id, row.end.at, shown, expected)?;
+        }
+    }
+    for row in Steps::new(&[views.source()], &options, &text).rows() {
+        for cell in &row.sides[0].cells {
+            if let Lane::Broker(id) = cell.lane {
+                let shown = (
+                    cell.fill == Some(Fill::Down),
+                    cell.line == Some(Line::Leader),
+                );
+                compare("Steps", id, row.at, shown, at(row.at).of_broker(id))?;
+            }
+        }
+    }
+    let whole = Options {
+        range: Some((Millis(0), Millis(u64::MAX))),
+        ..options
+    };
+    let charts = Charts::new(&[views.source()], &whole, &text).describe(0);
+    for &id in &story.brokers {
+        let shown =
+            ["down", "crashed"].map(|word| charts.contains(&format!("Broker {id}: {word}")));
+        if shown.contains(&true) != states.iter().any(|(_, now, _)| at(*now).down.contains(id)) {
+            return Err(format!(
+                "Charts disagree on whether broker {id} is down: {charts}"
+            ));
+        }
+    }
+    for row in views.messages().rows {
+        let event = &run.events[row.event.0 as usize];
+        // A row shows a state within its millisecond, which may be that between the two halves of a bounce.
+        let first = states.partition_point(|(events, ..)| *events <= row.event.0 as usize);
+        let last = states.partition_point(|(_, now, _)| *now <= event.at);
+        let during = &states[first.saturating_sub(1)..last];
+        let events = &run.events[during[0].0.min(row.event.0 as usize)..during[during.len() - 1].0];
+        let restarts = (events.iter()).any(|e| matches!(e.kind, EventKind::BrokerStarted { .. }));
+        let is_shown = |(.., state): &(usize, Millis, BrokerStates)| {
+            (&state.down, &state.leaders) == (&row.roles.down, &row.roles.leaders)
+        };
+        if !restarts && !matches!(row.kind, Kind::Pause(_)) && !during.iter().any(is_shown) {
+            return Err(format!(
+                "Messages show other roles at {}: {:?}",
+                event.at, row.roles
+            ));
+        }
+    }
+    match (views.summary.answer.new_leader, at(run.end)) {
+        (Some(id), state) if state.elected != Some(id) || !state.leaders.contains(id) => {
+            Err(format!("the answer names broker {id} as the new leader"))
+        }
+        _ => Ok(states.chunk_by(|a, b| a.2 == b.2).count() as u64 - 1),
+    }
+}
+
+/// Checks that every loss, duplicate and stop of 1 s or more has a row in the story, and that no row shows another.
+/// Returns how many there are.
+///
+/// # Errors
+///
+/// The first kind of harm in which the story and the run differ.
+pub fn story_shows_every_harm(scenario: &Scenario) -> Result<u64, String> {
+    let views = Views::of(sim::run_watched(scenario, MOST_EVENTS, &mut |_, _| {}));
+    let story = views.story();
+    // A very long story leaves scenes out, and says so.
+    if views.run.cut_off || story.rows.iter().any(|row| row.omitted > 0) {
+        return Ok(0);
+    }
+    let all = Vec::from_iter(story.rows.iter().flat_map(|row| labels(row)));
+    let is_loss = |label: &String| label.contains(" lost") || label.ends_with(" gone");
+    let lost = views.summary.answer.data.lost().iter().copied();
+    same_records("losses", all.iter().filter(|label| is_loss(label)), lost)?;
+    let duplicated = views
+        .verdict
+        .records
+        .iter()
+        .filter(|record| record.duplicated);
+    let duplicates = all.iter().filter(|label| label.ends_with(" duplicated"));
+    same_records(
+        "duplicates",
+        duplicates,
+        duplicated.map(|record| record.record),
+    )?;
+    let initial = all.iter().filter(|label| label.starts_with("✕ #"));
+    if initial.count() != views.verdict.lost_initial.len() {
+        return Err(format!(
+            "the story has other losses of earlier records: {all:?}"
+        ));
+    }
+    let has_marker =
+        (all.iter()).any(|label| ["✕ COMMIT lost", "✕ ABORT lost"].contains(&&**label));
+    match views.summary.answer.data {
+        // A loss of records is worse, and takes the marker's place in the answer.
+        Data::Lost { .. } => {}
+        ref data if has_marker == matches!(data, Data::MarkerLost { .. }) => {}
+        ref data => return Err(format!("the story disagrees on a lost marker: {data:?}")),
+    }
+    for row in &story.rows {
+        if (row.heading.role == Role::Loss) != labels(row).any(|label| is_loss(&label)) {
+            return Err(format!(
+                "the colour of row {} contradicts it",
+                row.heading.number
+            ));
+        }
+    }
+    let stops = &views.summary.index.stops;
+    let writes = same_stops(&story, "writes", &stops.writes)?;
+    let reads = same_stops(&story, "reads", &stops.reads)?;
+    let harms = all
+        .iter()
+        .filter(|label| is_loss(label) || label.ends_with(" duplicated"));
+    Ok(writes + reads + harms.count() as u64)
+}
+
+/// Compares the stops that the rows show with the index's: where each begins, and how long it is. Returns their number.
+fn same_stops(story: &Story, name: &str, stops: &[ServiceStop]) -> Result<u64, String> {
+    let number_at = |at: Millis| story.rows.partition_point(|row| row.start.at <= at).max(1);
+    let long = stops.iter().filter(|stop| stop.length() >= Millis(1_000));
+    let expected = long.map(|ServiceStop { period, .. }| {
+        let end = period
+            .end
+            .map(|end| (number_at(end), duration(end.since(period.start))));
+        (number_at(period.start), end)
+    });
+    let expected = Vec::from_iter(expected);
+    let mut shown = Vec::new();
+    for row in &story.rows {
+        for label in labels(row).map(|label| label.replace('\u{a0}', " ")) {
+            let is_stop = |words: &&str| words.contains("stop") || words.contains("resume");
+            let Some(words) = label.strip_prefix(name).filter(is_stop) else {
+                continue;
+            };
+            let (words, since) = words.split_once(" (since scene ").unwrap_or((words, ""));
+            let length = words.split_once(" for ").or(words.split_once(" after "));
+            let end = length.map(|(_, length)| (row.heading.number, length.to_owned()));
+            let since = since
+                .split(')')
+                .next()
+                .and_then(|n| n.parse::<usize>().ok());
+            match (since, shown.last_mut()) {
+                (None, _) => shown.push((row.heading.number, end)),
+                (Some(since), Some((start, open @ None))) if since == *start => *open = end,
+                _ => return Err(format!("a row continues a stop that none began: {label}")),
+            }
+        }
+    }
+    match shown == expected {
+        true => Ok(shown.len() as u64),
+        false => Err(format!(
+            "the story has other stops of {name}: {shown:?}, not {expected:?}"
+        )),
+    }
+}
+
+/// The text in the producer's and the consumer's cells.
+fn labels(row: &Row) -> impl Iterator<Item = String> {
+    let both = row.producer.labels.iter().chain(&row.consumer.labels);
+    both.map(Label::text)
+}
+
+/// Compares the records that labels name, such as "m1, m3–m5", with the `expected` ones.
+fn same_records<'a>(
+    kind: &str,
+    labels: impl Iterator<Item = &'a String>,
+    expected: impl Iterator<Item = u64>,
+) -> Result<(), String> {
+    let (mut named, mut is_shortened) = (BTreeSet::new(), false);
+    for word in labels.flat_map(|label| label.split([' ', ','])) {
+        let number = |name: &str| name.strip_prefix('m')?.parse::<u64>().ok();
+        let (first, last) = word.split_once('–').unwrap_or((word, word));
+        if let (Some(first), Some(last)) = (number(first), number(last)) {
+            named.extend(first..=last);
+        }
+        is_shortened |= word == "more";
+    }
+    let expected = BTreeSet::from_iter(expected);
+    match named == expected || (is_shortened && named.is_subset(&expected)) {
+        true => Ok(()),
+        false => Err(format!(
+            "the story has other {kind}: {named:?}, not {expected:?}"
+        )),
+    }
+}
+
+/// `shown` and `expected` say whether the broker is down, and whether it leads.
+fn compare(
+    view: &str,
+    broker: BrokerId,
+    at: Millis,
+    shown: (bool, bool),
+    expected: (bool, bool),
+) -> Result<(), String> {
+    match shown == expected {
+        true => Ok(()),
+        false => Err(format!(
+            "{view} has broker {broker} at {at} as (down, leads) = {shown:?}"
+        )),
+    }
+}
+
+/// The simulator's own state of the brokers.
+#[derive(PartialEq)]
+struct BrokerStates {
+    down: BrokerSet,
+    leaders: BrokerSet,
+    /// The controller's choice of leader.
+    elected: Option<BrokerId>,
+}
+
+impl BrokerStates {
+    fn of(simulation: &Simulation) -> BrokerStates {
+        let brokers = |has: fn(&&Broker) -> bool| {
+            let all = simulation.cluster.brokers.iter();
+            all.filter(has).map(|broker| broker.id).collect()
+        };
+        BrokerStates {
+            down: brokers(|broker| !broker.is_up()),
+            leaders: brokers(|broker| broker.leader().is_some()),
+            elected: simulation.cluster.controller.partition.leader,
+        }
+    }
+
+    fn of_broker(&self, broker: BrokerId) -> (bool, bool) {
+        (self.down.contains(broker), self.leaders.contains(broker))
+    }
+}
+
+/// A run with the inputs of its views.
+struct Views {
+    run: Run,
+    verdict: Verdict,
+    impact: Impact,
+    summary: Summary,
+    timeline: Timeline,
+}
+
+impl Views {
+    fn of(run: Run) -> Views {
+        let verdict = sim::verdict(&run);
+        let impact = Impact::new(&run, &verdict);
+        let summary = Summary::new(&run, &verdict, &impact);
+        Views {
+            timeline: Timeline::new(&run, &verdict, &impact, &summary.index, None),
+            run,
+            verdict,
+            impact,
+            summary,
+        }
+    }
+
+    fn source(&self) -> Source<'_> {
+        Source {
+            run: &self.run,
+            index: &self.summary.index,
+            timeline: &self.timeline,
+            name: String::new(),
+        }
+    }
+
+    fn story(&self) -> Story {
+        let Views {
+            run,
+            verdict,
+            impact,
+            summary,
+            ..
+        } = self;
+        let script = Script::from(run.scenario.clone());
+        let source = StorySource {
+            source: self.source(),
+            placement: script.placement(),
+            scenes: &Scenes::new(&script, run, verdict, impact, summary),
+            verdict,
+            impact,
+        };
+        Story::new(
+            &[source],
+            None,
+            None,
+            StoryFormat::without(&[]),
+            &Text::english(),
+        )
+    }
+
+    fn messages(&self) -> Diagram {
+        let clock = Clock::new(&[&self.run], &Set::new());
+        let (index, layout) = (MessageIndex::new(&self.run), Layout::default());
+        Diagram::new(&Text::english(), &self.source(), &index, &clock, layout)
+    }
+}
