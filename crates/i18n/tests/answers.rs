@@ -159,6 +159,10 @@ fn the_cause_names_what_did_the_harm() {
             "follower 2 … replica.fetch.wait.max.ms = 500 ms",
         ),
         (
+            "set version=3.2 broker.rack=1:a,2:b client.rack=b fetch.max.wait.ms=5s / at 1s produce",
+            "up to 4 s late … fetch.max.wait.ms = 5 s",
+        ),
+        (
             "set fetch.min.bytes=1000 fetch.max.wait.ms=5s / at 1s produce / at 9s check",
             "up to 4 s late … fetch.max.wait.ms = 5 s",
         ),

@@ -93,12 +93,16 @@ pub fn consumer_cause(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
 
 /// Explains an interval from a record's becoming readable until the consumer received it, if a fetch's wait did that.
 pub fn consumer_fetch_wait(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
-    let limit = Limit::new(
-        "fetch.max.wait.ms",
-        facts.settings().consumer_fetch_wait_max,
-    );
+    let limit = fetch_wait(facts);
     (limit.can_explain(interval) && fetch_wait_expired(facts, interval, Node::Consumer))
         .then(|| Cause::ConsumerFetchWait.limited_by(limit))
+}
+
+pub(super) fn fetch_wait(facts: Facts<'_>) -> Limit {
+    Limit::new(
+        "fetch.max.wait.ms",
+        facts.settings().consumer_fetch_wait_max,
+    )
 }
 
 /// Whether a fetch of `client` was held for its whole wait, until late in the interval.
