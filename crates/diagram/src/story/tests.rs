@@ -86,6 +86,14 @@ fn assert_has(lines: &[String], phrases: &str) {
 }
 
 #[test]
+fn sessions_expire_in_zookeeper_without_a_controller() {
+    assert_tells(
+        &[&run("set version=2.8 / at 1s kill 1,2,3")],
+        "ZooKeeper declares brokers 1, 2 and 3 dead",
+    );
+}
+
+#[test]
 fn the_front_page_has_eight_scenes() {
     let run = run("four-toggles");
     assert_eq!(lines(&[&run], None).len(), 8);

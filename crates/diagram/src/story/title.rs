@@ -3,6 +3,7 @@
 use highwater_core::kafka::event::{ChangeReason, Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 use highwater_core::kafka::message::Node;
+use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::scenario::Action;
 use highwater_core::scenario::value::StepOutcome;
 use highwater_core::sim::{Instant, Run};
@@ -193,11 +194,11 @@ fn of_timer(text: &Text, run: &Run, event: &Event) -> String {
             reason: ChangeReason::SessionExpired(_),
             ..
         } => {
-            say!(
-                text,
-                SceneFenced,
-                brokers = broker_list(&expired_together(run, event))
-            )
+            let brokers = broker_list(&expired_together(run, event));
+            match run.scenario.settings.rules.controller {
+                ControllerKind::KRaft => say!(text, SceneFenced, brokers = brokers),
+                ControllerKind::ZooKeeper => say!(text, SceneZooKeeperFenced, brokers = brokers),
+            }
         }
         EventKind::PartitionChanged { before, after, .. } => {
             let (left, joined) = (before.isr.minus(&after.isr), after.isr.minus(&before.isr));
