@@ -78,6 +78,7 @@ pub fn prevented(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
         Harm::Loss(lost) if lost.is_empty() => Some(say!(text, RemarkNoLoss)),
         Harm::Loss(_) if saved.is_empty() => None,
         Harm::Loss(_) => Some(say!(text, RemarkSaved, records = records)),
+        Harm::LostMarker => Some(say!(text, RemarkMarkerKept)),
         Harm::Duplicate(_) => Some(say!(text, RemarkNoDuplicate, records = records)),
         Harm::Skip(_) => Some(say!(text, RemarkNoSkip, records = records)),
         Harm::Stall { writes: true, .. } => Some(say!(text, RemarkWritesResume)),
@@ -139,8 +140,10 @@ fn cost(text: &Text, cost: &ChangeCost) -> String {
         }) => {
             say!(text, CostLost, records = names(records))
         }
+        ChangeCost::Data(Data::MarkerLost { .. }) => say!(text, CostMarkerLost),
         ChangeCost::Data(_) => say!(text, CostLostCommitted),
         ChangeCost::Slower(traffic, how) => slowdown(text, *traffic, *how),
+        ChangeCost::Risk => say!(text, CostRisk),
         ChangeCost::Hidden => say!(text, CostHidden),
         ChangeCost::FailedSends(count) => say!(text, CostFailed, n = *count),
         ChangeCost::FewerCopies(copies) => say!(text, CostCopies, n = copies.fewest),
@@ -155,6 +158,7 @@ fn slowdown(text: &Text, traffic: Traffic, how: Slowdown) -> String {
     });
     match how {
         Slowdown::Endless => say!(text, CostEndless, traffic = traffic),
+        Slowdown::Unfinished => say!(text, CostUnfinished, traffic = traffic),
         Slowdown::Late(time) => say!(text, CostLate, traffic = traffic, time = duration(time)),
         Slowdown::Stop { before, after } => {
             let time = match before.0 {

@@ -99,6 +99,25 @@ fn an_endless_stop_is_traded_for_a_risk() {
 }
 
 #[test]
+fn a_lost_marker_is_a_harm() {
+    let script = "set defaults=kafka rf=2 unclean=true isolation.level=read_committed / then begin-transaction / \
+                  then produce transactional / then stop 2 / then commit-transaction / then stop 1 / then start 2";
+    let line = prevention::line(&Text::english(), &search(script).unwrap());
+    assert!(line.contains("Unclean election off (writes"), "{line}");
+}
+
+#[test]
+fn a_weaker_setting_is_never_free() {
+    let script = "set client=java / at 0ms produce / at 1s stop 3 / at 5s kill 2 / then await-fenced 2 / \
+                  then power-loss 1 keep=0 / then await-fenced 1 / then start 2 / then start 1 / then start 3";
+    let line = prevention::line(&Text::english(), &search(script).unwrap());
+    assert!(
+        line.contains("Unclean election on (more risk of loss in other failures)"),
+        "{line}"
+    );
+}
+
+#[test]
 fn it_says_when_nothing_helps_and_when_it_does_not_know() {
     let wiped = "then wipe 1 / then await-fenced 1 / then start 1";
     assert_lines(&[

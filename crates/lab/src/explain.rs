@@ -35,9 +35,15 @@ pub struct NoEffect {
 /// The remark on a change that prevented the worst harm of the run `before`.
 pub fn prevented(before: &RunResult, after: &RunResult) -> Option<Remark> {
     let harm = Harm::of(&before.run, before.answer())?;
-    let answers = [before.answer(), after.answer()];
-    let costs = (harm.is_absent_from(after.answer()))
-        .then(|| harm.costs(answers, [&before.verdict, &after.verdict]))?;
+    if !harm.is_absent_from(after.answer()) {
+        return None;
+    }
+    let both = [before, after];
+    let costs = harm.costs(
+        both.map(|result| result.script.settings()),
+        both.map(RunResult::answer),
+        both.map(|result| &result.verdict),
+    );
     Some(Remark::Prevented(harm, costs))
 }
 

@@ -69,20 +69,16 @@ impl PreventionSearch {
     /// Prepares a search without running anything. See [`Prevention::of`].
     pub fn new(script: &Script, run: &Run, answer: &Answer) -> Option<PreventionSearch> {
         let harm = Harm::of(run, answer)?;
-        let is_short = run.events.len() < MAX_RUN_EVENTS as usize;
         Some(PreventionSearch {
             script: script.clone(),
             answer: answer.clone(),
             verdict: sim::verdict(run),
-            pending: match is_short {
-                true => candidates(script.settings(), &harm).into(),
-                false => VecDeque::new(),
-            },
+            pending: candidates(script.settings(), &harm).into(),
             events_left: MAX_SEARCH_EVENTS,
             found: Prevention {
                 harm,
                 remedies: Vec::new(),
-                is_complete: is_short,
+                is_complete: true,
             },
         })
     }
@@ -119,12 +115,15 @@ impl PreventionSearch {
             return None;
         }
         let (harm, answer) = (&self.found.harm, Answer::of(&run));
-        harm.is_absent_from(&answer).then(|| Remedy {
-            costs: harm.costs(
-                [&self.answer, &answer],
-                [&self.verdict, &sim::verdict(&run)],
-            ),
-            trial: SettingsTrial::new(&self.answer, change, answer),
-        })
+        if !harm.is_absent_from(&answer) {
+            return None;
+        }
+        let costs = harm.costs(
+            [self.script.settings(), script.settings()],
+            [&self.answer, &answer],
+            [&self.verdict, &sim::verdict(&run)],
+        );
+        let trial = SettingsTrial::new(&self.answer, change, answer);
+        Some(Remedy { trial, costs })
     }
 }

@@ -101,6 +101,12 @@ pub const EXPERIMENTS: &[Experiment] = &[
         incidents::script,
         views::story_shows_every_harm,
     ),
+    experiment(
+        "prevented incidents",
+        41,
+        incidents::script,
+        prevention::check,
+    ),
 ];
 
 /// A seed whose run fails.

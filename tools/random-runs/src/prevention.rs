@@ -28,6 +28,7 @@ pub fn check(scenario: &Scenario) -> Result<u64, String> {
     let harm = prevention.as_ref().map(|found| &found.harm);
     let is_ranked_right = match harm {
         Some(Harm::Loss(_)) => before.loses(),
+        Some(Harm::LostMarker) => !before.loses(),
         Some(Harm::Duplicate(_)) => !before.loses() && before.duplicates(),
         _ => !before.loses() && !before.duplicates(),
     };
@@ -76,6 +77,7 @@ impl JudgedRun {
     fn has(&self, harm: &Harm) -> bool {
         match *harm {
             Harm::Loss(_) => self.loses(),
+            Harm::LostMarker => self.has_hanging_transaction(),
             Harm::Duplicate(_) => self.duplicates(),
             Harm::Skip(_) => self.verdict.records.iter().any(|record| record.skipped),
             Harm::Stall {
@@ -99,6 +101,14 @@ impl JudgedRun {
         };
         let is_lost = |record: &RecordVerdict| record.lost.is_some() || has_vanished(record);
         self.verdict.lost_initial_count() > 0 || self.verdict.records.iter().any(is_lost)
+    }
+
+    /// Whether a decided transaction is still open, although the leader is writable and has committed its whole log.
+    fn has_hanging_transaction(&self) -> bool {
+        let leader = self.run.last().cluster().acting_leader();
+        (self.impact.open_transaction).is_some_and(|open| open.expires.is_none())
+            && self.verdict.unavailable.is_none()
+            && leader.is_some_and(|leader| leader.hw() == leader.leo())
     }
 
     fn duplicates(&self) -> bool {

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::settings::Settings;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
 use super::harm::{Harm, hides_records};
@@ -27,6 +28,8 @@ pub enum ChangeCost {
     FailedSends(u64),
     /// A record has fewer copies at its ack.
     FewerCopies(Copies),
+    /// The change gives up a protection against loss, which this run happens not to need.
+    Risk,
 }
 
 /// The requests that a [`Slowdown`] affects.
@@ -45,6 +48,8 @@ pub enum Traffic {
 pub enum Slowdown {
     /// They stay stopped.
     Endless,
+    /// They are stopped when the run ends, but a timer would end the stop later.
+    Unfinished,
     /// They stop for longer.
     Stop {
         /// The longest stop without the change. Zero if there was none.
@@ -64,6 +69,9 @@ impl Slowdown {
         if after.endless {
             return Some(Slowdown::Endless);
         }
+        if after.is_still_stopped() {
+            return Some(Slowdown::Unfinished);
+        }
         let is_longer = |old, new| PartChange::of_durations(old, new) == PartChange::Worse;
         let late = after.late().and_then(Period::duration);
         if let Some(late) = late.filter(|late| is_longer(before.delay(), *late)) {
@@ -78,7 +86,6 @@ impl Slowdown {
     fn resembles(self, other: Slowdown) -> bool {
         let is_same = |a, b| PartChange::of_durations(a, b) == PartChange::Same;
         match (self, other) {
-            (Slowdown::Endless, Slowdown::Endless) => true,
             (Slowdown::Late(a), Slowdown::Late(b)) => is_same(a, b),
             (
                 Slowdown::Stop { before, after },
@@ -87,14 +94,19 @@ impl Slowdown {
                     after: a,
                 },
             ) => is_same(before, b) && is_same(after, a),
-            _ => false,
+            _ => self == other,
         }
     }
 }
 
 impl Harm {
-    /// Lists the costs of a change that prevents this harm, given the answers and verdicts before and after it.
-    pub fn costs(&self, [before, after]: [&Answer; 2], verdicts: [&Verdict; 2]) -> Vec<ChangeCost> {
+    /// Lists the costs of a change that prevents this harm, given the runs before and after it.
+    pub fn costs(
+        &self,
+        settings: [&Settings; 2],
+        [before, after]: [&Answer; 2],
+        verdicts: [&Verdict; 2],
+    ) -> Vec<ChangeCost> {
         let (refused, unacknowledged) = withheld(self.records(), verdicts);
         let explained = before.failed + (refused.len() + unacknowledged.len()) as u64;
         let mut costs = Vec::new();
@@ -107,7 +119,11 @@ impl Harm {
         let diff = AnswerDiff::new(before, after);
         let harms_records = matches!(
             after.data,
-            Data::Lost { .. } | Data::Duplicated(..) | Data::Reordered(_) | Data::Skipped(_)
+            Data::Lost { .. }
+                | Data::MarkerLost { .. }
+                | Data::Duplicated(..)
+                | Data::Reordered(_)
+                | Data::Skipped(_)
         );
         if harms_records && diff.differs(Part::Data) {
             costs.push(ChangeCost::Data(after.data.clone()));
@@ -134,8 +150,21 @@ impl Harm {
         let fewest_before = before.copies.map_or(2, |copies| copies.fewest);
         let is_weaker = |copies: &Copies| copies.fewest < fewest_before.min(copies.replicas);
         costs.extend(after.copies.filter(is_weaker).map(ChangeCost::FewerCopies));
+        let shows_risk =
+            |cost: &ChangeCost| matches!(cost, ChangeCost::Data(_) | ChangeCost::FewerCopies(_));
+        if weakens(settings) && !costs.iter().any(shows_risk) {
+            costs.push(ChangeCost::Risk);
+        }
         costs
     }
+}
+
+fn weakens([before, after]: [&Settings; 2]) -> bool {
+    let min_isr = |settings: &Settings| settings.effective_min_isr(settings.min_insync_replicas);
+    after.acks < before.acks
+        || min_isr(after) < min_isr(before)
+        || (after.unclean_leader_election && !before.unclean_leader_election)
+        || (before.elr_enabled() && !after.elr_enabled())
 }
 
 /// The harmed records that are refused after the change, and the others that get no ack.
@@ -163,6 +192,8 @@ pub(super) fn price(costs: &[ChangeCost]) -> Vec<(u8, u64)> {
         ChangeCost::Data(data) => (7, data.lost().len() as u64),
         ChangeCost::Slower(_, Slowdown::Endless) => (6, 0),
         ChangeCost::Hidden => (5, 0),
+        ChangeCost::Slower(_, Slowdown::Unfinished) => (1, u64::MAX),
+        ChangeCost::Risk => (0, 0),
         ChangeCost::Refused(records) | ChangeCost::Unacknowledged(records) => {
             (4, records.len() as u64)
         }

@@ -10,6 +10,8 @@ use crate::answer::{Answer, Data};
 pub enum Harm {
     /// These records are lost. The list is empty if only records of the initial state are.
     Loss(Records),
+    /// The marker that ended a transaction is lost, so `read_committed` consumers never get past it.
+    LostMarker,
     /// These records are in the log more than once.
     Duplicate(Records),
     /// The consumer passed these records without reading them.
@@ -30,6 +32,7 @@ impl Harm {
     pub fn of(run: &Run, answer: &Answer) -> Option<Harm> {
         match &answer.data {
             Data::Lost { records, .. } => Some(Harm::Loss(records.clone())),
+            Data::MarkerLost { .. } => Some(Harm::LostMarker),
             Data::Duplicated(records, _) => Some(Harm::Duplicate(records.clone())),
             Data::Skipped(records) => Some(Harm::Skip(records.clone())),
             _ if answer.cut_off => None,
@@ -49,7 +52,7 @@ impl Harm {
     pub fn records(&self) -> &[u64] {
         match self {
             Harm::Loss(records) | Harm::Duplicate(records) | Harm::Skip(records) => records,
-            Harm::Stall { .. } => &[],
+            Harm::LostMarker | Harm::Stall { .. } => &[],
         }
     }
 
@@ -71,10 +74,8 @@ impl Harm {
                     || (hidden && hides_records(other)))
             }
             (_, Data::Lost { .. })
-            | (
-                Harm::Duplicate(_) | Harm::Skip(_),
-                Data::MarkerLost { .. } | Data::Duplicated(..),
-            )
+            | (Harm::LostMarker | Harm::Duplicate(_) | Harm::Skip(_), Data::MarkerLost { .. })
+            | (Harm::Duplicate(_) | Harm::Skip(_), Data::Duplicated(..))
             | (Harm::Skip(_), Data::Reordered(_) | Data::Skipped(_)) => false,
             _ => true,
         }
