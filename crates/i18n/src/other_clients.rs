@@ -23,11 +23,7 @@ pub fn differences(text: &Text, client: Client, run: &Run) -> Vec<String> {
     let writes = Impact::new(run, &verdict).writes;
     let mut found = Vec::new();
 
-    let counts_connections = matches!(client, Client::Sarama | Client::KafkaGo | Client::KafkaJs);
-    if counts_connections
-        && settings.retries < UNLIMITED_RETRIES
-        && writes.iter().any(waited_for_leader)
-    {
+    if counts_connections(client, run) && writes.iter().any(waited_for_leader) {
         found.push(say!(
             text,
             ClientRetriesConnections,
@@ -60,6 +56,9 @@ pub fn differences(text: &Text, client: Client, run: &Run) -> Vec<String> {
             wait = wait
         ));
     }
+    if client == Client::KafkaJs && timed_out && writes.iter().any(waited_for_silent_leader) {
+        found.push(say!(text, ClientKeepsSilentLeader, name = name));
+    }
     let never_expires = client
         .defaults(settings.release())
         .delivery_timeout
@@ -72,6 +71,27 @@ pub fn differences(text: &Text, client: Client, run: &Run) -> Vec<String> {
         found.push(say!(text, ClientNoDeliveryTimeout, name = name));
     }
     found
+}
+
+/// Whether `client` would use up retries in this run where the Java client only waits for a leader.
+pub fn spends_retries(client: Client, run: &Run) -> bool {
+    let writes = || Impact::new(run, &sim::verdict(run)).writes;
+    counts_connections(client, run) && writes().iter().any(waited_for_leader)
+}
+
+fn counts_connections(client: Client, run: &Run) -> bool {
+    matches!(client, Client::Sarama | Client::KafkaGo | Client::KafkaJs)
+        && run.scenario.settings.retries < UNLIMITED_RETRIES
+}
+
+fn waited_for_silent_leader(write: &Write) -> bool {
+    let mut holds = write.ack.iter().flat_map(|wait| &wait.holds);
+    holds.any(|hold| {
+        matches!(
+            hold.by,
+            Blocker::LeaderUnresponsive(_) | Blocker::Unreachable(_)
+        )
+    })
 }
 
 /// Whether a send waited while no leader took connections, which costs the Java client no retry.
