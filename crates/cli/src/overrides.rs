@@ -10,7 +10,7 @@ use crate::error::{Error, Result, reject};
 
 #[derive(clap::Args, Default)]
 pub struct Overrides {
-    /// Change a setting, by its Kafka name; may be repeated
+    /// Change a setting, by its name in a script; may be repeated
     #[arg(long = "set", value_name = "NAME=VALUE", value_parser = parse_pair)]
     pub pairs: Vec<(String, String)>,
 }

@@ -10,7 +10,7 @@ use highwater_core::sim::Run;
 use crate::arg::list;
 use crate::headline::cut_off;
 use crate::in_force::not_in_force;
-use crate::{Text, other_clients, say};
+use crate::{Text, kafka_names, other_clients, say};
 
 /// How prominently to show a [`Warning`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -56,13 +56,28 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
         }
     });
     let missing = missing_features(scenario).into_iter().map(|missing| {
-        say!(
-            text,
-            WarningMissingFeature,
-            name = missing.name,
-            version = version,
-            since = missing.feature.since().name()
-        )
+        let (name, since) = (missing.name, missing.feature.since().name());
+        match name {
+            // The ZooKeeper controller had these settings before the KRaft one.
+            "unclean.leader.election.enable" | "auto.leader.rebalance.enable"
+                if scenario.settings.rules.controller == ControllerKind::KRaft =>
+            {
+                say!(
+                    text,
+                    WarningMissingInKRaft,
+                    name = name,
+                    version = version,
+                    since = since
+                )
+            }
+            _ => say!(
+                text,
+                WarningMissingFeature,
+                name = name,
+                version = version,
+                since = since
+            ),
+        }
     });
     let settings = &scenario.settings;
     let unknown = settings.unknown_line.map(|_| {
@@ -125,7 +140,7 @@ fn release_notes(text: &Text, settings: &Settings) -> Vec<String> {
     let mut notes = Vec::new();
     let defaults: Vec<String> = differing_defaults(settings)
         .iter()
-        .map(|(name, value)| format!("{name}={value}"))
+        .map(|(name, value)| kafka_names::setting(text, name, value))
         .collect();
     // Skip this note for recordings of real clusters, which have their own settings. Recordings are recognized by their
     // producer metadata mode, which is `fresh` instead of `cached`.

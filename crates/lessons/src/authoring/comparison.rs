@@ -55,23 +55,27 @@ fn changed_settings(runs: [&RunResult; 2]) -> Vec<(&'static str, [String; 2])> {
         .collect()
 }
 
+/// A setting in Kafka's terms, as code if it can be typed into a config.
+pub fn setting_markdown(text: &Text, name: &str, value: &str) -> String {
+    let words = highwater_i18n::kafka_names::setting(text, name, value);
+    match words.contains('=') && !words.contains(' ') {
+        true => format!("`{words}`"),
+        false => words,
+    }
+}
+
 /// The name of each run: its title if both have one, or else the settings that differ.
-pub fn names(
-    titles: &Titles,
-    show: &[String],
-    runs: [&RunResult; 2],
-    locale: Locale,
-) -> [String; 2] {
+pub fn names(titles: &Titles, show: &[String], runs: [&RunResult; 2], text: &Text) -> [String; 2] {
     [0, 1].map(|side| match titles.get(&show[side]) {
         Some(title) if show.iter().all(|name| titles.contains_key(name)) => {
-            title.get(locale).get_ref().clone()
+            title.get(text.locale()).get_ref().clone()
         }
         _ => {
             let changed = changed_settings(runs).into_iter();
             changed
-                .map(|(name, values)| format!("`{name}={}`", values[side]))
+                .map(|(name, values)| setting_markdown(text, name, &values[side]))
                 .collect::<Vec<_>>()
-                .join(" ")
+                .join(", ")
         }
     })
 }

@@ -220,7 +220,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         let runs = [result, &lesson.runs[second]];
         trace.extend(comparison::differences(runs, step.scene.record, text));
         content::Comparison {
-            names: comparison::names(&lesson.titles, &step.show, runs, text.locale()),
+            names: comparison::names(&lesson.titles, &step.show, runs, text),
             // The answer is about a whole run, so it would describe what an earlier moment does not show.
             parts: if Instant::from(step.scene.pause) >= result.end() {
                 comparison::parts(runs, text)
@@ -283,9 +283,9 @@ fn settings_caption(result: &RunResult, text: &Text) -> Option<String> {
         .iter()
         .filter(|(name, _)| !SIMULATOR_SETTINGS.contains(name) && !name.starts_with("rule."));
     let list: Vec<String> = relevant
-        .map(|(name, value)| format!("`{name}={value}`"))
+        .map(|(name, value)| comparison::setting_markdown(text, name, value))
         .collect();
-    (!list.is_empty()).then(|| say!(text, LessonSettings, list = list.join(" ")))
+    (!list.is_empty()).then(|| say!(text, LessonSettings, list = list.join(", ")))
 }
 
 fn hw_choices(step: &Step, key: &AnswerKey, result: &RunResult) -> Vec<u64> {

@@ -108,7 +108,7 @@ fn two_kafka_versions_are_named_by_the_version_alone() {
         .as_ref();
     let name = &comparison.unwrap().names[1];
     assert!(
-        name.starts_with("`kafka.version=3.6") && name.matches('`').count() == 2,
+        name.starts_with("Kafka 3.6") && !name.contains('`'),
         "{name}"
     );
 }
