@@ -3,6 +3,9 @@
 use highwater_i18n::Locale;
 use highwater_lab::link::FRONT_SCENARIO;
 
+/// Makes the lab play its run once when it opens. It is not kept in the address.
+pub const PLAY_FRAGMENT: &str = "#autoplay";
+
 /// A page of the site.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Route {

@@ -5,7 +5,7 @@ use highwater_lab::link::{self, Content, Playhead, View};
 use leptos::prelude::*;
 
 use crate::i18n::use_text;
-use crate::route::{Route, use_route};
+use crate::route::{PLAY_FRAGMENT, Route, use_route};
 
 /// Topic names can be longer than a scenario's title may be.
 const MAX_TITLE_CHARS: usize = 100;
@@ -22,6 +22,9 @@ pub fn ScriptLink(
     /// Opens at the end of the run, where a counterexample shows its violation.
     #[prop(optional)]
     at_end: bool,
+    /// Plays the run from its start.
+    #[prop(optional)]
+    plays: bool,
 ) -> impl IntoView {
     let route = use_route();
     let heading = print(&Scenario {
@@ -36,5 +39,6 @@ pub fn ScriptLink(
     });
     // An import is not in the URL, so its page stays open.
     let target = (route == Route::Import).then_some("_blank");
-    view! { <a href=format!("{}{query}", route.root()) target=target>{label}</a> }
+    let fragment = if plays { PLAY_FRAGMENT } else { "" };
+    view! { <a href=format!("{}{query}{fragment}", route.root()) target=target>{label}</a> }
 }

@@ -47,7 +47,3 @@ pub fn CoursePage(
         Page::Recap(recap) => view! { <RecapPage recap /> }.into_any(),
     }
 }
-
-fn prefers_reduced_motion() -> bool {
-    matches!(window().match_media("(prefers-reduced-motion: reduce)"), Ok(Some(query)) if query.matches())
-}

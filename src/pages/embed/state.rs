@@ -63,7 +63,7 @@ impl Widget {
         set_theme(options.theme);
         root::set_attribute("data-fits", (options.height == Height::Auto).then_some(""));
         host::listen(move |requests| self.apply(requests, language));
-        if options.autoplay && !prefers_reduced_motion() {
+        if options.autoplay && !root::prefers_reduced_motion() {
             lab.dispatch(Command::First);
             lab.dispatch(Command::PlayPause);
         }
@@ -136,9 +136,4 @@ impl Widget {
 
 fn set_theme(theme: &str) {
     root::set_attribute("data-theme", (theme != "auto").then_some(theme));
-}
-
-fn prefers_reduced_motion() -> bool {
-    let query = window().match_media("(prefers-reduced-motion: reduce)");
-    query.ok().flatten().is_some_and(|query| query.matches())
 }

@@ -9,8 +9,9 @@ use wasm_bindgen::JsValue;
 
 use super::state::Page;
 use crate::browser::observe::on_window;
-use crate::browser::root::query;
+use crate::browser::root::{prefers_reduced_motion, query};
 use crate::i18n::use_language;
+use crate::route::PLAY_FRAGMENT;
 
 /// Browsers limit how often a page may change its address.
 const THROTTLE_MS: u32 = 350;
@@ -35,6 +36,18 @@ fn entry(session: &Session) -> Option<(u64, bool)> {
         .wanted_recording()
         .is_none()
         .then(|| (session.revision(), session.messages))
+}
+
+/// Plays the run from its start if the address asks for that.
+pub fn play_if_asked(page: Page) {
+    Effect::new(move || {
+        if location().hash().is_ok_and(|hash| hash == PLAY_FRAGMENT) && !prefers_reduced_motion() {
+            untrack(|| {
+                page.lab.dispatch(Command::First);
+                page.lab.dispatch(Command::PlayPause);
+            });
+        }
+    });
 }
 
 pub fn synchronize(page: Page) {

@@ -10,8 +10,8 @@ use leptos::prelude::*;
 use wasm_bindgen::JsValue;
 
 use crate::browser::root;
+use crate::browser::root::prefers_reduced_motion;
 use crate::i18n::use_text;
-use crate::pages::course::prefers_reduced_motion;
 use crate::pages::course::progress::{SavedProgress, use_progress};
 use crate::store::Lab;
 

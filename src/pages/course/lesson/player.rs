@@ -5,7 +5,7 @@ use highwater_lab::session::Command;
 use highwater_lessons::scene::Scene;
 use leptos::prelude::*;
 
-use crate::pages::course::prefers_reduced_motion;
+use crate::browser::root::prefers_reduced_motion;
 use crate::store::Lab;
 
 #[derive(Clone, Copy)]
