@@ -12,10 +12,13 @@ test("the table fills by itself, and a loss opens as a story @phone", async ({ p
   await expect(cells(page, "A broker crashes")).toContainText(["nothing lost", "stopped for 9", "stopped for 9"], SEARCH);
   await expect(cells(page, "Two brokers crash").nth(1)).toContainText("stay rejected");
   await expect(page.getByText("Yes, when crashes and a power loss come together.")).toBeVisible(SEARCH);
+  await expect(page.getByText(/wait for broker\.session\.timeout\.ms = 9 s/).first()).toBeVisible();
+  await expect(page.getByRole("link", { name: "with real Kafka" })).toHaveAttribute("href", /evidence\/en\/#failover$/);
   const watch = row(page, "Crashes plus power loss").getByRole("link", { name: "Watch the loss" });
   await expect(watch).toBeVisible(SEARCH);
   await fits(page);
   await expectAccessible(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
   await watch.click();
   await ready(page);
   await expect(page.getByRole("status", { name: "Verdict" }).getByText(/^m\d.* lost/)).toBeInViewport();
@@ -24,16 +27,24 @@ test("the table fills by itself, and a loss opens as a story @phone", async ({ p
 
 test("zones and voters add rows, and the advice moves to three zones", async ({ page }) => {
   await open(page, "check/en/");
-  await page.getByLabel("Replicas per zone").selectOption({ label: "2 + 1" });
+  await row(page, "A zone is lost").getByRole("button", { name: "2 + 1" }).click();
   await page.getByLabel("Controllers").selectOption({ label: "on the brokers" });
   await expect(cells(page, "A zone is lost")).toContainText(["nothing lost", "stay stopped", "stay stopped"], SEARCH);
   await expect(page.getByText("One zone can hold every copy").first()).toBeVisible();
   await page.getByRole("button", { name: "Try this change" }).click(SEARCH);
-  await expect(page.getByLabel("Replicas per zone")).toHaveValue("1:a,2:b,3:c");
-  await expect(cells(page, "A zone is lost").nth(1)).toContainText("stopped for 9", SEARCH);
+  await expect(page.getByLabel("Replicas per zone")).toHaveValue("1:a,2:c,3:b");
+  await expect(cells(page, "A zone is lost").nth(1)).toContainText(/stopped for 1[12]/, SEARCH);
   await row(page, "A zone is lost").getByRole("link", { name: "Watch it" }).click();
   await ready(page);
-  await expect(page.getByText("The active controller is assumed to survive")).toBeVisible();
+  await expect(page.getByRole("button", { name: "Pause" })).toBeVisible();
+});
+
+test("the headline is first, states the loss's condition, and says what a setting changed", async ({ page }) => {
+  await open(page, "check/en/?eligible.leader.replicas=off");
+  await expect(page.getByText("That happens if both followers have already left the ISR.")).toBeInViewport(SEARCH);
+  await expect(page.getByText("kafka-features.sh upgrade")).toBeVisible(SEARCH);
+  await page.getByRole("radiogroup", { name: "ELR" }).getByRole("radio", { name: "on" }).check();
+  await expect(page.getByText("prevents the loss after “A machine goes silent” and “A machine loses power”")).toBeVisible(SEARCH);
 });
 
 test("another client's defaults come with its known differences", async ({ page }) => {

@@ -1,17 +1,20 @@
 //! The What if table: what each failure does to data, writes and reads.
 
+mod advice;
 mod row;
 
-use highwater_checker::Query;
 use highwater_checker::what_if::text::{self as words, RowText};
-use highwater_checker::what_if::{Incident, Report, Simulated};
-use highwater_i18n::say;
+use highwater_checker::what_if::{self, Incident, Report};
+use highwater_checker::{Query, text as ladder_words};
+use highwater_i18n::{Text, say};
 use highwater_jobs::{Request, Update};
 use leptos::prelude::*;
 
-use self::row::FailureRow;
+use self::advice::AdviceList;
+use self::row::{FailureRow, ZoneOffer};
 use super::job::{JobError, use_job};
 use crate::i18n::use_text;
+use crate::route::{Route, use_route};
 
 /// Starts at once. The durations appear first, and each search fills in Data as it ends.
 #[component]
@@ -19,22 +22,21 @@ pub fn WhatIfTable(
     /// Valid settings, which may include `broker.rack`, `voters` and `client`.
     #[prop(into)]
     settings: Signal<Query>,
-    /// The most durable plausible values of the settings that are not known.
-    #[prop(optional)]
-    alternative: Query,
-    /// Receives a suggested change when the user wants to try it. Without it there is no button.
-    #[prop(optional)]
-    on_apply: Option<Callback<Query>>,
+    /// Receives a change that the user wants to try.
+    on_apply: Callback<Query>,
 ) -> impl IntoView {
     let text = use_text();
-    let cluster = Memo::new(move |_| settings.read().cluster().unwrap_or_default());
+    let cluster = Memo::new(move |_| what_if::cluster(&settings.read()).unwrap_or_default());
     let report = RwSignal::new(Report::default());
-    let worded = RwSignal::new(Vec::<(Incident, RowText)>::new());
+    let worded = RwSignal::new(Vec::<RowText>::new());
+    let last_finished = StoredValue::new(None::<(Query, Report)>);
+    let change = RwSignal::new(None::<String>);
     let job = use_job(
         move || {
             report.set(Report::default());
             worded.set(Vec::new());
-            Some(Request::WhatIf(settings.get(), alternative.clone()))
+            change.set(None);
+            Some(Request::WhatIf(settings.get()))
         },
         move |update| {
             let Update::WhatIf(update) = update else {
@@ -42,69 +44,93 @@ pub fn WhatIfTable(
             };
             let known = report.read_untracked().rows.len();
             for row in update.rows.iter().skip(known) {
-                if let Some(run) = Simulated::of(&row.script) {
-                    let words = words::row(text, &cluster.read_untracked(), row, &run);
-                    worded.write().push((row.incident, words));
-                }
+                let words = RowText::new(text, &cluster.read_untracked(), row);
+                worded.write().extend(words);
+            }
+            if update.done {
+                let finished = (settings.get_untracked(), (*update).clone());
+                let last = last_finished.get_value();
+                change.set(last.and_then(|last| describe_change(text, &last, &finished)));
+                last_finished.set_value(Some(finished));
             }
             report.set(*update);
         },
     );
     let table = NodeRef::<leptos::html::Table>::new();
-    let advice = Memo::new(move |_| {
-        let report = report.read();
-        let changes = (report.advice.iter()).map(|advice| {
-            (
-                words::advice(text, &cluster.read(), advice),
-                Some(advice.change.clone()),
-            )
-        });
-        Vec::from_iter(changes.chain(words::no_fix(text, &report).map(|words| (words, None))))
+    let on_apply = Callback::new(move |change| {
+        // The button is about to disappear.
+        if let Some(table) = table.get() {
+            let _ = table.focus();
+        }
+        on_apply.run(change);
     });
-    let paragraph = move |(words, change): (String, Option<Query>)| {
-        let button = on_apply.zip(change).map(|(on_apply, change)| {
-            let apply = move |_| {
-                // The button is about to disappear.
-                if let Some(table) = table.get() {
-                    let _ = table.focus();
-                }
-                on_apply.run(change.clone());
-            };
-            view! { <button class="btn" on:click=apply>{say!(text, LadderApply)}</button> }
-        });
-        view! { <p class="ladder-advice"><span>{words}</span>{button}</p> }
+    let headline = Memo::new(move |_| ladder_words::headline(text, &report.read().ladder));
+    let warnings = move || {
+        let warning = |words| view! { <p class="tool-error">{words}</p> };
+        let warnings = words::warnings(text, &cluster.read());
+        warnings.into_iter().map(warning).collect_view()
     };
     let caveats = Memo::new(move |_| {
-        let mut all = words::client_differences(worded.read().iter().map(|(_, words)| words));
-        all.extend(words::caveats(text, &cluster.read(), &report.read().ladder));
+        let (cluster, report) = (cluster.read(), report.read());
+        let mut all = words::caveats(text, &cluster, &worded.read(), &report.ladder);
+        all.insert(0, words::defaults(text, &settings.read(), &cluster));
         all
     });
-    let headline =
-        Memo::new(move |_| highwater_checker::text::headline(text, &report.read().ladder));
     let headings = [
         say!(text, WhatIfFailure),
         say!(text, AnswerData),
         say!(text, AnswerWrites),
         say!(text, AnswerReads),
     ];
+    // Without racks, the zone rows offer to add them.
+    let rows = move || {
+        let cluster = cluster.read();
+        let possible = Incident::possible_in(&cluster);
+        let has_racks = !cluster.settings().broker_racks.is_empty();
+        let listed = Incident::ALL.map(|incident| (incident, possible.contains(&incident)));
+        let is_offered = |incident: Incident| incident.is_of_zone() && !has_racks;
+        Vec::from_iter(
+            listed
+                .into_iter()
+                .filter(|(of, runs)| *runs || is_offered(*of)),
+        )
+    };
+    let row = move |(incident, runs)| {
+        match runs {
+            true => view! { <FailureRow incident cluster report=report.read_only() worded=worded.read_only() /> }.into_any(),
+            false => view! { <ZoneOffer incident cluster on_apply /> }.into_any(),
+        }
+    };
     let has_durations = move || worded.read().len() == Incident::possible_in(&cluster.read()).len();
+    let evidence = use_route().href(&Route::Evidence, text.locale()) + "#failover";
     view! {
         <div class="what-if" class:what-if-failed=job.failed data-durations=has_durations>
             <JobError job />
+            <div role="status">
+                <p class="what-if-headline"><b>{say!(text, WhatIfCanItLose)}</b>" "<span>{move || headline.get()}</span></p>
+                {move || change.get().map(|words| view! { <p>{words}</p> })}
+                {warnings}
+            </div>
             <table aria-label=say!(text, LadderLabel) aria-busy=move || job.running.get().to_string() tabindex="-1" node_ref=table>
                 <thead><tr>{headings.map(|heading| view! { <th scope="col">{heading}</th> })}</tr></thead>
-                <For each=move || Incident::possible_in(&cluster.read()) key=|incident| *incident let:incident>
-                    <FailureRow incident report=report.read_only() worded=worded.read_only() />
-                </For>
+                <For each=rows key=|row| *row children=row />
             </table>
-            <Show when=move || on_apply.is_some() && cluster.read().placement().zones().is_empty()>
-                <p class="quiet">{say!(text, WhatIfZonesHint)}</p>
-            </Show>
-            <div role="status">
-                <p><b>{say!(text, WhatIfCanItLose)}</b>" "<span>{move || headline.get()}</span></p>
-                {move || advice.get().into_iter().map(paragraph).collect_view()}
-            </div>
+            <AdviceList settings report=report.read_only() on_apply />
             {move || caveats.get().into_iter().map(|words| view! { <p class="quiet">{words}</p> }).collect_view()}
+            <p class="quiet"><a href=evidence>{say!(text, WhatIfEvidence)}</a></p>
         </div>
     }
+}
+
+/// Says which settings differ between two finished tables, and what they changed.
+fn describe_change(text: &Text, old: &(Query, Report), new: &(Query, Report)) -> Option<String> {
+    let [before, after] = [&old.0, &new.0].map(|query| what_if::cluster(query).ok());
+    let either = old.0.with(&new.0);
+    let names = either.pairs().map(|(name, _)| name);
+    words::change(
+        text,
+        names,
+        [&before?, &after?],
+        &what_if::effects(&old.1, &new.1),
+    )
 }

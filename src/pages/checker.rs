@@ -28,7 +28,8 @@ pub fn CheckerPage(
     let query = RwSignal::new(parse(&search));
     Effect::watch(move || query.get(), |query, _, _| replace_url(query), false);
     let settings = Memo::new(move |_| query.read().setting_pairs().collect::<Query>());
-    let apply = Callback::new(move |change: Query| query.write().merge(&change));
+    let apply =
+        Callback::new(move |change: Query| query.update(|query| *query = query.with(&change)));
     view! {
         <main id="main" class="tool-page checker-page">
             <h1>{say!(text, CheckerTitle)}</h1>

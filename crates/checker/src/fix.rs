@@ -1,5 +1,6 @@
 //! Changes of settings that may prevent a loss. The ladder checks each one before suggesting it.
 
+use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{Acks, Settings};
 
 use crate::query::Query;
@@ -36,11 +37,14 @@ pub fn candidates(settings: &Settings) -> Vec<Query> {
     subsets.sort_by_key(Vec::len);
     let mut candidates: Vec<Query> = subsets[1..].iter().cloned().map(Query::from_iter).collect();
     if !settings.rules.elr_available {
-        let upgrade = [("kafka.version", "4.1"), elr];
+        let mut upgrade = vec![("kafka.version", "4.1"), elr];
+        if settings.rules.controller == ControllerKind::ZooKeeper {
+            upgrade.insert(0, ("rule.controller", "kraft"));
+        }
         candidates.extend(
             subsets
                 .into_iter()
-                .map(|subset| subset.into_iter().chain(upgrade).collect()),
+                .map(|subset| subset.into_iter().chain(upgrade.clone()).collect()),
         );
     }
     candidates

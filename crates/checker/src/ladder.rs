@@ -54,7 +54,8 @@ pub struct Ladder {
     settings: Settings,
     max_states: u64,
     report: LadderReport,
-    candidates: std::vec::IntoIter<Query>,
+    /// The changes that are left to try, each with the settings that it gives.
+    candidates: std::vec::IntoIter<(Query, Settings)>,
     /// See [`Ladder::or_with`].
     alternative: Query,
     /// A loss that is not reported until it has been searched for with the alternative too.
@@ -100,6 +101,8 @@ impl Ladder {
     /// `max_states` limits each search of four or more replicas. Smaller ones always finish.
     pub fn new(settings: Settings, max_states: u64) -> Ladder {
         let unacknowledged = settings.acks == Acks::None;
+        let candidates = (fix::candidates(&settings).into_iter())
+            .filter_map(|change| changed(&settings, &change).map(|new| (change, new)));
         Ladder {
             report: LadderReport {
                 unacknowledged,
@@ -107,7 +110,7 @@ impl Ladder {
                     && settings.rules.controller == ControllerKind::ZooKeeper,
                 ..LadderReport::default()
             },
-            candidates: fix::candidates(&settings).into_iter(),
+            candidates: Vec::from_iter(candidates).into_iter(),
             alternative: Query::default(),
             unconfirmed: None,
             current: None,
@@ -122,6 +125,14 @@ impl Ladder {
     pub fn or_with(self, changes: Query) -> Ladder {
         Ladder {
             alternative: changes,
+            ..self
+        }
+    }
+
+    /// Replaces the changes to try. Each has the settings that it gives.
+    pub(crate) fn with_candidates(self, candidates: Vec<(Query, Settings)>) -> Ladder {
+        Ladder {
+            candidates: candidates.into_iter(),
             ..self
         }
     }
@@ -154,20 +165,21 @@ impl Ladder {
         let open = Failure::ALL
             .into_iter()
             .find(|failure| self.report.rung(*failure).outcome.is_none());
-        let (goal, failure, changes) = match (open, self.unconfirmed.take()) {
-            (Some(failure), None) => (Goal::Rung, failure, Query::default()),
-            (Some(failure), Some(loss)) => (Goal::Confirm(loss), failure, self.alternative.clone()),
+        let (goal, failure, settings) = match (open, self.unconfirmed.take()) {
+            (Some(failure), None) => (Goal::Rung, failure, self.settings.clone()),
+            (Some(failure), Some(loss)) => {
+                let most_durable = changed(&self.settings, &self.alternative)?;
+                (Goal::Confirm(loss), failure, most_durable)
+            }
             (None, _) => {
                 let failure = self
                     .report
                     .first_loss()
                     .filter(|_| self.report.fix.is_none())?;
-                let change = self.candidates.next()?;
-                (Goal::Fix(change.clone()), failure, change)
+                let (change, settings) = self.candidates.next()?;
+                (Goal::Fix(change), failure, settings)
             }
         };
-        let mut settings = self.settings.clone();
-        names::set_all(&mut settings, &Vec::from_iter(changes.pairs())).ok()?;
         Some(Task {
             goal,
             failure,
@@ -221,6 +233,12 @@ impl Ladder {
             search.without_script().up_to(task.max_events())
         }
     }
+}
+
+fn changed(settings: &Settings, change: &Query) -> Option<Settings> {
+    let mut settings = settings.clone();
+    names::set_all(&mut settings, &Vec::from_iter(change.pairs())).ok()?;
+    Some(settings)
 }
 
 impl Iterator for Ladder {

@@ -1,5 +1,8 @@
 //! The usual placements of replicas and voters, which the form offers and the advice tries.
 
+use std::collections::BTreeMap;
+
+use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::names::VOTERS;
 use highwater_core::scenario::{Script, Voter};
 
@@ -10,7 +13,7 @@ pub const RACKS: &str = "broker.rack";
 const ZONES: [&str; 3] = ["a", "b", "c"];
 
 /// Spreads the brokers as evenly as possible over one to three zones. The earlier zones get the larger shares.
-pub fn racks(cluster: &Script, zones: usize) -> String {
+fn racks(cluster: &Script, zones: usize) -> String {
     let settings = cluster.settings();
     let spare = settings
         .brokers
@@ -19,13 +22,65 @@ pub fn racks(cluster: &Script, zones: usize) -> String {
     let of_replicas = (settings.replicas.iter().enumerate())
         .map(|(place, id)| (id, place * zones / settings.replicas.len()));
     let all = of_replicas.chain(spare.zip((0..zones).cycle()));
-    let mut racks = Vec::from_iter(all.map(|(id, zone)| (id, ZONES[zone])));
-    racks.sort();
+    print_racks(&all.map(|(id, zone)| (*id, ZONES[zone])).collect())
+}
+
+fn print_racks(racks: &BTreeMap<BrokerId, &str>) -> String {
     Vec::from_iter(racks.iter().map(|(id, zone)| format!("{id}:{zone}"))).join(",")
 }
 
+/// Broker ids as a script writes them.
+pub(crate) fn list(brokers: &[BrokerId]) -> String {
+    Vec::from_iter(brokers.iter().map(ToString::to_string)).join(",")
+}
+
+/// The zones that hold a broker.
+pub(crate) fn broker_zones(cluster: &Script) -> Vec<&str> {
+    let mut zones = cluster.placement().zones();
+    zones.retain(|zone| !cluster.placement().brokers_in(zone).is_empty());
+    zones
+}
+
+/// The brokers' zones. If there are fewer than three, the voters' zones and then new ones make up the number.
+fn three_zones(cluster: &Script) -> Vec<&str> {
+    let mut zones = cluster.placement().zones();
+    let mut unused = Vec::from_iter(ZONES.into_iter().filter(|zone| !zones.contains(zone)));
+    let missing = ZONES.len().saturating_sub(zones.len());
+    zones.extend(unused.split_off(unused.len() - missing));
+    zones.truncate(broker_zones(cluster).len().max(ZONES.len()));
+    zones
+}
+
+/// The brokers without a rack, if others have one.
+pub(crate) fn without_rack(cluster: &Script) -> Vec<BrokerId> {
+    let settings = cluster.settings();
+    let lacks_rack = |broker: &BrokerId| {
+        !settings.broker_racks.is_empty() && cluster.placement().zone_of(*broker).is_none()
+    };
+    Vec::from_iter(settings.brokers.iter().copied().filter(lacks_rack))
+}
+
+/// The racks to offer, each with a label such as "2 + 1". The cluster's own replace the usual ones with that label.
+pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
+    let choice = |placed: &Script| {
+        let mut counts = replicas_per_zone(placed);
+        counts.sort_by(|a, b| b.cmp(a));
+        let label = Vec::from_iter(counts.iter().map(usize::to_string)).join(" + ");
+        Some((placed.get(RACKS)?, label)).filter(|_| !counts.is_empty())
+    };
+    let own = choice(cluster).filter(|_| without_rack(cluster).is_empty());
+    let usual = |zones| {
+        let mut placed = cluster.clone();
+        placed.set(RACKS, &racks(cluster, zones)).ok()?;
+        let usual = choice(&placed)?;
+        Some(own.clone().filter(|own| own.1 == usual.1).unwrap_or(usual))
+    };
+    let most = cluster.settings().replicas.len().min(ZONES.len());
+    (1..=most).rev().filter_map(usual).collect()
+}
+
 /// The number of replicas in each zone that has any.
-pub fn replicas_per_zone(cluster: &Script) -> Vec<usize> {
+fn replicas_per_zone(cluster: &Script) -> Vec<usize> {
     let count = |zone| {
         let brokers = cluster.placement().brokers_in(zone);
         brokers
@@ -37,26 +92,79 @@ pub fn replicas_per_zone(cluster: &Script) -> Vec<usize> {
     counts.filter(|count| *count > 0).collect()
 }
 
-/// Voters on the first three brokers.
+/// Voters on three brokers, in different zones where possible.
 pub fn voters_on_brokers(cluster: &Script) -> String {
-    let brokers = cluster.settings().brokers.iter().take(3);
-    Vec::from_iter(brokers.map(ToString::to_string)).join(",")
+    let placement = cluster.placement();
+    let is_first_in_zone = |broker: BrokerId| {
+        (placement.zone_of(broker)).is_some_and(|zone| placement.brokers_in(zone)[0] == broker)
+    };
+    let mut brokers = cluster.settings().brokers.clone();
+    brokers.sort_by_key(|broker| !is_first_in_zone(*broker));
+    brokers.truncate(3);
+    brokers.sort();
+    list(&brokers)
 }
 
 /// Three separate controllers, spread over `sites` zones. The brokers' zones are used first.
 pub fn separate_voters(cluster: &Script, sites: usize) -> String {
-    let mut zones = Vec::new();
-    let racks = cluster
-        .settings()
-        .broker_racks
-        .iter()
-        .map(|(_, zone)| zone.as_str());
-    for zone in racks.chain(ZONES) {
-        if !zones.contains(&zone) {
-            zones.push(zone);
-        }
-    }
+    let zones = three_zones(cluster);
     Vec::from_iter((0..3).map(|place| format!("zone:{}", zones[place * sites / 3]))).join(",")
+}
+
+/// The settings that give the partition `factor` replicas, over at least three zones if `spread`.
+///
+/// It prefers a reassignment to an existing broker, then moving a broker to another zone, then a new broker.
+pub(crate) fn reassignment(cluster: &Script, factor: usize, spread: bool) -> Query {
+    let settings = cluster.settings();
+    let (zones, per_zone) = match spread {
+        true => {
+            let zones = three_zones(cluster);
+            let per_zone = factor.div_ceil(zones.len());
+            (zones, per_zone)
+        }
+        false => (broker_zones(cluster), factor),
+    };
+    let old_racks = BTreeMap::from_iter(settings.broker_racks.iter().map(|(id, z)| (*id, &**z)));
+    let (mut racks, mut brokers) = (old_racks.clone(), settings.brokers.clone());
+    let mut replicas = Vec::new();
+    while replicas.len() < factor {
+        let load = |zone: Option<&&str>| {
+            let inside = replicas.iter().filter(|broker| racks.get(broker) == zone);
+            inside.count()
+        };
+        let all = settings.replicas.iter().chain(&settings.brokers).copied();
+        let mut free = all.filter(|broker| !replicas.contains(broker));
+        let with_room = free.clone().filter(|id| load(racks.get(id)) < per_zone);
+        let cost = |id: &BrokerId| (!settings.replicas.contains(id), load(racks.get(id)));
+        if let Some(broker) = with_room.min_by_key(cost) {
+            replicas.push(broker);
+            continue;
+        }
+        let broker = free.next().unwrap_or_else(|| {
+            let new = BrokerId(brokers.iter().map(|id| id.0 + 1).max().unwrap_or(1));
+            brokers.push(new);
+            new
+        });
+        let emptiest = zones.iter().min_by_key(|zone| load(Some(zone)));
+        racks.extend(emptiest.map(|zone| (broker, *zone)));
+        replicas.push(broker);
+    }
+    let old_place = |id: &BrokerId| settings.replicas.iter().position(|old| old == id);
+    replicas.sort_by_key(|id| old_place(id).unwrap_or(usize::MAX));
+
+    let mut change = Query::default();
+    if replicas != settings.replicas {
+        let is_numbered = replicas.iter().zip(1..).all(|(id, number)| id.0 == number);
+        match is_numbered && factor != settings.replicas.len() {
+            true => change.set("replication.factor", &factor.to_string()),
+            false => change.set("replicas", &list(&replicas)),
+        }
+        change.set("brokers", &list(&brokers));
+    }
+    if racks != old_racks {
+        change.set(RACKS, &print_racks(&racks));
+    }
+    change
 }
 
 /// Changes the replication factor, and places the new brokers in as many zones and with as many voters as before.

@@ -19,5 +19,5 @@ pub mod what_if;
 pub use failure::Failure;
 pub use ladder::{BOUNDS, Ladder, LadderReport};
 pub use query::{InvalidParameter, Query};
-pub use search::{Outcome, Search, SearchReport};
+pub use search::{LossCondition, Outcome, Search, SearchReport};
 pub use shared::SharedSearches;

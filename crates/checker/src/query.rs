@@ -1,8 +1,9 @@
 //! The parameters of the checker page's URL.
 
 use highwater_core::check::{Bounds, Budget, Fault, NoBudget, Property, Question};
+use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::settings::Settings;
-use highwater_core::scenario::{Expected, Script, SettingError, names};
+use highwater_core::scenario::{Expected, Script, SettingError, Voter, names, time};
 use serde::{Deserialize, Serialize};
 
 use crate::layout;
@@ -25,7 +26,7 @@ pub struct InvalidParameter {
     pub error: SettingError,
 }
 
-/// Settings by their Kafka names, plus `faults`, `records`, `epochs` and `property`. Invalid values are kept.
+/// Settings by their names in scripts, plus `faults`, `records`, `epochs` and `property`. Invalid values are kept.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Query(Vec<(String, String)>);
 
@@ -36,17 +37,6 @@ impl<N: AsRef<str>, V: AsRef<str>> FromIterator<(N, V)> for Query {
             query.set(name.as_ref(), value.as_ref());
         }
         query
-    }
-}
-
-impl From<&Script> for Query {
-    /// The script's settings, voters and client.
-    fn from(script: &Script) -> Query {
-        let text = script.to_string();
-        let pairs = text
-            .lines()
-            .filter_map(|line| line.strip_prefix("set ")?.split_once('='));
-        pairs.collect()
     }
 }
 
@@ -71,6 +61,10 @@ impl Query {
 
     /// Sets or replaces a parameter.
     pub fn set(&mut self, name: &str, value: &str) {
+        // Zero means "no timeout" only under librdkafka's name.
+        if (name, value) == ("message.timeout.ms", "0") {
+            return self.set(name, &time::LONGEST.to_string());
+        }
         let name = names::find(name).map_or(name, |setting| setting.name);
         match name {
             "replication.factor" => self.remove("replicas"),
@@ -83,14 +77,14 @@ impl Query {
         }
     }
 
-    /// Sets every parameter of `change`. A new replication factor also replaces the list of brokers.
-    pub fn merge(&mut self, change: &Query) {
-        for (name, value) in change.pairs() {
-            match name {
-                "replication.factor" => layout::set_replication_factor(self, value),
-                _ => self.set(name, value),
-            }
-        }
+    /// The same parameters, with those of `change` set or replaced.
+    pub fn with(&self, change: &Query) -> Query {
+        self.pairs().chain(change.pairs()).collect()
+    }
+
+    /// Whether a parameter is given.
+    pub fn has(&self, name: &str) -> bool {
+        self.pairs().any(|(other, _)| other == name)
     }
 
     /// Removes a parameter.
@@ -159,6 +153,31 @@ impl Query {
 
     /// The valid settings, and the first invalid one.
     pub(crate) fn resolve(&self) -> (Script, Option<InvalidParameter>) {
+        let (cluster, error) = self.valid_settings();
+        match error.as_ref().and_then(|_| self.with_implied_brokers()) {
+            Some(cluster) => (cluster, None),
+            None => (cluster, error),
+        }
+    }
+
+    /// Adds the brokers that only vote or have a rack, as in `rf=2 voters=1,2,3`. A gap in the ids is likelier a mistake.
+    fn with_implied_brokers(&self) -> Option<Script> {
+        let with_count = |count| {
+            let brokers = Vec::from_iter((1..).map(BrokerId).take(count));
+            let pair = Query::from_iter([("brokers", layout::list(&brokers))]);
+            let (cluster, error) = pair.with(self).valid_settings();
+            let is_named = |broker: &BrokerId| {
+                let placement = cluster.placement();
+                cluster.settings().replicas.contains(broker)
+                    || placement.voters().contains(&Voter::Broker(*broker))
+                    || placement.zone_of(*broker).is_some()
+            };
+            (error.is_none() && brokers.iter().all(is_named)).then_some(cluster)
+        };
+        (2..=names::MAX_BROKERS).find_map(with_count)
+    }
+
+    fn valid_settings(&self) -> (Script, Option<InvalidParameter>) {
         let mut pairs: Vec<_> = self.setting_pairs().collect();
         let (mut cluster, mut first) = (Script::default(), None);
         while let Err(mut errors) = cluster.set_all(&pairs) {

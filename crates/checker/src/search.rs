@@ -1,6 +1,7 @@
 //! One search for one property, run in slices.
 
-use highwater_core::check::{Answer, Checker, Property, Question};
+use highwater_core::check::{Answer, Checker, Counterexample, Property, Question};
+use highwater_core::kafka::ids::BrokerSet;
 use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::scenario::print;
 use serde::{Deserialize, Serialize};
@@ -30,6 +31,39 @@ pub enum Outcome {
     DependsOn(Vec<String>),
 }
 
+/// The state of the followers that a loss needs besides its faults.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum LossCondition {
+    /// Running followers fell behind and left the ISR.
+    LeftIsr {
+        /// How many left.
+        count: usize,
+        /// How many the partition has.
+        followers: usize,
+    },
+    /// The leader acknowledged the record before the followers had fetched it.
+    NotFetched,
+}
+
+impl LossCondition {
+    fn of(loss: &Counterexample, settings: &Settings) -> Option<LossCondition> {
+        let mut left = BrokerSet::default();
+        for (before, after) in loss.snapshots.iter().zip(&loss.snapshots[1..]) {
+            if before.partition.leader == after.partition.leader {
+                let removed = before.partition.isr.minus(&after.partition.isr);
+                for broker in removed.minus(&after.fenced).iter() {
+                    left.insert(broker);
+                }
+            }
+        }
+        let (count, followers) = (left.len(), settings.replicas.len() - 1);
+        if count > 0 {
+            return Some(LossCondition::LeftIsr { count, followers });
+        }
+        (settings.acks == Acks::Leader && followers > 0).then_some(LossCondition::NotFetched)
+    }
+}
+
 /// The state of a search.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SearchReport {
@@ -43,6 +77,8 @@ pub struct SearchReport {
     pub bytes: u64,
     /// Set in the last report.
     pub outcome: Option<Outcome>,
+    /// What else the shortest violation needs, if anything.
+    pub condition: Option<LossCondition>,
 }
 
 impl SearchReport {
@@ -129,13 +165,18 @@ impl Iterator for Search {
                 // A shallow search is smaller than a usual slice.
                 let progress = checker.advance(max_depth.map_or(SLICE, |_| SLICE / 20));
                 let is_deep_enough = max_depth.is_some_and(|depth| progress.depth >= depth);
+                let has_ended = progress.done || is_deep_enough || progress.states >= *max_states;
+                let found = (checker.found().iter())
+                    .find(|found| has_ended && *with_script && found.property == *property);
+                let example = found.map(|found| checker.counterexample(found));
+                let settings = &checker.question().settings;
                 SearchReport {
                     states: progress.states,
                     depth: progress.depth,
                     queued: progress.queue,
                     bytes: progress.bytes,
-                    outcome: (progress.done || is_deep_enough || progress.states >= *max_states)
-                        .then(|| outcome(checker, *property, *with_script)),
+                    outcome: has_ended.then(|| outcome(checker, *property, example.as_ref())),
+                    condition: example.and_then(|loss| LossCondition::of(&loss, settings)),
                 }
             }
         };
@@ -157,26 +198,19 @@ fn can_acknowledge(settings: &Settings) -> bool {
     }
 }
 
-fn outcome(checker: &Checker, property: Property, with_script: bool) -> Outcome {
+fn outcome(checker: &Checker, property: Property, example: Option<&Counterexample>) -> Outcome {
     match checker.answer(property) {
         Answer::Holds { .. } => Outcome::Safe,
         Answer::Unknown { none_up_to } => Outcome::Unknown(none_up_to),
         Answer::Violated { length } => Outcome::Violated {
             events: length,
-            script: with_script.then(|| script(checker, property)).flatten(),
+            script: example.and_then(|example| script(checker, example)),
         },
     }
 }
 
-fn script(checker: &Checker, property: Property) -> Option<String> {
-    let found = checker
-        .found()
-        .iter()
-        .find(|found| found.property == property)?;
-    let mut scenario = checker
-        .counterexample(found)
-        .scenario(checker.question())
-        .ok()?;
+fn script(checker: &Checker, example: &Counterexample) -> Option<String> {
+    let mut scenario = example.scenario(checker.question()).ok()?;
     scenario.title.clear();
     Some(print(&scenario))
 }

@@ -1,11 +1,11 @@
 //! The ladder's results in words, for the page and the command line.
 
-use highwater_i18n::{Text, say};
+use highwater_i18n::{Text, kafka_names, say};
 
 use crate::failure::Failure;
 use crate::ladder::{BOUNDS, LadderReport};
 use crate::query::Query;
-use crate::search::Outcome;
+use crate::search::{LossCondition, Outcome};
 
 /// The name of a rung.
 pub fn failure(text: &Text, failure: Failure) -> String {
@@ -26,12 +26,28 @@ pub fn outcome(text: &Text, outcome: Option<&Outcome>) -> String {
         Some(Outcome::Violated { .. }) => say!(text, RungLoses),
         Some(Outcome::Unknown(events)) => say!(text, RungUnknown, n = *events),
         Some(Outcome::NothingAcknowledged) => say!(text, RungNoWrites),
-        Some(Outcome::DependsOn(names)) => say!(text, RungDependsOn, names = names.join(", ")),
+        Some(Outcome::DependsOn(names)) => {
+            let names = Vec::from_iter(names.iter().map(|name| kafka_names::name(text, name)));
+            say!(text, RungDependsOn, names = names.join(", "))
+        }
         Some(Outcome::Unsupported(reason)) => say!(text, CheckerUnsupported, reason = *reason),
     }
 }
 
-/// The answer in one sentence.
+/// Words what else the shortest loss of a rung needs, such as "if both followers have already left the ISR".
+pub fn loss_condition(text: &Text, report: &LadderReport, failure: Failure) -> Option<String> {
+    let rung = report.rung(failure);
+    Some(match rung.condition.filter(|_| rung.is_violated())? {
+        LossCondition::NotFetched => say!(text, LossIfNotFetched),
+        LossCondition::LeftIsr { count, followers } => match (count, followers) {
+            (1, _) => say!(text, LossIfOneLeft),
+            (2, 2) => say!(text, LossIfBothLeft),
+            _ => say!(text, LossIfSeveralLeft, n = count),
+        },
+    })
+}
+
+/// The answer, and what else the first loss needs.
 pub fn headline(text: &Text, report: &LadderReport) -> String {
     let all = |outcome: Outcome| {
         report
@@ -39,7 +55,7 @@ pub fn headline(text: &Text, report: &LadderReport) -> String {
             .iter()
             .all(|rung| rung.outcome.as_ref() == Some(&outcome))
     };
-    match report.first_loss() {
+    let answer = match report.first_loss() {
         Some(_) if report.unacknowledged => say!(text, LadderUnacknowledged),
         Some(Failure::OneCrash) => say!(text, LadderOneCrash),
         Some(Failure::NetworkPartition) => say!(text, LadderPartition),
@@ -56,14 +72,21 @@ pub fn headline(text: &Text, report: &LadderReport) -> String {
                 depends => outcome(text, depends),
             }
         }
-    }
+    };
+    let condition = (report.first_loss())
+        .and_then(|failure| loss_condition(text, report, failure))
+        .map(|condition| say!(text, LadderCondition, condition = condition));
+    text.sentences([answer].into_iter().chain(condition))
 }
 
 /// The suggested change, once the ladder has finished with a loss.
 pub fn advice(text: &Text, report: &LadderReport) -> Option<String> {
     let rung = failure(text, report.first_loss().filter(|_| report.done)?);
     Some(match &report.fix {
-        Some(change) => say!(text, LadderFix, failure = rung, change = settings(change)),
+        Some(change) => {
+            let change = kafka_names::settings(text, change.pairs());
+            say!(text, LadderFix, failure = rung, change = change)
+        }
         None if report.fix_unfinished => return None,
         None => say!(text, LadderNoFix, failure = rung),
     })
@@ -74,14 +97,18 @@ pub fn caveats(text: &Text, report: &LadderReport) -> String {
     if report.unacknowledged {
         return say!(text, LadderSentRecords);
     }
-    let bounds = say!(
+    let zookeeper = report.approximate.then(|| say!(text, LadderZooKeeper));
+    text.sentences([bounds(text)].into_iter().chain(zookeeper))
+}
+
+/// The bounds of every rung.
+pub fn bounds(text: &Text) -> String {
+    say!(
         text,
         LadderBounds,
         records = u32::from(BOUNDS.records),
         epochs = u32::from(BOUNDS.epochs)
-    );
-    let zookeeper = report.approximate.then(|| say!(text, LadderZooKeeper));
-    text.sentences([bounds].into_iter().chain(zookeeper))
+    )
 }
 
 /// Settings as `name=value, name=value`.

@@ -3,6 +3,8 @@
 //! The durations come from the worst of a few simulated runs, and the [`Ladder`] decides what can be lost.
 
 mod advice;
+mod defaults;
+mod effect;
 mod incident;
 mod lagging;
 mod scripts;
@@ -10,15 +12,18 @@ mod simulated;
 pub mod text;
 
 use highwater_core::scenario::Script;
+use highwater_summary::Part;
 use serde::{Deserialize, Serialize};
 
 pub use advice::{Advice, Problem};
+pub use defaults::cluster;
+pub use effect::{Effect, effects};
 pub use incident::Incident;
 pub use lagging::Lagging;
 pub use simulated::Simulated;
 
 use crate::ladder::{Ladder, LadderReport};
-use crate::query::Query;
+use crate::query::{InvalidParameter, Query};
 use crate::retell::retell;
 use crate::search::Outcome;
 
@@ -29,6 +34,10 @@ pub struct Row {
     pub incident: Incident,
     /// The untitled script of its worst run.
     pub script: String,
+    /// The run that is worst for writes, if that is another one.
+    pub worst_writes: Option<String>,
+    /// The run that is worst for reads, if that is another one.
+    pub worst_reads: Option<String>,
     /// For the loss of a zone, the worst run in which the zone goes silent instead of crashing.
     pub silent: Option<String>,
     /// For a failure of a zone, what changes if the other zones' followers had left the ISR.
@@ -38,16 +47,28 @@ pub struct Row {
 impl Row {
     /// Runs the variants of a failure. Returns `None` if it cannot happen in this cluster.
     pub fn new(incident: Incident, cluster: &Script) -> Option<Row> {
-        let worst = |variants| Some(Simulated::worst(variants)?.script);
-        let is_zone = incident == Incident::Zone;
+        let (script, [worst_writes, worst_reads]) =
+            simulated::worst(scripts::variants(incident, cluster))?;
+        let silent = (incident == Incident::Zone)
+            .then(|| simulated::worst(scripts::silent_zones(cluster)))
+            .flatten();
         Some(Row {
             incident,
-            script: worst(scripts::variants(incident, cluster))?,
-            silent: is_zone
-                .then(|| worst(scripts::zone_failures(cluster, "blackhole")))
-                .flatten(),
+            script,
+            worst_writes,
+            worst_reads,
+            silent: silent.map(|(script, _)| script),
             lagging: Lagging::new(incident, cluster),
         })
+    }
+
+    /// The script of the run that is worst for one part, unless that is the row's own.
+    pub fn worst_for(&self, part: Part) -> Option<&str> {
+        match part {
+            Part::Writes => self.worst_writes.as_deref(),
+            Part::Reads => self.worst_reads.as_deref(),
+            _ => None,
+        }
     }
 }
 
@@ -66,6 +87,7 @@ pub struct Report {
 
 /// Yields a [`Report`] after each row, and then after each slice of the searches.
 pub struct WhatIf {
+    query: Query,
     cluster: Script,
     incidents: std::vec::IntoIter<Incident>,
     ladder: Ladder,
@@ -73,22 +95,17 @@ pub struct WhatIf {
 }
 
 impl WhatIf {
-    /// `cluster` is a script without steps. `max_states` limits each search of four or more replicas.
-    pub fn new(cluster: Script, max_states: u64) -> WhatIf {
-        WhatIf {
+    /// `max_states` limits each search of four or more replicas. See [`cluster`] for the settings that are not given.
+    pub fn new(query: Query, max_states: u64) -> Result<WhatIf, InvalidParameter> {
+        let cluster = cluster(&query)?;
+        let ladder = Ladder::new(cluster.settings().clone(), max_states);
+        Ok(WhatIf {
             incidents: Incident::possible_in(&cluster).into_iter(),
-            ladder: Ladder::new(cluster.settings().clone(), max_states),
+            ladder: ladder.with_candidates(advice::against_loss(&query, &cluster)),
             report: Report::default(),
             cluster,
-        }
-    }
-
-    /// See [`Ladder::or_with`]. The durations are those of the cluster's own settings.
-    pub fn or_with(self, changes: Query) -> WhatIf {
-        WhatIf {
-            ladder: self.ladder.or_with(changes),
-            ..self
-        }
+            query,
+        })
     }
 
     /// Takes the ladder's new results, and retells each new counterexample.
@@ -121,7 +138,7 @@ impl Iterator for WhatIf {
         } else if let Some(ladder) = self.ladder.next() {
             self.record(ladder);
         } else {
-            self.report.advice = advice::all(&self.cluster, &self.report);
+            self.report.advice = advice::all(&self.query, &self.cluster, &self.report);
             self.report.done = true;
         }
         Some(self.report.clone())

@@ -75,7 +75,7 @@ fn each_weak_setting_fails_on_its_rung_and_gets_its_fix() {
         (
             "version=2.8&rf=2",
             "...xx",
-            "kafka.version=4.1, eligible.leader.replicas=on",
+            "rule.controller=kraft, kafka.version=4.1, eligible.leader.replicas=on",
         ),
     ] {
         let report = climb(settings);

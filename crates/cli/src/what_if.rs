@@ -1,15 +1,14 @@
 //! `highwater what-if`: what each failure does to data, writes and reads.
 
-use highwater_checker::Outcome;
 use highwater_checker::what_if::text::{self as words, Cell, RowText};
-use highwater_checker::what_if::{Lagging, Report, Row, Simulated, WhatIf};
+use highwater_checker::what_if::{self, Advice, Lagging, Report, Row, Simulated, WhatIf};
+use highwater_checker::{InvalidParameter, Outcome, Query, text as ladder_words};
 use highwater_core::scenario::Script;
-use highwater_i18n::answer::AnswerJson;
-use highwater_i18n::warnings::{Severity, warnings};
+use highwater_i18n::answer::{AnswerJson, Part};
 use highwater_i18n::{Text, say};
 use serde_json::{Value, json};
 
-use crate::error::Result;
+use crate::error::{Error, Result};
 use crate::overrides::Overrides;
 use crate::terminal::{self, ProgressLine};
 
@@ -25,102 +24,139 @@ pub struct Args {
     json: bool,
 }
 
-/// A row with its run and its words.
-struct Worded<'a> {
-    row: &'a Row,
-    run: Simulated,
-    words: RowText,
+/// A finished table.
+struct Table {
+    text: Text,
+    query: Query,
+    cluster: Script,
+    report: Report,
+    rows: Vec<RowText>,
 }
 
 impl Args {
     pub fn execute(self) -> Result {
-        let (mut cluster, text) = (Script::default(), Text::english());
-        self.overrides.apply_to_script(&mut cluster, &"what-if")?;
-        for warning in warnings(&text, &highwater_core::sim::run(cluster.scenario())) {
-            if warning.severity == Severity::Warning {
-                terminal::warn(&format!("warning: {}", warning.text));
-            }
+        // A later `--set` replaces an earlier one, so that advice can be appended to the command.
+        let query = Query::from_iter(self.overrides.pairs.iter().cloned());
+        if query.is_custom() || query.cluster().is_err() {
+            // This reports every mistake, as the user spelled it.
+            (self.overrides).apply_to_script(&mut Script::default(), &"what-if")?;
+        }
+        let invalid = |error: InvalidParameter| Error::Input(format!("--set {error}"));
+        let (text, cluster) = (Text::english(), what_if::cluster(&query).map_err(invalid)?);
+        for warning in words::warnings(&text, &cluster) {
+            terminal::warn(&format!("warning: {warning}"));
         }
         let mut progress = ProgressLine::start();
-        let reports = WhatIf::new(cluster.clone(), self.states).inspect(move |report| {
+        let reports = WhatIf::new(query.clone(), self.states).map_err(invalid)?;
+        let reports = reports.inspect(move |report| {
             let states: u64 = report.ladder.rungs.iter().map(|rung| rung.states).sum();
             progress.update(&format!("Searching: {states} states"));
         });
         let report = reports.last().unwrap_or_default();
-        let rows = Vec::from_iter(report.rows.iter().filter_map(|row| {
-            let run = Simulated::of(&row.script)?;
-            let mut words = words::row(&text, &cluster, row, &run);
-            words.data =
-                words::searched_data(&text, row.incident, &report.ladder).unwrap_or(words.data);
-            Some(Worded { row, run, words })
-        }));
+        let rows = (report.rows.iter()).filter_map(|row| RowText::new(&text, &cluster, row));
+        let table = Table {
+            rows: rows.collect(),
+            text,
+            query,
+            cluster,
+            report,
+        };
         if self.json {
-            terminal::print_json(&to_json(&text, &cluster, &report, &rows))
+            terminal::print_json(&table.to_json())
         } else {
-            terminal::print(&table(&text, &cluster, &report, &rows))
+            terminal::print(&(table.lines().join("\n") + "\n"))
         }
     }
 }
 
-fn table(text: &Text, cluster: &Script, report: &Report, rows: &[Worded<'_>]) -> String {
-    let mut out = String::new();
-    for Worded { row, words, .. } in rows {
-        let (name, help) = (
-            words::name(text, row.incident),
-            words::help(text, row.incident),
-        );
-        out += &format!("{name}. {help}\n");
-        for (name, cell) in [
-            (say!(text, AnswerData), &words.data),
-            (say!(text, AnswerWrites), &words.writes),
-            (say!(text, AnswerReads), &words.reads),
-        ] {
-            out += &format!("  {name:<7} {}\n", with_note(cell));
+impl Table {
+    fn lines(&self) -> Vec<String> {
+        let (text, ladder) = (&self.text, &self.report.ladder);
+        let mut lines = vec![
+            text.sentences([
+                say!(text, WhatIfCanItLose),
+                ladder_words::headline(text, ladder),
+            ]),
+            String::new(),
+            words::settings(text, &self.query, &self.cluster),
+            words::defaults(text, &self.query, &self.cluster),
+            String::new(),
+        ];
+        for row in &self.rows {
+            let help = words::help(text, &self.cluster, row.incident);
+            lines.push(format!("{}. {help}", words::name(text, row.incident)));
+            for (name, cell) in [
+                (say!(text, AnswerData), &row.data(text, ladder)),
+                (say!(text, AnswerWrites), &row.writes),
+                (say!(text, AnswerReads), &row.reads),
+            ] {
+                lines.push(format!("  {name:<7} {}", with_note(cell)));
+            }
+            lines.extend(self.notes(row).iter().map(|note| format!("  {note}")));
+            lines.push(String::new());
         }
-        for note in &words.notes {
-            out += &format!("  {}\n", note.text);
+        let advice = self.report.advice.iter();
+        for advice in advice.filter_map(|advice| words::advice(text, &self.query, advice)) {
+            lines.push(advice.goal);
+            lines.extend(advice.steps.iter().map(|step| format!("  - {step}")));
+            lines.extend([advice.costs, String::new()]);
         }
-        out.push('\n');
+        lines.extend(words::no_fix(text, &self.report));
+        lines.extend(self.caveats());
+        lines
     }
-    let advice = report
-        .advice
-        .iter()
-        .map(|advice| words::advice(text, cluster, advice));
-    for paragraph in advice
-        .chain(words::no_fix(text, report))
-        .chain(caveats(text, cluster, report, rows))
-    {
-        out += &format!("{paragraph}\n");
+
+    fn notes(&self, row: &RowText) -> Vec<String> {
+        let timeouts = Some(row.timeouts.clone()).filter(|words| !words.is_empty());
+        let notes = row.notes(&self.text, &self.report.ladder).into_iter();
+        Vec::from_iter(timeouts.into_iter().chain(notes.map(|note| note.text)))
     }
-    out
-}
 
-fn with_note(cell: &Cell) -> String {
-    match cell.note.as_str() {
-        "" => cell.value.clone(),
-        note => format!("{} ({note})", cell.value),
+    fn caveats(&self) -> Vec<String> {
+        let ladder = &self.report.ladder;
+        let mut caveats = words::caveats(&self.text, &self.cluster, &self.rows, ladder);
+        caveats.extend((!ladder.unacknowledged).then(|| ladder_words::bounds(&self.text)));
+        caveats
     }
-}
 
-fn caveats(text: &Text, cluster: &Script, report: &Report, rows: &[Worded<'_>]) -> Vec<String> {
-    let mut caveats = words::client_differences(rows.iter().map(|row| &row.words));
-    caveats.extend(words::caveats(text, cluster, &report.ladder));
-    caveats
-}
+    fn to_json(&self) -> Value {
+        let (text, query, cluster) = (&self.text, &self.query, &self.cluster);
+        let failures = self.report.rows.iter().zip(&self.rows);
+        let advice = |advice: &Advice| {
+            let pairs = advice.change.pairs();
+            let change = pairs.map(|(name, value)| (name.into(), value.into()));
+            json!({
+                "failure": advice.incident,
+                "problem": advice.problem,
+                "change": serde_json::Map::from_iter(change),
+                "text": words::advice(text, query, advice).map(|words| words.paragraph(text)),
+            })
+        };
+        json!({
+            "headline": ladder_words::headline(text, &self.report.ladder),
+            "settings": text.sentences([
+                words::settings(text, query, cluster),
+                words::defaults(text, query, cluster),
+            ]),
+            "warnings": words::warnings(text, cluster),
+            "failures": Vec::from_iter(failures.map(|(row, words)| self.failure_json(row, words))),
+            "advice": Vec::from_iter(self.report.advice.iter().map(advice)),
+            "notes": self.caveats(),
+        })
+    }
 
-fn to_json(text: &Text, cluster: &Script, report: &Report, rows: &[Worded<'_>]) -> Value {
-    let failure = |Worded { row, run, words }: &Worded<'_>| {
-        let search = words::search_outcome(row.incident, &report.ladder)
-            .flatten()
-            .map(|outcome| {
-                let result = match outcome {
-                    Outcome::Safe => "holds",
-                    Outcome::Violated { .. } => "violated",
-                    Outcome::NothingAcknowledged => "nothing_acknowledged",
-                    _ => "unknown",
-                };
-                json!({ "result": result, "scenario": words.data.script })
-            });
+    fn failure_json(&self, row: &Row, words: &RowText) -> Value {
+        let ladder = &self.report.ladder;
+        let search = row.incident.deciding_search(ladder).map(|rung| {
+            let (result, scenario) = match &ladder.rung(rung).outcome {
+                Some(Outcome::Safe) => ("holds", None),
+                Some(Outcome::Violated { script, .. }) => ("violated", script.as_ref()),
+                Some(Outcome::NothingAcknowledged) => ("nothing_acknowledged", None),
+                _ => ("unknown", None),
+            };
+            let condition = ladder_words::loss_condition(&self.text, ladder, rung);
+            json!({ "result": result, "scenario": scenario, "condition": condition })
+        });
         let lagging = row.lagging.as_ref().map(|lagging| {
             let result = match lagging {
                 Lagging::Spread => "two_zones",
@@ -129,24 +165,29 @@ fn to_json(text: &Text, cluster: &Script, report: &Report, rows: &[Worded<'_>]) 
             };
             json!({ "result": result, "scenario": lagging.script() })
         });
-        let silent = row.silent.as_deref().and_then(Simulated::of);
+        let answer = |script: &str| Some(AnswerJson::from(&Simulated::of(script)?.answer));
+        let run = |script: &str| json!({ "answer": answer(script), "scenario": script });
+        let of_client = [("writes", &words.writes), ("reads", &words.reads)]
+            .into_iter()
+            .filter_map(|(name, cell)| cell.depends_on_client.then_some(name));
         json!({
             "failure": row.incident,
-            "answer": AnswerJson::from(&run.answer),
+            "answer": answer(&row.script),
             "scenario": row.script,
+            "worst_writes": row.worst_for(Part::Writes).map(run),
+            "worst_reads": row.worst_for(Part::Reads).map(run),
+            "depends_on_client": Vec::from_iter(of_client),
             "search": search,
             "lagging": lagging,
-            "silent": silent.map(|run| json!({ "answer": AnswerJson::from(&run.answer), "scenario": run.script })),
-            "notes": Vec::from_iter(words.notes.iter().map(|note| &note.text)),
+            "silent": row.silent.as_deref().map(run),
+            "notes": self.notes(words),
         })
-    };
-    let advice = report.advice.iter().map(|advice| {
-        let change = serde_json::Map::from_iter(advice.change.pairs().map(|(name, value)| (name.into(), value.into())));
-        json!({ "failure": advice.incident, "change": change, "text": words::advice(text, cluster, advice) })
-    });
-    json!({
-        "failures": Vec::from_iter(rows.iter().map(failure)),
-        "advice": Vec::from_iter(advice),
-        "notes": caveats(text, cluster, report, rows),
-    })
+    }
+}
+
+fn with_note(cell: &Cell) -> String {
+    match cell.note.as_str() {
+        "" => cell.value.clone(),
+        note => format!("{} ({note})", cell.value),
+    }
 }

@@ -18,8 +18,8 @@ const MAX_SEARCH_STATES: u64 = 30_000_000;
 /// A job to start.
 #[derive(Serialize, Deserialize)]
 pub enum Request {
-    /// The What if table for these settings, and the changes for [`WhatIf::or_with`].
-    WhatIf(Query, Query),
+    /// The What if table for these settings.
+    WhatIf(Query),
     /// A custom search.
     Search(Query),
     /// Reads and analyzes pasted text.
@@ -44,10 +44,8 @@ impl Request {
     /// Starts the job. An invalid query yields nothing; the page reports those itself.
     pub fn start(self) -> Job {
         match self {
-            Request::WhatIf(query, alternative) => {
-                let table = query
-                    .cluster()
-                    .map(|cluster| WhatIf::new(cluster, MAX_LADDER_STATES).or_with(alternative));
+            Request::WhatIf(query) => {
+                let table = WhatIf::new(query, MAX_LADDER_STATES);
                 Box::new(
                     table
                         .into_iter()

@@ -2,6 +2,8 @@
 
 use highwater_checker::what_if::text::{self as words, Cell, Note, RowText};
 use highwater_checker::what_if::{Incident, Report};
+use highwater_checker::{Query, layout};
+use highwater_core::scenario::Script;
 use highwater_i18n::answer::Severity;
 use highwater_i18n::say;
 use leptos::prelude::*;
@@ -12,15 +14,14 @@ use crate::i18n::use_text;
 #[component]
 pub fn FailureRow(
     incident: Incident,
+    cluster: Memo<Script>,
     report: ReadSignal<Report>,
-    worded: ReadSignal<Vec<(Incident, RowText)>>,
+    worded: ReadSignal<Vec<RowText>>,
 ) -> impl IntoView {
     let text = use_text();
     let row = Memo::new(move |_| {
         let rows = worded.read();
-        rows.iter()
-            .find(|(of, _)| *of == incident)
-            .map(|(_, row)| row.clone())
+        rows.iter().find(|row| row.incident == incident).cloned()
     });
     let script = Memo::new(move |_| {
         let report = report.read();
@@ -30,12 +31,14 @@ pub fn FailureRow(
             .find(|row| row.incident == incident)
             .map(|row| row.script.clone())
     });
-    let data = Memo::new(move |_| {
-        words::searched_data(text, incident, &report.read().ladder)
-            .or_else(|| Some(row.get()?.data))
+    let data = Memo::new(move |_| Some(row.read().as_ref()?.data(text, &report.read().ladder)));
+    let notes = Memo::new(move |_| {
+        let row = row.get()?;
+        let notes = row.notes(text, &report.read().ladder);
+        (!row.timeouts.is_empty() || !notes.is_empty()).then_some((row.timeouts, notes))
     });
-    let link = move |script, label| view! { <ScriptLink script title=words::name(text, incident) label /> };
-    let cell = move |cell: Signal<Option<Cell>>| {
+    let link = move |script, label| view! { <ScriptLink script title=words::name(text, incident) label plays=true /> };
+    let cell = move |cell: Signal<Option<Cell>>, label: String| {
         let severity = move || match cell.get().and_then(|cell| cell.severity) {
             None => "pending",
             Some(Severity::Good) => "good",
@@ -44,31 +47,22 @@ pub fn FailureRow(
             Some(Severity::Loss) => "bad",
         };
         let content = move || {
-            let Cell {
-                value,
-                note,
-                script,
-                ..
-            } = cell.get()?;
-            let loss = script.map(|script| link(script, say!(text, WhatIfWatchLoss)));
-            Some(view! { <b>{value}</b>" "<small>{note}{loss}</small> })
+            let cell = cell.get()?;
+            let watch = cell.script.map(|script| link(script, label.clone()));
+            Some(view! { <b>{cell.value}</b>" "<small>{cell.note}</small>{watch} })
         };
         view! { <td data-severity=severity>{content}</td> }
     };
     let notes = move || {
-        let note = |Note {
-                        text: words,
-                        script,
-                    }| {
-            view! { <p>{words}" "{script.map(|script| link(script, say!(text, WhatIfWatch)))}</p> }
+        let (timeouts, notes) = notes.get()?;
+        let note = |note: Note| {
+            view! { <p>{note.text}" "{note.script.map(|script| link(script, say!(text, WhatIfWatch)))}</p> }
         };
-        let notes = row
-            .get()
-            .map(|row| row.notes)
-            .filter(|notes| !notes.is_empty())?;
-        Some(
-            view! { <tr class="what-if-notes"><td colspan="4">{notes.into_iter().map(note).collect_view()}</td></tr> },
-        )
+        Some(view! {
+            <tr class="what-if-notes">
+                <td colspan="4"><p class="quiet">{timeouts}</p>{notes.into_iter().map(note).collect_view()}</td>
+            </tr>
+        })
     };
     view! {
         <tbody>
@@ -76,13 +70,44 @@ pub fn FailureRow(
                 <th scope="row">
                     <b>{words::name(text, incident)}</b>" "
                     {move || script.get().map(|script| link(script, say!(text, WhatIfWatch)))}
-                    <small>{words::help(text, incident)}</small>
+                    <small>{move || words::help(text, &cluster.read(), incident)}</small>
                 </th>
-                {cell(data.into())}
-                {cell(Signal::derive(move || Some(row.get()?.writes)))}
-                {cell(Signal::derive(move || Some(row.get()?.reads)))}
+                {cell(data.into(), say!(text, WhatIfWatchLoss))}
+                {cell(Signal::derive(move || Some(row.get()?.writes)), say!(text, WhatIfWatch))}
+                {cell(Signal::derive(move || Some(row.get()?.reads)), say!(text, WhatIfWatch))}
             </tr>
             {notes}
+        </tbody>
+    }
+}
+
+/// A zone's row while the brokers have no racks.
+#[component]
+pub fn ZoneOffer(
+    incident: Incident,
+    cluster: Memo<Script>,
+    on_apply: Callback<Query>,
+) -> impl IntoView {
+    let text = use_text();
+    let button = move |(racks, label): (String, String)| {
+        let apply = move |_| on_apply.run(Query::from_iter([(layout::RACKS, &racks)]));
+        view! { <button class="btn" on:click=apply>{label}</button> }
+    };
+    let buttons = move || {
+        layout::zone_choices(&cluster.read())
+            .into_iter()
+            .map(button)
+            .collect_view()
+    };
+    view! {
+        <tbody>
+            <tr>
+                <th scope="row">
+                    <b>{words::name(text, incident)}</b>
+                    <small>{move || words::help(text, &cluster.read(), incident)}</small>
+                </th>
+                <td colspan="3" class="what-if-zones">{say!(text, WhatIfZonesHint)}{buttons}</td>
+            </tr>
         </tbody>
     }
 }

@@ -1,6 +1,6 @@
 //! "Advanced": one search with the user's faults, bounds and property.
 
-use highwater_checker::{Outcome, Query, SearchReport};
+use highwater_checker::{Outcome, Query, SearchReport, text as words};
 use highwater_i18n::say;
 use highwater_jobs::{Request, Update};
 use js_sys::Date;
@@ -68,6 +68,7 @@ pub fn CustomSearch(query: RwSignal<Query>) -> impl IntoView {
     view! {
         <details class="checker-advanced" open=open>
             <summary>{say!(text, CustomTitle)}</summary>
+            <p class="quiet">{text.sentences([say!(text, CustomTableBounds), words::bounds(text)])}</p>
             <p class="quiet">{say!(text, CustomIntro)}</p>
             <SearchForm query />
             <div class="checker-run">

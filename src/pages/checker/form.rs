@@ -1,9 +1,9 @@
 //! The checker's controls. Each one edits a parameter of the query.
 
-use highwater_checker::{Query, text as words};
+use highwater_checker::{Query, layout};
 use highwater_core::check::{Bounds, Fault, Property};
 use highwater_core::kafka::rules::Version;
-use highwater_i18n::say;
+use highwater_i18n::{kafka_names, say};
 use leptos::prelude::*;
 
 use super::placement::{self, PlacementControls};
@@ -36,10 +36,15 @@ pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
     let text = use_text();
     let controls = SETTINGS.map(|(name, term, values)| {
         let (value, on_change) = bind(query, name);
+        let label = match term {
+            "elr" => "ELR".to_owned(),
+            _ => kafka_names::name(text, name),
+        };
+        let heading = label.clone();
         view! {
             <div class="checker-setting">
-                <Term id=term><code>{name}</code></Term>
-                <Segmented label=name.to_owned() options=including(value, options(values).into()) value on_change />
+                <Term id=term><code>{heading}</code></Term>
+                <Segmented label options=including(value, options(values).into()) value on_change />
             </div>
         }
     });
@@ -57,12 +62,8 @@ pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
                 || SETTINGS.iter().any(|setting| setting.0 == name)
         };
         let query = query.get();
-        let list = words::settings(
-            &query
-                .setting_pairs()
-                .filter(|(name, _)| !has_control(name))
-                .collect(),
-        );
+        let others = query.setting_pairs().filter(|(name, _)| !has_control(name));
+        let list = kafka_names::settings(text, others);
         (!list.is_empty())
             .then(|| view! { <p class="quiet">{say!(text, CheckerAlsoSet, settings = list)}</p> })
     };
@@ -70,7 +71,7 @@ pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
         <section class="checker-settings" aria-label=say!(text, CheckerSettings)>
             {controls}
             <PlacementControls query />
-            <Parameter query name=VERSION options=versions />
+            <Parameter query name=VERSION label=kafka_names::name(text, VERSION) options=versions />
             <Show when=lacks_elr><p class="quiet">{say!(text, CheckerNoElr)}</p></Show>
             {others}
         </section>
@@ -163,7 +164,10 @@ pub fn Select(
 fn bind(query: RwSignal<Query>, name: &'static str) -> (Signal<String>, Callback<String>) {
     (
         Memo::new(move |_| query.read().value(name)).into(),
-        Callback::new(move |value: String| query.write().merge(&Query::from_iter([(name, value)]))),
+        Callback::new(move |value: String| match name {
+            "replication.factor" => layout::set_replication_factor(&mut query.write(), &value),
+            _ => query.write().set(name, &value),
+        }),
     )
 }
 

@@ -19,20 +19,10 @@ pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
     let text = use_text();
     let cluster = Memo::new(move |_| query.read().cluster().unwrap_or_default());
     let zones = Signal::derive(move || {
-        let cluster = cluster.get();
-        let option = |zones| {
-            let (racks, mut placed) = (layout::racks(&cluster, zones), cluster.clone());
-            placed.set(RACKS, &racks).ok()?;
-            let counts = layout::replicas_per_zone(&placed);
-            let label = Vec::from_iter(counts.iter().map(usize::to_string)).join(" + ");
-            (counts.len() == zones).then_some((racks, label))
-        };
-        let none = (NONE.to_owned(), say!(text, WhatIfNoZones));
-        Options::from_iter(
-            [none]
-                .into_iter()
-                .chain([3, 2, 1].into_iter().filter_map(option)),
-        )
+        let cluster = cluster.read();
+        let mut options = vec![(NONE.to_owned(), say!(text, WhatIfNoZones))];
+        options.extend(layout::zone_choices(&cluster));
+        options
     });
     let voters = Signal::derive(move || {
         let cluster = cluster.read();
@@ -55,14 +45,17 @@ pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
         }
         options
     });
-    let clients = Client::ALL
-        .iter()
-        .map(|client| (client.id().to_owned(), client.name().to_owned()));
-    let clients = Options::from_iter(
-        [(NONE.to_owned(), say!(text, WhatIfLabClient))]
-            .into_iter()
-            .chain(clients),
-    );
+    // Without a client the producer has Java's defaults, unless a link asks for the lab's.
+    let clients = Signal::derive(move || {
+        let is_lab = query.read().has("defaults") && query.read().value("defaults") == "lab";
+        let names_java = is_lab || cluster.read().client() == Some(Client::Java);
+        let option = |client: &Client| match client {
+            Client::Java if !names_java => (NONE.to_owned(), client.name().to_owned()),
+            _ => (client.id().to_owned(), client.name().to_owned()),
+        };
+        let lab = is_lab.then(|| (NONE.to_owned(), say!(text, WhatIfLabClient)));
+        Options::from_iter(lab.into_iter().chain(Client::ALL.iter().map(option)))
+    });
     let control = move |name: &'static str, label: String, options: Signal<Options>| {
         let value =
             Signal::derive(move || cluster.read().get(name).unwrap_or_else(|| NONE.to_owned()));
@@ -75,6 +68,6 @@ pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
     view! {
         {control(RACKS, say!(text, WhatIfZones), zones)}
         {control(VOTERS, say!(text, WhatIfControllers), voters)}
-        {control(CLIENT, say!(text, ClientDefaults), clients.into())}
+        {control(CLIENT, say!(text, ClientDefaults), clients)}
     }
 }

@@ -1,17 +1,17 @@
 //! The smallest changes that help, and what they cost.
+//!
+//! A change is always tried by setting its pairs on top of the user's, exactly as `--set` or a link would.
 
-use highwater_core::kafka::settings::Acks;
+use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::scenario::Script;
 use highwater_core::scenario::names::VOTERS;
-use highwater_i18n::answer::Part;
 use serde::{Deserialize, Serialize};
 
-use super::incident::Incident;
+use super::defaults::{self, MAIN_SETTINGS};
 use super::lagging::exposed_zones;
-use super::simulated::Simulated;
-use super::{Report, Row, scripts};
-use crate::layout::{self, RACKS};
+use super::{Effect, Incident, Report, Row, Simulated, effects, scripts};
 use crate::query::Query;
+use crate::{fix, layout};
 
 /// What a change prevents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -30,44 +30,43 @@ pub struct Advice {
     pub incident: Incident,
     /// What it prevents.
     pub problem: Problem,
-    /// The settings to change.
+    /// Every setting that it was tried with.
     pub change: Query,
-    /// The failures after which writes then stay stopped, but did not before.
-    pub stops: Vec<Incident>,
-    /// The failures that then stop writes for longer.
-    pub slows: Vec<Incident>,
+    /// The rows whose writes or reads get worse.
+    pub costs: Vec<(Effect, Incident)>,
 }
 
-pub(super) fn all(cluster: &Script, report: &Report) -> Vec<Advice> {
+pub(super) fn all(query: &Query, cluster: &Script, report: &Report) -> Vec<Advice> {
     let loss = report.ladder.first_loss().zip(report.ladder.fix.clone());
     let loss = loss.map(|(failure, change)| (failure.into(), Problem::Loss, change));
     let outage = [Incident::Zone, Incident::Crash]
         .into_iter()
+        // The zones cannot be judged while a broker's is unknown.
+        .filter(|incident| !incident.is_of_zone() || layout::without_rack(cluster).is_empty())
         .find_map(|incident| {
             let is_listed = report.rows.iter().any(|row| row.incident == incident);
             (is_listed && !copes(cluster, incident)).then_some(())?;
-            let helps =
-                |change: &Query| changed(cluster, change).is_some_and(|new| copes(&new, incident));
-            let change = candidates(cluster, incident).into_iter().find(helps)?;
+            let mut candidates = against_outage(query, cluster, incident).into_iter();
+            let (change, _) = candidates.find(|(_, new)| copes(new, incident))?;
             Some((incident, Problem::Outage, change))
         });
     let priced = |(incident, problem, change)| {
-        let (stops, slows) = costs(&report.rows, &changed(cluster, &change)?);
+        let new = defaults::cluster(&query.with(&change)).ok()?;
+        let rows = (report.rows.iter()).filter_map(|row| Row::new(row.incident, &new));
+        let after = Report {
+            rows: rows.collect(),
+            ..Report::default()
+        };
+        let mut costs = effects(report, &after);
+        costs.retain(|(effect, _)| effect.is_cost());
         Some(Advice {
             incident,
             problem,
             change,
-            stops,
-            slows,
+            costs,
         })
     };
     loss.into_iter().chain(outage).filter_map(priced).collect()
-}
-
-fn changed(cluster: &Script, change: &Query) -> Option<Script> {
-    let mut query = Query::from(cluster);
-    query.merge(change);
-    query.cluster().ok()
 }
 
 /// Whether writes resume after the failure, and no failed zone can hold every copy of a record.
@@ -77,59 +76,83 @@ fn copes(cluster: &Script, incident: Incident) -> bool {
         && scripts::variants(incident, cluster).iter().all(resumes)
 }
 
-/// Every combination of the applicable changes, smallest first.
-fn candidates(cluster: &Script, incident: Incident) -> Vec<Query> {
-    let (settings, is_zone) = (cluster.settings(), incident == Incident::Zone);
-    let one = |name: &str, value: &str| Query::from_iter([(name, value)]);
-    let has_voters = !cluster.placement().voters().is_empty();
-    let changes = [
-        (is_zone && settings.acks != Acks::All, one("acks", "all")),
-        (
-            settings.min_insync_replicas != 2,
-            one("min.insync.replicas", "2"),
-        ),
-        (settings.replicas.len() != 3, one("replication.factor", "3")),
-    ];
-    let mut subsets = vec![Query::default()];
-    let mut extend = |change: &dyn Fn(&Script) -> Query| {
-        for mut subset in subsets.clone() {
-            // The zones and voters depend on the earlier changes.
-            let Some(new) = changed(cluster, &subset) else {
-                continue;
-            };
-            change(&new)
-                .pairs()
-                .for_each(|(name, value)| subset.set(name, value));
-            subsets.push(subset);
+/// The ladder's candidates, with a broker and a rack for each new replica.
+pub(super) fn against_loss(query: &Query, cluster: &Script) -> Vec<(Query, Settings)> {
+    let placed = |mut change: Query| {
+        if change.has("replication.factor") {
+            change.remove("replication.factor");
+            change = change.with(&layout::reassignment(cluster, 3, false));
         }
+        let (change, new) = spell_out(query, cluster, change)?;
+        Some((change, new.settings().clone()))
     };
-    for (_, change) in changes.iter().filter(|(applies, _)| *applies) {
-        extend(&|_| change.clone());
-    }
-    if is_zone {
-        extend(&|new| one(RACKS, &layout::racks(new, 3)));
-    }
-    if has_voters {
-        extend(&|new| one(VOTERS, &layout::separate_voters(new, 3)));
-    }
-    subsets.sort_by_key(|subset| subset.pairs().count());
-    subsets.split_off(1)
+    let candidates = fix::candidates(cluster.settings()).into_iter();
+    candidates.filter_map(placed).collect()
 }
 
-/// The failures after which writes stay stopped only under `new`, and those that stop them for longer.
-fn costs(rows: &[Row], new: &Script) -> (Vec<Incident>, Vec<Incident>) {
-    let (mut stops, mut slows) = (Vec::new(), Vec::new());
-    for row in rows {
-        let after = Simulated::worst(scripts::variants(row.incident, new));
-        let Some((before, after)) = Simulated::of(&row.script).zip(after) else {
-            continue;
-        };
-        let (old, new) = (&before.answer, &after.answer);
-        if after.stays_stopped() && !before.stays_stopped() {
-            stops.push(row.incident);
-        } else if new.writes.delay() > old.writes.delay() && new.differs(old, Part::Writes) {
-            slows.push(row.incident);
+/// Every combination of the applicable changes, smallest first, each with the cluster that it gives.
+fn against_outage(query: &Query, cluster: &Script, incident: Incident) -> Vec<(Query, Script)> {
+    let (settings, is_zone) = (cluster.settings(), incident == Incident::Zone);
+    let one = |name: &str, value: &str| Query::from_iter([(name, value)]);
+    let mut all = vec![(Query::default(), cluster.clone())];
+    // The options of one call exclude each other, and may depend on the earlier changes.
+    let mut combine = |options: &dyn Fn(&Script) -> Vec<Query>| {
+        for (change, new) in all.clone() {
+            for option in options(&new) {
+                let found = spell_out(query, cluster, change.with(&option));
+                let is_new = |(_, new): &(Query, Script)| all.iter().all(|(_, old)| old != new);
+                if let Some(found) = found.filter(is_new) {
+                    all.push(found);
+                }
+            }
+        }
+    };
+    if is_zone && settings.acks != Acks::All {
+        combine(&|_| vec![one("acks", "all")]);
+    }
+    combine(&|_| ["2", "3"].map(|n| one("min.insync.replicas", n)).into());
+    combine(&|_| {
+        let mut options = vec![layout::reassignment(cluster, 3, false)];
+        if is_zone {
+            let factors = [settings.replicas.len(), 3];
+            options.extend(factors.map(|factor| layout::reassignment(cluster, factor, true)));
+        }
+        options
+    });
+    if !cluster.placement().voters().is_empty() {
+        combine(&|new| {
+            let places = [
+                layout::voters_on_brokers(new),
+                layout::separate_voters(new, 3),
+            ];
+            places.map(|voters| one(VOTERS, &voters)).into()
+        });
+    }
+    // Dropping replicas is the last resort.
+    all.sort_by_key(|(change, new)| {
+        let has_fewer = new.settings().replicas.len() < settings.replicas.len();
+        (has_fewer, change.pairs().count())
+    });
+    all.split_off(1)
+}
+
+/// Makes a change say exactly what differs, and returns it with the cluster that it gives. `None` if that is invalid.
+fn spell_out(query: &Query, before: &Script, mut change: Query) -> Option<(Query, Script)> {
+    let apply = |change: &Query| defaults::cluster(&query.with(change)).ok();
+    let after = apply(&change)?;
+    if change.has("brokers") {
+        let mut shorter = change.clone();
+        shorter.remove("brokers");
+        if apply(&shorter).is_some_and(|same| same.settings() == after.settings()) {
+            change = shorter;
         }
     }
-    (stops, slows)
+    // Under `defaults=kafka` or a `client`, an upgrade also changes defaults.
+    for name in MAIN_SETTINGS {
+        let value = after.get(name)?;
+        if name != "replication.factor" && before.get(name)? != value {
+            change.set(name, &value);
+        }
+    }
+    Some((change, after))
 }

@@ -4,6 +4,8 @@ use highwater_core::scenario::Script;
 use serde::{Deserialize, Serialize};
 
 use crate::failure::Failure;
+use crate::ladder::LadderReport;
+use crate::search::Outcome;
 
 /// A failure that the table answers for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -59,17 +61,35 @@ impl Incident {
         Incident::ALL.into_iter().filter(is_possible).collect()
     }
 
-    /// The searches that cover this failure.
-    pub fn rungs(self) -> &'static [Failure] {
-        match self {
-            Incident::Crash => &[Failure::OneCrash],
+    /// Whether this is a failure of a whole zone.
+    pub fn is_of_zone(self) -> bool {
+        matches!(self, Incident::Zone | Incident::Split)
+    }
+
+    /// The search that decides what this failure can lose: the first that is not safe.
+    ///
+    /// A zone can lose whatever one of its brokers can, but a search that finds nothing does not clear it.
+    pub fn deciding_search(self, ladder: &LadderReport) -> Option<Failure> {
+        let rungs: &[Failure] = match self {
+            Incident::Crash | Incident::Zone => &[Failure::OneCrash],
             Incident::Silent => &[Failure::NetworkPartition, Failure::PowerLoss],
             Incident::Two => &[Failure::TwoCrashes],
-            Incident::NetworkPartition => &[Failure::NetworkPartition],
+            Incident::NetworkPartition | Incident::Split => &[Failure::NetworkPartition],
             Incident::PowerLoss => &[Failure::PowerLoss],
             Incident::CrashesAndPowerLoss => &[Failure::CrashesAndPowerLoss],
-            Incident::Restart | Incident::Hang | Incident::Zone | Incident::Split => &[],
-        }
+            Incident::Restart | Incident::Hang => &[],
+        };
+        let outcome = |rung: &Failure| ladder.rung(*rung).outcome.as_ref();
+        let worst = rungs
+            .iter()
+            .copied()
+            .min_by_key(|rung| match outcome(rung) {
+                Some(Outcome::Violated { .. }) => 0,
+                None => 1,
+                Some(Outcome::Safe) => 3,
+                Some(_) => 2,
+            });
+        worst.filter(|rung| !self.is_of_zone() || outcome(rung) != Some(&Outcome::Safe))
     }
 }
 

@@ -6,8 +6,9 @@ use highwater_core::scenario::{Script, time};
 use serde::{Deserialize, Serialize};
 
 use super::incident::Incident;
-use super::scripts::{led_by, list, recovery_time};
+use super::scripts::{led_by, recovery_time};
 use super::simulated::Simulated;
+use crate::layout::{list, without_rack};
 
 /// Where the copies of an acknowledged record can be.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,7 +32,8 @@ impl Lagging {
         };
         let zones = exposed_zones(cluster);
         if zones.is_empty() {
-            return Some(Lagging::Spread);
+            // A broker without a rack may be in any zone.
+            return without_rack(cluster).is_empty().then_some(Lagging::Spread);
         }
         let mut offline = None;
         for (zone, inside) in zones {

@@ -4,11 +4,13 @@
 //! stop, and too few for their retries to cut a run off. Only a rolling restart brings its brokers back.
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::names::VOTERS;
 use highwater_core::scenario::{Script, Voter, time};
 
 use super::incident::Incident;
+use crate::layout::list;
 
 /// How long each broker is down in a rolling restart.
 pub const RESTART_TIME: Millis = Millis(10_000);
@@ -17,6 +19,31 @@ const METADATA_REFRESH: &str = "at 310s check\n";
 
 /// The scripts among which the worst answers for `incident`.
 pub fn variants(incident: Incident, cluster: &Script) -> Vec<String> {
+    let scripts = faults(incident, cluster).into_iter();
+    scripts.map(failing_active_voter).collect()
+}
+
+/// The scripts in which a zone goes silent instead of crashing.
+pub fn silent_zones(cluster: &Script) -> Vec<String> {
+    let scripts = zone_failures(cluster, "blackhole").into_iter();
+    scripts.map(failing_active_voter).collect()
+}
+
+/// If the script fails a voter, makes that one the active controller, whose loss takes longest.
+fn failing_active_voter(text: String) -> String {
+    let changed = Script::parse(&text).ok().and_then(|mut script| {
+        (script.settings().rules.controller == ControllerKind::KRaft).then_some(())?;
+        let voters = 0..script.placement().voters().len();
+        let failed = (script.statements().iter())
+            .find_map(|step| voters.clone().find(|at| step.leaves_voter_failed(*at)))?;
+        let voters = script.placement().voters_with_active(Some(failed));
+        script.set(VOTERS, &voters).ok()?;
+        Some(script.to_string())
+    });
+    changed.unwrap_or(text)
+}
+
+fn faults(incident: Incident, cluster: &Script) -> Vec<String> {
     let of_each = |victims: Vec<BrokerId>, fault: &dyn Fn(BrokerId) -> Vec<String>| {
         Vec::from_iter(
             victims
@@ -66,7 +93,9 @@ pub fn variants(incident: Incident, cluster: &Script) -> Vec<String> {
 }
 
 /// Fails each zone with `verb`, once with the leader inside it and once with the leader elsewhere.
-pub fn zone_failures(cluster: &Script, verb: &str) -> Vec<String> {
+///
+/// A zone's failure may begin with any one of its brokers, so those failures are among the scripts too.
+fn zone_failures(cluster: &Script, verb: &str) -> Vec<String> {
     let mut scripts = Vec::new();
     for zone in cluster.placement().zones() {
         let brokers = cluster.placement().brokers_in(zone);
@@ -77,6 +106,11 @@ pub fn zone_failures(cluster: &Script, verb: &str) -> Vec<String> {
                 scripts.extend(in_both_orders(&led_by(cluster, leader), &brokers, &fault));
             }
         }
+    }
+    let mut in_zones = involved(cluster);
+    in_zones.retain(|broker| cluster.placement().zone_of(*broker).is_some());
+    for broker in distinct(in_zones, |broker| roles(cluster, *broker)) {
+        scripts.push(probe(cluster, "", &[format!("{verb} {broker}")]));
     }
     scripts
 }
@@ -104,10 +138,6 @@ pub fn recovery_time(settings: &Settings) -> Millis {
         .0;
     let longest = shrink.max(clients).max(settings.session_timeout.0 * 9 / 8);
     Millis((longest.div_ceil(5_000) + 1) * 5_000).min(Millis(3_600_000))
-}
-
-pub fn list(brokers: &[BrokerId]) -> String {
-    Vec::from_iter(brokers.iter().map(ToString::to_string)).join(",")
 }
 
 /// Sends a record before the faults, one just after them, and one when the cluster should have recovered.

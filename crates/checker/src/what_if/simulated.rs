@@ -1,13 +1,14 @@
-//! Runs a failure's scripts and compares their answers.
+//! Runs a failure's scripts and finds the worst.
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::Script;
 use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{self, Run};
-use highwater_i18n::answer::Answer;
+use highwater_summary::trial::PartChange;
+use highwater_summary::{Answer, Part};
 
-/// Durations that are closer than this count as equal, so that the plainer script is kept.
-const TOLERANCE: Millis = Millis(50);
+/// Ranks records that stay hidden below reads that stay stopped, and above any stop that ends.
+const ALMOST_ENDLESS: Millis = Millis(u64::MAX / 2);
 
 /// A script that has been run.
 pub struct Simulated {
@@ -33,31 +34,23 @@ impl Simulated {
         })
     }
 
-    /// The first of the runs with the worst answer: a loss, then the longest stop of writes, then of reads.
-    pub(super) fn worst(scripts: Vec<String>) -> Option<Simulated> {
-        let runs = scripts.iter().filter_map(|script| Simulated::of(script));
-        runs.reduce(|worst, next| {
-            if next.is_worse_than(&worst) {
-                next
-            } else {
-                worst
-            }
-        })
+    /// How long writes or reads were held up. Longer than any run if they never resume.
+    pub fn delay(&self, part: Part) -> Millis {
+        let reads = self.answer.reads;
+        let stop = reads.stop.map_or(Millis(0), |stop| stop.length());
+        match part {
+            Part::Writes => self.answer.writes.delay(),
+            _ if self.hides_new_records() => stop.max(ALMOST_ENDLESS),
+            // A record that was never acknowledged stays hidden whenever writes stay stopped.
+            _ if self.stays_stopped() => stop,
+            _ => reads.delay(),
+        }
     }
 
-    fn is_worse_than(&self, other: &Simulated) -> bool {
-        let loses = |answer: &Answer| !answer.data.lost().is_empty();
-        let (own, other) = (&self.answer, &other.answer);
-        if loses(own) != loses(other) {
-            return loses(own);
-        }
-        let delays = |answer: &Answer| {
-            let no_reads = answer.reads.stop.map_or(Millis(0), |stop| stop.length());
-            [answer.writes.delay(), no_reads, answer.reads.delay()]
-        };
-        let mut pairs = delays(own).into_iter().zip(delays(other));
-        let differing = pairs.find(|(a, b)| a.0.abs_diff(b.0) > TOLERANCE.0);
-        differing.is_some_and(|(own, other)| own > other)
+    /// Whether records are acknowledged, but consumers do not get them.
+    pub fn hides_new_records(&self) -> bool {
+        let late = self.answer.reads.late();
+        !self.stays_stopped() && !self.answer.cut_off && late.is_some_and(|wait| wait.end.is_none())
     }
 
     /// Whether writes are still stopped at the end.
@@ -72,4 +65,25 @@ impl Simulated {
     pub fn lacks_majority(&self) -> bool {
         !self.run.last().cluster().controller.running
     }
+}
+
+/// The script with the worst answer: a loss, then the longest stop of writes, then of reads. With it come the scripts that
+/// are worse than that one for writes and for reads, if any are.
+pub(super) fn worst(scripts: Vec<String>) -> Option<(String, [Option<String>; 2])> {
+    let measure = |script: &String| {
+        let run = Simulated::of(script)?;
+        let delays = [Part::Writes, Part::Reads].map(|part| run.delay(part));
+        Some((!run.answer.data.lost().is_empty(), delays, run.script))
+    };
+    // Of the runs that are equal to a tenth of a second, the first has the plainest script.
+    let runs = Vec::from_iter(scripts.iter().rev().filter_map(measure));
+    let tenths = |time: Millis| time.0.saturating_add(50) / 100;
+    let (_, own, script) =
+        (runs.iter()).max_by_key(|(loses, delays, _)| (*loses, delays.map(tenths)))?;
+    let worse = [0, 1].map(|part| {
+        let (_, most, script) = runs.iter().max_by_key(|run| tenths(run.1[part]))?;
+        let change = PartChange::of_durations(own[part], most[part]);
+        (change == PartChange::Worse).then(|| script.clone())
+    });
+    Some((script.clone(), worse))
 }

@@ -33,6 +33,62 @@ fn each_scenario_gives_its_answer() {
     assert_eq!(table["advice"][0]["change"], json!({ "acks": "all" }));
 }
 
+/// Asserts that `new` has every key of `old`, with a value of the same type.
+fn assert_same_shape(old: &Value, new: &Value, path: &str) {
+    let kind = std::mem::discriminant::<Value>;
+    assert_eq!(kind(old), kind(new), "{path}: {old} became {new}");
+    if let Value::Object(fields) = old {
+        for (key, old) in fields {
+            let new = new
+                .get(key)
+                .unwrap_or_else(|| panic!("{path}.{key} is gone"));
+            assert_same_shape(old, new, &format!("{path}.{key}"));
+        }
+    }
+    if let (Value::Array(old), Value::Array(new)) = (old, new) {
+        for (index, (old, new)) in old.iter().zip(new).enumerate() {
+            assert_same_shape(old, new, &format!("{path}[{index}]"));
+        }
+    }
+}
+
+#[test]
+fn the_released_json_keeps_its_keys_and_types() {
+    let old: Value = serde_json::from_str(include_str!("what-if-bd2b9009.json")).expect("JSON");
+    let new = json_of(
+        "what-if",
+        "--set broker.rack=1:a,2:b,3:c --set voters=1,2,3",
+        "",
+    );
+    assert_same_shape(&old, &new, "");
+    let names = |table: &Value| {
+        let rows = table["failures"].as_array().expect("a list");
+        Vec::from_iter(rows.iter().map(|row| row["failure"].clone()))
+    };
+    assert_eq!(names(&old), names(&new));
+}
+
+#[test]
+fn advice_can_be_appended_to_the_command() {
+    let mut line = "--set rf=1 --set min.isr=1 --set acks=1 --set broker.rack=1:a".to_owned();
+    let table = json_of("what-if", &line, "");
+    let advice = table["advice"].as_array().and_then(|all| all.last());
+    let advice = advice.expect("advice");
+    assert_eq!(advice["failure"], "zone");
+    for (name, value) in advice["change"].as_object().expect("settings") {
+        line += &format!(" --set {name}={}", value.as_str().expect("text"));
+    }
+    let zone = &json_of("what-if", &line, "")["failures"][5];
+    assert!(zone["answer"]["writes_stopped_ms"].is_u64(), "{line}");
+    assert_eq!(zone["lagging"]["result"], "two_zones", "{line}");
+}
+
+#[test]
+fn a_parameter_of_a_custom_search_is_no_setting() {
+    let error = rejection(highwater("what-if", &["--set", "records=3"], ""));
+    assert!(error.starts_with("--set records=3: "), "{error}");
+}
+
 #[test]
 fn voters_must_be_brokers_or_zones() {
     let error = rejection(highwater("what-if", &["--set", "voters=1,2,9"], ""));

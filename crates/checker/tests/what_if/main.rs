@@ -1,9 +1,13 @@
 //! The What if table's answers.
 
+mod properties;
+mod words;
+
+use highwater_checker::what_if::text::RowText;
 use highwater_checker::what_if::{
-    Incident, Lagging, Problem, Report, Row, Simulated, WhatIf, text,
+    self, Effect, Incident, Lagging, Problem, Report, Row, Simulated, WhatIf,
 };
-use highwater_checker::{Outcome, Query, layout};
+use highwater_checker::{LadderReport, Outcome, Query, layout};
 use highwater_core::scenario::Script;
 use highwater_i18n::Text;
 
@@ -19,7 +23,7 @@ fn query(settings: &str) -> Query {
 }
 
 fn cluster(settings: &str) -> Script {
-    query(settings).cluster().expect("valid settings")
+    what_if::cluster(&query(settings)).expect("valid settings")
 }
 
 fn row(incident: Incident, settings: &str) -> (Row, Simulated) {
@@ -38,12 +42,19 @@ fn stops(run: &Simulated) -> [Option<u64>; 2] {
 }
 
 fn table(settings: &str) -> Report {
-    WhatIf::new(cluster(settings), 1).last().expect("a report")
+    let table = WhatIf::new(query(settings), 1).expect("valid settings");
+    table.last().expect("a report")
+}
+
+fn worded(incident: Incident, settings: &str) -> RowText {
+    let (row, _) = row(incident, settings);
+    RowText::new(&Text::english(), &cluster(settings), &row).expect("valid scripts")
 }
 
 #[test]
 fn five_placements_lose_their_worst_zone() {
-    let resume = [Some(10), Some(10)];
+    // The lost zone holds the active controller.
+    let resume = [Some(12), Some(12)];
     for (settings, expected, is_spread, note) in [
         (
             format!("broker.rack=1:a,2:b,3:c {SITES}"),
@@ -53,7 +64,7 @@ fn five_placements_lose_their_worst_zone() {
         ),
         (
             format!("{TWO_AND_ONE} {SITES}"),
-            [None, Some(10)],
+            [None, Some(12)],
             false,
             "may stay hidden",
         ),
@@ -71,7 +82,7 @@ fn five_placements_lose_their_worst_zone() {
         ),
         (
             format!("{TWO_AND_TWO} {SITES} min.isr=3"),
-            [None, Some(10)],
+            [None, Some(12)],
             true,
             "may stay hidden",
         ),
@@ -79,7 +90,8 @@ fn five_placements_lose_their_worst_zone() {
         let (row, run) = row(Incident::Zone, &settings);
         assert_eq!(stops(&run), expected, "{settings}");
         assert!(run.answer.data.lost().is_empty());
-        let notes = text::row(&Text::english(), &cluster(&settings), &row, &run).notes;
+        let notes =
+            worded(Incident::Zone, &settings).notes(&Text::english(), &LadderReport::default());
         assert!(
             notes.iter().any(|one| one.text.contains(note)),
             "{settings}: {notes:?}"
@@ -119,6 +131,18 @@ fn each_duration_follows_its_setting() {
             "broker.session.timeout.ms=18000",
             [Some(20), Some(20)],
         ),
+        (Incident::Crash, "version=2.8", [Some(20), Some(20)]),
+        (
+            Incident::Crash,
+            "version=2.8 defaults=lab",
+            [Some(10), Some(10)],
+        ),
+        (Incident::Crash, "voters=1,2,3", [Some(12), Some(12)]),
+        (
+            Incident::Crash,
+            "rf=2 min.isr=1 voters=1,2,3",
+            [Some(12), Some(12)],
+        ),
         (Incident::Crash, "rf=2", [None, Some(10)]),
         (Incident::Crash, "rf=1", [None, None]),
         (Incident::Silent, "client=java", [Some(30), Some(30)]),
@@ -140,7 +164,7 @@ fn each_duration_follows_its_setting() {
         (
             Incident::Two,
             "rf=5 min.isr=3 voters=1,2,3,4,5",
-            [Some(10), Some(10)],
+            [Some(12), Some(12)],
         ),
     ] {
         assert_eq!(
@@ -189,14 +213,18 @@ fn advice_is_the_smallest_change_and_names_its_cost() {
         (advice.problem, advice.change),
         (Problem::Loss, query("min.isr=2"))
     );
-    assert!(advice.stops.contains(&Incident::Two), "{:?}", advice.stops);
+    let stop = (Effect::WritesStayStopped, Incident::Two);
+    assert!(advice.costs.contains(&stop), "{:?}", advice.costs);
 
     let outage = |settings: &str| table(settings).advice.pop().expect("advice").change;
     assert_eq!(outage("rf=2"), query("rf=3"));
     assert_eq!(
         outage(&format!("{TWO_AND_ONE} voters=zone:a,zone:a,zone:b")),
-        query(&format!("broker.rack=1:a,2:b,3:c {SITES}"))
+        query("broker.rack=1:a,2:c,3:b voters=1,2,3")
     );
+    assert_eq!(outage("rf=2 voters=1,2"), query("rf=3 voters=1,2,3"));
+    let six = "brokers=0,1,2,3,4,5 replicas=2,3,4 broker.rack=0:a,1:a,2:b,3:b,4:c,5:c";
+    assert_eq!(outage(six), query("replicas=2,4,0"));
 }
 
 #[test]
@@ -207,6 +235,6 @@ fn a_new_replication_factor_keeps_the_number_of_zones() {
     layout::set_replication_factor(&mut query, "2");
     assert_eq!(
         [query.value("broker.rack"), query.value("voters")],
-        ["1:a,2:b", "1,2"]
+        ["1:a,2:b,3:a", "1,2,3"]
     );
 }

@@ -1,0 +1,50 @@
+//! The settings that the table uses where none is given.
+
+use highwater_core::kafka::settings::Settings;
+use highwater_core::scenario::{Script, names};
+
+use crate::query::{InvalidParameter, Query};
+
+/// The settings that decide what can be lost. They default to the usual advice on every release.
+pub(super) const MAIN_SETTINGS: [&str; 5] = [
+    "acks",
+    "min.insync.replicas",
+    "replication.factor",
+    "unclean.leader.election.enable",
+    "eligible.leader.replicas",
+];
+
+/// The cluster that the table answers for, as a script without steps.
+///
+/// `acks`, min ISR, the replication factor, unclean election and ELR default to the lab's values, and all other settings
+/// to those of the release and its Java client. An explicit `defaults` or `client` wins.
+pub fn cluster(query: &Query) -> Result<Script, InvalidParameter> {
+    let given = query.cluster()?;
+    if query.has("defaults") {
+        return Ok(given);
+    }
+    let mut defaults = Query::from_iter([("defaults", "kafka")]);
+    for name in MAIN_SETTINGS {
+        defaults.set(name, &given.get(name).unwrap_or_default());
+    }
+    defaults.with(query).cluster()
+}
+
+/// The release's own defaults for the main settings that were not given and have another value here.
+pub(super) fn overridden(query: &Query, cluster: &Script) -> Query {
+    let settings = cluster.settings();
+    let own = Settings::kafka_defaults(settings.release());
+    let is_chosen = |name: &str| match name {
+        "acks" if cluster.client().is_some() => true,
+        "eligible.leader.replicas" if !settings.elr_enabled() => true,
+        _ => query.has(name),
+    };
+    let mut names = Vec::from(MAIN_SETTINGS);
+    // A topic names its replication factor, so the release's default says little.
+    names.retain(|name| *name != "replication.factor" && !is_chosen(name));
+    let differing = names.into_iter().filter_map(|name| {
+        let default = names::get(&own, name)?;
+        (cluster.get(name)? != default).then_some((name, default))
+    });
+    differing.collect()
+}

@@ -1,0 +1,106 @@
+//! How a change of settings changes the table.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_summary::Part;
+use highwater_summary::trial::PartChange;
+use serde::{Deserialize, Serialize};
+
+use super::{Incident, Lagging, Report, Row, Simulated};
+use crate::ladder::LadderReport;
+use crate::search::Outcome;
+
+/// One way in which a row can change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Effect {
+    /// A record could be lost, and no loss is found now.
+    PreventsLoss,
+    /// A record can now be lost.
+    AllowsLoss,
+    /// Writes stayed stopped, and now resume.
+    WritesResume,
+    /// Writes resumed, and now stay stopped.
+    WritesStayStopped,
+    /// Writes stop for less time.
+    WritesFaster,
+    /// Writes stop for longer.
+    WritesSlower,
+    /// Reads are held up for less time.
+    ReadsFaster,
+    /// Reads are held up for longer.
+    ReadsSlower,
+}
+
+impl Effect {
+    /// Whether the row gets worse.
+    pub fn is_cost(self) -> bool {
+        use Effect::*;
+        matches!(
+            self,
+            AllowsLoss | WritesStayStopped | WritesSlower | ReadsSlower
+        )
+    }
+}
+
+/// The changes of the rows that both tables have, ordered by effect. A search without a result counts as unchanged.
+pub fn effects(before: &Report, after: &Report) -> Vec<(Effect, Incident)> {
+    let mut effects = Vec::new();
+    for old in &before.rows {
+        let Some(new) = after.rows.iter().find(|row| row.incident == old.incident) else {
+            continue;
+        };
+        let of_data = match (can_lose(old, &before.ladder), can_lose(new, &after.ladder)) {
+            (Some(true), Some(false)) => Some(Effect::PreventsLoss),
+            (Some(false), Some(true)) => Some(Effect::AllowsLoss),
+            _ => None,
+        };
+        let all = of_data.into_iter().chain(of_service(old, new));
+        effects.extend(all.map(|effect| (effect, old.incident)));
+    }
+    effects.sort_by_key(|(effect, _)| *effect);
+    effects
+}
+
+/// `None` if the search has no result, or if no search covers the row.
+fn can_lose(row: &Row, ladder: &LadderReport) -> Option<bool> {
+    if matches!(row.lagging, Some(Lagging::Lost(_))) {
+        return Some(true);
+    }
+    let Some(rung) = row.incident.deciding_search(ladder) else {
+        return row.incident.is_of_zone().then_some(false);
+    };
+    match ladder.rung(rung).outcome {
+        Some(Outcome::Violated { .. }) => Some(true),
+        Some(Outcome::Safe) => Some(false),
+        _ => None,
+    }
+}
+
+fn of_service(old: &Row, new: &Row) -> Vec<Effect> {
+    let (Some([old_writes, old_reads]), Some([writes, reads])) = (delays(old), delays(new)) else {
+        return Vec::new();
+    };
+    let is_endless = |delay: Millis| delay.0 == u64::MAX;
+    let of_writes = match PartChange::of_durations(old_writes, writes) {
+        PartChange::Same => None,
+        PartChange::Better if is_endless(old_writes) => Some(Effect::WritesResume),
+        PartChange::Better => Some(Effect::WritesFaster),
+        PartChange::Worse if is_endless(writes) => Some(Effect::WritesStayStopped),
+        PartChange::Worse => Some(Effect::WritesSlower),
+    };
+    let of_reads = match PartChange::of_durations(old_reads, reads) {
+        PartChange::Same => None,
+        PartChange::Better => Some(Effect::ReadsFaster),
+        PartChange::Worse => Some(Effect::ReadsSlower),
+    };
+    of_writes.into_iter().chain(of_reads).collect()
+}
+
+/// The times of the Writes and Reads cells.
+fn delays(row: &Row) -> Option<[Millis; 2]> {
+    let run = Simulated::of(&row.script)?;
+    Some([Part::Writes, Part::Reads].map(|part| {
+        let other = row.worst_for(part).and_then(Simulated::of);
+        other.as_ref().unwrap_or(&run).delay(part)
+    }))
+}

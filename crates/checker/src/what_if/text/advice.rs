@@ -1,0 +1,174 @@
+//! Advice as the steps that an operator takes on a real cluster.
+
+use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::rules::ControllerKind;
+use highwater_core::scenario::names::VOTERS;
+use highwater_core::scenario::{Script, Voter};
+use highwater_i18n::arg::list;
+use highwater_i18n::{Text, kafka_names, say};
+
+use super::{effect_sentences, name};
+use crate::layout::broker_zones;
+use crate::query::Query;
+use crate::what_if::{Advice, Incident, Problem, Report, cluster};
+
+const ELR: &str = "eligible.leader.replicas";
+
+/// A piece of advice in words.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AdviceText {
+    /// The promise, which introduces the steps.
+    pub goal: String,
+    /// Every change, in the order in which to make them.
+    pub steps: Vec<String>,
+    /// The sentences about what the change costs.
+    pub costs: String,
+}
+
+impl AdviceText {
+    /// All of it in one paragraph.
+    pub fn paragraph(self, text: &Text) -> String {
+        text.sentences(
+            [self.goal]
+                .into_iter()
+                .chain(self.steps)
+                .chain([self.costs]),
+        )
+    }
+}
+
+/// Words a piece of advice for the table of `query`.
+pub fn advice(text: &Text, query: &Query, advice: &Advice) -> Option<AdviceText> {
+    let before = cluster(query).ok()?;
+    let after = cluster(&query.with(&advice.change)).ok()?;
+    let failure = name(text, advice.incident);
+    let mut costs = standing_costs(text, &advice.change, &before, &after);
+    costs.extend(effect_sentences(text, &advice.costs));
+    if advice.costs.is_empty() {
+        costs.push(say!(text, WhatIfCostNothing));
+    }
+    Some(AdviceText {
+        goal: match (advice.problem, advice.incident) {
+            (Problem::Loss, _) => say!(text, WhatIfFixLoss, failure = failure),
+            (Problem::Outage, Incident::Zone) => say!(text, WhatIfFixZone),
+            (Problem::Outage, _) => say!(text, WhatIfFixOutage, failure = failure),
+        },
+        steps: steps(text, &advice.change, &before, &after),
+        costs: text.sentences(costs),
+    })
+}
+
+/// Says that no change prevents the first loss, if the searches have shown that.
+pub fn no_fix(text: &Text, report: &Report) -> Option<String> {
+    let ladder = &report.ladder;
+    let failure = ladder
+        .first_loss()
+        .filter(|_| ladder.done && ladder.fix.is_none() && !ladder.fix_unfinished)?;
+    Some(say!(
+        text,
+        LadderNoFix,
+        failure = name(text, failure.into())
+    ))
+}
+
+fn steps(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
+    let (old, new) = (before.settings(), after.settings());
+    let setting =
+        |name: &str| kafka_names::setting(text, name, &after.get(name).unwrap_or_default());
+    let mut steps = Vec::new();
+    if change.has("rule.controller") {
+        steps.push(say!(text, WhatIfStepMigrate));
+    }
+    if change.has("kafka.version") {
+        steps.push(say!(text, WhatIfStepUpgrade, version = new.release_name()));
+    }
+    for &broker in &new.brokers {
+        let zone = after.placement().zone_of(broker);
+        steps.extend(match (old.brokers.contains(&broker), zone) {
+            (false, None) => Some(say!(text, WhatIfStepAdd, broker = broker)),
+            (false, Some(zone)) => Some(say!(text, WhatIfStepAddIn, broker = broker, zone = zone)),
+            (true, Some(zone)) if before.placement().zone_of(broker) != Some(zone) => {
+                Some(say!(text, WhatIfStepMove, broker = broker, zone = zone))
+            }
+            (true, _) => None,
+        });
+    }
+    if new.replicas != old.replicas {
+        let (brokers, n) = (ids(text, &new.replicas), new.replicas.len());
+        steps.push(say!(text, WhatIfStepReassign, list = brokers, n = n));
+    }
+    if change.has(VOTERS) {
+        steps.push(voters(text, after));
+    }
+    for name in ["min.insync.replicas", "unclean.leader.election.enable"] {
+        if change.has(name) {
+            steps.push(say!(text, WhatIfStepTopic, setting = setting(name)));
+        }
+    }
+    if change.has("acks") {
+        steps.push(say!(text, WhatIfStepProducer, setting = setting("acks")));
+    }
+    if change.has(ELR) {
+        // Kafka's `ConfigurationControlManager` rewrites the cluster's min ISR when the feature is enabled.
+        steps.push(say!(
+            text,
+            WhatIfStepClusterMinIsr,
+            setting = setting("min.insync.replicas")
+        ));
+        steps.push(say!(text, WhatIfStepElr, feature = setting(ELR)));
+    }
+    steps
+}
+
+fn voters(text: &Text, cluster: &Script) -> String {
+    let (mut brokers, mut zones) = (Vec::new(), Vec::new());
+    for voter in cluster.placement().voters() {
+        match voter {
+            Voter::Broker(broker) => brokers.push(*broker),
+            _ => zones.extend(cluster.placement().zone_of_voter(voter).map(str::to_owned)),
+        }
+    }
+    let places = match zones.is_empty() {
+        true => say!(text, WhatIfOnBrokers, list = ids(text, &brokers)),
+        false => say!(text, WhatIfInZones, list = list(text, zones)),
+    };
+    match cluster.settings().rules.controller {
+        ControllerKind::KRaft => say!(text, WhatIfStepVoters, places = places),
+        ControllerKind::ZooKeeper => say!(text, WhatIfStepEnsemble, places = places),
+    }
+}
+
+fn ids(text: &Text, brokers: &[BrokerId]) -> String {
+    list(text, brokers.iter().map(ToString::to_string).collect())
+}
+
+/// The costs that no row of the table shows.
+fn standing_costs(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
+    let (old, new) = (before.settings(), after.settings());
+    let costs = [
+        (change.has("acks"), say!(text, WhatIfCostAcks)),
+        (
+            change.has("unclean.leader.election.enable"),
+            say!(text, WhatIfCostUnclean),
+        ),
+        (change.has(ELR), say!(text, WhatIfCostElr)),
+        (
+            new.replicas.len() > old.replicas.len(),
+            say!(text, WhatIfCostReplica),
+        ),
+        (
+            new.replicas.len() < old.replicas.len(),
+            say!(text, WhatIfCostFewerReplicas),
+        ),
+        (
+            new.min_insync_replicas < old.min_insync_replicas,
+            say!(text, WhatIfCostFewerCopies),
+        ),
+        (
+            broker_zones(after).len() > broker_zones(before).len(),
+            say!(text, WhatIfCostZone),
+        ),
+    ];
+    let applicable = costs.into_iter().filter(|(applies, _)| *applies);
+    applicable.map(|(_, cost)| cost).collect()
+}

@@ -1,0 +1,279 @@
+//! The cells and notes of one row.
+
+use highwater_core::clients::Client;
+use highwater_core::scenario::{Action, Script};
+use highwater_core::sim::QUORUM_FETCH_TIMEOUT;
+use highwater_core::sim::verdict::Unavailable;
+use highwater_i18n::answer::{self, Limit, Part, Severity};
+use highwater_i18n::impact::duration;
+use highwater_i18n::{Text, headline, other_clients, say};
+use highwater_summary::LONG_WAIT;
+use highwater_summary::answer::{Availability, Data};
+use highwater_summary::trial::PartChange;
+
+use crate::ladder::LadderReport;
+use crate::search::Outcome;
+use crate::text as ladder_text;
+use crate::what_if::{Incident, Lagging, Row, Simulated};
+
+/// The timeouts that the Java client applies by itself. Other libraries have their own logic for these.
+const CLIENT_TIMEOUTS: [&str; 4] = [
+    "request.timeout.ms",
+    "consumer.request.timeout.ms",
+    "metadata.max.age.ms",
+    "socket.connection.setup.timeout.ms",
+];
+
+/// One cell of the table.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Cell {
+    /// The result.
+    pub value: String,
+    /// A qualification. May be empty.
+    pub note: String,
+    /// How to colour the result. `None` while a search is running.
+    pub severity: Option<Severity>,
+    /// The untitled script that shows the result, if the row's own does not.
+    pub script: Option<String>,
+    /// Whether the time is withheld, because another client library would decide it.
+    pub depends_on_client: bool,
+}
+
+impl Cell {
+    fn new(value: String, note: String, severity: Severity) -> Cell {
+        Cell {
+            value,
+            note,
+            severity: Some(severity),
+            ..Cell::default()
+        }
+    }
+}
+
+/// A sentence under a row.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Note {
+    /// The sentence.
+    pub text: String,
+    /// The untitled script that shows it.
+    pub script: Option<String>,
+}
+
+/// A row in words.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RowText {
+    /// The failure.
+    pub incident: Incident,
+    /// Writes.
+    pub writes: Cell,
+    /// Reads.
+    pub reads: Cell,
+    /// The settings behind the two times. Empty if there is no time.
+    pub timeouts: String,
+    /// How the cluster's client library would act otherwise in this run.
+    pub(super) client: Vec<String>,
+    /// Data, as far as the runs show it.
+    data: Cell,
+    notes: Vec<Note>,
+    is_spread: bool,
+}
+
+impl RowText {
+    /// Runs a row's scripts and words their answers.
+    pub fn new(text: &Text, cluster: &Script, row: &Row) -> Option<RowText> {
+        let (run, client) = (Simulated::of(&row.script)?, cluster.client());
+        let [(writes, of_writes), (reads, of_reads)] = [Part::Writes, Part::Reads].map(|part| {
+            let other = row.worst_for(part).and_then(Simulated::of);
+            let (mut cell, timeout) = service(text, client, other.as_ref().unwrap_or(&run), part);
+            cell.script = other.map(|run| run.script);
+            let awaits_broker = row.incident == Incident::Restart && run.delay(part) >= LONG_WAIT;
+            (
+                cell,
+                timeout.or(awaits_broker.then(|| say!(text, WhatIfBrokerReturn))),
+            )
+        });
+        let line = |name, value| say!(text, WhatIfTimeout, name = name, value = value);
+        let timeouts = match (of_writes, of_reads) {
+            (Some(a), Some(b)) if a == b => line(say!(text, WhatIfWritesAndReads), a),
+            (a, b) => text.sentences(
+                (a.map(|a| line(say!(text, AnswerWrites), a)).into_iter())
+                    .chain(b.map(|b| line(say!(text, AnswerReads), b))),
+            ),
+        };
+        let differences = |client| other_clients::differences(text, client, &run.run);
+        Some(RowText {
+            incident: row.incident,
+            writes,
+            reads,
+            timeouts,
+            client: client.map(differences).unwrap_or_default(),
+            data: data(text, row, &run),
+            notes: notes(text, cluster, row, &run),
+            is_spread: row.lagging == Some(Lagging::Spread),
+        })
+    }
+
+    /// Data, given the searches so far.
+    pub fn data(&self, text: &Text, ladder: &LadderReport) -> Cell {
+        let shows_zone_loss = self.incident.is_of_zone() && self.data.script.is_some();
+        let Some(rung) = (self.incident.deciding_search(ladder)).filter(|_| !shows_zone_loss)
+        else {
+            return self.data.clone();
+        };
+        let plain = |value, severity| Cell::new(value, String::new(), severity);
+        match ladder.rung(rung).outcome.as_ref() {
+            None => Cell {
+                value: say!(text, WhatIfSearching),
+                ..Cell::default()
+            },
+            Some(Outcome::Safe) => plain(say!(text, AnswerNothingLost), Severity::Good),
+            Some(Outcome::Violated { script, .. }) => Cell {
+                note: ladder_text::loss_condition(text, ladder, rung).unwrap_or_default(),
+                script: script.clone(),
+                ..plain(say!(text, WhatIfCanLose), Severity::Loss)
+            },
+            other => plain(ladder_text::outcome(text, other), Severity::Warning),
+        }
+    }
+
+    /// The other things to know about this failure, given the searches so far.
+    pub fn notes(&self, text: &Text, ladder: &LadderReport) -> Vec<Note> {
+        // Copies in two zones are no comfort if an election can discard them.
+        let is_spread = self.is_spread && self.incident.deciding_search(ladder).is_none();
+        let spread = is_spread.then(|| Note {
+            text: say!(text, WhatIfSpread),
+            script: None,
+        });
+        self.notes.iter().cloned().chain(spread).collect()
+    }
+}
+
+/// The table never shows the records of its runs, so it does not name them.
+fn data(text: &Text, row: &Row, run: &Simulated) -> Cell {
+    let loss = |note, script: &String| Cell {
+        script: Some(script.clone()),
+        ..Cell::new(say!(text, WhatIfCanLose), note, Severity::Loss)
+    };
+    let (value, severity) = match (&run.answer.data, &row.lagging) {
+        (Data::Lost { .. }, _) => return loss(String::new(), &run.script),
+        (_, Some(Lagging::Lost(script))) => return loss(say!(text, LossIfOtherZonesLag), script),
+        (Data::Incomplete, _) => (say!(text, AnswerIncomplete), Severity::Warning),
+        (Data::Duplicated(..), _) => (say!(text, WhatIfCanDuplicate), Severity::Warning),
+        (Data::Reordered(_), _) => (say!(text, WhatIfCanReorder), Severity::Warning),
+        (Data::Skipped(_), _) => (say!(text, WhatIfCanSkip), Severity::Warning),
+        _ => (say!(text, AnswerNothingLost), Severity::Good),
+    };
+    match row.lagging {
+        Some(Lagging::Offline(_)) => Cell::new(value, say!(text, WhatIfInSync), Severity::Warning),
+        _ => Cell::new(value, say!(text, WhatIfOneRun), severity),
+    }
+}
+
+/// The Writes or Reads cell, and the setting behind its time.
+fn service(
+    text: &Text,
+    client: Option<Client>,
+    run: &Simulated,
+    part: Part,
+) -> (Cell, Option<String>) {
+    let is_writes = part == Part::Writes;
+    let of: Availability = if is_writes {
+        run.answer.writes
+    } else {
+        run.answer.reads
+    };
+    let is_below_min_isr = matches!(run.unavailable, Some(Unavailable::BelowMinIsr { .. }));
+    let lasting = if of.endless {
+        Some(match is_writes && is_below_min_isr {
+            true => say!(text, WhatIfRejected),
+            false => say!(text, WhatIfStopped),
+        })
+    } else {
+        (!is_writes && run.hides_new_records()).then(|| say!(text, WhatIfHidden))
+    };
+    if let Some(value) = lasting {
+        let note = match is_below_min_isr {
+            true => say!(text, WhatIfBelowMinIsr),
+            false => say!(text, WhatIfUntilRepair),
+        };
+        return (Cell::new(value, note, Severity::Loss), None);
+    }
+    let limit = of.limit;
+    let is_of_client = limit.is_some_and(|limit| CLIENT_TIMEOUTS.contains(&limit.setting));
+    let mut answer = run.answer.clone();
+    if run.stays_stopped() {
+        // The record that stays hidden was never acknowledged, and a note says so.
+        answer.reads.longest_wait = None;
+    }
+    let words = answer::part(text, &answer, part);
+    let mut cell = Cell::new(words.value, words.note, words.severity);
+    if is_writes && run.answer.failed > 0 {
+        // How many of the probes failed says nothing about an application's traffic.
+        cell.note = say!(text, WhatIfSendsFail);
+    }
+    if let Some(client) = client.filter(|client| *client != Client::Java)
+        && (is_of_client || is_writes && other_clients::spends_retries(client, &run.run))
+    {
+        cell.value = say!(text, WhatIfDependsOnClient, name = client.name());
+        (cell.severity, cell.depends_on_client) = (Some(Severity::Warning), true);
+    }
+    let limit = limit.filter(|_| !(is_of_client && cell.depends_on_client));
+    (cell, limit.map(|limit| timeout(text, run, limit)))
+}
+
+/// Words a timeout. A new active controller restarts every session, so its election comes first.
+fn timeout(text: &Text, run: &Simulated, limit: Limit) -> String {
+    let words = headline::limit(text, &limit);
+    let mut steps = run.run.scenario.steps.iter();
+    let has_election = steps.any(|step| step.action == Action::CONTROLLER_FAILOVER);
+    match has_election && limit.setting == "broker.session.timeout.ms" {
+        true => say!(
+            text,
+            WhatIfAfterElection,
+            time = duration(QUORUM_FETCH_TIMEOUT),
+            limit = words
+        ),
+        false => words,
+    }
+}
+
+fn notes(text: &Text, cluster: &Script, row: &Row, run: &Simulated) -> Vec<Note> {
+    let mut notes = Vec::new();
+    let mut add = |text, script: Option<&str>| {
+        notes.push(Note {
+            text,
+            script: script.map(str::to_owned),
+        });
+    };
+    if run.lacks_majority() {
+        add(say!(text, WhatIfNoMajority), None);
+    }
+    if matches!(run.unavailable, Some(Unavailable::BelowMinIsr { .. }))
+        && cluster.settings().rules.hw_gated_by_min_isr
+    {
+        add(say!(text, WhatIfLatestHidden), None);
+    }
+    if let Some(silent) = row.silent.as_deref().and_then(Simulated::of) {
+        let parts = [Part::Writes, Part::Reads];
+        let is_worse = |part| {
+            PartChange::of_durations(run.delay(part), silent.delay(part)) == PartChange::Worse
+        };
+        if parts.into_iter().any(is_worse) {
+            let [writes, reads] = parts.map(|part| {
+                let (cell, timeout) = service(text, cluster.client(), &silent, part);
+                match timeout {
+                    Some(note) => say!(text, AnswerWithNote, value = cell.value, note = note),
+                    None => cell.value,
+                }
+            });
+            let sentence = say!(text, WhatIfIfSilent, writes = writes, reads = reads);
+            add(sentence, Some(&silent.script));
+        }
+    }
+    match &row.lagging {
+        Some(Lagging::Offline(script)) => add(say!(text, WhatIfLaggingOffline), Some(script)),
+        Some(Lagging::Lost(_)) => add(say!(text, WhatIfLaggingLost), None),
+        _ => {}
+    }
+    notes
+}

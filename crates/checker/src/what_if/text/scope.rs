@@ -1,0 +1,108 @@
+//! The settings that the table is for, and its assumptions.
+
+use highwater_core::kafka::rules::ControllerKind;
+use highwater_core::kafka::settings::Defaults;
+use highwater_core::scenario::Script;
+use highwater_core::sim;
+use highwater_i18n::arg::list;
+use highwater_i18n::warnings::{self, Severity};
+use highwater_i18n::{Text, other_clients, say};
+
+use super::{RowText, setting};
+use crate::ladder::LadderReport;
+use crate::layout;
+use crate::query::Query;
+use crate::what_if::defaults::{MAIN_SETTINGS, overridden};
+
+/// The release, the main settings and every other setting that was given.
+pub fn settings(text: &Text, query: &Query, cluster: &Script) -> String {
+    let names = (["kafka.version", "rule.controller"].into_iter())
+        .chain(MAIN_SETTINGS)
+        .chain(query.setting_pairs().map(|(name, _)| name));
+    let mut all = Vec::new();
+    for name in names.filter(|name| *name != "defaults") {
+        let words = match cluster.get(name) {
+            _ if name == "eligible.leader.replicas" && !cluster.settings().rules.elr_available => {
+                say!(text, WhatIfElrAbsent)
+            }
+            value => setting(text, name, &value.unwrap_or_default()),
+        };
+        if !all.contains(&words) {
+            all.push(words);
+        }
+    }
+    say!(text, WhatIfSettings, list = all.join(", "))
+}
+
+/// Says where the other settings come from, and which of the main ones are not the release's defaults.
+pub fn defaults(text: &Text, query: &Query, cluster: &Script) -> String {
+    let version = cluster.settings().release_name();
+    let others = match (cluster.settings().defaults, cluster.client()) {
+        (Defaults::Lab, _) => say!(text, WhatIfLabDefaults),
+        (_, None) => say!(text, WhatIfJavaDefaults, version = version),
+        (_, Some(client)) => {
+            say!(
+                text,
+                WhatIfClientDefaults,
+                version = version,
+                name = client.name()
+            )
+        }
+    };
+    let own = overridden(query, cluster);
+    let own = Vec::from_iter(own.pairs().map(|(name, value)| setting(text, name, value)));
+    let own = (!own.is_empty()).then(|| {
+        say!(
+            text,
+            WhatIfOwnDefaults,
+            version = version,
+            list = list(text, own)
+        )
+    });
+    text.sentences([others].into_iter().chain(own))
+}
+
+/// The settings that Kafka would reject or ignore, and the brokers without a rack.
+pub fn warnings(text: &Text, cluster: &Script) -> Vec<String> {
+    // No row depends on the rebalance, which is on by default even in the releases that ignore it.
+    let mut scenario = cluster.scenario().clone();
+    scenario.settings.auto_leader_rebalance = false;
+    let mut all = warnings::warnings(text, &sim::run(&scenario));
+    all.retain(|warning| warning.severity == Severity::Warning);
+    let brokers = layout::without_rack(cluster);
+    let no_rack = (!brokers.is_empty()).then(|| say!(text, WhatIfNoRack, brokers = brokers));
+    let all = all.into_iter().map(|warning| warning.text);
+    all.chain(no_rack).collect()
+}
+
+/// The known differences of the client library in any of the rows, then the assumptions of the table.
+pub fn caveats(
+    text: &Text,
+    cluster: &Script,
+    rows: &[RowText],
+    ladder: &LadderReport,
+) -> Vec<String> {
+    let mut all = Vec::new();
+    for difference in rows.iter().flat_map(|row| &row.client) {
+        if !all.contains(difference) {
+            all.push(difference.clone());
+        }
+    }
+    let has_voters = !cluster.placement().voters().is_empty();
+    let controllers = match (cluster.settings().rules.controller, has_voters) {
+        (ControllerKind::KRaft, false) => say!(text, WhatIfControllersElsewhere),
+        (ControllerKind::KRaft, true) => say!(text, WhatIfActiveVoter),
+        (ControllerKind::ZooKeeper, false) => say!(text, WhatIfZooKeeperElsewhere),
+        (ControllerKind::ZooKeeper, true) => say!(text, WhatIfZooKeeperController),
+    };
+    let client = (cluster.client()).and_then(|client| other_clients::java_logic(text, client));
+    let durations = [say!(text, WhatIfDurations), controllers];
+    all.push(text.sentences(durations.into_iter().chain(client)));
+    let searches = match ladder.unacknowledged {
+        true => say!(text, LadderSentRecords),
+        false => say!(text, WhatIfSearches),
+    };
+    let approximate = ladder.approximate.then(|| say!(text, LadderZooKeeper));
+    all.push(text.sentences([searches].into_iter().chain(approximate)));
+    all
+}

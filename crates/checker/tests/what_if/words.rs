@@ -1,0 +1,122 @@
+//! The words of the table.
+
+use highwater_checker::text::headline;
+use highwater_checker::what_if::{self, Incident, text};
+use highwater_i18n::Text;
+use highwater_i18n::answer::Severity;
+
+use crate::{cluster, query, table, worded};
+
+#[test]
+fn a_default_that_is_not_the_releases_is_pointed_out() {
+    let defaults = |of| text::defaults(&Text::english(), &query(of), &cluster(of));
+    assert!(defaults("version=4.0").contains("ELR off"));
+    assert!(defaults("version=2.8").contains("acks=1"));
+    for chosen in [
+        "",
+        "version=2.8 acks=all",
+        "version=4.0 elr=on",
+        "client=sarama",
+    ] {
+        let words = defaults(chosen);
+        assert!(
+            words.ends_with("defaults to min.insync.replicas=1."),
+            "{words}"
+        );
+    }
+    assert!(!defaults("version=4.0 defaults=kafka").contains("Unlike"));
+    assert_eq!(cluster("client=sarama").get("acks").as_deref(), Some("1"));
+    assert_eq!(cluster("defaults=kafka").settings().min_insync_replicas, 1);
+}
+
+#[test]
+fn a_loss_states_its_condition_and_a_change_its_effect() {
+    let english = Text::english();
+    let (without, with) = (table("elr=off"), table("elr=on"));
+    let condition = "if both followers have already left the ISR";
+    assert!(headline(&english, &without.ladder).contains(condition));
+    let cell = worded(Incident::PowerLoss, "elr=off").data(&english, &without.ladder);
+    assert_eq!(cell.note, condition);
+
+    let change = text::change(
+        &english,
+        ["eligible.leader.replicas", "acks"].into_iter(),
+        [&cluster("elr=off"), &cluster("elr=on")],
+        &what_if::effects(&without, &with),
+    );
+    let expected = "You changed to ELR on (eligible.leader.replicas.version=1). That prevents the loss after “A machine \
+                    goes silent” and “A machine loses power”.";
+    assert_eq!(change.as_deref(), Some(expected));
+}
+
+#[test]
+fn a_zone_can_lose_what_its_broker_can() {
+    let settings = "version=3.7 rule.controller=zookeeper unclean=true broker.rack=1:a,2:b,3:c";
+    let (english, ladder) = (Text::english(), table(settings).ladder);
+    let zone = worded(Incident::Zone, settings);
+    assert_eq!(zone.data(&english, &ladder).value, "can lose a record");
+    let notes = zone.notes(&english, &ladder);
+    assert!(notes.iter().all(|note| !note.text.contains("two zones")));
+}
+
+#[test]
+fn each_time_names_its_setting() {
+    for (incident, settings, expected) in [
+        (Incident::Crash, "", "broker.session.timeout.ms = 9 s"),
+        (
+            Incident::Crash,
+            "version=2.8",
+            "zookeeper.session.timeout.ms = 18 s",
+        ),
+        (
+            Incident::Crash,
+            "voters=1,2,3",
+            "controller.quorum.fetch.timeout.ms",
+        ),
+        (Incident::Restart, "rf=2", "the stopped broker"),
+        (Incident::Silent, "", "request.timeout.ms = 30 s"),
+        (Incident::Hang, "", "replica.lag.time.max.ms = 30 s"),
+        (Incident::NetworkPartition, "", "metadata.max.age.ms"),
+    ] {
+        let words = worded(incident, settings).timeouts;
+        assert!(words.contains(expected), "{incident:?}: {words}");
+    }
+}
+
+#[test]
+fn another_clients_own_time_has_no_number() {
+    for client in ["kafkajs", "librdkafka"] {
+        let row = worded(Incident::Silent, &format!("client={client}"));
+        assert!(row.writes.depends_on_client && row.reads.depends_on_client);
+        assert!(!row.writes.value.contains("30"), "{}", row.writes.value);
+    }
+    let crash = worded(Incident::Crash, "client=librdkafka");
+    assert!(!crash.writes.depends_on_client);
+    let settings = "client=kafkajs";
+    let rows = [worded(Incident::Silent, settings)];
+    let caveats = text::caveats(
+        &Text::english(),
+        &cluster(settings),
+        &rows,
+        &Default::default(),
+    );
+    assert!(caveats.concat().contains("retries a silent leader"));
+}
+
+#[test]
+fn a_lasting_outage_is_red() {
+    let hidden = worded(Incident::Two, "version=3.7 acks=1").reads;
+    assert_eq!(hidden.value, "new records stay hidden");
+    assert_eq!(hidden.severity, Some(Severity::Loss));
+    let two = worded(Incident::Two, "");
+    assert_eq!(two.writes.severity, Some(Severity::Loss));
+    assert_eq!(two.reads.severity, Some(Severity::Warning));
+}
+
+#[test]
+fn warnings_name_the_broker_and_the_controller() {
+    let warnings = |of| text::warnings(&Text::english(), &cluster(of)).concat();
+    assert!(warnings("broker.rack=1:a,2:b").starts_with("Broker 3 has no broker.rack."));
+    assert!(warnings("version=3.7 unclean=true").contains("3.7 with KRaft"));
+    assert_eq!(warnings("version=3.0 broker.rack=1:a,2:b,3:c"), "");
+}

@@ -1,0 +1,46 @@
+//! The changes that the What if table suggests.
+
+use highwater_checker::Query;
+use highwater_checker::what_if::Report;
+use highwater_checker::what_if::text::{self as words, AdviceText};
+use highwater_i18n::say;
+use leptos::prelude::*;
+
+use crate::i18n::use_text;
+
+#[component]
+pub fn AdviceList(
+    settings: Signal<Query>,
+    report: ReadSignal<Report>,
+    on_apply: Callback<Query>,
+) -> impl IntoView {
+    let text = use_text();
+    let advice = Memo::new(move |_| {
+        let (report, settings) = (report.read(), settings.read_untracked());
+        Vec::from_iter(report.advice.iter().filter_map(|advice| {
+            Some((
+                words::advice(text, &settings, advice)?,
+                advice.change.clone(),
+            ))
+        }))
+    });
+    let no_fix = Memo::new(move |_| words::no_fix(text, &report.read()));
+    let card = move |(words, change): (AdviceText, Query)| {
+        let steps = words
+            .steps
+            .into_iter()
+            .map(|step| view! { <li>{step}</li> });
+        view! {
+            <div class="what-if-advice">
+                <b>{words.goal}</b>
+                <ol>{steps.collect_view()}</ol>
+                <p>{words.costs}</p>
+                <button class="btn" on:click=move |_| on_apply.run(change.clone())>{say!(text, LadderApply)}</button>
+            </div>
+        }
+    };
+    view! {
+        {move || advice.get().into_iter().map(card).collect_view()}
+        {move || no_fix.get().map(|words| view! { <p class="what-if-advice">{words}</p> })}
+    }
+}
