@@ -48,7 +48,7 @@ pub fn ReplicaView(name: Signal<Option<String>>, cell: Signal<ReplicaCell>) -> i
         let blocks = cell
             .blocks
             .into_iter()
-            .map(|Block { name, kind }| block(kind, name));
+            .map(|Block { name, kind, .. }| block(kind, name));
         view! {
             <div class=format!("st-log {} {flash}", cell_class(cell.line, cell.fill)) role="cell" aria-label=description>
                 {name.get().map(|name| view! { <p class="st-name">{name}</p> })}
