@@ -15,54 +15,83 @@ import org.apache.kafka.common.utils.Utils;
 final class Cluster {
     static final String CONTROLLER = "controller";
 
-    private final Driver.Plan plan;
     private final Gate gate;
+    private final List<String> features;
     private final String id = Uuid.randomUuid().toString();
     private final Map<String, Process> processes = new HashMap<>();
     private final List<String> addresses = new ArrayList<>();
     private boolean closed;
 
-    Cluster(Driver.Plan plan, Gate gate) throws IOException {
-        this.plan = plan;
+    private Cluster(Gate gate, List<String> features) {
         this.gate = gate;
+        this.features = features;
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
-        // Ports stay reserved until all are chosen, so that no two listeners get the same one.
-        var reserved = new ArrayList<ServerSocket>();
-        var controller = listener("CONTROLLER", CONTROLLER, reserved);
-        var listeners = new ArrayList<>(List.of(controller));
-        // The model's transaction coordinator never fails, so it runs beside the controller.
-        if (plan.transactional()) listeners.add(listener("PLAINTEXT", "coordinator", reserved));
-        configure(CONTROLLER, plan.controllerId(), plan.transactional() ? "broker,controller" : "controller", listeners, controller);
-        for (String broker : plan.brokers()) {
-            var listener = listener("PLAINTEXT", broker, reserved);
-            addresses.add(listener.advertised);
-            configure(broker, Integer.parseInt(broker), "broker", List.of(listener), controller);
-        }
-        for (var socket : reserved) socket.close();
     }
 
-    private record Listener(String name, String bound, String advertised) {}
+    /** The plan's brokers, and one controller in a process of its own. */
+    static Cluster dedicated(Driver.Plan plan, Gate gate) throws IOException {
+        var cluster = new Cluster(gate, plan.features());
+        // Ports stay reserved until all are chosen, so that no two listeners get the same one.
+        var reserved = new ArrayList<ServerSocket>();
+        var controller = cluster.listener("CONTROLLER", CONTROLLER, reserved);
+        var listeners = new ArrayList<>(List.of(controller));
+        // The model's transaction coordinator never fails, so it runs beside the controller.
+        if (plan.transactional()) listeners.add(cluster.listener("PLAINTEXT", "coordinator", reserved));
+        String voter = plan.controllerId() + "@" + controller.advertised;
+        cluster.configure(CONTROLLER, "" + plan.controllerId(), listeners, voter, plan.server());
+        for (String broker : plan.brokers()) {
+            var listener = cluster.listener("PLAINTEXT", broker, reserved);
+            cluster.addresses.add(listener.advertised);
+            var settings = new HashMap<>(plan.server());
+            if (plan.racks().containsKey(broker)) settings.put("broker.rack", plan.racks().get(broker));
+            cluster.configure(broker, broker, List.of(listener), voter, settings);
+        }
+        for (var socket : reserved) socket.close();
+        return cluster;
+    }
+
+    /** Nodes that are each a broker and a voter, with the release's default timeouts and features. */
+    static Cluster combined(List<String> nodes, Gate gate) throws IOException {
+        var cluster = new Cluster(gate, List.of());
+        var reserved = new ArrayList<ServerSocket>();
+        var controllers = new HashMap<String, Listener>();
+        for (String node : nodes) controllers.put(node, cluster.listener("CONTROLLER", node, reserved));
+        String voters = String.join(",", nodes.stream().map(node -> node + "@" + controllers.get(node).advertised).toList());
+        for (String node : nodes) {
+            var listener = cluster.listener("PLAINTEXT", node, reserved);
+            cluster.addresses.add(listener.advertised);
+            cluster.configure(node, node, List.of(listener, controllers.get(node)), voters, Map.of());
+        }
+        for (var socket : reserved) socket.close();
+        return cluster;
+    }
+
+    private record Listener(String name, String bound, String advertised) {
+        String role() {
+            return name.equals("CONTROLLER") ? "controller" : "broker";
+        }
+    }
 
     private Listener listener(String name, String node, List<ServerSocket> reserved) throws IOException {
         var socket = Gate.bind();
         reserved.add(socket);
         int port = socket.getLocalPort();
-        return new Listener(name, Gate.HOST + ":" + port, Gate.HOST + ":" + gate.listen(node, port));
+        return new Listener(name, Gate.HOST + ":" + port, Gate.HOST + ":" + gate.listen(node, name.equals("CONTROLLER"), port));
     }
 
-    private void configure(String node, int nodeId, String roles, List<Listener> listeners, Listener controller) throws IOException {
+    private void configure(String node, String nodeId, List<Listener> listeners, String voters, Map<String, String> settings)
+            throws IOException {
         var config = new Properties();
         try (var fixed = Node.class.getResourceAsStream("server.properties")) {
             config.load(fixed);
         }
-        config.putAll(plan.server());
-        config.put("node.id", "" + nodeId);
-        config.put("process.roles", roles);
+        config.putAll(settings);
+        config.put("node.id", nodeId);
+        config.put("process.roles", String.join(",", listeners.stream().map(Listener::role).toList()));
         config.put("log.dirs", data(node).toString());
-        config.put("controller.quorum.voters", plan.controllerId() + "@" + controller.advertised);
+        config.put("controller.quorum.voters", voters);
         config.put("listeners", String.join(",", listeners.stream().map(l -> l.name + "://" + l.bound).toList()));
         config.put("advertised.listeners", String.join(",", listeners.stream().map(l -> l.name + "://" + l.advertised).toList()));
-        if (plan.racks().containsKey(node)) config.put("broker.rack", plan.racks().get(node));
         try (var file = Files.newBufferedWriter(Files.createDirectories(Path.of(node)).resolve("server.properties"))) {
             config.store(file, null);
         }
@@ -81,7 +110,7 @@ final class Cluster {
     void format(String node) throws IOException {
         Utils.delete(data(node).toFile());
         var args = new ArrayList<>(List.of("format", "--cluster-id=" + id, "--config=" + node + "/server.properties"));
-        plan.features().forEach(feature -> args.add("--feature=" + feature));
+        features.forEach(feature -> args.add("--feature=" + feature));
         if (kafka.tools.StorageTool.execute(args.toArray(String[]::new), System.err) != 0) {
             throw new IOException("cannot format node " + node);
         }

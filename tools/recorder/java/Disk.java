@@ -25,6 +25,7 @@ final class Disk {
     /** The size of a record batch's header (magic 2). Kafka's own reader moves between packages across releases. */
     private static final int HEADER = 61;
     private static final int CONTROL_FLAG = 0x20;
+    private static final String METADATA = "__cluster_metadata";
 
     record Batch(Path file, int position, long end, int epoch, boolean control, List<ByteBuffer> values) {}
 
@@ -33,11 +34,16 @@ final class Disk {
     record Replica(long leo, long hw, List<String> records) {}
 
     static Metadata metadata() throws IOException {
+        return metadata(Cluster.CONTROLLER);
+    }
+
+    /** Replays one voter's copy of the metadata log. */
+    static Metadata metadata(String voter) throws IOException {
         Uuid topic = null;
         PartitionRegistration partition = null;
         var unfenced = new TreeSet<Integer>();
         var registrations = new ArrayList<Integer>();
-        for (var batch : batches(Cluster.CONTROLLER, "__cluster_metadata")) {
+        for (var batch : batches(voter, METADATA)) {
             if (batch.control) continue;
             for (var value : batch.values) {
                 var message = MetadataRecordSerde.INSTANCE.read(new ByteBufferAccessor(value), value.remaining()).message();
@@ -60,6 +66,12 @@ final class Disk {
             }
         }
         return new Metadata(partition, unfenced, registrations);
+    }
+
+    /** The id of the active controller as one voter knows it, or -1 during an election. */
+    static int activeController(String voter) throws IOException {
+        var state = Cluster.data(voter).resolve(METADATA + "-0").resolve("quorum-state");
+        return Driver.JSON.readTree(state.toFile()).get("leaderId").asInt();
     }
 
     static Replica replica(String broker) throws IOException {

@@ -32,8 +32,8 @@ public final class Driver {
     public record Step(String text, JsonNode action, String producer, long limit, long pause, List<String> awaited,
             boolean settles, boolean observes) {}
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final long STARTUP_LIMIT = 300_000;
+    static final ObjectMapper JSON = new ObjectMapper();
+    static final long STARTUP_LIMIT = 300_000;
     private static final long SETTLE_LIMIT = 60_000;
     private static final long SEND_GRACE = 5_000;
 
@@ -44,16 +44,27 @@ public final class Driver {
 
     private Driver(Plan plan) throws IOException {
         this.plan = plan;
-        cluster = new Cluster(plan, gate);
+        cluster = Cluster.dedicated(plan, gate);
         clients = new Clients(plan, cluster.bootstrap());
     }
 
     public static void main(String[] args) {
-        Node.onParentExit(() -> System.exit(1));
-        try {
+        runAndExit(() -> {
             var driver = new Driver(JSON.readValue(new File("plan.json"), Plan.class));
             driver.startCluster();
             JSON.writeValue(new File("observed.json"), driver.run(Arrays.stream(args).findFirst().map(Path::of)));
+        });
+    }
+
+    interface Task {
+        void run() throws Exception;
+    }
+
+    /** Exits when the task or the parent process ends, which stops the cluster. */
+    static void runAndExit(Task task) {
+        Node.onParentExit(() -> System.exit(1));
+        try {
+            task.run();
             System.exit(0);
         } catch (Throwable error) {
             System.out.println(error);
@@ -66,7 +77,7 @@ public final class Driver {
         return System.nanoTime() / 1_000_000;
     }
 
-    private static boolean await(long limit, Callable<Boolean> condition) throws Exception {
+    static boolean await(long limit, Callable<Boolean> condition) throws Exception {
         for (long end = now() + limit; !condition.call(); Thread.sleep(Math.min(100, limit))) {
             if (now() >= end) return false;
         }

@@ -41,11 +41,11 @@ final class Gate {
     }
 
     /** Returns the port through which others reach a node that listens on {@code target}. */
-    int listen(String node, int target) throws IOException {
+    int listen(String node, boolean isController, int target) throws IOException {
         var listener = bind();
         Node.spawn(() -> {
             try (listener) {
-                while (true) Node.spawn(new Connection(listener.accept(), node, target)::run);
+                while (true) Node.spawn(new Connection(listener.accept(), node, isController, target)::run);
             } catch (IOException error) {
                 error.printStackTrace();
                 System.exit(1);
@@ -78,12 +78,14 @@ final class Gate {
         private final Socket server = new Socket();
         private final Map<Integer, ByteBuffer> requests = new ConcurrentHashMap<>();
         private final String to;
+        private final boolean toController;
         private final int target;
         private String from;
 
-        Connection(Socket client, String to, int target) {
+        Connection(Socket client, String to, boolean toController, int target) {
             this.client = client;
             this.to = to;
+            this.toController = toController;
             this.target = target;
         }
 
@@ -138,7 +140,7 @@ final class Gate {
             if (held.contains(link) || silent.contains(from) || silent.contains(to)) return true;
             return switch (api) {
                 case ALTER_PARTITION -> isRequest && alterPartitionHeld.contains(from);
-                case FETCH, LIST_OFFSETS, OFFSET_FOR_LEADER_EPOCH -> to.equals(Cluster.CONTROLLER)
+                case FETCH, LIST_OFFSETS, OFFSET_FOR_LEADER_EPOCH -> toController
                         ? !isRequest && metadataHeld.contains(from)
                         : isRequest && fetchPaused.contains(from);
                 default -> false;

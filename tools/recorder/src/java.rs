@@ -7,9 +7,10 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, ensure};
+use serde::de::DeserializeOwned;
 
 use crate::plan::Plan;
-use crate::recording::Observed;
+use crate::recording::{FailoverOutput, Observed};
 
 const SOURCES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/java");
 const CACHE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../target/recorder");
@@ -57,8 +58,24 @@ impl Runtime {
         })
     }
 
-    /// Runs the plan's steps on a new Kafka cluster. The cluster's logs stay in the cache directory until the next run.
+    /// Runs the plan's steps on a new Kafka cluster.
     pub fn run(&self, plan: &Plan, describe: Option<&Path>) -> Result<Observed> {
+        let describe = describe.map(std::path::absolute).transpose()?;
+        self.drive("Driver", Some(plan), describe)
+    }
+
+    /// Times each failure of a node on a new cluster of three combined nodes.
+    pub fn time_failovers(&self) -> Result<FailoverOutput> {
+        self.drive("Failover", None, None)
+    }
+
+    /// Runs a main class and reads its output. The cluster's logs stay in the cache directory until the next run.
+    fn drive<T: DeserializeOwned>(
+        &self,
+        class: &str,
+        plan: Option<&Plan>,
+        argument: Option<PathBuf>,
+    ) -> Result<T> {
         let lock = File::create(self.cache.join("lock"))?;
         if lock.try_lock().is_err() {
             println!("Waiting for another recording to finish");
@@ -69,7 +86,9 @@ impl Runtime {
             fs::remove_dir_all(&directory)?;
         }
         fs::create_dir(&directory)?;
-        fs::write(directory.join("plan.json"), serde_json::to_vec(plan)?)?;
+        if let Some(plan) = plan {
+            fs::write(directory.join("plan.json"), serde_json::to_vec(plan)?)?;
+        }
         let archive = self.cache.join(ARCHIVE);
         let share = format!("-XX:SharedArchiveFile={}", archive.display());
         let list = format!("-XX:DumpLoadedClassList={CLASS_LIST}");
@@ -80,9 +99,9 @@ impl Runtime {
             .args([
                 "-cp",
                 &format!("{}:{}:{SOURCES}", self.jars, self.classes.display()),
-                "Driver",
+                class,
             ])
-            .args(describe.map(std::path::absolute).transpose()?)
+            .args(argument)
             .current_dir(&directory)
             .stdin(Stdio::piped())
             .stderr(File::create(directory.join("driver.log"))?)

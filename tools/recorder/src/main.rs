@@ -11,6 +11,7 @@ use std::process::ExitCode;
 
 use anyhow::{Context, Result, anyhow, ensure};
 use clap::Parser;
+use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{self, ScriptError, names};
 
 /// Runs a scenario on real Kafka and prints where the model differs. Needs a JDK (17 or later) and Maven.
@@ -20,8 +21,11 @@ use highwater_core::scenario::{self, ScriptError, names};
 #[command(bin_name = "cargo xtask record")]
 struct Args {
     /// The script to run
-    #[arg(value_name = "FILE.hw")]
-    file: PathBuf,
+    #[arg(value_name = "FILE.hw", required_unless_present = "failover")]
+    file: Option<PathBuf>,
+    /// Instead of running a script, time the failures of What if on three combined nodes (about 25 minutes)
+    #[arg(long, conflicts_with_all = ["file", "describe"])]
+    failover: bool,
     /// The Kafka release, 3.9 or later [default: the script's]
     #[arg(long, value_name = "VERSION")]
     kafka: Option<String>,
@@ -34,7 +38,12 @@ struct Args {
 }
 
 fn main() -> ExitCode {
-    match record(Args::parse()) {
+    let mut args = Args::parse();
+    let agrees = match args.file.take() {
+        Some(file) => record(&file, args),
+        None => time_failovers(args).map(|()| true),
+    };
+    match agrees {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::from(1),
         Err(error) => {
@@ -45,38 +54,21 @@ fn main() -> ExitCode {
 }
 
 /// Records the script on a real cluster, and returns whether the simulator agrees with the recording.
-fn record(args: Args) -> Result<bool> {
-    let bytes =
-        fs::read(&args.file).with_context(|| format!("cannot read {}", args.file.display()))?;
+fn record(file: &Path, args: Args) -> Result<bool> {
+    let bytes = fs::read(file).with_context(|| format!("cannot read {}", file.display()))?;
     let mut scenario = scenario::parse_bytes(&bytes)
-        .map_err(|errors| invalid(&args.file, &errors))?
+        .map_err(|errors| invalid(file, &errors))?
         .scenario;
-    let release = support::release(
-        &args
-            .kafka
-            .or_else(|| names::get(&scenario.settings, "kafka.version"))
-            .unwrap_or_default(),
-    )?;
+    let release = release(args.kafka, &scenario.settings)?;
     support::check(&scenario)?;
     names::set(&mut scenario.settings, "kafka.version", &release)
         .map_err(|_| anyhow!("the model does not know Kafka {release}"))?;
     let scenario = plan::prepare(scenario);
     let plan = plan::Plan::new(&scenario)?;
 
-    let out = args
-        .out
-        .unwrap_or_else(|| format!("{}.kafka-{release}.json", stem(&args.file)).into());
-    let writable = !out.is_dir()
-        && std::path::absolute(&out)?
-            .parent()
-            .is_some_and(Path::is_dir);
+    let out = output_file(args.out, &stem(file), &release)?;
     ensure!(
-        writable,
-        "cannot write {}: expected a file in an existing directory",
-        out.display()
-    );
-    ensure!(
-        out.canonicalize().ok() != args.file.canonicalize().ok(),
+        out.canonicalize().ok() != file.canonicalize().ok(),
         "the recording would overwrite the script"
     );
 
@@ -87,10 +79,42 @@ fn record(args: Args) -> Result<bool> {
 
     let observed = java::Runtime::install(&release)?.run(&plan, args.describe.as_deref())?;
     let text = recording::to_json(&stem(&out), &release, &scenario, &observed);
-    fs::write(&out, &text).with_context(|| format!("cannot write {}", out.display()))?;
-    println!("Wrote {}", out.display());
+    write(&out, &text)?;
     let trace = scenario::trace::read(&text).map_err(|errors| invalid(&out, &errors))?;
     Ok(recording::report(&trace))
+}
+
+fn time_failovers(args: Args) -> Result<()> {
+    let release = release(args.kafka, &Settings::default())?;
+    let out = output_file(args.out, "failover", &release)?;
+    let output = java::Runtime::install(&release)?.time_failovers()?;
+    write(&out, &recording::failovers_to_json(&release, &output))
+}
+
+fn release(chosen: Option<String>, settings: &Settings) -> Result<String> {
+    let version = chosen.or_else(|| names::get(settings, "kafka.version"));
+    support::release(&version.unwrap_or_default())
+}
+
+/// Checks the output path before the recording, which takes minutes.
+fn output_file(chosen: Option<PathBuf>, name: &str, release: &str) -> Result<PathBuf> {
+    let out = chosen.unwrap_or_else(|| format!("{name}.kafka-{release}.json").into());
+    let writable = !out.is_dir()
+        && std::path::absolute(&out)?
+            .parent()
+            .is_some_and(Path::is_dir);
+    ensure!(
+        writable,
+        "cannot write {}: expected a file in an existing directory",
+        out.display()
+    );
+    Ok(out)
+}
+
+fn write(out: &Path, text: &str) -> Result<()> {
+    fs::write(out, text).with_context(|| format!("cannot write {}", out.display()))?;
+    println!("Wrote {}", out.display());
+    Ok(())
 }
 
 fn stem(path: &Path) -> String {

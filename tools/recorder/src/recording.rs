@@ -1,5 +1,7 @@
 //! Writes a recording and reports how the model compares with it.
 
+use std::collections::BTreeMap;
+
 use highwater_core::scenario::trace::Trace;
 use highwater_core::scenario::{self, Scenario};
 use highwater_core::sim::replay;
@@ -13,27 +15,44 @@ pub struct Observed {
     steps: Vec<Value>,
 }
 
+/// The output of `Failover.java`.
+#[derive(Deserialize)]
+pub struct FailoverOutput {
+    takes: Vec<Value>,
+    #[serde(flatten)]
+    method: BTreeMap<String, Value>,
+}
+
 /// Formats a recording as JSON, with each script line and each step on its own line so that diffs are readable.
 pub fn to_json(id: &str, release: &str, scenario: &Scenario, observed: &Observed) -> String {
-    let list = |items: &[Value]| {
-        let lines: Vec<String> = items.iter().map(|item| format!("  {item}")).collect();
-        format!("[\n{}\n ]", lines.join(",\n"))
-    };
     let script: Vec<Value> = scenario::print(scenario).lines().map(Value::from).collect();
-    let fields = [
+    object([
         ("id", Value::from(id).to_string()),
         ("title", Value::from(scenario.title.as_str()).to_string()),
         ("kafka", Value::from(release).to_string()),
         ("script", list(&script)),
         ("start", observed.start.to_string()),
         ("steps", list(&observed.steps)),
-    ];
-    format!(
-        "{{\n{}\n}}\n",
-        fields
-            .map(|(key, value)| format!(" \"{key}\": {value}"))
-            .join(",\n")
-    )
+    ])
+}
+
+/// Formats failover times as JSON, with each take on its own line.
+pub fn failovers_to_json(release: &str, output: &FailoverOutput) -> String {
+    let mut fields = vec![("kafka", Value::from(release).to_string())];
+    fields.extend((output.method.iter()).map(|(key, value)| (key.as_str(), value.to_string())));
+    fields.push(("takes", list(&output.takes)));
+    object(fields)
+}
+
+fn list(items: &[Value]) -> String {
+    let lines: Vec<String> = items.iter().map(|item| format!("  {item}")).collect();
+    format!("[\n{}\n ]", lines.join(",\n"))
+}
+
+fn object<'a>(fields: impl IntoIterator<Item = (&'a str, String)>) -> String {
+    let line = |(key, value)| format!(" \"{key}\": {value}");
+    let lines: Vec<String> = fields.into_iter().map(line).collect();
+    format!("{{\n{}\n}}\n", lines.join(",\n"))
 }
 
 /// Prints every difference between the simulator and the recording, and returns whether they agree.

@@ -19,12 +19,11 @@ fn temporary(name: &str) -> PathBuf {
 fn error(name: &str, script: &str, args: &[&str]) -> String {
     let file = temporary(name);
     fs::write(&file, script).unwrap();
-    let output = Command::new(RECORDER)
-        .arg(file)
-        .args(args)
-        .env("PATH", "")
-        .output()
-        .unwrap();
+    failure(Command::new(RECORDER).arg(file).args(args))
+}
+
+fn failure(recorder: &mut Command) -> String {
+    let output = recorder.env("PATH", "").output().unwrap();
     assert_eq!(output.status.code(), Some(2));
     String::from_utf8(output.stderr).unwrap()
 }
@@ -75,6 +74,19 @@ fn invalid_arguments_are_rejected() {
         (["-o", "missing/out.json"], "existing directory"),
     ] {
         let message = error("arguments.hw", "then produce", &args);
+        assert!(message.contains(expected), "{message}");
+    }
+}
+
+#[test]
+fn timing_failovers_takes_no_script_and_checks_its_arguments_first() {
+    assert!(error("both.hw", "then produce", &["--failover"]).contains("cannot be used with"));
+    for (args, expected) in [
+        (["--kafka", "3.8.1"], "expected 3.9 or later"),
+        (["-o", "missing/out.json"], "existing directory"),
+        (["--kafka", "4.4"], "not found on PATH"),
+    ] {
+        let message = failure(Command::new(RECORDER).arg("--failover").args(args));
         assert!(message.contains(expected), "{message}");
     }
 }
