@@ -4,6 +4,7 @@ import { expect, fits, open, ready, test } from "../helpers/page";
 
 test("every released route is a file, and there is no fallback page", async ({ request }) => {
   const paths = ["", "embed.html", "embed.js", "embed-examples/", "lessons", "evidence/checked.json"];
+  paths.push("evidence/failover.json");
   for (const language of ["en", "ko", "zh"]) {
     paths.push(...["lessons", "check", "evidence", "gallery"].map((folder) => `${folder}/${language}/`));
     paths.push(`lessons/${language}/five-states/`, `lessons/${language}/five-states/step-1.svg`);
@@ -62,6 +63,9 @@ test("the evidence page separates Kafka from self-checks and opens a recording",
   await expect(kafka).toContainText("Recorded clusters");
   await expect(kafka).not.toContainText("Random runs");
   await expect(page.getByRole("region", { name: "Internal consistency" })).toContainText("Random runs");
+  await expect(page.locator("#failover")).toContainText("when a node fails");
+  const failovers = page.getByRole("region", { name: /when a node fails/ });
+  await expect(failovers.getByRole("row", { name: /The leader goes silent/ })).toContainText(/approximation.*\d s/);
   await expectAccessible(page);
   await page.getByRole("link", { name: "history-truncate-to-hw.kafka-0.10.2.2" }).click();
   await expect(page.getByText(/lost after its ack/).first()).toBeInViewport();

@@ -1,60 +1,210 @@
-//! The time from the failure of a zone to the next acknowledged write, on Kafka and in the model.
+//! How long writes and reads stop when one of three combined nodes fails, on Kafka and in What if.
 
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use anyhow::{Context, Result};
+use highwater_checker::Query;
+use highwater_checker::what_if::Simulated;
 use highwater_core::kafka::ids::Millis;
-use highwater_core::scenario::Action;
-use highwater_core::scenario::trace::{Ack, Trace};
-use highwater_core::sim;
+use highwater_core::scenario::Script;
+use serde::Deserialize;
 
-/// The prefix of the ids of these recordings. Each has a fault, then a send, and then waits for its result.
-const PREFIX: &str = "zone-";
+use crate::files;
 
-/// One recording's times. `None` means that the send failed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Failover {
-    /// The recording.
-    pub id: String,
-    /// The number of replicas in each zone.
-    pub replicas: Vec<usize>,
-    /// Whether the zone went silent instead of crashing.
-    pub is_silent: bool,
-    /// The time on the real cluster.
-    pub recorded: Option<Millis>,
-    /// The time in the model.
-    pub model: Option<Millis>,
+/// The output of `cargo xtask record --failover`, relative to the repository root.
+pub const FILE: &str = "crates/evidence/failover.json";
+
+/// The model agrees with Kafka's median within this share of it, or within [`TOLERANCE`].
+pub const TOLERANCE_PERCENT: u64 = 20;
+/// The difference that is accepted however short the time is.
+pub const TOLERANCE: Millis = Millis(1_500);
+
+/// The measurements of one cluster. Times are in milliseconds.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct FailoverRecording {
+    /// The release.
+    pub kafka: String,
+    /// The machine's processor cores.
+    pub cores: u32,
+    /// The machine's highest one-minute load average at the end of a take.
+    pub load: u32,
+    /// The topic's `min.insync.replicas`.
+    pub min_isr: u32,
+    /// The time between two sends.
+    pub send_interval: u64,
+    /// The measurements, in the order in which they were taken.
+    pub takes: Vec<Take>,
 }
 
-impl Failover {
-    /// Measures a recording of the failure of a zone. Returns `None` for any other.
-    pub fn of(trace: &Trace) -> Option<Failover> {
-        if !trace.id.starts_with(PREFIX) {
-            return None;
+/// One measurement.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Take {
+    /// The failure.
+    pub fault: NodeFault,
+    /// Whether the failed node was the partition's leader.
+    pub leader: bool,
+    /// Whether the failed node was the active controller.
+    pub active: bool,
+    /// The longest time without an acknowledgement.
+    pub writes: u64,
+    /// The longest time in which the consumer received no record.
+    pub reads: u64,
+    /// The number of sends that failed.
+    pub failed: u32,
+    /// Whether another voter became the active controller.
+    pub election: bool,
+}
+
+/// A failure of one node, named after its step in a script.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum NodeFault {
+    /// A clean stop, and a start.
+    Stop,
+    /// The process dies.
+    Kill,
+    /// No message reaches or leaves the node.
+    Blackhole,
+    /// The process is suspended.
+    Freeze,
+    /// The broker keeps its session but no longer fetches.
+    PauseFetch,
+}
+
+impl NodeFault {
+    fn step(self) -> &'static str {
+        match self {
+            NodeFault::Stop => "stop",
+            NodeFault::Kill => "kill",
+            NodeFault::Blackhole => "blackhole",
+            NodeFault::Freeze => "freeze",
+            NodeFault::PauseFetch => "pause-fetch",
         }
-        let scenario = trace.scenario();
-        let position =
-            |is: fn(&Action) -> bool| scenario.steps.iter().position(|step| is(&step.action));
-        let fault = position(|action| matches!(action, Action::Kill(_) | Action::Blackhole(_)))?;
-        let wait = position(|action| matches!(action, Action::AwaitAck(_)))?;
-        let Action::AwaitAck(send) = &scenario.steps[wait].action else {
-            return None;
+    }
+}
+
+/// All takes of one failure, beside the model's times.
+#[derive(Debug)]
+pub struct FailoverCase {
+    /// The failure.
+    pub fault: NodeFault,
+    /// Whether the failed node is the partition's leader.
+    pub leader: bool,
+    /// Whether the failed node is the active controller.
+    pub active: bool,
+    /// How long writes stopped.
+    pub writes: StopTimes,
+    /// How long reads stopped.
+    pub reads: StopTimes,
+    /// Why the times may differ by more than the tolerance. The page shows it beside them.
+    pub difference: Option<KnownDifference>,
+}
+
+/// A reason for which the model's time is not Kafka's median.
+#[derive(Clone, Copy, Debug)]
+pub enum KnownDifference {
+    /// Kafka's clients pause briefly when a stopping leader hands over, and the model's do not.
+    Handover,
+    /// The phase of the leader's check for lagging followers decides the time, and the model's is near the worst.
+    LagCheck {
+        /// The time if a check comes just as the follower has lagged for long enough.
+        shortest: Millis,
+        /// The time if a check comes just before that.
+        longest: Millis,
+    },
+}
+
+/// The length of a stop on Kafka and in the model.
+#[derive(Debug)]
+pub struct StopTimes {
+    /// Kafka's times, shortest first. There is at least one.
+    pub kafka: Vec<Millis>,
+    /// The model's time.
+    pub model: Millis,
+}
+
+impl StopTimes {
+    fn new(kafka: impl Iterator<Item = u64>, model: Millis) -> StopTimes {
+        let mut kafka = Vec::from_iter(kafka.map(Millis));
+        kafka.sort();
+        StopTimes { kafka, model }
+    }
+
+    /// The median of Kafka's times.
+    pub fn median(&self) -> Millis {
+        self.kafka[self.kafka.len() / 2]
+    }
+
+    /// Whether the model's time is within the tolerance of Kafka's median.
+    pub fn agrees(&self) -> bool {
+        let median = self.median().0;
+        self.model.0.abs_diff(median) <= TOLERANCE.0.max(median * TOLERANCE_PERCENT / 100)
+    }
+}
+
+impl FailoverRecording {
+    /// Reads the committed measurements.
+    pub fn load(root: &Path) -> Result<FailoverRecording> {
+        files::json(&root.join(FILE))
+    }
+
+    /// The recorded cluster as What if builds it, with `voters` as in a script.
+    pub fn cluster(&self, voters: &str) -> Result<Script> {
+        let query = Query::from_iter([
+            ("kafka.version", self.kafka.as_str()),
+            ("defaults", "kafka"),
+            ("min.insync.replicas", &self.min_isr.to_string()),
+            ("voters", voters),
+        ]);
+        Ok(query.cluster()?)
+    }
+
+    /// Groups the takes by failure, and runs each failure in the model.
+    pub fn cases(&self) -> Result<Vec<FailoverCase>> {
+        let mut groups = BTreeMap::<_, Vec<Take>>::new();
+        for take in &self.takes {
+            let leader_first = (take.fault, !take.leader, take.active);
+            groups.entry(leader_first).or_default().push(*take);
+        }
+        groups.values().map(|takes| self.case(takes)).collect()
+    }
+
+    fn case(&self, takes: &[Take]) -> Result<FailoverCase> {
+        let Take {
+            fault,
+            leader,
+            active,
+            ..
+        } = takes[0];
+        let (victim, voters) = match (leader, active) {
+            (true, true) => (1, "1:active,2,3"),
+            (true, false) => (1, "1,2,3:active"),
+            (false, true) => (2, "1,2:active,3"),
+            (false, false) => (2, "1,2,3:active"),
         };
-        // The step after the wait begins as soon as the send has its result.
-        let waited = trace.steps.get(wait + 1)?.at.since(trace.steps[fault].at);
-        let ack = trace
-            .steps
-            .iter()
-            .rev()
-            .find_map(|step| step.observed.acks.get(send))?;
-        let run = sim::run(&scenario);
-        let acknowledged = sim::verdict(&run).records.last()?.acknowledged;
-        let began = run.steps[fault].began?;
-        let mut zones = Vec::from_iter(trace.settings.broker_racks.iter().map(|(_, zone)| zone));
-        zones.sort();
-        Some(Failover {
-            id: trace.id.clone(),
-            replicas: zones.chunk_by(|a, b| a == b).map(<[_]>::len).collect(),
-            is_silent: matches!(scenario.steps[fault].action, Action::Blackhole(_)),
-            recorded: matches!(ack, Ack::Success(_)).then_some(waited),
-            model: acknowledged.map(|ack| ack.at.since(began)),
+        let step = format!("{} {victim}", fault.step());
+        let cluster = self.cluster(voters)?;
+        let lag = cluster.settings().replica_lag_time_max;
+        let model = Simulated::of_fault(&cluster, &step)
+            .with_context(|| format!("the model cannot run `{step}`"))?
+            .answer;
+        Ok(FailoverCase {
+            fault,
+            leader,
+            active,
+            writes: StopTimes::new(takes.iter().map(|take| take.writes), model.writes.delay()),
+            reads: StopTimes::new(takes.iter().map(|take| take.reads), model.reads.delay()),
+            difference: match fault {
+                NodeFault::Stop => Some(KnownDifference::Handover),
+                NodeFault::PauseFetch => Some(KnownDifference::LagCheck {
+                    shortest: lag,
+                    longest: Millis(lag.0 * 3 / 2),
+                }),
+                NodeFault::Kill | NodeFault::Blackhole | NodeFault::Freeze => None,
+            },
         })
     }
 }

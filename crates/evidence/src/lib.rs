@@ -8,3 +8,4 @@ pub mod files;
 pub mod history;
 pub mod measured;
 pub mod sources;
+pub mod zone;

@@ -130,20 +130,20 @@ fn the_rules_look_at_what_they_name() {
 #[test]
 fn the_model_and_kafka_resume_writes_within_a_heartbeat_of_each_other() {
     let traces = highwater_evidence::files::recordings("../..".as_ref()).unwrap();
-    let failovers = Vec::from_iter(
+    let failures = Vec::from_iter(
         traces
             .iter()
-            .filter_map(highwater_evidence::failover::Failover::of),
+            .filter_map(highwater_evidence::zone::ZoneFailure::of),
     );
-    assert_eq!(failovers.len(), 4);
-    for failover in failovers {
-        println!("{failover:?}");
-        match (failover.recorded, failover.model) {
+    assert_eq!(failures.len(), 4);
+    for failure in failures {
+        println!("{failure:?}");
+        match (failure.recorded, failure.model) {
             (Some(recorded), Some(model)) => {
-                assert!(recorded.0.abs_diff(model.0) <= 2_000, "{failover:?}")
+                assert!(recorded.0.abs_diff(model.0) <= 2_000, "{failure:?}")
             }
             neither => assert_eq!(
-                (neither, &failover.replicas[..]),
+                (neither, &failure.replicas[..]),
                 ((None, None), &[2, 1][..])
             ),
         }

@@ -7,11 +7,13 @@ mod lead;
 mod omissions;
 mod sources;
 mod summary;
+mod zones;
 
 use std::path::Path;
 
 use anyhow::{Context, Result};
 use highwater::route::Route;
+use highwater_evidence::failover::{FILE as FAILOVER_FILE, FailoverRecording};
 use highwater_evidence::history::Replay;
 use highwater_evidence::measured::{self, Measured, source};
 use highwater_evidence::sources::{Search, UnitCase, UserCases};
@@ -27,6 +29,7 @@ use lead::{Answer, EXAMPLE, Example};
 use omissions::Omissions;
 use sources::{Incidents, RandomRuns, Recordings, Searches, UnitTests};
 use summary::{Limits, Summary};
+use zones::Zones;
 
 pub fn write(site: &Site) -> Result<()> {
     let (root, cases) = (Path::new("."), Path::new(files::CASES));
@@ -38,6 +41,8 @@ pub fn write(site: &Site) -> Result<()> {
     let claims = claim::confirm_all(&replays)?;
     let example = replays.iter().find(|replay| replay.trace.id == EXAMPLE);
     let example = example.with_context(|| format!("the recording {EXAMPLE} is missing"))?;
+    let failovers = FailoverRecording::load(root)?;
+    let failover_cases = failovers.cases()?;
     let unit_cases: Vec<UnitCase> = files::json(&cases.join(source::UNIT_CASES))?;
     let incidents: UserCases = files::json(&cases.join(source::USER_CASES))?;
     let searches: Vec<Search> = files::json(&cases.join(source::SEARCHES))?;
@@ -62,7 +67,8 @@ pub fn write(site: &Site) -> Result<()> {
                     <Omissions replays=&replays measured />
                     <Limits />
                     <Claims claims=&claims />
-                    <Failovers replays=&replays />
+                    <Failovers recording=&failovers cases=&failover_cases />
+                    <Zones replays=&replays />
                     <UnitTests cases=&unit_cases />
                     <Recordings replays=&replays />
                     <Incidents cases=&incidents.cases />
@@ -72,5 +78,6 @@ pub fn write(site: &Site) -> Result<()> {
             }
         })?;
     }
+    site.write("evidence/failover.json", std::fs::read(FAILOVER_FILE)?)?;
     site.write("evidence/checked.json", std::fs::read(measured::FILE)?)
 }

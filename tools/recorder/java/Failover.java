@@ -18,7 +18,7 @@ public final class Failover {
     /** A step of the scenario language, and whether it hits the partition's leader or a follower. */
     private record Fault(String step, boolean leader) {}
 
-    /** The fields are documented in crates/evidence/src/timing.rs. */
+    /** The fields are documented in crates/evidence/src/failover.rs. */
     public record Take(String fault, boolean leader, boolean active, long writes, long reads, int failed, boolean election) {}
 
     private static final List<Fault> FAULTS = List.of(

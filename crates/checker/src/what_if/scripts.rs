@@ -141,7 +141,7 @@ pub fn recovery_time(settings: &Settings) -> Millis {
 }
 
 /// Sends a record before the faults, one just after them, and one when the cluster should have recovered.
-fn probe(cluster: &Script, prelude: &str, faults: &[String]) -> String {
+pub fn probe(cluster: &Script, prelude: &str, faults: &[String]) -> String {
     // The followers must have learned the HW. A consumer that is ahead of its new leader's HW gets empty responses at
     // once, and would use up the run's events.
     let at = time::print(cluster.settings().replica_fetch_wait_max.plus(Millis(100)));

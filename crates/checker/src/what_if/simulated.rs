@@ -23,6 +23,11 @@ pub struct Simulated {
 }
 
 impl Simulated {
+    /// Runs one fault, such as `kill 1`, with the sends that the table's rows use.
+    pub fn of_fault(cluster: &Script, step: &str) -> Option<Simulated> {
+        Simulated::of(&super::scripts::probe(cluster, "", &[step.to_owned()]))
+    }
+
     /// Runs a script. Returns `None` if it is invalid.
     pub fn of(script: &str) -> Option<Simulated> {
         let run = sim::run(Script::parse(script).ok()?.scenario());

@@ -1,53 +1,128 @@
-//! How long writes stopped after the failure of a zone, on Kafka and in the model.
+//! How long writes and reads stopped when one of three combined nodes failed, on Kafka and in the model.
 
 use highwater::i18n::use_text;
 use highwater_core::kafka::ids::Millis;
-use highwater_evidence::failover::Failover;
-use highwater_evidence::history::Replay;
+use highwater_evidence::failover::{
+    FailoverCase, FailoverRecording, KnownDifference, NodeFault, StopTimes, TOLERANCE,
+    TOLERANCE_PERCENT,
+};
 use highwater_i18n::impact::duration;
-use highwater_i18n::say;
+use highwater_i18n::{Text, say};
 use leptos::prelude::*;
 
-use super::layout::{RecordingLink, Section, Table};
+use super::layout::{Section, Table};
 
 #[component]
-pub fn Failovers<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
+pub fn Failovers<'a>(
+    recording: &'a FailoverRecording,
+    cases: &'a [FailoverCase],
+) -> impl IntoView + use<> {
     let text = use_text();
-    let time = |time: Option<Millis>| match time {
-        Some(time) => duration(time),
-        None => say!(text, EvidenceZonesNoAck),
-    };
-    let row = |failover: Failover| {
-        let placement = Vec::from_iter(failover.replicas.iter().map(usize::to_string)).join(" + ");
-        let fault = if failover.is_silent {
-            say!(text, EvidenceZonesSilent)
+    let rows = cases
+        .chunk_by(|a, b| (a.fault, a.leader) == (b.fault, b.leader))
+        .map(|cases| view! { <FaultRows cases /> })
+        .collect_view();
+    let times = || cases.iter().flat_map(|case| [&case.writes, &case.reads]);
+    let about = say!(
+        text,
+        EvidenceFailoverAbout,
+        version = recording.kafka,
+        n = times().filter(|times| times.agrees()).count(),
+        all = times().count(),
+        percent = TOLERANCE_PERCENT,
+        time = duration(TOLERANCE)
+    );
+    let method = say!(
+        text,
+        EvidenceFailoverMethod,
+        min = recording.min_isr,
+        time = duration(Millis(recording.send_interval)),
+        cores = recording.cores,
+        load = recording.load
+    );
+    let columns = vec![
+        say!(text, WhatIfFailure),
+        say!(text, EvidenceFailoverActive),
+    ];
+    let sources = ["Kafka".to_owned(), say!(text, AgainstModel)];
+    let numbers = [say!(text, AnswerWrites), say!(text, AnswerReads)]
+        .iter()
+        .flat_map(|part| {
+            (sources.iter())
+                .map(move |source| say!(text, AnswerLine, name = *part, value = *source))
+        })
+        .collect::<Vec<_>>();
+    view! {
+        <Section id="failover" title=say!(text, EvidenceFailover) about>
+            <Table label=say!(text, EvidenceFailover) columns numbers>{rows}</Table>
+            <p class="quiet">{method} " " <a href="../failover.json">{say!(text, EvidenceData)}</a></p>
+        </Section>
+    }
+}
+
+/// One failure, without and with the active controller.
+#[component]
+fn FaultRows<'a>(cases: &'a [FailoverCase]) -> impl IntoView + use<> {
+    let text = use_text();
+    let row = |(index, case): (usize, &FailoverCase)| {
+        let heading = (index == 0).then(|| {
+            view! {
+                <th scope="row" rowspan=cases.len() class="evidence-fault">
+                    {name(text, case)}
+                    {note(text, case).map(|note| view! { <span class="quiet">{note}</span> })}
+                </th>
+            }
+        });
+        let active = if case.active {
+            say!(text, EvidenceFailoverYes)
         } else {
-            say!(text, EvidenceZonesCrash)
+            say!(text, EvidenceFailoverNo)
         };
         view! {
             <tr>
-                <th scope="row">{placement}</th>
-                <td>{fault}</td>
-                <td><RecordingLink id=failover.id /></td>
-                <td class="n">{time(failover.recorded)}</td>
-                <td class="n">{time(failover.model)}</td>
+                {heading}
+                <td>{active}</td>
+                <TimeCells times=&case.writes />
+                <TimeCells times=&case.reads />
             </tr>
         }
     };
-    let rows = replays
-        .iter()
-        .filter_map(|replay| Failover::of(&replay.trace))
-        .map(row)
-        .collect_view();
-    let columns = vec![
-        say!(text, WhatIfZones),
-        say!(text, WhatIfFailure),
-        say!(text, EvidenceRecording),
-    ];
-    let numbers = vec!["Kafka".to_owned(), say!(text, AgainstModel)];
+    cases.iter().enumerate().map(row).collect_view()
+}
+
+#[component]
+fn TimeCells<'a>(times: &'a StopTimes) -> impl IntoView + use<> {
+    let ends = [times.kafka.first(), times.kafka.last()];
+    let range = Vec::from_iter(ends.into_iter().flatten().copied().map(duration)).join(" – ");
     view! {
-        <Section id="zones" title=say!(text, EvidenceZones) about=say!(text, EvidenceZonesAbout)>
-            <Table label=say!(text, EvidenceZones) columns numbers>{rows}</Table>
-        </Section>
+        <td class="n">{duration(times.median())} " " <span class="quiet">{range}</span></td>
+        <td class="n">{duration(times.model)}</td>
+    }
+}
+
+fn name(text: &Text, case: &FailoverCase) -> String {
+    let node = if case.leader {
+        say!(text, EvidenceFailoverLeader)
+    } else {
+        say!(text, EvidenceFailoverFollower)
+    };
+    match case.fault {
+        NodeFault::Stop => say!(text, EvidenceFailoverStop, node = node),
+        NodeFault::Kill => say!(text, EvidenceFailoverKill, node = node),
+        NodeFault::Blackhole => say!(text, EvidenceFailoverBlackhole, node = node),
+        NodeFault::Freeze => say!(text, EvidenceFailoverFreeze, node = node),
+        NodeFault::PauseFetch => say!(text, EvidenceFailoverPauseFetch, node = node),
+    }
+}
+
+/// Explains a difference, or says how the recording only approximates the failure.
+fn note(text: &Text, case: &FailoverCase) -> Option<String> {
+    match case.difference {
+        Some(KnownDifference::Handover) => Some(say!(text, EvidenceFailoverStopNote)),
+        Some(KnownDifference::LagCheck { shortest, longest }) => {
+            let (from, to) = (duration(shortest), duration(longest));
+            Some(say!(text, EvidenceFailoverLagNote, from = from, to = to))
+        }
+        None => (case.fault == NodeFault::Blackhole).then(|| say!(text, EvidenceFailoverProxyNote)),
     }
 }

@@ -1,0 +1,60 @@
+//! The time from the failure of a zone to the next acknowledged write, on Kafka and in the model.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::scenario::Action;
+use highwater_core::scenario::trace::{Ack, Trace};
+use highwater_core::sim;
+
+/// The prefix of the ids of these recordings. Each has a fault, then a send, and then waits for its result.
+const PREFIX: &str = "zone-";
+
+/// One recording's times. `None` means that the send failed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ZoneFailure {
+    /// The recording.
+    pub id: String,
+    /// The number of replicas in each zone.
+    pub replicas: Vec<usize>,
+    /// Whether the zone went silent instead of crashing.
+    pub is_silent: bool,
+    /// The time on the real cluster.
+    pub recorded: Option<Millis>,
+    /// The time in the model.
+    pub model: Option<Millis>,
+}
+
+impl ZoneFailure {
+    /// Measures a recording of the failure of a zone. Returns `None` for any other.
+    pub fn of(trace: &Trace) -> Option<ZoneFailure> {
+        if !trace.id.starts_with(PREFIX) {
+            return None;
+        }
+        let scenario = trace.scenario();
+        let position =
+            |is: fn(&Action) -> bool| scenario.steps.iter().position(|step| is(&step.action));
+        let fault = position(|action| matches!(action, Action::Kill(_) | Action::Blackhole(_)))?;
+        let wait = position(|action| matches!(action, Action::AwaitAck(_)))?;
+        let Action::AwaitAck(send) = &scenario.steps[wait].action else {
+            return None;
+        };
+        // The step after the wait begins as soon as the send has its result.
+        let waited = trace.steps.get(wait + 1)?.at.since(trace.steps[fault].at);
+        let ack = trace
+            .steps
+            .iter()
+            .rev()
+            .find_map(|step| step.observed.acks.get(send))?;
+        let run = sim::run(&scenario);
+        let acknowledged = sim::verdict(&run).records.last()?.acknowledged;
+        let began = run.steps[fault].began?;
+        let mut zones = Vec::from_iter(trace.settings.broker_racks.iter().map(|(_, zone)| zone));
+        zones.sort();
+        Some(ZoneFailure {
+            id: trace.id.clone(),
+            replicas: zones.chunk_by(|a, b| a == b).map(<[_]>::len).collect(),
+            is_silent: matches!(scenario.steps[fault].action, Action::Blackhole(_)),
+            recorded: matches!(ack, Ack::Success(_)).then_some(waited),
+            model: acknowledged.map(|ack| ack.at.since(began)),
+        })
+    }
+}
