@@ -8,7 +8,7 @@ use highwater_summary::scenes::Role;
 use super::flow::{Flow, LINE_HEIGHT};
 use super::steps::{HATCH, background, style};
 use super::{Figure, TextStyle};
-use crate::steps::{Fill, Line};
+use crate::steps::{Fill, Label, Line};
 use crate::story::{BlockKind, ClientCell, ReplicaCell, Row, Story};
 use crate::view::Panel;
 
@@ -252,15 +252,16 @@ fn title(row: &Row, width: u32) -> Figure {
 }
 
 fn client(name: &str, cell: &ClientCell, width: u32) -> Figure {
-    let mut flow = Flow::new(width);
-    if !cell.labels.is_empty() {
-        flow.push(TextStyle::NOTE, name.trim_end());
-    }
-    for label in &cell.labels {
+    let line = |(index, label): (usize, &Label)| {
+        let mut flow = Flow::new(width);
+        if index == 0 {
+            flow.push(TextStyle::NOTE, name.trim_end());
+        }
         flow.push(style(label.tone), &label.strong);
         flow.push(QUIET, &label.rest);
-    }
-    flow.finish()
+        flow.finish()
+    };
+    Figure::column(0, cell.labels.iter().enumerate().map(line))
 }
 
 fn block_style(kind: BlockKind) -> TextStyle {
