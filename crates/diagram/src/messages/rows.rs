@@ -206,8 +206,7 @@ pub fn rows(
             source.index.after(last.id.0 + 1),
         ));
     }
-    let omits_idle = list.omits_idle || !list.idle.is_empty();
-    (start.into(), list.rows, omits_idle)
+    (start.into(), list.rows, list.omits_idle)
 }
 
 /// The message whose row belongs at this event: its arrival, its loss or, if it has neither, its departure.
@@ -293,7 +292,8 @@ impl List<'_> {
         let (wait, n) = (next.at.since(self.latest), self.idle.len());
         let middle = self.latest.plus(Millis(wait.0 / 2));
         let fold = self.fold(middle).copied().filter(|_| n > 0);
-        let shown = Vec::from_iter(self.idle.drain(..).flatten());
+        let is_folded = fold.is_some_and(|fold| fold.kind != SegmentKind::Opened);
+        let shown = Vec::from_iter(self.idle.drain(..).flatten().filter(|_| !is_folded));
         self.omits_idle |= shown.len() < n;
         if let Some(first) = shown.first() {
             if wait > NOTICEABLE {
