@@ -42,7 +42,8 @@ pub fn agree_on_roles(scenario: &Scenario) -> Result<u64, String> {
     let (run, options) = (&views.run, Options::default());
 
     let story = views.story();
-    for row in &story.rows {
+    // A replay of the millisecond in which a run was cut off goes past its last event.
+    for row in (story.rows.iter()).filter(|row| !run.cut_off || row.end.at < run.end) {
         let state = BrokerStates::of(&run.at(row.end).simulation);
         for (&id, cell) in story.brokers.iter().zip(&row.replicas) {
             let shown = (
