@@ -65,7 +65,7 @@ test("acks=0 is not called safe, and the suggested change can be applied", async
 
 test("a released link opens its search under Advanced @phone", async ({ page }) => {
   await open(page, "check/en/?min.insync.replicas=1&faults=power%3D1&rule.higher.epoch.batches.skipped=false");
-  await expect(page.getByText("Also set: rule.higher.epoch.batches.skipped=false")).toBeVisible();
+  await expect(page.getByText("Also set: the simulator's rule.higher.epoch.batches.skipped=false")).toBeVisible();
   await expect(page.getByLabel("A broker loses power")).toHaveValue("1");
   await expect(page.getByLabel("session expires")).toHaveValue("0");
   await page.getByRole("button", { name: "Search" }).click();

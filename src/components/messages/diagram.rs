@@ -110,7 +110,7 @@ fn RunDiagram(
             on:scroll=measure
         >
             <div class="messages-head">
-                <b>{move || lab.with_content(|session| query::run_name(session, usize::from(is_b)))}</b>
+                <b>{move || lab.with_content(|session| query::run_name(text, session, usize::from(is_b)))}</b>
                 <svg aria-hidden="true" height=move || diagram.read().heading().height inner_html=move || diagram.read().heading().markup />
             </div>
             <div class="messages-body">
@@ -137,7 +137,7 @@ fn use_diagram(is_b: bool, models: Models, width: Memo<u32>) -> Memo<Arc<Diagram
     shared_memo(move || {
         let (models, clock, layout) = (models.get(), clock.get(), layout.get());
         lab.peek(|session| {
-            let sources = query::sources(session, &models);
+            let sources = query::sources(text, session, &models);
             let source = sources.get(usize::from(is_b)).unwrap_or(&sources[0]);
             Arc::new(Diagram::new(
                 text,

@@ -26,8 +26,8 @@ pub fn ChartsView(models: Models, options: Memo<Options>, compact: Signal<bool>)
     let (lab, text) = (use_lab(), use_text());
     let charts = shared_memo(move || {
         let (models, options) = (models.get(), options.get());
-        let mut charts =
-            lab.peek(|session| Charts::new(&query::sources(session, &models), &options, text));
+        let mut charts = lab
+            .peek(|session| Charts::new(&query::sources(text, session, &models), &options, text));
         charts.compact = compact.get();
         Arc::new(charts)
     });

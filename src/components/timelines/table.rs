@@ -47,9 +47,9 @@ impl Table {
         let (lab, text) = (use_lab(), use_text());
         let steps = shared_memo(move || {
             let (models, options) = (models.get(), options.get());
-            Arc::new(
-                lab.peek(|session| Steps::new(&query::sources(session, &models), &options, text)),
-            )
+            Arc::new(lab.peek(|session| {
+                Steps::new(&query::sources(text, session, &models), &options, text)
+            }))
         });
         Table {
             lab,

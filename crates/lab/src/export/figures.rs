@@ -36,8 +36,13 @@ pub fn draw(
     } else {
         width
     };
-    let heading =
-        |side| Figure::paragraph(TextStyle::TITLE, &query::run_name(session, side), run_width);
+    let heading = |side| {
+        Figure::paragraph(
+            TextStyle::TITLE,
+            &query::run_name(text, session, side),
+            run_width,
+        )
+    };
     // Calls `draw` for each run, and puts the run's name above each drawing.
     let each_run = |draw: &mut dyn FnMut(usize) -> Figure| {
         let runs = (0..results.len()).map(|side| Figure::column(2, [heading(side), draw(side)]));

@@ -19,7 +19,7 @@ pub fn figure(
     width: u32,
 ) -> (Figure, String) {
     let timelines = query::timelines(session);
-    let source = &query::sources(session, &timelines)[side];
+    let source = &query::sources(text, session, &timelines)[side];
     let (index, layout) = (
         MessageIndex::new(source.run),
         query::message_layout(session, width, hide),

@@ -83,7 +83,7 @@ fn a_produce_request_has_a_response_and_effects() {
 fn moves_visit_every_drawn_message_in_both_directions() {
     let (run, session) = (failover(), Session::new("acknowledged-by-one"));
     let timelines = query::timelines(&session);
-    let source = &query::sources(&session, &timelines)[0];
+    let source = &query::sources(&Text::english(), &session, &timelines)[0];
     let diagram = Diagram::new(
         &Text::english(),
         source,

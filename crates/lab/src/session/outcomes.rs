@@ -193,7 +193,7 @@ impl Variant {
     fn changes(&self, text: &Text) -> Vec<String> {
         let describe = |Setting { name, value }: &Setting| match Toggle::from_name(name) {
             Some(toggle) => toggle.describe(text, &self.session.scenario.settings),
-            None => format!("{name}={value}"),
+            None => highwater_i18n::kafka_names::setting(text, name, value),
         };
         self.settings.iter().map(describe).collect()
     }

@@ -7,7 +7,7 @@ use highwater_diagram::steps::Steps;
 use highwater_diagram::story::{Story, StoryFormat, StorySource};
 use highwater_diagram::timeline::Timeline;
 use highwater_diagram::view::{Options, Source, Style};
-use highwater_i18n::Text;
+use highwater_i18n::{Text, kafka_names};
 
 use super::state::Session;
 
@@ -34,28 +34,32 @@ pub fn timelines(session: &Session) -> Vec<Timeline> {
 }
 
 /// Combines each of the session's [`timelines`] with its run and the run's name, as input for drawing.
-pub fn sources<'a>(session: &'a Session, timelines: &'a [Timeline]) -> Vec<Source<'a>> {
+pub fn sources<'a>(
+    text: &Text,
+    session: &'a Session,
+    timelines: &'a [Timeline],
+) -> Vec<Source<'a>> {
     let sides = session.runs().zip(timelines).enumerate();
     sides
         .map(|(side, (result, timeline))| Source {
             run: &result.run,
             index: result.index(),
             timeline,
-            name: run_name(session, side),
+            name: run_name(text, session, side),
         })
         .collect()
 }
 
 /// Labels run A (`side` 0) or run B (`side` 1) with its letter and the settings in which it differs from the other run.
 /// Returns an empty string outside a comparison.
-pub fn run_name(session: &Session, side: usize) -> String {
+pub fn run_name(text: &Text, session: &Session, side: usize) -> String {
     let Some(compared) = session.compared() else {
         return String::new();
     };
     let changed = compared.changed(&session.result().script);
     let settings: Vec<_> = changed
         .iter()
-        .map(|(name, a, b)| format!("{name}={}", [a, b][side]))
+        .map(|(name, a, b)| kafka_names::setting(text, name, [a, b][side]))
         .collect();
     let separator = if settings.is_empty() { "" } else { ": " };
     format!("{}{separator}{}", ["A", "B"][side], settings.join(", "))
@@ -77,7 +81,9 @@ pub fn story(text: &Text, session: &Session) -> Story {
 
 /// Like [`story`], for a caller that already has the session's [`timelines`]. `hide` is the widget's attribute.
 pub fn story_of(text: &Text, session: &Session, timelines: &[Timeline], hide: &[String]) -> Story {
-    let runs = sources(session, timelines).into_iter().zip(session.runs());
+    let runs = sources(text, session, timelines)
+        .into_iter()
+        .zip(session.runs());
     let sources: Vec<_> = runs
         .map(|(source, result)| StorySource {
             source,
@@ -94,7 +100,7 @@ pub fn story_of(text: &Text, session: &Session, timelines: &[Timeline], hide: &[
 /// The Steps view of the session.
 pub fn steps(text: &Text, session: &Session, panels: [bool; 3]) -> Steps {
     Steps::new(
-        &sources(session, &timelines(session)),
+        &sources(text, session, &timelines(session)),
         &options(session, panels),
         text,
     )
@@ -103,7 +109,7 @@ pub fn steps(text: &Text, session: &Session, panels: [bool; 3]) -> Steps {
 /// The Charts view of the session.
 pub fn charts(text: &Text, session: &Session, panels: [bool; 3]) -> Charts {
     Charts::new(
-        &sources(session, &timelines(session)),
+        &sources(text, session, &timelines(session)),
         &options(session, panels),
         text,
     )
