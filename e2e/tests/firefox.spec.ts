@@ -12,7 +12,7 @@ test("the lab, the checker and a lesson run in Firefox @full", async ({ baseURL 
     await page.click("::-p-xpath(//label[normalize-space()='all'])");
     await expect.poll(text).not.toContain("m3 lost after its ack");
     await page.goto(`${baseURL}check/en/`);
-    await expect.poll(text).toContain("in every order searched");
+    await expect.poll(text).toContain("nothing lost");
     await page.goto(`${baseURL}lessons/en/first-ten-minutes/`);
     await expect.poll(() => page.evaluate(() => document.documentElement.dataset.app)).toBe("ready");
   } finally {

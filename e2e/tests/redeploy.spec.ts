@@ -40,7 +40,7 @@ test("a tab that outlives a redeploy reports the missing worker, and a reload ke
   await button(page, "Remove acks").click();
   await expect(page.getByRole("alert")).toContainText("could not be loaded", PROMPTLY);
   await button(page, "Reload the page").click();
-  await expect(page.getByText("in every order searched").first()).toBeVisible();
+  await expect(page.getByText("nothing lost").first()).toBeVisible();
   await expect(page).toHaveURL(/\?replication.factor=2$/);
 });
 
@@ -79,7 +79,7 @@ for (const file of [/worker-.*js/, /worker-.*wasm/]) {
     await expect(page.getByText("Checking…").filter({ visible: true })).toHaveCount(0);
     site.missing = /^$/;
     await button(page, "Reload the page").click();
-    await expect(page.getByText("in every order searched").first()).toBeVisible();
+    await expect(page.getByText("nothing lost").first()).toBeVisible();
   });
 }
 

@@ -47,7 +47,7 @@ test("the lab, the checker, a lesson and a widget run in WebKit @full", async ({
   await driver(`element/${Object.values(label)[0]}/click`);
   await expect.poll(text).not.toContain("m3 lost after its ack");
   await open("check/en/");
-  await expect.poll(text, { timeout: 40_000 }).toContain("in every order searched");
+  await expect.poll(text, { timeout: 40_000 }).toContain("can lose a record");
   await open("lessons/ko/first-ten-minutes/");
 
   const blog = await host();

@@ -4,7 +4,6 @@ use highwater_i18n::{Text, kafka_names, say};
 
 use crate::failure::Failure;
 use crate::ladder::{BOUNDS, LadderReport};
-use crate::query::Query;
 use crate::search::{LossCondition, Outcome};
 
 /// The name of a rung.
@@ -109,9 +108,4 @@ pub fn bounds(text: &Text) -> String {
         records = u32::from(BOUNDS.records),
         epochs = u32::from(BOUNDS.epochs)
     )
-}
-
-/// Settings as `name=value, name=value`.
-pub fn settings(query: &Query) -> String {
-    Vec::from_iter(query.pairs().map(|(name, value)| format!("{name}={value}"))).join(", ")
 }

@@ -1,8 +1,6 @@
 //! The ladder's answers, and the page's query parameters.
 
-use highwater_checker::{
-    Failure, Ladder, LadderReport, Outcome, Query, Search, SharedSearches, text,
-};
+use highwater_checker::{Failure, Ladder, LadderReport, Outcome, Query, Search, SharedSearches};
 use highwater_core::check::Fault;
 use highwater_core::{scenario, sim};
 
@@ -10,6 +8,10 @@ fn query(text: &str) -> Query {
     text.split('&')
         .filter_map(|pair| pair.split_once('='))
         .collect()
+}
+
+fn printed(query: &Query) -> String {
+    Vec::from_iter(query.pairs().map(|(name, value)| format!("{name}={value}"))).join(", ")
 }
 
 fn climb(settings: &str) -> LadderReport {
@@ -81,11 +83,7 @@ fn each_weak_setting_fails_on_its_rung_and_gets_its_fix() {
         let report = climb(settings);
         assert_eq!(rungs(&report), expected, "{settings}");
         assert_eq!(report.approximate, settings.contains("2.8"));
-        assert_eq!(
-            text::settings(&report.fix.unwrap_or_default()),
-            fix,
-            "{settings}"
-        );
+        assert_eq!(printed(&report.fix.unwrap_or_default()), fix, "{settings}");
     }
 }
 
@@ -158,7 +156,7 @@ fn edits_replace_aliases_and_keep_other_faults() {
     query.set_fault(Fault::Crash, "unbounded");
     query.set_fault(Fault::Fence, "0");
     assert_eq!(
-        text::settings(&query),
+        printed(&query),
         "min.insync.replicas=3, replication.factor=4, faults=crash=unbounded,power_loss=1"
     );
 }
