@@ -103,7 +103,7 @@ fn a_stop_is_endless_hypothetical_or_repeated_where_that_is_so() {
         // The restarted follower cannot register, and so cannot fetch, until its old session expires.
         (
             "at 1s kill 3 / at 2s start 3",
-            "Writes: a send would have waited up to 9.1 s … could not fetch",
+            "Writes: a send would have waited up to 9 s … could not fetch",
         ),
         (
             "endless-stop",

@@ -301,7 +301,10 @@ fn built_in_scenarios_answer_their_titles() {
         ),
         ("state-a", "broker 3, because the slowest in-sync replica"),
         ("state-b", "did not wait for broker 3"),
-        ("state-c", "have been stopped … below min.insync.replicas=2"),
+        (
+            "state-c",
+            "stopped from the start … below min.insync.replicas=2",
+        ),
         ("state-d", "cannot tell whether m2"),
         ("state-e", "have been stopped … broker 3 was not in the ISR"),
     ] {

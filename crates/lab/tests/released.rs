@@ -14,16 +14,24 @@ const C0CEB99: &str = include_str!("released/c0ceb99/links.txt");
 const DDD2747: &str = include_str!("released/ddd2747/links.txt");
 const BD2B9009: &str = include_str!("released/bd2b9009/links.txt");
 
-/// The headlines of `ddd2747` that were corrected, and what they are now. A stop is now measured as the application
-/// experiences it.
-const CORRECTED: [(&str, &str); 2] = [
+/// The sentences of `ddd2747` that were corrected, and what they are now. A stop is now measured as the application
+/// experiences it, and the full verdict gives the answer's figure.
+const CORRECTED: [(&str, &str); 7] = [
+    ("Writes stopped for 9.6 s.", "Writes stopped for 10.1 s."),
+    ("Writes stopped for 9.4 s.", "Writes stopped for 9.5 s."),
     (
-        "Nothing was lost. Writes stopped for 9.4 s.",
-        "Nothing was lost. Writes stopped for 9.5 s.",
+        "m17 waited 10.7 s for its ack.",
+        "Writes stopped for 10.9 s.",
+    ),
+    ("m17 等了 10.7 s 才得到确认。", "写入中断了 10.9 s。"),
+    ("m2 等了 302 ms 才得到确认。", "写入中断了 312 ms。"),
+    (
+        "The partition rejects acks=all writes from 10.1 s on.",
+        "Writes have been stopped since 820 ms.",
     ),
     (
-        "Nothing was lost. Writes stopped for 9.6 s.",
-        "Nothing was lost. Writes stopped for 10.1 s.",
+        "The partition rejects acks=all writes.",
+        "Writes are stopped from the start.",
     ),
 ];
 
@@ -126,7 +134,6 @@ fn links_of_ddd2747_keep_their_full_verdict() {
     let texts = highwater_i18n::every_language();
     let lines: Vec<&str> = DDD2747.lines().collect();
     let mut checked = 0;
-    let mut changed = Vec::new();
     for pair in lines.windows(2) {
         let (link, Some(expected)) = (pair[0], pair[1].strip_prefix("= ")) else {
             continue;
@@ -143,15 +150,14 @@ fn links_of_ddd2747_keep_their_full_verdict() {
         let mut titles = vec![session.result().headline(text).title];
         titles.extend(session.compared().map(|b| b.result.headline(text).title));
         let found = titles.join(" | ").replace('\u{a0}', " ");
-        if found != expected {
-            changed.push((expected, found));
-        }
+        let correct = |text: String, (old, new)| text.replace(old, new);
+        assert_eq!(
+            found,
+            CORRECTED.into_iter().fold(expected.to_owned(), correct)
+        );
         checked += 1;
     }
     assert_eq!(checked, 14);
-    changed.sort();
-    changed.dedup();
-    assert_eq!(changed, CORRECTED.map(|(old, new)| (old, new.to_owned())));
 }
 
 #[test]

@@ -185,7 +185,7 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
     })
 }
 
-/// The causes of a wait that took `total`, longest first: the longest, and every other that took a second or a quarter
+/// The causes of a wait that took `total`, the deciding one first: the longest, and every other that took a second or a quarter
 /// of the wait.
 pub(crate) fn causes_of(
     facts: Facts<'_>,
@@ -209,7 +209,11 @@ pub(crate) fn causes_of(
             causes.extend(explain(facts, &span).map(|cause| WaitCause { share, ..cause }));
         }
     }
-    causes.sort_by_key(|cause| std::cmp::Reverse(cause.share.unwrap_or(total)));
+    // A connection's set-up begins during the election, so its timeout decides more than its share shows.
+    causes.sort_by_key(|found| {
+        let is_setup = found.limit == Some(Limit::CONNECTION_SETUP);
+        std::cmp::Reverse((is_setup, found.share.unwrap_or(total)))
+    });
     // A request timeout runs during the election, so it alone decides the length of the wait.
     if let Some(WaitCause {
         cause:

@@ -43,7 +43,7 @@ pub struct ServiceStop {
     pub hypothetical: Option<UnmetSend>,
     /// The blocker of its longest part.
     pub blocker: Option<Blocker>,
-    /// Its causes, longest first. A stop that outlasts the run has only the cause that applies at the end.
+    /// Its causes, the deciding one first. A stop that outlasts the run has only the cause that applies at the end.
     pub causes: Vec<WaitCause>,
 }
 

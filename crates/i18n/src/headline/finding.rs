@@ -274,6 +274,7 @@ fn data(text: &Text, data: &Data) -> String {
 fn stop(text: &Text, part: Part, period: Period, unmet: Option<UnmetSend>) -> String {
     let at = duration(period.start);
     match (part, period.duration(), unmet) {
+        (Part::Writes, None, _) if period.start.0 == 0 => say!(text, OutageWritesThroughout),
         (Part::Writes, None, _) => say!(text, OutageWritesSince, at = at),
         (_, None, _) => say!(text, OutageReadsSince, at = at),
         (_, Some(time), Some(unmet)) => {
