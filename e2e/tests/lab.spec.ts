@@ -20,7 +20,7 @@ test("each toggle changes the opening verdict", async ({ page }) => {
   await open(page, LAB);
   for (const [name, value, outcome] of [
     ["acks", "1", "2 acknowledged records were lost"],
-    ["min.insync.replicas", "3", "rejects acks=all writes"],
+    ["min.insync.replicas", "3", "Writes have been stopped"],
     ["Unclean election", "off", "unclean.leader.election.enable=false"],
     ["ELR", "on", "Nothing was lost"],
   ] as const) {
@@ -214,7 +214,7 @@ test("Compare offers the timeout that the answer names", async ({ page }) => {
   await open(page, "?scenario=input-leader-crash&v=1");
   await button(page, "Compare").click();
   await button(page.getByRole("group", { name: "broker.session.timeout.ms" }), "vs 4.5 s").click();
-  await expect(verdict(page)).toContainText(/Writes differs.*A stopped for 9.5 s.*B stopped for 4/);
+  await expect(verdict(page)).toContainText(/Reads differs.*A stopped for 9.5 s.*B stopped for 4/);
 });
 
 test("the matrix covers every combination and opens a cell as B", async ({ page }) => {

@@ -176,6 +176,17 @@ fn the_cause_names_what_did_the_harm() {
 }
 
 #[test]
+fn a_request_timeout_decides_even_if_the_election_takes_most_of_it() {
+    let script = "set version=2.8 client=java / at 1s blackhole 1 / at 1.1s produce / at 40s check";
+    let answer = Answer::of(&run(script, ""));
+    let settings = [answer.writes, answer.reads].map(|part| part.limit.unwrap().setting);
+    assert_eq!(
+        settings,
+        ["request.timeout.ms", "consumer.request.timeout.ms"]
+    );
+}
+
+#[test]
 fn a_timeout_that_the_model_fixes_is_named_as_kafkas_default() {
     let election = "controller.quorum.fetch.timeout.ms, by default 2 s";
     for broker in [1, 3] {

@@ -5,6 +5,8 @@ mod followers;
 mod leader;
 mod transaction;
 
+use std::cmp::Reverse;
+
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::sim::impact::Blocker;
 
@@ -136,6 +138,21 @@ impl Cause {
     }
 }
 
+impl WaitCause {
+    /// The value of the timeout, if it is one with which a client leaves a former leader.
+    fn client_timer(&self) -> Option<Millis> {
+        let is_client = matches!(
+            self.cause,
+            Cause::WrongLeader { .. }
+                | Cause::Connecting(_)
+                | Cause::ConsumerUnanswered { .. }
+                | Cause::ConsumerConnecting(_)
+                | Cause::ConsumerAtDeposed(_)
+        );
+        self.limit.filter(|_| is_client).map(|limit| limit.value)
+    }
+}
+
 impl From<Cause> for WaitCause {
     fn from(cause: Cause) -> WaitCause {
         cause.limited_by(None)
@@ -209,26 +226,22 @@ pub(crate) fn causes_of(
             causes.extend(explain(facts, &span).map(|cause| WaitCause { share, ..cause }));
         }
     }
-    // A connection's set-up begins during the election, so its timeout decides more than its share shows.
-    causes.sort_by_key(|found| {
-        let is_setup = found.limit == Some(Limit::CONNECTION_SETUP);
-        std::cmp::Reverse((is_setup, found.share.unwrap_or(total)))
+    // A client's own timer runs during the election too, so it decides more than its share shows.
+    let share = |found: &WaitCause| found.share.unwrap_or(total);
+    let elections = causes
+        .iter()
+        .filter(|found| matches!(found.cause, Cause::LeaderSession { .. }));
+    let election = elections.map(share).max().unwrap_or_default();
+    causes.sort_by_key(|found| match found.client_timer() {
+        Some(_) => Reverse(share(found).plus(election)),
+        None => Reverse(share(found)),
     });
-    // A request timeout runs during the election, so it alone decides the length of the wait.
-    if let Some(WaitCause {
-        cause:
-            Cause::WrongLeader {
-                timed_out: true, ..
-            }
-            | Cause::ConsumerUnanswered {
-                timed_out: true, ..
-            },
-        limit: Some(limit),
-        share,
-    }) = causes.first_mut()
-        && total.since(limit.value).0 <= total.0 / 4
+    if let Some(first) = causes.first_mut()
+        && first
+            .client_timer()
+            .is_some_and(|timer| timer.0.abs_diff(total.0) <= total.0 / 4)
     {
-        *share = None;
+        first.share = None;
         causes.truncate(1);
     }
     causes
