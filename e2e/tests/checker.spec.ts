@@ -36,7 +36,7 @@ test("zones and voters add rows, and the advice moves to three zones", async ({ 
   await expect(cells(page, "A zone is lost").nth(1)).toContainText(/stopped for 1[12]/, SEARCH);
   await row(page, "A zone is lost").getByRole("link", { name: "Watch it" }).click();
   await ready(page);
-  await expect(page.getByRole("button", { name: "Pause" })).toBeVisible();
+  await expect(page.getByRole("button", { name: /^Pause\s*Space/ })).toBeVisible();
 });
 
 test("the headline is first, states the loss's condition, and says what a setting changed", async ({ page }) => {

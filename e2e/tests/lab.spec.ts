@@ -36,7 +36,7 @@ test("a toggle without effect says why and offers a scenario @phone", async ({ p
   await toggle(page, "Unclean election", "on").check();
   await expect(page.getByText("Unclean election is a last resort")).toBeInViewport();
   await button(page, "Open a scenario where it matters").click();
-  await expect(verdict(page)).toContainText("has no leader");
+  await expect(verdict(page)).toContainText("still stopped");
   await toggle(page, "Unclean election", "on").check();
   await expect(verdict(page)).toContainText("was lost");
 });

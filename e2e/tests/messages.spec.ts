@@ -60,9 +60,8 @@ test("a widget shows the messages, and a pause expands @phone", async ({ page })
   await page.getByRole("button", { name: "Show all" }).click();
   const fetches = diagram.getByText("fetch offset 1");
   const folded = await fetches.count();
-  const pause = page.getByRole("button", { name: /^1\ss later/ });
-  await pause.click();
-  await expect(pause).toHaveAttribute("aria-expanded", "true");
+  await page.getByRole("button", { name: /^1\ss later/ }).click();
+  await expect(page.getByRole("button", { name: /idle or repeated/, expanded: true })).toBeVisible();
   await expect.poll(() => fetches.count()).toBeGreaterThan(folded);
   await expectAccessible(page);
   await fits(page);

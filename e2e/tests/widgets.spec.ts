@@ -23,7 +23,7 @@ test("a link becomes a widget that fits its content and stores nothing @phone", 
   await expect(inside.getByText("Wait + <b>see</b> (100%).")).toBeVisible();
   await expect(timelines(inside)).toBeInViewport();
   await expect(cluster(inside)).toHaveCount(0);
-  await expect(verdict(inside)).toContainText("has no leader");
+  await expect(verdict(inside)).toContainText("still stopped");
   await toggle(inside, "unclean", "on").check();
   await expect(verdict(inside)).toContainText("lost: m1");
   await expect(verdict(inside)).toBeInViewport();
@@ -77,7 +77,7 @@ test("load=touch waits for the reader, with or without a picture @phone", async 
   // A message starts the app, and is applied once it has loaded.
   await (isMobile ? button.tap() : send(page, "highwater:1?unclean=true"));
   await fits(page);
-  await expect(verdict(widget(page))).toContainText(isMobile ? "has no leader" : "lost: m1");
+  await expect(verdict(widget(page))).toContainText(isMobile ? "still stopped" : "lost: m1");
 });
 
 test("attributes choose the diagrams, toggles, time range, theme and height", async ({ page, site }) => {
@@ -255,7 +255,7 @@ test("the example post says what its widgets show", async ({ page }) => {
   await election.getByRole("button", { name: "Check" }).click();
   await expect(election.getByText("Correct.")).toBeVisible();
   await toggle(election, "ELR", "off").check();
-  await expect(verdict(election)).toContainText("has no leader");
+  await expect(verdict(election)).toContainText("still stopped");
   await page.getByLabel("Dark page").check();
   await expect(election.locator("html")).toHaveAttribute("data-theme", "dark");
 });
