@@ -160,7 +160,7 @@ fn mentions(name: &str, value: &str, before: &Script, after: &Script) -> Vec<Str
     let (old, new) = (before.settings(), after.settings());
     match name {
         "eligible.leader.replicas" => vec![
-            "kafka-features.sh upgrade --feature eligible.leader.replicas.version=1".to_owned(),
+            "upgrade --feature eligible.leader.replicas.version=1".to_owned(),
             format!("min.insync.replicas={}", new.min_insync_replicas),
         ],
         "kafka.version" => vec![format!("Kafka {value}")],
