@@ -38,6 +38,14 @@ pub fn name(text: &Text, name: &str) -> String {
     }
 }
 
+/// The label of a field that holds a script's value for a setting. ELR's is `on` or `off`, not its feature's version.
+pub fn label(text: &Text, script_name: &str) -> String {
+    match script_name {
+        ELR => "ELR".to_owned(),
+        _ => name(text, script_name),
+    }
+}
+
 /// A setting with its value in Kafka's terms, such as `acks=all`, `eligible.leader.replicas.version=1` or "replication
 /// factor 3".
 pub fn setting(text: &Text, script_name: &str, value: &str) -> String {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use highwater_i18n::mistake::expected;
-use highwater_i18n::say;
+use highwater_i18n::{kafka_names, say};
 use highwater_import::{Edit, Report, SettingRow, text as words};
 use leptos::prelude::*;
 
@@ -40,7 +40,7 @@ fn Setting(
     edits: RwSignal<Vec<Edit>>,
 ) -> impl IntoView {
     let text = use_text();
-    let name = initial.name.clone();
+    let name = kafka_names::label(text, &initial.name);
     let row = Memo::new(move |_| {
         let report = report.get();
         let current = report
@@ -68,7 +68,7 @@ fn Setting(
                 error.set(Some(say!(
                     text,
                     CheckerInvalid,
-                    name = edit.name,
+                    name = kafka_names::label(text, &edit.name),
                     found = invalid.found,
                     expected = wanted
                 )));

@@ -1,7 +1,7 @@
 //! The output of `highwater import --all`.
 
 use highwater_checker::{Failure, LadderReport, Outcome, text as ladder_words};
-use highwater_i18n::say;
+use highwater_i18n::{kafka_names, say};
 use highwater_import::{Impact, Outage, Profile, Status, text as words};
 
 use super::results::Results;
@@ -119,7 +119,7 @@ impl Writer<'_> {
         let (report, text) = (self.report, self.text);
         self.heading(words::formats(text, report));
         for row in &report.settings {
-            let setting = format!("{}={}", row.name, row.known_value().unwrap_or("?"));
+            let setting = kafka_names::setting(text, &row.name, row.known_value().unwrap_or("?"));
             let topics = words::some_names(text, row.topics.iter().cloned());
             self.line(
                 1,
