@@ -36,7 +36,7 @@ test("it gives away neither the front page's puzzle nor a question", async ({ pa
 for (const [scenario, lang, change] of [
   ["empty-disk", "ko", "ELR 켬"],
   ["gc-pause", "zh", "acks=all"],
-  ["input-lost-response", "en", "enable.idempotence=true + retries=1"],
+  ["input-lost-response", "en", "enable.idempotence=true + retries≥1"],
 ]) {
   test(`the default widget of ${scenario} names ${change}, and nothing moves @mobile`, async ({ page, site }) => {
     await site.visit(site.lab(`lang="${lang}"`, `?scenario=${scenario}&v=1`), COLUMN);

@@ -24,7 +24,11 @@ pub fn setting(text: &Text, name: &str, value: &str) -> String {
 
 /// The settings that a remedy changes.
 pub fn change(text: &Text, remedy: &Remedy) -> String {
-    let each = |(name, value)| setting(text, name, value);
+    let each = |(name, value)| match name {
+        // Any number of retries allows idempotence, and "retries=1" would read as advice to lower them.
+        "retries" => format!("retries≥{value}"),
+        _ => setting(text, name, value),
+    };
     Vec::from_iter(remedy.trial.change.pairs().map(each)).join(" + ")
 }
 

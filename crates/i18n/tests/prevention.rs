@@ -43,11 +43,14 @@ fn changes_are_listed_cheapest_first_with_their_costs() {
              min.insync.replicas=3 (m2 is refused instead, writes stay stopped)",
         ),
         ("empty-disk", "ELR on (no cost in this run)"),
-        ("acknowledged-by-one", "acks=all (m3 is not acknowledged)"),
-        ("gc-pause", "acks=all (m2 is not acknowledged)"),
+        (
+            "acknowledged-by-one",
+            "acks=all (m3 is then not acknowledged)",
+        ),
+        ("gc-pause", "acks=all (m2 is then not acknowledged)"),
         (
             "input-lost-response",
-            "enable.idempotence=true + retries=1 (no cost in this run)",
+            "enable.idempotence=true + retries≥1 (no cost in this run)",
         ),
         (
             FULL_DISKS,
@@ -75,11 +78,11 @@ fn settings_are_combined_only_if_none_helps_alone() {
         ),
         (
             "set version=0.10 / at 0 produce id=p lose=response / at 600 produce retry-of=p",
-            "enable.idempotence=true + retries=1 + Kafka 4.4 (no cost in this run)",
+            "enable.idempotence=true + retries≥1 + Kafka 4.4 (no cost in this run)",
         ),
         (
             "set acks=1 max.in.flight=8 / at 0 produce id=p lose=response / at 600 produce retry-of=p",
-            "enable.idempotence=true + acks=all + retries=1 + max.in.flight.requests.per.connection=5 (no cost in this run)",
+            "enable.idempotence=true + acks=all + retries≥1 + max.in.flight.requests.per.connection=5 (no cost in this run)",
         ),
     ]);
 }
