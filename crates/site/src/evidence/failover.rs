@@ -54,7 +54,9 @@ pub fn Failovers<'a>(
         .collect::<Vec<_>>();
     view! {
         <Section id="failover" title=say!(text, EvidenceFailover) about>
-            <Table label=say!(text, EvidenceFailover) columns numbers>{rows}</Table>
+            <div class="evidence-times">
+                <Table label=say!(text, EvidenceFailover) columns numbers>{rows}</Table>
+            </div>
             <p class="quiet">{method} " " <a href="../failover.json">{say!(text, EvidenceData)}</a></p>
         </Section>
     }
