@@ -153,7 +153,7 @@ impl Args {
             }
         }
         let topic = Topic::default();
-        let instant = self.at.map_or(run.end(), |at| sim::Instant::end_of(at));
+        let instant = self.at.map_or(run.end(), sim::Instant::end_of);
         let sections = operator::sections(&operator::view(run, instant, &topic), &topic);
         if self.json {
             let origin_name = |section: &Section| section.origin.map(|origin| origin.to_string());

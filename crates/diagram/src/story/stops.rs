@@ -28,7 +28,7 @@ pub fn phrases(
         let begins = times.contains(&start);
         let ends = stop.period.end.is_some_and(|end| end < times.end);
         // The length of a stop that has not ended would answer a question about it.
-        if frame.hides_future && !stop.period.end.is_some_and(|end| end <= frame.limit) {
+        if frame.hides_future && stop.period.end.is_none_or(|end| end > frame.limit) {
             return None;
         }
         let is_real = stop.hypothetical.is_none();
