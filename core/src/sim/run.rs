@@ -229,6 +229,10 @@ impl Run {
     /// state after all of them.
     pub fn at(&self, instant: Instant) -> State {
         let wanted = self.events_before(instant);
+        // The millisecond in which a run was cut off may never end, so it is not replayed to its end.
+        if self.cut_off && wanted == self.events.len() && instant.at >= self.end {
+            return self.last.clone();
+        }
         let place = self
             .checkpoints
             .partition_point(|c| c.recorder.event_count() as usize <= wanted);

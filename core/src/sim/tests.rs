@@ -426,3 +426,16 @@ fn a_broker_that_is_not_registered_yet_answers_nobody() {
     let outcome = record.last_outcome.map(|(outcome, _)| outcome);
     assert_eq!(outcome, Some(Outcome::ConnectionClosed));
 }
+
+#[test]
+fn the_end_of_a_cut_off_run_is_where_it_stopped() {
+    let scenario =
+        crate::scenario::parse("at 5ms produce\nat 5ms kill 2\nat 5ms kill 3").expect("a script");
+    let first_kill = |run: &super::Run| !run.last().cluster().brokers[1].is_up();
+    let mut runs = (1..).map(|most| super::run_watched(&scenario, most, &mut |_, _| {}));
+    let run = runs
+        .find(first_kill)
+        .expect("a limit that reaches the first kill");
+    assert!(run.cut_off && run.last().cluster().brokers[2].is_up());
+    assert_eq!(run.at(run.end()).cluster(), run.last().cluster());
+}
