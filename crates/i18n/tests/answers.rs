@@ -131,7 +131,7 @@ fn a_stop_is_endless_hypothetical_or_repeated_where_that_is_so() {
         ),
         (
             "set acks=1 / at 0 pause-fetch 2,3 / at 1s produce / at 2s kill 1 / at 20s kill 2,3",
-            "m1 lost … still stopped … 1 other stop … With acks=1 … Writes are still stopped because the controller",
+            "m1 lost … still stopped … 1 other stop … With acks=1 … Writes are still stopped: the controller",
         ),
         // The consumer's next metadata refresh would end this one.
         (
@@ -173,6 +173,18 @@ fn the_cause_names_what_did_the_harm() {
     ] {
         assert_answer(script, "", phrases);
     }
+}
+
+#[test]
+fn a_loss_without_an_election_blames_none() {
+    let wiped = "set version=3.9 rf=2 / then produce / then wipe 1 / after 100ms stop 2";
+    assert_answer(
+        wiped,
+        "",
+        "m1 lost … Every replica that can be elected has lost its copy",
+    );
+    let reused = "then produce producer=x seq=0 / then produce producer=x seq=0";
+    assert_answer(reused, "", "m2 lost … as a retry without an append");
 }
 
 #[test]

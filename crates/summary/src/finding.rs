@@ -71,6 +71,10 @@ pub enum Finding {
     DiskWiped(BrokerId),
     /// The loss goes back to this broker truncating to a stale HW.
     TruncatedToHw(BrokerId),
+    /// The partition has no leader, and no replica that can be elected has the lost records.
+    NoElectableCopy,
+    /// The leader took these records for a retry of an earlier batch, and acknowledged them without an append.
+    MistakenForRetry(Records),
     /// This broker was elected cleanly, although it lacked the lost records.
     LeaderLacked(BrokerId),
     /// The script forces the order of events, so its durations are arbitrary.

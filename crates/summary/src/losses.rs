@@ -26,7 +26,17 @@ pub enum UnnamedLoss {
 /// The event that lost a record, if it was acknowledged, readable or sent with `acks=0`, and is gone.
 pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<EventId> {
     if let Some(lost) = record.lost {
-        return Some(lost.event);
+        // If no election loses the record, the verdict dates the loss to the run's last event, which shows nothing.
+        let promise = record.acknowledged.or(record.visible);
+        let is_cause = |event: &&Event| {
+            promise.is_some_and(|since| since.event == event.id) || changes_copies(&event.kind)
+        };
+        let cause = run
+            .events
+            .get(..=lost.event.0 as usize)?
+            .iter()
+            .rfind(is_cause);
+        return Some(cause.map_or(lost.event, |event| event.id));
     }
     if !is_missing(record) || run.cut_off {
         return None;
@@ -48,6 +58,18 @@ pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<
         event.id > append.since.event && matches!(event.kind, EventKind::BecameLeader { .. })
     });
     Some(election.map_or(append.since.event, |event| event.id))
+}
+
+/// Whether an event can change a log, or which logs can be elected.
+fn changes_copies(kind: &EventKind) -> bool {
+    matches!(
+        kind,
+        EventKind::BecameLeader { .. }
+            | EventKind::PartitionChanged { .. }
+            | EventKind::Truncated { .. }
+            | EventKind::BrokerStopped { .. }
+            | EventKind::Incident { .. }
+    )
 }
 
 /// Each loss of entries without a name, with the event that lost them.

@@ -76,6 +76,10 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::PowerLoss(broker) => say!(text, LossPower, broker = *broker),
         Finding::DiskWiped(broker) => say!(text, LossDisk, broker = *broker),
         Finding::TruncatedToHw(broker) => say!(text, LossTruncation, broker = *broker),
+        Finding::NoElectableCopy => say!(text, LossNoElectableCopy),
+        Finding::MistakenForRetry(records) => {
+            say!(text, LossMistakenForRetry, records = names(records))
+        }
         Finding::LeaderLacked(broker) => say!(text, LossLeader, broker = *broker),
         Finding::ForcedOrder => say!(text, NoteManualSteps),
         Finding::ElectedFromElr(broker) => say!(text, EffectElr, broker = *broker),

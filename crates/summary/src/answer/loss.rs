@@ -14,6 +14,8 @@ use crate::finding::{Finding, Records};
 pub fn causes(facts: Facts<'_>, vanished: &[u64]) -> Vec<Finding> {
     let mut causes = Vec::from_iter(premature_acks(facts));
     causes.extend(committed_loss(facts).into_iter().flatten());
+    let unstored = facts.records(&|r| r.lost.is_some() && r.appended.is_empty());
+    causes.extend(unstored.map(Finding::MistakenForRetry));
     let has_vanished = |r: &RecordVerdict| vanished.binary_search(&r.record).is_ok();
     let never_appended = |r: &RecordVerdict| has_vanished(r) && r.appended.is_empty();
     let first = facts.verdict.records.iter().find(|r| never_appended(r));
@@ -81,7 +83,12 @@ fn committed_loss(facts: Facts<'_>) -> Option<Vec<Finding>> {
         let (append, lost) = (record.appended.last()?, record.lost?.event);
         let records = facts.records(&|r| r.committed.is_some() && r.lost == record.lost)?;
         let life = events.get(append.since.event.0 as usize..=lost.0 as usize)?;
-        return loss_cause(life, append.offset, records);
+        let awaits_election = facts.index.last().partition.leader.is_none()
+            && !matches!(life.last()?.kind, EventKind::BecameLeader { .. });
+        return match awaits_election {
+            true => Some(vec![Finding::NoElectableCopy]),
+            false => loss_cause(life, append.offset, records),
+        };
     }
     let offset = facts.verdict.lost_initial.first()?.start;
     let lacks_it = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { epoch_start, .. } if epoch_start <= offset);
