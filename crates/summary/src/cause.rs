@@ -222,7 +222,7 @@ pub(crate) fn causes_of(
             }
         }
         if causes.is_empty() || is_major_share(time, total) {
-            let share = (time.0.saturating_mul(100) / total.0.max(1) < 95).then_some(time);
+            let share = Some(time);
             causes.extend(explain(facts, &span).map(|cause| WaitCause { share, ..cause }));
         }
     }
@@ -236,6 +236,9 @@ pub(crate) fn causes_of(
         Some(_) => Reverse(share(found).plus(election)),
         None => Reverse(share(found)),
     });
+    if let [only] = &mut causes[..] {
+        only.share.take_if(|share| share.0 >= total.0 / 20 * 19);
+    }
     if let Some(first) = causes.first_mut()
         && first
             .client_timer()

@@ -72,8 +72,10 @@ fn of_delay(facts: Facts<'_>, [writes, reads]: &[Service<'_>; 2], room: usize) -
         return Vec::new();
     };
     let mut causes = causes[..causes.len().min(room)].to_vec();
-    // A minor cause is left out, unless it is another timeout that the reader could change.
-    let is_timeout = |cause: &WaitCause| cause.limit.is_some() && cause.share >= Some(LONG_WAIT);
+    // A minor cause is left out, unless it is another timeout and took a tenth of the time.
+    let is_timeout = |cause: &WaitCause| {
+        cause.limit.is_some() && cause.share >= Some(LONG_WAIT.max(Millis(period.length().0 / 10)))
+    };
     if !causes.get(1).is_some_and(is_timeout)
         && let Some(main) = causes.first_mut()
         && main

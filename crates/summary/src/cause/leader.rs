@@ -97,7 +97,7 @@ pub fn no_candidate(facts: Facts<'_>, interval: &Interval, awaited: &BrokerSet) 
         is_unclean && !active.is_empty() && settings.rules.retries_unclean_election();
     if let Some(broker) = new_disk {
         return Cause::NewDisk(broker).limited_by(unclean_timer.limit.filter(|_| timer_elects));
-    } else if timer_elects && !active.minus(awaited).is_empty() {
+    } else if timer_elects && (interval.end.is_none() || !active.minus(awaited).is_empty()) {
         return unclean_timer;
     } else if is_unclean && active.is_empty() && controller.partition.replicas.len() > 1 {
         return Cause::NoReplicaUp.into();

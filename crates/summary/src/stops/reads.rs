@@ -110,6 +110,10 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
             // The fault came before the request, as with held messages.
             None if is_late && facts.settings().link_latency < GRACE => waits.push(request),
             None if end.is_none() && is_stuck(facts, broker) => waits.push(request),
+            None if let Some(replica) = silent_read_replica(facts).filter(|_| end.is_none()) => {
+                request.by = Blocker::Unreachable(replica);
+                waits.push(request);
+            }
             _ => {
                 request.by = Blocker::WrongLeader(broker);
                 let first =
@@ -135,6 +139,15 @@ fn is_stuck(facts: Facts<'_>, broker: BrokerId) -> bool {
         _ => None,
     });
     has_stopped == Some(true) || facts.index.last().is_blocked(Node::Consumer, broker)
+}
+
+/// The replica that the script makes the consumer read from, if it is frozen or silent at the end of the run.
+fn silent_read_replica(facts: Facts<'_>) -> Option<BrokerId> {
+    let (status, settings) = (facts.index.last(), facts.settings());
+    let replica = settings
+        .consumer_reads_from
+        .filter(|_| settings.rules.follower_reads);
+    replica.filter(|id| status.frozen.contains(*id) || status.silent.contains(*id))
 }
 
 /// When something first came between the consumer and this broker during a request.

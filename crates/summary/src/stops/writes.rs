@@ -169,7 +169,13 @@ fn unmet_send(facts: Facts<'_>, gap: &Gap) -> UnmetSend {
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
     let status = facts.index.at(gap.period().until());
     let has_deposed_leader = status.replaced.iter().any(|id| status.leaders.contains(id));
-    if has_deposed_leader || blockers().any(|by| matches!(by, Blocker::LeaderUnresponsive(_))) {
+    // While the controller is down, that is the blocker, whatever is wrong with the leader.
+    let first = facts.index.at(gap.period().start.plus(Millis(1)));
+    let is_silent = |id| first.silent.contains(id) || first.frozen.contains(id);
+    if has_deposed_leader
+        || first.partition.leader.is_some_and(is_silent)
+        || blockers().any(|by| matches!(by, Blocker::LeaderUnresponsive(_)))
+    {
         UnmetSend::WaitsLonger
     } else if blockers().all(|by| matches!(by, Blocker::BelowMinIsr { .. })) {
         UnmetSend::Rejected
