@@ -372,6 +372,10 @@ impl Mark {
     /// Merges the event `next` into this one if one label can describe both. Returns whether they were merged.
     fn absorb(&mut self, next: &Mark) -> bool {
         use MarkKind::*;
+        // A loss stays with its own event, whose scene is marked for it.
+        if self.kind == Lost && self.event != next.event {
+            return false;
+        }
         let records = match (self.records, next.records) {
             (Some(a), Some(b)) if a.end() == b.first => a.join(b),
             (None, None) => None,
