@@ -8,9 +8,10 @@ use xshell::{Cmd, Shell, cmd};
 
 use crate::figures::Budget::{self, AtLeast, AtMost, TimesBaseline};
 use crate::figures::{self, Samples};
-use crate::library::RELEASE;
 use crate::{browser, build, import_bench, paths, tools};
 
+/// The commit that relative budgets refer to.
+const BASELINE: &str = "ddd2747";
 const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
 
@@ -134,9 +135,9 @@ fn import(sh: &Shell, baseline: &Path) -> Result<()> {
 }
 
 fn check_out_baseline(sh: &Shell) -> Result<PathBuf> {
-    let folder = paths::target().join(format!("baseline-{RELEASE}"));
+    let folder = paths::target().join(format!("baseline-{BASELINE}"));
     if !folder.join("Cargo.toml").is_file() {
-        let archive = cmd!(sh, "git archive {RELEASE}")
+        let archive = cmd!(sh, "git archive {BASELINE}")
             .output()
             .context("the benchmarks need the full git history")?;
         sh.create_dir(&folder)?;

@@ -6,8 +6,8 @@ use xshell::{Shell, cmd};
 use crate::report::Counts;
 use crate::{paths, tools};
 
-/// The last release. The API stays compatible with it, and relative budgets refer to it.
-pub const RELEASE: &str = "ddd2747";
+/// The last release. The API stays compatible with it.
+const RELEASE: &str = "bd2b9009";
 
 /// Fails if a program written against the last release could stop compiling.
 pub fn check_api(sh: &Shell) -> Result<()> {
