@@ -1,0 +1,46 @@
+//! Runs the experiments on incidents that once got a false answer, because random scripts seldom have their shape.
+
+use highwater_core::scenario::{Scenario, parse};
+use random_runs::claims::{hypothetical_waits, named_settings, stops_end};
+
+/// Parses a script with " / " between its lines.
+fn script(text: &str) -> Scenario {
+    parse(&text.replace(" / ", "\n")).expect("a valid script")
+}
+
+#[test]
+fn stops_without_an_end_are_reported() {
+    for text in [
+        "set client=java voters=1,2,3 / then produce / then kill 2,3 / then produce",
+        "set client=java / then cut producer 1 / then produce",
+        "then cut consumer 1 / then produce",
+        "set client=java rf=2 min.insync.replicas=1 unclean.leader.election.enable=true isolation.level=read_committed \
+         / then begin-transaction / then produce transactional / then stop 2 / then commit-transaction \
+         / then stop 1 / then start 2",
+    ] {
+        let checked = stops_end(&script(text));
+        assert!(
+            checked.as_ref().is_ok_and(|n| *n > 0),
+            "{text}: {checked:?}"
+        );
+    }
+}
+
+#[test]
+fn only_a_wait_with_a_known_end_is_given_as_the_longest() {
+    for (fault, claims) in [
+        ("kill 1", 1),
+        ("kill 3", 1),
+        ("blackhole 1", 0),
+        ("isolate 1", 0),
+    ] {
+        let scenario = script(&format!("set client=java / at 1s {fault}"));
+        assert_eq!(hypothetical_waits(&scenario), Ok(claims), "{fault}");
+    }
+}
+
+#[test]
+fn a_dead_followers_fetch_wait_is_not_blamed() {
+    let scenario = script("at 1314ms wipe 3 / after 256ms start 3");
+    assert_eq!(named_settings(&scenario), Ok(1));
+}
