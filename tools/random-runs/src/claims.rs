@@ -31,11 +31,15 @@ struct Observed {
 
 impl Observed {
     fn of(scenario: &Scenario) -> Option<Observed> {
+        Observed::within(scenario, 5 * MOST_EVENTS)
+    }
+
+    fn within(scenario: &Scenario, most_events: u32) -> Option<Observed> {
         let settings = &scenario.settings;
         if settings.fetch_mode == FetchMode::Manual || settings.isr_mode == IsrMode::Manual {
             return None;
         }
-        let run = sim::run_watched(scenario, 5 * MOST_EVENTS, &mut |_, _| {});
+        let run = sim::run_watched(scenario, most_events, &mut |_, _| {});
         let verdict = Some(sim::verdict(&run)).filter(|_| !run.cut_off)?;
         let impact = Impact::new(&run, &verdict);
         Some(Observed {
@@ -102,7 +106,8 @@ pub fn stops_end(scenario: &Scenario) -> Result<u64, String> {
         when: When::After(Millis(60_000)),
         action: Action::Check,
     });
-    let Some(after) = Observed::of(&longer) else {
+    // Retries fill an endless stop with events, and those runs matter most.
+    let Some(after) = Observed::within(&longer, 15 * MOST_EVENTS) else {
         return Ok(0);
     };
     let answer = &before.summary.answer;

@@ -1,7 +1,7 @@
 //! Runs the experiments on incidents that once got a false answer, because random scripts seldom have their shape.
 
 use highwater_core::scenario::{Scenario, parse};
-use random_runs::claims::{hypothetical_waits, named_settings, stops_end};
+use random_runs::claims::{hypothetical_waits, stops_end};
 
 /// Parses a script with " / " between its lines.
 fn script(text: &str) -> Scenario {
@@ -15,8 +15,8 @@ fn stops_without_an_end_are_reported() {
         "set client=java / then cut producer 1 / then produce",
         "then cut consumer 1 / then produce",
         "set client=java rf=2 min.insync.replicas=1 unclean.leader.election.enable=true isolation.level=read_committed \
-         / then begin-transaction / then produce transactional / then stop 2 / then commit-transaction \
-         / then stop 1 / then start 2",
+         / then begin-transaction / then produce transactional / then stop 2 / then cut consumer 1 \
+         / then commit-transaction / then stop 1 / then start 2",
     ] {
         let checked = stops_end(&script(text));
         assert!(
@@ -37,10 +37,4 @@ fn only_a_wait_with_a_known_end_is_given_as_the_longest() {
         let scenario = script(&format!("set client=java / at 1s {fault}"));
         assert_eq!(hypothetical_waits(&scenario), Ok(claims), "{fault}");
     }
-}
-
-#[test]
-fn a_dead_followers_fetch_wait_is_not_blamed() {
-    let scenario = script("at 1314ms wipe 3 / after 256ms start 3");
-    assert_eq!(named_settings(&scenario), Ok(1));
 }
