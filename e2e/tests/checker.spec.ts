@@ -36,13 +36,13 @@ test("zones and voters add rows, and the advice moves to three zones", async ({ 
   await expect(cells(page, "A zone is lost").nth(1)).toContainText(/stopped for 1[12]/, SEARCH);
   await row(page, "A zone is lost").getByRole("link", { name: "Watch it" }).click();
   await ready(page);
-  await expect(page.getByRole("button", { name: /^Pause\s*Space/ })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Pause" }).and(page.locator("#play"))).toBeVisible();
 });
 
 test("the headline is first, states the loss's condition, and says what a setting changed", async ({ page }) => {
   await open(page, "check/en/?eligible.leader.replicas=off");
   await expect(page.getByText("That happens if both followers have already left the ISR.")).toBeInViewport(SEARCH);
-  await expect(page.getByText("kafka-features.sh upgrade")).toBeVisible(SEARCH);
+  await expect(page.getByText("kafka-features.sh --bootstrap-server HOST upgrade")).toBeVisible(SEARCH);
   await page.getByRole("radiogroup", { name: "ELR" }).getByRole("radio", { name: "on" }).check();
   await expect(page.getByText("prevents the loss after “A machine goes silent” and “A machine loses power”")).toBeVisible(SEARCH);
 });
