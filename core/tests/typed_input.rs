@@ -47,6 +47,15 @@ fn informal_forms_combine() {
             "then kill 1\nthen start 1 no-wait\nthen wait 1s",
         ),
         ("cut controller 1", "then cut controller 1"),
+        ("at 15s crash broker 2", "at 15s kill 2"),
+        (
+            "Send a record\nPause broker 2\nResume 2\nShut down broker 3\nReconnect 1",
+            "then produce\nthen pause-fetch 2\nthen resume-fetch 2\nthen stop 3\nthen heal 1",
+        ),
+        (
+            "set broker.rack=1:a,2:b,3:c\nFail zone a",
+            "set broker.rack=1:a,2:b,3:c\nthen kill zone:a",
+        ),
         (
             "kill leader\nawait-fenced 1\nkill the leader",
             "then kill 1\nthen await-fenced 1\nthen kill 2",

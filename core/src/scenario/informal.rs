@@ -8,6 +8,17 @@ use super::placement::ZONE;
 use super::verbs::{self, Verb};
 use super::{lists, names, normalize, time};
 
+/// The words on the lab's buttons that differ from the keywords, each with its keyword.
+const SYNONYMS: [(&str, &str); 7] = [
+    ("send", "produce"),
+    ("crash", "kill"),
+    ("fail", "kill"),
+    ("shut-down", "stop"),
+    ("pause", "pause-fetch"),
+    ("resume", "resume-fetch"),
+    ("reconnect", "heal"),
+];
+
 /// A word of the input, with the original column of each character.
 #[derive(Clone, Default)]
 pub(super) struct Word {
@@ -108,7 +119,7 @@ fn spell_statement(mut words: Vec<Word>, in_steps: bool) -> Vec<Word> {
     if key.is_some_and(names::is_known) {
         let set = first.replaced("set");
         words.insert(0, set);
-    } else if verbs::find_in_script(&first.text).is_some() && (in_steps || !first.is("start")) {
+    } else if (find_verb(first).is_some() || first.is("shut")) && (in_steps || !first.is("start")) {
         let then = first.replaced("then");
         words.insert(0, then);
     }
@@ -251,17 +262,21 @@ fn unit(word: &str) -> Option<&'static str> {
     })
 }
 
+/// Looks up an action by its keyword or a synonym, in any case and with `_` or a space for `-`.
+fn find_verb(word: &Word) -> Option<&'static Verb> {
+    let word = word.text.to_ascii_lowercase().replace(['_', ' '], "-");
+    let synonym = SYNONYMS.iter().find(|(synonym, _)| *synonym == word);
+    verbs::find_in_script(synonym.map_or(&word, |(_, keyword)| keyword))
+}
+
 /// Normalizes a step's time and verb. The verb may be typed as two words.
 fn normalize_step(words: &mut Vec<Word>, index: usize) -> Option<&'static Verb> {
     if let (2, Some(time)) = (index, words.get_mut(1)) {
         *time = time.replaced(&normalize_value(&time.text));
     }
-    let find = |word: &Word| {
-        verbs::find_in_script(&word.text.to_ascii_lowercase().replace(['_', ' '], "-"))
-    };
     let (count, word, verb) = [2, 1].into_iter().find_map(|count| {
         let word = join(words.get(index..index + count)?);
-        let verb = find(&word)?;
+        let verb = find_verb(&word)?;
         // `cut controller 1` names the two ends of a network link, so do not turn it into the verb `cut-controller`.
         (count == 1 || verb.word != "cut-controller").then_some((count, word, verb))
     })?;
@@ -285,7 +300,7 @@ fn normalize_arguments(verb: Option<&Verb>, words: &[Word]) -> Vec<Word> {
         let kind = param.map(|param| param.kind);
         // Drop filler words, so that diagram labels such as "kill broker 1" and "pause fetch of 2"
         // parse.
-        let filler = ["broker", "brokers", "the", "of", "record", "records"]
+        let filler = ["broker", "brokers", "a", "the", "of", "record", "records"]
             .iter()
             .any(|filler| word.is(filler));
         if !filler || kind.is_none_or(|kind| kind == Kind::Name) {

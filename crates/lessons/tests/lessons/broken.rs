@@ -63,7 +63,7 @@ zh.md | > 请求 offset | 请求 offset | must quote the takeaway
 "#;
 
 const CHALLENGE_MISTAKES: &str = r#"
-challenge.toml | resume-fetch 3 | resume 3 | challenge.toml:2: found `resume 3`
+challenge.toml | resume-fetch 3 | unpause 3 | challenge.toml:2: found `unpause 3`
 challenge.toml | "all"] | "most"] | challenge.toml:6:
 challenge.toml | of visible | of seen | challenge.toml:9: found `seen`
 challenge.toml | "acks" = "1" | "acks" = "all" | challenge.toml:14: this solution misses
