@@ -145,15 +145,18 @@ fn capital(word: &str) -> String {
     }
 }
 
-/// Formats a translated message: `say!(text, QueryLatest, offset = offset)`. Every placeholder needs a value.
+/// Formats a translated message: `say!(text, QueryLatest, offset = latest)`. Every placeholder needs a value. As in a
+/// struct literal, `offset` alone is short for `offset = offset`.
 #[macro_export]
 macro_rules! say {
-    ($text:expr, $key:ident $(, $name:ident = $value:expr)* $(,)?) => {{
+    (@value $name:ident) => { $name };
+    (@value $name:ident $value:expr) => { $value };
+    ($text:expr, $key:ident $(, $name:ident $(= $value:expr)?)* $(,)?) => {{
         // This zero-sized struct makes a wrong or missing placeholder name a compile error.
         let _ = $crate::keys::args::$key { $($name: ()),* };
         $text.fill(
             $crate::Key::$key,
-            &[$(($crate::keys::slot::$name, $crate::Arg::from(&$value))),*],
+            &[$(($crate::keys::slot::$name, $crate::Arg::from(&$crate::say!(@value $name $($value)?)))),*],
         )
     }};
 }
