@@ -27,6 +27,9 @@ pub struct Options {
     /// Only the comparison of wasm and native runs
     #[arg(long, group = "part")]
     wasm: bool,
+    /// Only the check that highwater-core's API is compatible with the last release
+    #[arg(long, group = "part")]
+    api: bool,
     /// Test dist/ without rebuilding it
     #[arg(long)]
     as_built: bool,
@@ -42,6 +45,8 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
         report.tests("conformance cases", || evidence::cases(sh));
     } else if options.wasm {
         report.tests("wasm against native", || evidence::wasm(sh, options.full));
+    } else if options.api {
+        report.check("API compatibility", || library::check_api(sh));
     } else {
         // First, because it also installs the fonts that the native PNG tests draw with.
         let has_browser =
