@@ -33,14 +33,13 @@ export async function withPage({ mbit, rtt = 0, cpu = 1, phone = false }, measur
 }
 
 /**
- * The page's clock in the first frame that shows this text.
+ * The page's clock in the first frame that shows an element.
  * @param {Page} page
- * @param {string} text
+ * @param {string} selector
  * @returns {Promise<number>}
  */
-export async function timeOf(page, text) {
-  // biome-ignore lint/performance/useDomNodeTextContent: Hidden static text must not count.
-  const time = await page.waitForFunction((text) => document.body?.innerText.includes(text) && performance.now(), text);
+export async function timeOf(page, selector) {
+  const time = await page.waitForFunction((selector) => document.querySelector(selector)?.checkVisibility() && performance.now(), selector);
   return Number(await time.jsonValue());
 }
 

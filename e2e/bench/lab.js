@@ -1,22 +1,18 @@
-// Loading, toggling and playing in the lab.
+// Loading, toggling and scrubbing in the lab and the widget.
 import { readFile } from "node:fs/promises";
 import { report, timeOf, withPage } from "./harness.js";
 
+/** @typedef {import("@playwright/test").Page} Page */
+
 const LINK = "./?scenario=state-e&unclean.leader.election.enable=true&lang=en&v=1";
-// The baseline shows a headline where the page now has the answer.
-const VERDICT = process.argv.includes("--baseline") ? "acknowledged record" : "Fewest copies at an ack";
+const WIDGET = LINK.replace("?", "embed.html?");
 
 /** @returns {Promise<void>} */
 export async function load() {
-  const pages = { "bare address": "./", "lab link": LINK, widget: LINK.replace("?", "embed.html?") };
-  for (const [name, url] of Object.entries(pages)) {
+  for (const [name, url] of Object.entries({ "lab link": LINK, widget: WIDGET })) {
     await withPage({ mbit: 9, rtt: 60 }, async (page) => {
       await page.goto(url, { waitUntil: "commit" });
-      report(`${name} to verdict (ms)`, await timeOf(page, VERDICT));
-      if (url === "./") {
-        const live = await page.waitForFunction(() => document.documentElement.dataset.app === "ready" && performance.now());
-        report("bare address to live (ms)", Number(await live.jsonValue()));
-      }
+      report(`${name} to answer (ms)`, await timeOf(page, "html[data-app=ready] .answer"));
     });
   }
 }
@@ -38,28 +34,54 @@ async function timeToPaint(radio) {
 }
 
 /**
- * The first toggle after loading, and a second one to settings that have not run yet.
- * @param {"bare address" | "lab link"} where
- * @returns {Promise<void>}
+ * Waits until the page is idle, then chooses a value of `acks` that has not run yet.
+ * @param {Page} page
+ * @param {string} acks
+ * @returns {Promise<{ paint: number, mainThread: number }>} The time to paint, and the busy time in the next two seconds.
  */
-export function toggle(where) {
+async function toggle(page, acks) {
+  await page.locator("html[data-app=ready]").waitFor();
+  const radio = await page.getByRole("radio", { name: acks, exact: true, checked: false }).first().elementHandle();
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("Performance.enable");
+  const busyTime = async () => {
+    const { metrics } = await devtools.send("Performance.getMetrics");
+    return 1000 * (metrics.find(({ name }) => name === "TaskDuration")?.value ?? Number.NaN);
+  };
+  await page.waitForTimeout(1000);
+  const before = await busyTime();
+  const paint = (await radio?.evaluate(timeToPaint)) ?? Number.NaN;
+  await page.waitForTimeout(2000);
+  return { paint, mainThread: (await busyTime()) - before };
+}
+
+/** @returns {Promise<void>} */
+export function toggleInLab() {
   return withPage({}, async (page) => {
-    await page.goto(where === "lab link" ? LINK : "./");
-    await page.locator("html[data-app=ready]").waitFor();
-    for (const [which, acks] of Object.entries({ first: "1", later: "0" })) {
-      await page.waitForTimeout(1000);
-      const radio = page.getByRole("radio", { name: acks, exact: true, checked: false }).first();
-      report(`${which} toggle to paint, ${where} (ms)`, await radio.evaluate(timeToPaint));
-    }
+    await page.goto(LINK);
+    report("first toggle to paint, lab link (ms)", (await toggle(page, "1")).paint);
+    const { paint, mainThread } = await toggle(page, "0");
+    report("later toggle to paint, lab link (ms)", paint);
+    report("main thread after a toggle (ms)", mainThread);
+  });
+}
+
+/** @returns {Promise<void>} */
+export function toggleInWidget() {
+  return withPage({}, async (page) => {
+    await page.setViewportSize({ width: 700, height: 600 });
+    await page.goto(WIDGET);
+    await toggle(page, "1");
+    report("later toggle to paint, widget (ms)", (await toggle(page, "0")).paint);
   });
 }
 
 /**
- * Runs in the page: the 95th percentile of main-thread time per frame, from its first callback until after its paint.
- * @param {HTMLInputElement} control The Play button or the slider.
+ * Runs in the page: drags the slider across the run, and returns the 95th percentile of main-thread time per frame.
+ * @param {HTMLInputElement} slider
  * @returns {Promise<number>}
  */
-function frameTime(control) {
+function frameTime(slider) {
   const FRAMES = 240;
   return new Promise((resolve) => {
     /** @type {number[]} */
@@ -69,13 +91,10 @@ function frameTime(control) {
       requestAnimationFrame(frame);
       const start = performance.now();
       setTimeout(() => times.push(performance.now() - start));
-      if (control.type === "range") {
-        control.valueAsNumber = (Number(control.max) * times.length) / FRAMES;
-        control.dispatchEvent(new Event("input", { bubbles: true }));
-      }
+      slider.valueAsNumber = (Number(slider.max) * times.length) / FRAMES;
+      slider.dispatchEvent(new Event("input", { bubbles: true }));
     };
     requestAnimationFrame(frame);
-    if (control.type !== "range") control.click();
   });
 }
 
@@ -89,15 +108,14 @@ export function longRun() {
     await page.getByRole("tab", { name: "Timelines" }).click();
     for (const view of ["Steps", "Charts"]) {
       await page.getByRole("radio", { name: view }).check();
-      const [play, slider] = [page.getByRole("button", { name: "Play", exact: true }), page.locator("input[type=range]")];
+      const slider = page.locator("input[type=range]");
       await slider.fill("0");
-      report(`playing ${view}, p95 frame (ms)`, await play.evaluate(frameTime));
       report(`scrubbing ${view}, p95 frame (ms)`, await slider.evaluate(frameTime));
     }
     const bytes = await page.locator("script[data-js]").evaluate(async (script) => {
       const glue = await import(new URL(script.dataset.js ?? "", location.href).href);
       return (await glue.default()).memory.buffer.byteLength;
     });
-    report("wasm memory (MB)", bytes / 1e6);
+    report("long run, wasm memory (MB)", bytes / 1e6);
   });
 }

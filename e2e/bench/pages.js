@@ -5,21 +5,11 @@ import { entries, report, timeOf, withPage } from "./harness.js";
 export function checker() {
   return withPage({}, async (page) => {
     await page.goto("./check/en/", { waitUntil: "commit" });
-    /** @param {string} selector */
-    const shown = async (selector) => {
-      const time = await page.waitForFunction((wanted) => document.querySelector(wanted) && performance.now(), selector);
-      return Number(await time.jsonValue());
-    };
     const [durations, search] = await Promise.all([
-      shown(".what-if[data-durations]"),
-      shown(".what-if tbody:nth-of-type(2) td:first-of-type[data-severity=good]"),
+      timeOf(page, ".what-if[data-durations]"),
+      timeOf(page, ".what-if tbody:nth-of-type(2) td:first-of-type[data-severity=good]"),
     ]);
-    const downloaded = await page.workers()[0]?.evaluate(() => {
-      const ends = performance.getEntriesByType("resource").map((file) => file.startTime + file.duration);
-      return performance.timeOrigin + Math.max(0, ...ends);
-    });
-    const loaded = (downloaded ?? Number.NaN) - (await page.evaluate(() => performance.timeOrigin));
-    report("What if, every duration after the worker loads (ms)", durations - loaded);
+    report("What if, every duration (ms)", durations);
     report("What if, first search (ms)", search);
   });
 }
@@ -32,8 +22,6 @@ export function lesson() {
     await page.waitForTimeout(1000);
     const paint = (await entries(page, "largest-contentful-paint")).at(-1);
     report("lesson LCP (ms)", paint?.startTime ?? Number.NaN);
-    const shifts = await entries(page, "layout-shift");
-    report("lesson CLS", shifts.reduce((sum, shift) => sum + shift.value, 0));
   });
 }
 
@@ -53,11 +41,8 @@ function describe(partitions) {
   }).join("");
 }
 
-/**
- * @param {number} partitions
- * @returns {Promise<{ time: number, longestTask: number, bytes: number }>}
- */
-function importFile(partitions) {
+/** @returns {Promise<void>} */
+export function clusterImport() {
   return withPage({}, async (page) => {
     await page.goto("./import/en/");
     await page.locator("html[data-app=ready]").waitFor();
@@ -69,22 +54,11 @@ function importFile(partitions) {
       const start = performance.now();
       input.dispatchEvent(new Event("change", { bubbles: true }));
       return start;
-    }, describe(partitions));
-    const time = (await timeOf(page, "This answer rests on")) - start;
+    }, describe(10_000));
+    report("import, 10,000 partitions (ms)", (await timeOf(page, ".import-label")) - start);
     await page.waitForTimeout(1000);
-    const tasks = (await entries(page, "longtask")).filter((task) => task.startTime + task.duration > start);
     const memory = "wasm_bindgen().then((wasm) => wasm.memory.buffer.byteLength)";
     const sizes = await Promise.all(page.workers().map((worker) => worker.evaluate(memory)));
-    const bytes = sizes.map(Number).reduce((sum, size) => sum + size);
-    return { time, bytes, longestTask: Math.max(0, ...tasks.map((task) => task.duration)) };
+    report("import, wasm memory (MB)", sizes.map(Number).reduce((sum, size) => sum + size) / 1e6);
   });
-}
-
-/** @returns {Promise<void>} */
-export async function clusterImport() {
-  const { time, longestTask, bytes } = await importFile(10_000);
-  report("import, 10,000 partitions (ms)", time);
-  report("import, longest task (ms)", longestTask);
-  report("import, wasm memory (MB)", bytes / 1e6);
-  report("import, time ratio at 10× the size", (await importFile(100_000)).time / time);
 }

@@ -1,13 +1,9 @@
-// One round of the browser benchmarks. With --baseline, only those whose budget is relative to the baseline release.
-import { load, longRun, toggle } from "./lab.js";
+// One round of the browser benchmarks. `cargo xtask bench` passes --baseline when the site is the last release's.
+import { galleryFigure } from "./gallery.js";
+import { load, longRun, toggleInLab, toggleInWidget } from "./lab.js";
 import { checker, clusterImport, lesson } from "./pages.js";
 import { post } from "./widgets.js";
 
-await load();
-await toggle("bare address");
-await toggle("lab link");
-await lesson();
-await post();
-if (!process.argv.includes("--baseline")) {
-  for (const benchmark of [longRun, checker, clusterImport]) await benchmark();
+for (const benchmark of [galleryFigure, load, toggleInLab, toggleInWidget, lesson, longRun, post, checker, clusterImport]) {
+  await benchmark();
 }

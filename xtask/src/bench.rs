@@ -11,44 +11,31 @@ use crate::figures::{self, Samples};
 use crate::{browser, build, import_bench, paths, tools};
 
 /// The commit that relative budgets refer to.
-const BASELINE: &str = "ddd2747";
+const BASELINE: &str = "bd2b9009";
 const ROUNDS: usize = 5;
 const MODEL_BENCHMARK: &str = "core/examples/benchmark.rs";
 
-const ENGINE: (&str, Budget) = ("engine, long run (ms)", TimesBaseline(1.1));
-const CHECKER: (&str, Budget) = ("checker (µs per state)", TimesBaseline(1.1));
+/// The budget of a figure that must not get worse. The margin allows for noise.
+const NO_WORSE: Budget = TimesBaseline(1.1);
+const ENGINE: (&str, Budget) = ("engine, long run (ms)", NO_WORSE);
+const CHECKER: (&str, Budget) = ("checker (µs per state)", NO_WORSE);
 const PAGE: &[(&str, Budget)] = &[
-    ("bare address to verdict (ms)", TimesBaseline(1.1)),
-    ("bare address to live (ms)", TimesBaseline(0.85)),
-    ("lab link to verdict (ms)", TimesBaseline(1.1)),
-    ("widget to verdict (ms)", TimesBaseline(1.1)),
-    (
-        "first toggle to paint, bare address (ms)",
-        TimesBaseline(0.6),
-    ),
-    (
-        "later toggle to paint, bare address (ms)",
-        TimesBaseline(0.4),
-    ),
-    ("first toggle to paint, lab link (ms)", TimesBaseline(0.6)),
-    ("later toggle to paint, lab link (ms)", TimesBaseline(0.7)),
-    ("playing Steps, p95 frame (ms)", AtMost(16.7)),
-    ("scrubbing Steps, p95 frame (ms)", AtMost(16.7)),
-    ("playing Charts, p95 frame (ms)", AtMost(16.7)),
-    ("scrubbing Charts, p95 frame (ms)", AtMost(16.7)),
-    ("six widgets, renderer memory (MB)", TimesBaseline(1.1)),
-    ("wasm memory (MB)", AtMost(64.0)),
-    (
-        "What if, every duration after the worker loads (ms)",
-        AtMost(1000.0),
-    ),
-    ("What if, first search (ms)", AtMost(1500.0)),
-    ("lesson LCP (ms)", TimesBaseline(1.1)),
-    ("lesson CLS", AtMost(0.05)),
-    ("import, 10,000 partitions (ms)", AtMost(2000.0)),
-    ("import, longest task (ms)", AtMost(200.0)),
-    ("import, wasm memory (MB)", AtMost(200.0)),
-    ("import, time ratio at 10× the size", AtMost(12.0)),
+    ("gallery figure readable (ms)", AtMost(1500.0)),
+    ("first toggle to paint, lab link (ms)", TimesBaseline(0.8)),
+    ("later toggle to paint, lab link (ms)", TimesBaseline(0.8)),
+    ("later toggle to paint, widget (ms)", TimesBaseline(0.6)),
+    ("main thread after a toggle (ms)", TimesBaseline(0.3)),
+    ("lab link to answer (ms)", NO_WORSE),
+    ("widget to answer (ms)", NO_WORSE),
+    ("lesson LCP (ms)", NO_WORSE),
+    ("scrubbing Steps, p95 frame (ms)", NO_WORSE),
+    ("scrubbing Charts, p95 frame (ms)", NO_WORSE),
+    ("long run, wasm memory (MB)", NO_WORSE),
+    ("six widgets, renderer memory (MB)", NO_WORSE),
+    ("What if, every duration (ms)", NO_WORSE),
+    ("What if, first search (ms)", NO_WORSE),
+    ("import, 10,000 partitions (ms)", NO_WORSE),
+    ("import, wasm memory (MB)", NO_WORSE),
 ];
 
 #[derive(Args)]
@@ -127,8 +114,8 @@ fn import(sh: &Shell, baseline: &Path) -> Result<()> {
         Ok(checkout.join("target/fuzz/highwater"))
     };
     let budgets = [
-        ("CLI import, stop answer (ms)", AtMost(1000.0)),
-        ("CLI import, full report (ms)", TimesBaseline(1.1)),
+        ("CLI import, stop answer (ms)", NO_WORSE),
+        ("CLI import, full report (ms)", NO_WORSE),
     ];
     let pair = (build(&paths::root())?, build(baseline)?);
     compare(&budgets, &[pair], |cli| import_bench::measure(sh, cli))

@@ -53,18 +53,16 @@ pub fn judge(budgets: &[(&str, Budget)], current: &Samples, baseline: &Samples) 
             Budget::Unlimited => (true, "no budget".to_owned()),
             Budget::AtMost(limit) => (value <= limit, format!("at most {limit}")),
             Budget::AtLeast(limit) => (value >= limit, format!("at least {limit}")),
-            Budget::TimesBaseline(factor) => {
-                let base = baseline.median(name)?;
-                (
-                    value <= factor * base,
-                    format!("at most {factor} × baseline {base:.2}"),
-                )
-            }
+            Budget::TimesBaseline(factor) => (
+                value <= factor * baseline.median(name)?,
+                format!("at most {factor} ×"),
+            ),
         };
-        println!(
-            "{name:<40}{value:>10.2}  {:<7} {limit}",
-            if met { "ok" } else { "MISSED" }
-        );
+        let beside = baseline.median(name).map_or(String::new(), |base| {
+            format!("baseline {base:.2}, {:.2} ×", value / base)
+        });
+        let status = if met { "ok" } else { "MISSED" };
+        println!("{name:<40}{value:>10.2}  {status:<7} {limit:<15} {beside}");
         if !met {
             missed.push(name);
         }

@@ -34,17 +34,9 @@ pub fn measure(sh: &Shell, highwater: &Path) -> Result<String> {
             .read()?;
         Ok(start.elapsed().as_millis())
     };
-    let mut stop = vec!["--stop", "2"];
-    // Older releases always run the ladders.
-    if cmd!(sh, "{highwater} import --help")
-        .read()?
-        .contains("--no-ladders")
-    {
-        stop.push("--no-ladders");
-    }
     Ok(format!(
         "CLI import, stop answer (ms): {}\nCLI import, full report (ms): {}",
-        time(&stop)?,
+        time(&["--stop", "2", "--no-ladders"])?,
         time(&[])?
     ))
 }

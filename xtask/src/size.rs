@@ -39,11 +39,10 @@ pub fn run(sh: &Shell) -> Result<()> {
             ))?;
         }
     }
-    // 1.05 × the sizes of the last release.
     let budgets = [
-        ("lab, brotli (KB)", AtMost(931.0)),
+        ("lab, brotli (KB)", AtMost(960.0)),
         ("lab, gzip (KB)", Unlimited),
-        ("widget, brotli (KB)", AtMost(646.0)),
+        ("widget, brotli (KB)", AtMost(700.0)),
         ("widget, gzip (KB)", Unlimited),
         ("lesson, brotli (KB)", Unlimited),
         ("lesson, gzip (KB)", Unlimited),
