@@ -7,6 +7,7 @@ pub mod field_list;
 pub mod header;
 pub mod inspector;
 pub mod job;
+pub mod legend;
 pub mod messages;
 pub mod playback;
 pub mod prevention;

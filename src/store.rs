@@ -7,6 +7,7 @@ use std::sync::Arc;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::Motion;
+use highwater_diagram::marks::LegendEntry;
 use highwater_lab::session::comparison::ComparedRun;
 use highwater_lab::session::{Command, RunResult, Session};
 use leptos::prelude::*;
@@ -36,6 +37,8 @@ pub struct Lab {
     pub playing: Memo<bool>,
     /// The record under the pointer or the keyboard focus.
     pub hovered: RwSignal<Option<u64>>,
+    /// The legend entries of each view on screen. The first view shows them all.
+    pub legends: RwSignal<Vec<Memo<Vec<LegendEntry>>>>,
 }
 
 impl Lab {
@@ -67,6 +70,7 @@ impl Lab {
             playhead: Memo::new(move |_| session.read().playhead()),
             playing: Memo::new(move |_| on(mode_changed).playing()),
             hovered: RwSignal::new(None),
+            legends: RwSignal::new(Vec::new()),
         }
     }
 

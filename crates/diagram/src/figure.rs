@@ -2,6 +2,7 @@
 
 mod answer;
 mod flow;
+mod legend;
 mod outcomes;
 mod steps;
 mod story;
@@ -12,6 +13,7 @@ use std::fmt::Write;
 pub use answer::answer;
 use flow::Flow;
 pub use flow::TextStyle;
+pub use legend::legend;
 pub use outcomes::outcomes;
 pub use steps::{Highlight, steps};
 pub use story::story;

@@ -3,6 +3,7 @@
 //! [`timeline`] models a run's producer acks, follower HW lag and consumer visibility. [`story`] shows these three
 //! timelines with a row for each of the [scenes](highwater_summary::scenes), [`steps`] with a row for each change, and [`charts`] on a linear
 //! time axis. [`messages`] is a sequence diagram, [`cluster`] shows one instant and [`outcomes`] compares a few runs.
+//! [`marks`] has the marks that they share.
 //! [`figure`], [`file`](mod@file) and [`style`] write exported pictures.
 
 pub mod charts;
@@ -10,6 +11,7 @@ pub mod clock;
 pub mod cluster;
 pub mod figure;
 pub mod file;
+pub mod marks;
 pub mod messages;
 pub mod outcomes;
 mod pause;

@@ -141,7 +141,7 @@ pub enum Tone {
 }
 
 /// The vertical line at a table cell's left edge, which shows a broker's role or a client's wait.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Line {
     /// A thick line, for the leader.
     Leader,
@@ -158,7 +158,7 @@ pub enum Line {
 }
 
 /// The background of a cell.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Fill {
     /// Amber: the follower's HW is behind the leader's.
     Lag,
@@ -168,6 +168,32 @@ pub enum Fill {
     Stalled,
     /// An amber, hatched background: the follower's HW lags, and the follower is also paused, frozen or cut off.
     StalledLag,
+}
+
+impl Line {
+    /// The line's CSS classes on the page.
+    pub fn class(self) -> &'static str {
+        match self {
+            Line::Leader => "tl-line tl-leads",
+            Line::InSync => "tl-line",
+            Line::OutOfSync => "tl-line tl-out",
+            Line::WaitStart => "tl-wait tl-wait-start",
+            Line::Wait => "tl-wait",
+            Line::WaitEnd => "tl-wait tl-wait-end",
+        }
+    }
+}
+
+impl Fill {
+    /// The background's CSS classes on the page.
+    pub fn class(self) -> &'static str {
+        match self {
+            Fill::Lag => "tl-lag",
+            Fill::Down => "tl-down",
+            Fill::Stalled => "tl-stalled",
+            Fill::StalledLag => "tl-stalled tl-lag",
+        }
+    }
 }
 
 /// The legend for the cells' vertical lines and backgrounds.

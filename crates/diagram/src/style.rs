@@ -6,7 +6,8 @@ use core::fmt::Write;
 /// The definitions of the CSS variables.
 const TOKENS: &str = include_str!("../../../style/tokens.css");
 /// The style sheets for everything that an exported picture can contain.
-const SHEETS: [&str; 4] = [
+const SHEETS: [&str; 5] = [
+    include_str!("../../../style/marks.css"),
     include_str!("../../../style/export.css"),
     include_str!("../../../style/arrows.css"),
     include_str!("../../../style/charts.css"),

@@ -119,20 +119,7 @@ pub fn panel_class(panel: Panel) -> &'static str {
 }
 
 pub fn cell_class(line: Option<Line>, fill: Option<Fill>) -> String {
-    let line = line.map_or("", |line| match line {
-        Line::Leader => "tl-line tl-leads",
-        Line::InSync => "tl-line",
-        Line::OutOfSync => "tl-line tl-out",
-        Line::WaitStart => "tl-wait tl-wait-start",
-        Line::Wait => "tl-wait",
-        Line::WaitEnd => "tl-wait tl-wait-end",
-    });
-    let fill = fill.map_or("", |fill| match fill {
-        Fill::Lag => "tl-lag",
-        Fill::Down => "tl-down",
-        Fill::Stalled => "tl-stalled",
-        Fill::StalledLag => "tl-stalled tl-lag",
-    });
+    let (line, fill) = (line.map_or("", Line::class), fill.map_or("", Fill::class));
     format!("tl-cell {line} {fill}")
 }
 

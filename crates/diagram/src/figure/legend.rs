@@ -1,0 +1,34 @@
+//! Draws the legend of an exported picture.
+
+use super::steps::background;
+use super::{Figure, TextStyle};
+use crate::marks::{LegendEntry, Sample};
+
+const SAMPLE_WIDTH: u32 = 16;
+const SAMPLE_HEIGHT: u32 = 12;
+const SAMPLE_TOP: u32 = 3;
+const GAP: u32 = 6;
+
+/// Draws the entries in as many rows as `width` requires.
+pub fn legend(entries: &[LegendEntry], width: u32) -> Figure {
+    let entry = |LegendEntry {
+                     sample, meaning, ..
+                 }: &LegendEntry| {
+        let mut figure = Figure::default();
+        let area = [0, SAMPLE_TOP, SAMPLE_WIDTH, SAMPLE_HEIGHT];
+        let mut indent = SAMPLE_WIDTH + GAP;
+        match *sample {
+            Sample::Record(mark) => figure.rect(mark.class(), area, 3),
+            Sample::Line(line) => background(&mut figure, Some(line), None, area),
+            Sample::Fill(fill) => background(&mut figure, None, Some(fill), area),
+            Sample::LagBar => figure.rect("x-lag-bar", [0, 8, SAMPLE_WIDTH, 2], 1),
+            Sample::Cause => figure.rect("mark mark-strong", area, 4),
+            Sample::Notation => indent = 0,
+        }
+        let style = TextStyle::BODY;
+        let room = style.font.width(meaning).min(width.saturating_sub(indent));
+        figure.place(&Figure::paragraph(style, meaning, room), indent, 0);
+        figure
+    };
+    Figure::rows(GAP, width, entries.iter().map(entry))
+}

@@ -1,0 +1,153 @@
+//! The marks that all views share, and their legend. `style/marks.css` draws them on the page and in pictures.
+
+use highwater_core::kafka::broker::Broker;
+use highwater_core::kafka::cluster::Cluster;
+use highwater_core::kafka::ids::Offset;
+use highwater_i18n::{Key, Text};
+
+use crate::steps::{Fill, Line};
+
+/// The state of a record in one replica's log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum RecordMark {
+    /// In the log, in a picture that does not show the HW.
+    Stored,
+    /// Below the replica's own HW.
+    Committed,
+    /// Committed, but this replica's HW has not passed it yet.
+    Unaware,
+    /// Not committed.
+    Uncommitted,
+    /// Committed, in a transaction that has not ended.
+    Undecided,
+    /// In an aborted transaction.
+    Aborted,
+    /// Truncated, or lost from the disk.
+    Dropped,
+    /// Deleted by retention.
+    Expired,
+    /// On a broker that is down.
+    Offline,
+}
+
+impl RecordMark {
+    /// The state of the record at `offset` in a broker's log, given the broker's [`committed_end`].
+    pub fn of(broker: &Broker, committed_end: Offset, offset: Offset) -> RecordMark {
+        match offset {
+            _ if !broker.is_up() => RecordMark::Offline,
+            _ if offset < broker.hw() => RecordMark::Committed,
+            _ if offset < committed_end => RecordMark::Unaware,
+            _ => RecordMark::Uncommitted,
+        }
+    }
+
+    /// The CSS classes of the record's box. In SVG, the box's text has them too.
+    pub fn class(self) -> &'static str {
+        match self {
+            RecordMark::Stored => "mark mark-stored",
+            RecordMark::Committed => "mark mark-committed",
+            RecordMark::Unaware => "mark mark-unaware",
+            RecordMark::Uncommitted => "mark mark-uncommitted",
+            RecordMark::Undecided => "mark mark-undecided",
+            RecordMark::Aborted => "mark mark-aborted",
+            RecordMark::Dropped => "mark mark-dropped",
+            RecordMark::Expired => "mark mark-expired",
+            RecordMark::Offline => "mark mark-offline",
+        }
+    }
+
+    /// The state in words.
+    pub fn meaning(self, text: &Text) -> String {
+        let key = match self {
+            RecordMark::Stored => Key::MarkStored,
+            RecordMark::Committed => Key::MarkCommitted,
+            RecordMark::Unaware => Key::MarkUnaware,
+            RecordMark::Uncommitted => Key::MarkUncommitted,
+            RecordMark::Undecided => Key::MarkUndecided,
+            RecordMark::Aborted => Key::MarkAborted,
+            RecordMark::Dropped => Key::MarkDropped,
+            RecordMark::Expired => Key::MarkExpired,
+            RecordMark::Offline => Key::MarkOffline,
+        };
+        text.fill(key, &[])
+    }
+}
+
+/// The end of the committed part of a broker's log: the records that are also below some broker's HW.
+pub fn committed_end(cluster: &Cluster, broker: &Broker) -> Offset {
+    let ends = (cluster.brokers.iter()).map(|other| other.hw().min(shared_end(broker, other)));
+    ends.max().unwrap_or_default()
+}
+
+/// The offset up to which `broker`'s log agrees with `other`'s.
+pub(crate) fn shared_end(broker: &Broker, other: &Broker) -> Offset {
+    let difference = broker.log.first_difference(&other.log);
+    difference.unwrap_or(other.leo())
+}
+
+/// The drawing that a legend entry explains. A legend lists them in this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Sample {
+    /// A record's box.
+    Record(RecordMark),
+    /// The line at the edge of a table cell.
+    Line(Line),
+    /// The background of a table cell.
+    Fill(Fill),
+    /// The bar of a follower's HW lag.
+    LagBar,
+    /// The number of a scene that decides the result.
+    Cause,
+    /// No drawing: the entry explains a notation.
+    Notation,
+}
+
+/// One entry of a legend.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LegendEntry {
+    /// The drawing.
+    pub sample: Sample,
+    /// Its meaning.
+    pub meaning: String,
+    /// The id of the glossary term that says more.
+    pub term: Option<&'static str>,
+}
+
+impl LegendEntry {
+    /// An entry without a glossary term.
+    pub fn new(sample: Sample, meaning: String) -> LegendEntry {
+        LegendEntry {
+            sample,
+            meaning,
+            term: None,
+        }
+    }
+
+    /// One entry for each distinct mark. A plain stored record needs none.
+    pub fn records(text: &Text, drawn: impl IntoIterator<Item = RecordMark>) -> Vec<LegendEntry> {
+        let mut marks: Vec<RecordMark> = Vec::new();
+        for mark in drawn {
+            if mark != RecordMark::Stored && !marks.contains(&mark) {
+                marks.push(mark);
+            }
+        }
+        let entry = |mark: RecordMark| LegendEntry {
+            sample: Sample::Record(mark),
+            meaning: mark.meaning(text),
+            term: (mark == RecordMark::Committed).then_some("hw"),
+        };
+        LegendEntry::merge(marks.into_iter().map(entry))
+    }
+
+    /// Puts the entries of several views in legend order, without repeats.
+    pub fn merge(entries: impl IntoIterator<Item = LegendEntry>) -> Vec<LegendEntry> {
+        let mut merged: Vec<LegendEntry> = Vec::new();
+        for entry in entries {
+            if !merged.contains(&entry) {
+                let place = merged.partition_point(|other| other.sample <= entry.sample);
+                merged.insert(place, entry);
+            }
+        }
+        merged
+    }
+}

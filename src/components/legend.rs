@@ -1,0 +1,58 @@
+//! The one legend of a screen.
+
+use highwater_diagram::marks::{LegendEntry, Sample};
+use highwater_i18n::say;
+use leptos::prelude::*;
+
+use super::term::Term;
+use crate::i18n::use_text;
+use crate::store::use_lab;
+
+/// Explains the marks of a view. When several views show one session, a single legend lists the marks of all.
+#[component]
+pub fn Legend(
+    /// The marks that the view draws.
+    entries: Memo<Vec<LegendEntry>>,
+    /// Makes this the place of the shared legend.
+    #[prop(optional)]
+    is_main: bool,
+) -> impl IntoView {
+    let (legends, text) = (use_lab().legends, use_text());
+    legends.update(|all| all.insert(if is_main { 0 } else { all.len() }, entries));
+    on_cleanup(move || {
+        legends.try_update(|all| all.retain(|other| *other != entries));
+    });
+    let shown = Memo::new(move |_| {
+        let all = legends.get();
+        if all.first() != Some(&entries) {
+            return Vec::new();
+        }
+        LegendEntry::merge(all.iter().filter_map(|view| view.try_get()).flatten())
+    });
+    move || {
+        let items: Vec<_> = shown.get().into_iter().map(entry_view).collect();
+        (!items.is_empty())
+            .then(|| view! { <ul class="legend" aria-label=say!(text, MarkLegend)>{items}</ul> })
+    }
+}
+
+fn entry_view(entry: LegendEntry) -> impl IntoView {
+    let LegendEntry {
+        sample,
+        meaning,
+        term,
+    } = entry;
+    let class = match sample {
+        Sample::Record(mark) => Some(mark.class().to_owned()),
+        Sample::Line(line) => Some(format!("tl-cell {}", line.class())),
+        Sample::Fill(fill) => Some(format!("tl-cell {}", fill.class())),
+        Sample::LagBar => Some("legend-lag".to_owned()),
+        Sample::Cause => Some("mark mark-strong legend-cause".to_owned()),
+        Sample::Notation => None,
+    };
+    let meaning = match term {
+        Some(id) => view! { <Term id>{meaning}</Term> }.into_any(),
+        None => meaning.into_any(),
+    };
+    view! { <li>{class.map(|class| view! { <i class=class /> })}{meaning}</li> }
+}
