@@ -54,11 +54,11 @@ fn ParameterError(invalid: InvalidParameter, query: RwSignal<Query>) -> impl Int
     let message = say!(
         text,
         CheckerInvalid,
-        name = name,
+        name,
         found = error.found,
         expected = expected(text, &error.expected)
     );
-    let label = say!(text, CheckerRemove, name = name);
+    let label = say!(text, CheckerRemove, name);
     view! {
         <p class="tool-error" role="alert">
             {with_instead(text, message, error.instead.as_deref())}

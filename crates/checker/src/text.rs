@@ -74,7 +74,7 @@ pub fn headline(text: &Text, report: &LadderReport) -> String {
     };
     let condition = (report.first_loss())
         .and_then(|failure| loss_condition(text, report, failure))
-        .map(|condition| say!(text, LadderCondition, condition = condition));
+        .map(|condition| say!(text, LadderCondition, condition));
     text.sentences([answer].into_iter().chain(condition))
 }
 
@@ -84,7 +84,7 @@ pub fn advice(text: &Text, report: &LadderReport) -> Option<String> {
     Some(match &report.fix {
         Some(change) => {
             let change = kafka_names::settings(text, change.pairs());
-            say!(text, LadderFix, failure = rung, change = change)
+            say!(text, LadderFix, failure = rung, change)
         }
         None if report.fix_unfinished => return None,
         None => say!(text, LadderNoFix, failure = rung),

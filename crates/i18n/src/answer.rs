@@ -28,7 +28,7 @@ impl PartText {
     pub fn full_value(&self, text: &Text) -> String {
         match self.note.as_str() {
             "" => self.value.clone(),
-            note => say!(text, AnswerWithNote, value = self.value, note = note),
+            note => say!(text, AnswerWithNote, value = self.value, note),
         }
     }
 
@@ -63,7 +63,7 @@ pub fn part(text: &Text, answer: &Answer, part: Part) -> PartText {
 }
 
 fn join_notes(text: &Text, notes: impl IntoIterator<Item = String>) -> String {
-    let joined = (notes.into_iter()).reduce(|a, b| say!(text, AnswerNotes, a = a, b = b));
+    let joined = (notes.into_iter()).reduce(|a, b| say!(text, AnswerNotes, a, b));
     joined.unwrap_or_default()
 }
 
@@ -163,14 +163,9 @@ fn data(text: &Text, answer: &Answer) -> Words {
             let brokers = broker_list(kept_by);
             let note = (!brokers.is_empty()).then(|| {
                 if kept == records || kept.is_empty() {
-                    say!(text, AnswerKept, brokers = brokers)
+                    say!(text, AnswerKept, brokers)
                 } else {
-                    say!(
-                        text,
-                        AnswerKeptSome,
-                        records = names(kept),
-                        brokers = brokers
-                    )
+                    say!(text, AnswerKeptSome, records = names(kept), brokers)
                 }
             });
             (value, note)
@@ -207,7 +202,7 @@ fn data(text: &Text, answer: &Answer) -> Words {
         ),
         Data::NothingLost => (
             say!(text, AnswerNothingLost),
-            (answer.new_leader).map(|broker| say!(text, AnswerNewLeader, broker = broker)),
+            (answer.new_leader).map(|broker| say!(text, AnswerNewLeader, broker)),
         ),
         Data::NothingSent => (say!(text, AnswerNothingSent), None),
     };
@@ -223,7 +218,7 @@ fn copies(text: &Text, answer: &Answer) -> Words {
             first: record,
             count: 1,
         };
-        say!(text, AnswerCopiesAcks, record = record, acks = acks)
+        say!(text, AnswerCopiesAcks, record, acks)
     });
     let value = say!(
         text,
@@ -271,7 +266,7 @@ fn availability(text: &Text, answer: &Answer, of: Availability, late: Option<Str
         };
         return (value, Vec::new());
     };
-    let other_stops = |n| (n > 0).then(|| say!(text, AnswerOtherStops, n = n));
+    let other_stops = |n| (n > 0).then(|| say!(text, AnswerOtherStops, n));
     let Some(time) = stop.duration() else {
         let since = match stop.start.0 {
             0 => say!(text, AnswerSinceStart),
@@ -292,7 +287,7 @@ fn availability(text: &Text, answer: &Answer, of: Availability, late: Option<Str
         (None, ..2) => (say!(text, AnswerStopped, time = duration(time)), None),
         (None, 2) => (say!(text, AnswerStoppedTwice, time = duration(time)), None),
         (None, n) => (
-            say!(text, AnswerStoppedOften, n = n, time = duration(time)),
+            say!(text, AnswerStoppedOften, n, time = duration(time)),
             None,
         ),
     };
@@ -308,8 +303,8 @@ fn availability(text: &Text, answer: &Answer, of: Availability, late: Option<Str
 pub(crate) fn unmet_send(text: &Text, unmet: UnmetSend, time: Millis) -> String {
     let time = duration(time);
     match unmet {
-        UnmetSend::Waits => say!(text, AnswerWouldWait, time = time),
-        UnmetSend::WaitsLonger => say!(text, AnswerWouldWaitLonger, time = time),
-        UnmetSend::Rejected => say!(text, AnswerWouldBeRejected, time = time),
+        UnmetSend::Waits => say!(text, AnswerWouldWait, time),
+        UnmetSend::WaitsLonger => say!(text, AnswerWouldWaitLonger, time),
+        UnmetSend::Rejected => say!(text, AnswerWouldBeRejected, time),
     }
 }

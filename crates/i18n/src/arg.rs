@@ -143,7 +143,7 @@ pub fn record_names(text: &Text, numbers: &[u64]) -> String {
     say!(
         text,
         ListOthers,
-        list = say!(text, ListMore, a = a, b = b),
+        list = say!(text, ListMore, a, b),
         n = rest
     )
 }
@@ -227,10 +227,7 @@ fn joined(text: &Text, mut items: Vec<String>, end: Key) -> String {
     let Some(last) = items.pop() else {
         return String::new();
     };
-    match items
-        .into_iter()
-        .reduce(|a, b| say!(text, ListMore, a = a, b = b))
-    {
+    match items.into_iter().reduce(|a, b| say!(text, ListMore, a, b)) {
         Some(front) => text.fill(
             end,
             &[(slot::a, Arg::from(&front)), (slot::b, Arg::from(&last))],

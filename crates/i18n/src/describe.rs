@@ -65,9 +65,9 @@ fn record_facts(text: &Text, record: &RecordVerdict, impact: &Impact) -> Vec<Str
                 if write.is_some_and(|write| write.attempts > 0) =>
             {
                 if record.unknown {
-                    say!(text, FactFailed, error = error, at = ended)
+                    say!(text, FactFailed, error, at = ended)
                 } else {
-                    say!(text, FactRefused, error = error, at = ended)
+                    say!(text, FactRefused, error, at = ended)
                 }
             }
             (_, Some(Delivery::Unconfirmed)) => say!(text, FactNoPromise),

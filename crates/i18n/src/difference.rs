@@ -43,16 +43,16 @@ pub fn sentence(text: &Text, difference: &Difference, runs: [&Run; 2]) -> String
     let (first, count) = records(subject, a).unwrap_or_default();
     let records = Arg::Records { first, count };
     let said = match subject {
-        Subject::Answer { .. } => say!(text, DifferenceAnswer, records = records),
+        Subject::Answer { .. } => say!(text, DifferenceAnswer, records),
         Subject::Leader => say!(text, DifferenceLeader),
         Subject::Isr => "ISR".to_owned(),
         Subject::Elr => "ELR".to_owned(),
-        Subject::Committed(_) => say!(text, DifferenceCommitted, records = records),
-        Subject::Visible(_) => say!(text, DifferenceVisible, records = records),
-        Subject::Lost(_) => say!(text, DifferenceLost, records = records),
-        Subject::Duplicated(_) => say!(text, DifferenceDuplicated, records = records),
-        Subject::Reordered(_) => say!(text, DifferenceReordered, records = records),
-        Subject::Skipped(_) => say!(text, DifferenceSkipped, records = records),
+        Subject::Committed(_) => say!(text, DifferenceCommitted, records),
+        Subject::Visible(_) => say!(text, DifferenceVisible, records),
+        Subject::Lost(_) => say!(text, DifferenceLost, records),
+        Subject::Duplicated(_) => say!(text, DifferenceDuplicated, records),
+        Subject::Reordered(_) => say!(text, DifferenceReordered, records),
+        Subject::Skipped(_) => say!(text, DifferenceSkipped, records),
         Subject::LostInitial => say!(text, DifferenceLostInitial),
         Subject::CutOff => say!(text, DifferenceCutOff),
         Subject::Unavailable => say!(text, DifferenceUnavailable),
@@ -103,9 +103,9 @@ fn attempt_result(text: &Text, run: &Run, of: SendId, up_to: u32) -> String {
         Some((at, attempt, outcome)) => {
             let mut value = outcome_words(text, outcome);
             if attempt > 1 {
-                value = say!(text, ToldAttempt, value = value, n = attempt);
+                value = say!(text, ToldAttempt, value, n = attempt);
             }
-            say!(text, ToldAt, value = value, time = at)
+            say!(text, ToldAt, value, time = at)
         }
     }
 }

@@ -26,7 +26,7 @@ pub fn blocker(text: &Text, blocker: &Blocker) -> String {
         Blocker::LeaderChange(_) => say!(text, BlockerLeaderChange, broker = brokers),
         Blocker::BelowMinIsr { .. } => say!(text, BlockerBelowMinIsr),
         Blocker::Followers(_) if brokers.is_empty() => say!(text, BlockerHw),
-        Blocker::Followers(_) => say!(text, BlockerFollowers, brokers = brokers),
+        Blocker::Followers(_) => say!(text, BlockerFollowers, brokers),
         Blocker::OpenTransaction { transaction, .. } => {
             say!(text, BlockerTransaction, n = *transaction)
         }

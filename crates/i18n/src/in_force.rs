@@ -20,7 +20,7 @@ pub fn not_in_force(text: &Text, scenario: &Scenario) -> Vec<String> {
     }
     let min = settings.effective_min_isr(settings.min_insync_replicas);
     if min != settings.min_insync_replicas {
-        sentences.push(say!(text, NoteMinIsr, min = min));
+        sentences.push(say!(text, NoteMinIsr, min));
     }
     sentences
 }

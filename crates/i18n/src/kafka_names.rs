@@ -32,7 +32,7 @@ pub fn name(text: &Text, name: &str) -> String {
         _ if matches!(name, "defaults" | "fetch")
             || SIMULATOR.iter().any(|prefix| name.starts_with(prefix)) =>
         {
-            say!(text, KafkaNameOfScript, name = name)
+            say!(text, KafkaNameOfScript, name)
         }
         _ => name.to_owned(),
     }

@@ -105,7 +105,7 @@ impl Text {
 
     /// Joins sentences with the language's separator.
     pub fn sentences(&self, all: impl IntoIterator<Item = String>) -> String {
-        let both = |a: String, b| crate::say!(self, Sentences, a = a, b = b);
+        let both = |a: String, b| crate::say!(self, Sentences, a, b);
         all.into_iter().reduce(both).unwrap_or_default()
     }
 

@@ -28,7 +28,7 @@ pub fn mistake(text: &Text, error: &ScriptError) -> String {
             ScriptMissing,
             line = error.line,
             column = error.column,
-            expected = expected
+            expected
         )
     } else {
         say!(
@@ -37,7 +37,7 @@ pub fn mistake(text: &Text, error: &ScriptError) -> String {
             line = error.line,
             column = error.column,
             found = quoted(&error.found),
-            expected = expected,
+            expected,
         )
     };
     let said = if error.path.is_empty() {

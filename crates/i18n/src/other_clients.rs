@@ -27,17 +27,15 @@ pub fn differences(text: &Text, client: Client, run: &Run) -> Vec<String> {
         found.push(say!(
             text,
             ClientRetriesConnections,
-            name = name,
+            name,
             n = settings.retries
         ));
     }
     if verdict.records.iter().any(|record| record.reordered) {
         match client {
-            Client::Librdkafka => found.push(say!(text, ClientRetriesInOrder, name = name)),
-            Client::Sarama | Client::KafkaGo => {
-                found.push(say!(text, ClientHoldsLaterSends, name = name))
-            }
-            Client::KafkaJs => found.push(say!(text, ClientRetriesSeparately, name = name)),
+            Client::Librdkafka => found.push(say!(text, ClientRetriesInOrder, name)),
+            Client::Sarama | Client::KafkaGo => found.push(say!(text, ClientHoldsLaterSends, name)),
+            Client::KafkaJs => found.push(say!(text, ClientRetriesSeparately, name)),
             _ => {}
         }
     }
@@ -47,17 +45,10 @@ pub fn differences(text: &Text, client: Client, run: &Run) -> Vec<String> {
     });
     if let Some((setting, max)) = client.response_timeout().filter(|_| timed_out) {
         let wait = settings.request_timeout;
-        found.push(say!(
-            text,
-            ClientOwnTimeout,
-            name = name,
-            setting = setting,
-            max = max,
-            wait = wait
-        ));
+        found.push(say!(text, ClientOwnTimeout, name, setting, max, wait));
     }
     if client == Client::KafkaJs && timed_out && writes.iter().any(waited_for_silent_leader) {
-        found.push(say!(text, ClientKeepsSilentLeader, name = name));
+        found.push(say!(text, ClientKeepsSilentLeader, name));
     }
     let never_expires = client
         .defaults(settings.release())
@@ -68,7 +59,7 @@ pub fn differences(text: &Text, client: Client, run: &Run) -> Vec<String> {
             .iter()
             .any(|write| write.delivery == Delivery::TimedOut)
     {
-        found.push(say!(text, ClientNoDeliveryTimeout, name = name));
+        found.push(say!(text, ClientNoDeliveryTimeout, name));
     }
     found
 }

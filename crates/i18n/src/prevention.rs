@@ -35,9 +35,9 @@ pub fn change(text: &Text, remedy: &Remedy) -> String {
 /// The costs of a remedy in brackets, to follow its [`change`].
 pub fn price(text: &Text, remedy: &Remedy) -> String {
     let costs = remedy.costs.iter().map(|each| cost(text, each));
-    let costs = costs.reduce(|a, b| say!(text, AnswerNotes, a = a, b = b));
+    let costs = costs.reduce(|a, b| say!(text, AnswerNotes, a, b));
     let note = costs.unwrap_or_else(|| say!(text, PreventionFree));
-    say!(text, AnswerWithNote, value = "", note = note)
+    say!(text, AnswerWithNote, value = "", note)
 }
 
 /// Says that no change helps, or that the search ran out of work. `None` if the remedies are all there is to say.
@@ -73,18 +73,18 @@ pub fn prevented(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
         };
         saved.retain(|record| numbers.binary_search(record).is_err());
         withheld.push(match each {
-            ChangeCost::Refused(_) => say!(text, RemarkRefused, records = records),
-            _ => say!(text, RemarkUnacknowledged, records = records),
+            ChangeCost::Refused(_) => say!(text, RemarkRefused, records),
+            _ => say!(text, RemarkUnacknowledged, records),
         });
     }
     let records = Arg::RecordList(&saved);
     let gain = match harm {
         Harm::Loss(lost) if lost.is_empty() => Some(say!(text, RemarkNoLoss)),
         Harm::Loss(_) if saved.is_empty() => None,
-        Harm::Loss(_) => Some(say!(text, RemarkSaved, records = records)),
+        Harm::Loss(_) => Some(say!(text, RemarkSaved, records)),
         Harm::LostMarker => Some(say!(text, RemarkMarkerKept)),
-        Harm::Duplicate(_) => Some(say!(text, RemarkNoDuplicate, records = records)),
-        Harm::Skip(_) => Some(say!(text, RemarkNoSkip, records = records)),
+        Harm::Duplicate(_) => Some(say!(text, RemarkNoDuplicate, records)),
+        Harm::Skip(_) => Some(say!(text, RemarkNoSkip, records)),
         Harm::Stall { writes: true, .. } => Some(say!(text, RemarkWritesResume)),
         Harm::Stall { reads: true, .. } => Some(say!(text, RemarkReadsResume)),
         Harm::Stall { .. } => Some(say!(text, RemarkNotHidden)),
@@ -161,20 +161,20 @@ fn slowdown(text: &Text, traffic: Traffic, how: Slowdown) -> String {
         Traffic::Both => Key::CostBoth,
     });
     match how {
-        Slowdown::Endless => say!(text, CostEndless, traffic = traffic),
-        Slowdown::Unfinished => say!(text, CostUnfinished, traffic = traffic),
-        Slowdown::Late(time) => say!(text, CostLate, traffic = traffic, time = duration(time)),
+        Slowdown::Endless => say!(text, CostEndless, traffic),
+        Slowdown::Unfinished => say!(text, CostUnfinished, traffic),
+        Slowdown::Late(time) => say!(text, CostLate, traffic, time = duration(time)),
         Slowdown::Stop { before, after } => {
             let time = match before.0 {
                 0 => duration(after),
                 _ => instead_of(text, [before, after]),
             };
-            say!(text, CostStop, traffic = traffic, time = time)
+            say!(text, CostStop, traffic, time)
         }
     }
 }
 
 fn instead_of(text: &Text, times: [Millis; 2]) -> String {
     let [before, time] = times.map(duration);
-    say!(text, CostInsteadOf, time = time, before = before)
+    say!(text, CostInsteadOf, time, before)
 }

@@ -122,17 +122,11 @@ fn produce(text: &Text, call: &Produce, records: Option<(u64, u64)>) -> String {
     };
     let mut words = match (&call.retry_of, call.to, call.acks) {
         (Some(name), _, _) => say!(text, StepRetry, name = name.clone()),
-        (None, None, None) => say!(text, StepProduce, records = records),
-        (None, Some(broker), None) => say!(text, StepProduceTo, records = records, broker = broker),
-        (None, None, Some(acks)) => say!(text, StepProduceAcks, records = records, acks = acks),
+        (None, None, None) => say!(text, StepProduce, records),
+        (None, Some(broker), None) => say!(text, StepProduceTo, records, broker),
+        (None, None, Some(acks)) => say!(text, StepProduceAcks, records, acks),
         (None, Some(broker), Some(acks)) => {
-            say!(
-                text,
-                StepProduceToAcks,
-                records = records,
-                broker = broker,
-                acks = acks
-            )
+            say!(text, StepProduceToAcks, records, broker, acks)
         }
     };
     if call.transactional {
@@ -257,7 +251,7 @@ fn controller(text: &Text, action: &Action) -> String {
             name = "unclean.leader.election.enable",
             value = if *on { "true" } else { "false" },
         ),
-        Action::ProposeIsr(isr) => say!(text, StepProposeIsr, isr = isr),
+        Action::ProposeIsr(isr) => say!(text, StepProposeIsr, isr),
         Action::IsrCheck(broker) => say!(text, StepIsrCheck, broker = *broker),
         _ => String::new(),
     }
@@ -293,7 +287,7 @@ fn clients(text: &Text, action: &Action) -> String {
         Action::TransactionEnd { commit: false } => say!(text, StepAbort),
         Action::AwaitFenced(broker) => say!(text, StepAwaitFenced, broker = *broker),
         Action::AwaitUnfenced(broker) => say!(text, StepAwaitUnfenced, broker = *broker),
-        Action::AwaitIsr(isr) => say!(text, StepAwaitIsr, isr = isr),
+        Action::AwaitIsr(isr) => say!(text, StepAwaitIsr, isr),
         Action::AwaitAck(name) => say!(text, StepAwaitAck, name = name.clone()),
         Action::Wait(wait) => say!(text, StepWait, wait = *wait),
         Action::Check => say!(text, StepCheck),

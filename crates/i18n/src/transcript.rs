@@ -116,7 +116,7 @@ pub fn line(narrator: &Narrator<'_>, event: &Event) -> String {
     say!(
         narrator.text(),
         TimeAndText,
-        time = time,
+        time,
         text = narrator.because(event).text
     )
 }

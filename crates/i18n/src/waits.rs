@@ -32,15 +32,15 @@ pub fn why_not(text: &Text, run: &Run, record: &RecordVerdict, instant: Instant)
 pub fn sentence(text: &Text, record: u64, fact: Fact, wait: &Wait) -> String {
     let record = record_range(record, 1);
     if let Wait::NotProduced(at) = wait {
-        return say!(text, WaitNotProduced, record = record, at = *at);
+        return say!(text, WaitNotProduced, record, at = *at);
     }
     let why = producer_reason(text, wait)
         .or_else(|| leader_reason(text, wait))
         .unwrap_or_else(|| consumer_reason(text, wait));
     match fact {
-        Fact::Acknowledged => say!(text, WaitAcknowledged, record = record, why = why),
-        Fact::Committed => say!(text, WaitCommitted, record = record, why = why),
-        Fact::Visible => say!(text, WaitVisible, record = record, why = why),
+        Fact::Acknowledged => say!(text, WaitAcknowledged, record, why),
+        Fact::Committed => say!(text, WaitCommitted, record, why),
+        Fact::Visible => say!(text, WaitVisible, record, why),
     }
 }
 
@@ -61,8 +61,8 @@ fn producer_reason(text: &Text, wait: &Wait) -> Option<String> {
 fn leader_reason(text: &Text, wait: &Wait) -> Option<String> {
     Some(match wait {
         Wait::InNoLog => say!(text, WaitInNoLog),
-        Wait::NoLeader { isr, elr } if elr.is_empty() => say!(text, WaitNoLeaderNoElr, isr = isr),
-        Wait::NoLeader { isr, elr } => say!(text, WaitNoLeader, isr = isr, elr = elr),
+        Wait::NoLeader { isr, elr } if elr.is_empty() => say!(text, WaitNoLeaderNoElr, isr),
+        Wait::NoLeader { isr, elr } => say!(text, WaitNoLeader, isr, elr),
         Wait::LeaderDown(broker) => say!(text, WaitLeaderDown, broker = *broker),
         Wait::LeaderNotReady(broker) => say!(text, WaitLeaderNotReady, broker = *broker),
         Wait::NotInLeadersLog { leader, has } if has.is_empty() => {
@@ -77,7 +77,7 @@ fn leader_reason(text: &Text, wait: &Wait) -> Option<String> {
             )
         }
         Wait::BelowMinIsr { isr, min, hw } => {
-            say!(text, WaitBelowMinIsr, isr = isr, min = *min, hw = *hw)
+            say!(text, WaitBelowMinIsr, isr, min = *min, hw = *hw)
         }
         Wait::BeforeEpochStart {
             isr,
@@ -88,7 +88,7 @@ fn leader_reason(text: &Text, wait: &Wait) -> Option<String> {
         } => say!(
             text,
             WaitBeforeEpochStart,
-            isr = isr,
+            isr,
             min = *min,
             follower = *follower,
             epoch = *epoch,
@@ -116,7 +116,7 @@ fn leader_reason(text: &Text, wait: &Wait) -> Option<String> {
             text,
             WaitLacking,
             brokers = broker_list(brokers),
-            isr = isr,
+            isr,
             hw = *hw,
             required = *required
         ),

@@ -41,18 +41,12 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
             say!(
                 text,
                 WarningInvalidClientConfig,
-                exception = exception,
-                setting = setting,
-                requires = requires
+                exception,
+                setting,
+                requires
             )
         } else {
-            say!(
-                text,
-                WarningInvalidConfig,
-                exception = exception,
-                setting = setting,
-                requires = requires
-            )
+            say!(text, WarningInvalidConfig, exception, setting, requires)
         }
     });
     let missing = missing_features(scenario).into_iter().map(|missing| {
@@ -62,21 +56,9 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
             "unclean.leader.election.enable" | "auto.leader.rebalance.enable"
                 if scenario.settings.rules.controller == ControllerKind::KRaft =>
             {
-                say!(
-                    text,
-                    WarningMissingInKRaft,
-                    name = name,
-                    version = version,
-                    since = since
-                )
+                say!(text, WarningMissingInKRaft, name, version, since)
             }
-            _ => say!(
-                text,
-                WarningMissingFeature,
-                name = name,
-                version = version,
-                since = since
-            ),
+            _ => say!(text, WarningMissingFeature, name, version, since),
         }
     });
     let settings = &scenario.settings;
@@ -84,7 +66,7 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
         say!(
             text,
             WarningUnknownRelease,
-            version = version,
+            version,
             name = settings.version.name()
         )
     });
@@ -95,7 +77,7 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
         .map(|end| cut_off(text, end))
         .into_iter()
         .chain(unknown)
-        .chain(removed.then(|| say!(text, WarningNoZooKeeper, version = version)))
+        .chain(removed.then(|| say!(text, WarningNoZooKeeper, version)))
         .chain(invalid)
         .chain(missing);
     let notes = Scenario::default()
@@ -148,17 +130,17 @@ fn release_notes(text: &Text, settings: &Settings) -> Vec<String> {
         notes.push(say!(
             text,
             NoteOtherDefaults,
-            version = version,
+            version,
             values = list(text, defaults)
         ));
     }
     if settings.rules.controller == ControllerKind::ZooKeeper {
-        notes.push(say!(text, NoteZooKeeperMode, version = version));
+        notes.push(say!(text, NoteZooKeeperMode, version));
     } else if settings.version < Version::V4_0 {
-        notes.push(say!(text, NoteKRaftMode, version = version));
+        notes.push(say!(text, NoteKRaftMode, version));
     }
     if !settings.release().has(Feature::LeaderEpochs) {
-        notes.push(say!(text, NoteEarlyReleases, version = version));
+        notes.push(say!(text, NoteEarlyReleases, version));
     }
     notes
 }

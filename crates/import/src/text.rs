@@ -49,14 +49,14 @@ pub fn status(text: &Text, status: Status) -> (String, String) {
 /// The effect of an outage on `n` partitions.
 pub fn effect(text: &Text, effect: Effect, n: usize) -> String {
     match effect {
-        Effect::LosesCommitted => say!(text, ImpactLosesCommitted, n = n),
-        Effect::Offline => say!(text, ImpactOffline, n = n),
-        Effect::BelowMinIsr => say!(text, ImpactBelow, n = n),
-        Effect::LosesLatest => say!(text, ImpactLosesLatest, n = n),
-        Effect::Unknown => say!(text, ImportEffectDepends, n = n),
-        Effect::NotSimulated => say!(text, ImpactUnknown, n = n),
-        Effect::LeaderMoves => say!(text, ImpactLeaderMoves, n = n),
-        Effect::Unchanged => say!(text, ImpactUnchanged, n = n),
+        Effect::LosesCommitted => say!(text, ImpactLosesCommitted, n),
+        Effect::Offline => say!(text, ImpactOffline, n),
+        Effect::BelowMinIsr => say!(text, ImpactBelow, n),
+        Effect::LosesLatest => say!(text, ImpactLosesLatest, n),
+        Effect::Unknown => say!(text, ImportEffectDepends, n),
+        Effect::NotSimulated => say!(text, ImpactUnknown, n),
+        Effect::LeaderMoves => say!(text, ImpactLeaderMoves, n),
+        Effect::Unchanged => say!(text, ImpactUnchanged, n),
     }
 }
 
@@ -88,9 +88,9 @@ pub fn remarks(text: &Text, report: &Report, finding: &PartitionHealth) -> Strin
         && finding.status > Status::BelowMinIsr
         && in_sync < finding.partition.replicas.len();
     let threat = finding.weakest.map(|(broker, effect)| match effect {
-        Effect::LosesCommitted => say!(text, ThreatLoss, broker = broker),
-        Effect::Offline => say!(text, ThreatOffline, broker = broker),
-        _ => say!(text, ThreatBelow, broker = broker),
+        Effect::LosesCommitted => say!(text, ThreatLoss, broker),
+        Effect::Offline => say!(text, ThreatOffline, broker),
+        _ => say!(text, ThreatBelow, broker),
     });
     let internal = match finding.partition.topic.as_str() {
         _ if finding.status == Status::Healthy => None,
@@ -140,7 +140,7 @@ pub fn some_names(text: &Text, mut names: impl ExactSizeIterator<Item = String>)
     let first = Vec::from_iter(names.by_ref().take(3)).join(", ");
     match names.len() {
         0 => first,
-        n => say!(text, ImportAndMore, names = first, n = n),
+        n => say!(text, ImportAndMore, names = first, n),
     }
 }
 

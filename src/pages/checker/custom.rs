@@ -97,7 +97,7 @@ fn Answer(outcome: Outcome, property: String) -> impl IntoView {
         Outcome::Unknown(events) => (say!(text, CustomStopped, n = events), None),
         Outcome::NothingAcknowledged => (say!(text, CustomVacuous, name = property), None),
         Outcome::DependsOn(names) => (say!(text, RungDependsOn, names = names.join(", ")), None),
-        Outcome::Unsupported(reason) => (say!(text, CheckerUnsupported, reason = reason), None),
+        Outcome::Unsupported(reason) => (say!(text, CheckerUnsupported, reason), None),
     };
     let title = sentence.clone();
     let replay = script.map(|script| {

@@ -125,8 +125,8 @@ pub fn PartitionLink(
     let name = finding.partition.name();
     let title = match (broker, outage) {
         (None, _) => name.clone(),
-        (Some(broker), Outage::Stop) => say!(text, ImportStopTitle, name = name, broker = broker),
-        (Some(broker), Outage::Crash) => say!(text, ImportCrashTitle, name = name, broker = broker),
+        (Some(broker), Outage::Stop) => say!(text, ImportStopTitle, name, broker),
+        (Some(broker), Outage::Crash) => say!(text, ImportCrashTitle, name, broker),
     };
     match report.script(finding, outage, broker.as_slice()) {
         Some(script) => view! { <ScriptLink script title label=name /> }.into_any(),

@@ -89,14 +89,14 @@ fn effect_sentences(text: &Text, effects: &[(Effect, Incident)]) -> Vec<String> 
             |(_, row): &(Effect, Incident)| say!(text, WhatIfQuoted, name = name(text, *row));
         let list = list(text, rows.iter().map(quoted).collect());
         match rows[0].0 {
-            Effect::PreventsLoss => say!(text, WhatIfPreventsLoss, list = list),
-            Effect::AllowsLoss => say!(text, WhatIfAllowsLoss, list = list),
-            Effect::WritesResume => say!(text, WhatIfWritesResume, list = list),
-            Effect::WritesStayStopped => say!(text, WhatIfCostStops, list = list),
-            Effect::WritesFaster => say!(text, WhatIfWritesFaster, list = list),
-            Effect::WritesSlower => say!(text, WhatIfCostSlows, list = list),
-            Effect::ReadsFaster => say!(text, WhatIfReadsFaster, list = list),
-            Effect::ReadsSlower => say!(text, WhatIfReadsSlower, list = list),
+            Effect::PreventsLoss => say!(text, WhatIfPreventsLoss, list),
+            Effect::AllowsLoss => say!(text, WhatIfAllowsLoss, list),
+            Effect::WritesResume => say!(text, WhatIfWritesResume, list),
+            Effect::WritesStayStopped => say!(text, WhatIfCostStops, list),
+            Effect::WritesFaster => say!(text, WhatIfWritesFaster, list),
+            Effect::WritesSlower => say!(text, WhatIfCostSlows, list),
+            Effect::ReadsFaster => say!(text, WhatIfReadsFaster, list),
+            Effect::ReadsSlower => say!(text, WhatIfReadsSlower, list),
         }
     };
     effects.chunk_by(|a, b| a.0 == b.0).map(sentence).collect()

@@ -23,30 +23,24 @@ impl Narrator<'_> {
                 send,
                 outcome: Outcome::Refused(error),
                 ..
-            } if event.cause.rule == Rule::ProducerRequestTimeout => say!(
-                text,
-                ProducerTimedOut,
-                records = self.records(send),
-                error = error
-            ),
+            } if event.cause.rule == Rule::ProducerRequestTimeout => {
+                say!(text, ProducerTimedOut, records = self.records(send), error)
+            }
             EventKind::ProduceAnswered { send, .. } => {
                 say!(text, ProducerDiscarded, records = self.records(send))
             }
-            EventKind::ProduceQueued { broker, send } => say!(
-                text,
-                ProduceQueued,
-                records = self.records(send),
-                broker = broker
-            ),
+            EventKind::ProduceQueued { broker, send } => {
+                say!(text, ProduceQueued, records = self.records(send), broker)
+            }
             EventKind::ClientDisconnected {
                 client: Node::Consumer,
                 broker,
-            } => say!(text, ConsumerDisconnected, broker = broker),
+            } => say!(text, ConsumerDisconnected, broker),
             EventKind::ClientDisconnected { broker, .. } => {
-                say!(text, ProducerDisconnected, broker = broker)
+                say!(text, ProducerDisconnected, broker)
             }
             EventKind::ConsumerMoved { from, to } => {
-                say!(text, ConsumerMoved, from = from, to = to)
+                say!(text, ConsumerMoved, from, to)
             }
             EventKind::ConsumerStopped {
                 position,
@@ -57,31 +51,16 @@ impl Narrator<'_> {
                 } else {
                     "OffsetOutOfRangeException"
                 };
-                say!(
-                    text,
-                    ConsumerStopped,
-                    position = position,
-                    exception = exception
-                )
+                say!(text, ConsumerStopped, position, exception)
             }
             EventKind::TransactionEndFailed {
                 transaction,
                 commit: true,
                 error,
-            } => say!(
-                text,
-                TransactionCommitFailed,
-                transaction = transaction,
-                error = error
-            ),
+            } => say!(text, TransactionCommitFailed, transaction, error),
             EventKind::TransactionEndFailed {
                 transaction, error, ..
-            } => say!(
-                text,
-                TransactionAbortFailed,
-                transaction = transaction,
-                error = error
-            ),
+            } => say!(text, TransactionAbortFailed, transaction, error),
             _ => String::new(),
         }
     }

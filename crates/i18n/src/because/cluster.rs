@@ -29,10 +29,10 @@ impl Narrator<'_> {
                 epoch = *epoch,
                 start = *epoch_start,
                 hw = *hw,
-                isr = isr,
+                isr,
             ),
             EventKind::IsrLearned { leader, isr, .. } => {
-                say!(text, IsrLearned, leader = *leader, isr = isr)
+                say!(text, IsrLearned, leader = *leader, isr)
             }
             EventKind::BecameFollower {
                 broker,
@@ -105,7 +105,7 @@ impl Narrator<'_> {
             } => {
                 let change = self.change(before, after, *election);
                 let reason = self.reason(event, *reason);
-                say!(text, ReasonAndText, text = change, reason = reason)
+                say!(text, ReasonAndText, text = change, reason)
             }
             EventKind::AlterPartitionRefused { broker, error } => {
                 say!(text, AlterRefused, broker = *broker, error = *error)
@@ -150,32 +150,15 @@ impl Narrator<'_> {
             Some(leader)
                 if moved && before.leader == Some(leader) && election == Election::None =>
             {
-                say!(
-                    text,
-                    ChangeEpoch,
-                    leader = leader,
-                    epoch = after.leader_epoch
-                )
+                say!(text, ChangeEpoch, leader, epoch = after.leader_epoch)
             }
             Some(leader) if moved => {
                 let (epoch, isr) = (after.leader_epoch, &after.isr);
                 match election {
                     Election::Unclean | Election::LastKnownLeader => {
-                        say!(
-                            text,
-                            ChangeUnclean,
-                            leader = leader,
-                            epoch = epoch,
-                            isr = isr
-                        )
+                        say!(text, ChangeUnclean, leader, epoch, isr)
                     }
-                    _ => say!(
-                        text,
-                        ChangeElected,
-                        leader = leader,
-                        epoch = epoch,
-                        isr = isr
-                    ),
+                    _ => say!(text, ChangeElected, leader, epoch, isr),
                 }
             }
             None if moved && after.elr.is_empty() => say!(
@@ -220,44 +203,39 @@ impl Narrator<'_> {
                     .filter_map(|c| c.value(Quantity::Waited));
                 match found.next() {
                     Some(Value::Millis(Some(waited))) => {
-                        say!(
-                            text,
-                            ReasonSessionExpiredAfter,
-                            broker = broker,
-                            waited = *waited
-                        )
+                        say!(text, ReasonSessionExpiredAfter, broker, waited = *waited)
                     }
-                    _ => say!(text, ReasonSessionExpired, broker = broker),
+                    _ => say!(text, ReasonSessionExpired, broker),
                 }
             }
             ChangeReason::ControlledShutdown(broker) => {
-                say!(text, ReasonControlledShutdown, broker = broker)
+                say!(text, ReasonControlledShutdown, broker)
             }
             ChangeReason::Registered {
                 broker,
                 clean: true,
             } => {
-                say!(text, ReasonRegisteredClean, broker = broker)
+                say!(text, ReasonRegisteredClean, broker)
             }
             ChangeReason::Registered { broker, .. } => {
-                say!(text, ReasonRegisteredUnclean, broker = broker)
+                say!(text, ReasonRegisteredUnclean, broker)
             }
             ChangeReason::Reassignment => say!(text, ReasonReassignment),
             ChangeReason::ReassignmentCancelled => say!(text, ReasonReassignmentCancelled),
             ChangeReason::Unfenced(broker) if self.uses_zookeeper() => {
-                say!(text, ReasonZooKeeperBack, broker = broker)
+                say!(text, ReasonZooKeeperBack, broker)
             }
-            ChangeReason::Unfenced(broker) => say!(text, ReasonUnfenced, broker = broker),
-            ChangeReason::Unregistered(broker) => say!(text, ReasonUnregistered, broker = broker),
+            ChangeReason::Unfenced(broker) => say!(text, ReasonUnfenced, broker),
+            ChangeReason::Unregistered(broker) => say!(text, ReasonUnregistered, broker),
             ChangeReason::AlterPartition(broker) => {
-                say!(text, ReasonAlterPartition, broker = broker)
+                say!(text, ReasonAlterPartition, broker)
             }
             ChangeReason::PreferredElection => say!(text, ReasonPreferred),
             ChangeReason::UncleanElection => say!(text, ReasonUnclean),
             ChangeReason::UncleanElectionTimer => say!(text, ReasonUncleanTimer),
             ChangeReason::LeaderRebalance => say!(text, ReasonRebalance),
             ChangeReason::ElrCleared => say!(text, ReasonElrCleared),
-            ChangeReason::NamedElection(broker) => say!(text, ReasonNamed, broker = broker),
+            ChangeReason::NamedElection(broker) => say!(text, ReasonNamed, broker),
         }
     }
 
@@ -275,12 +253,12 @@ impl Narrator<'_> {
                     end: *to,
                 };
                 if *skipped == 0 {
-                    say!(text, Consumed, offsets = offsets, broker = *broker)
+                    say!(text, Consumed, offsets, broker = *broker)
                 } else {
                     say!(
                         text,
                         ConsumedSkipping,
-                        offsets = offsets,
+                        offsets,
                         broker = *broker,
                         n = *skipped
                     )
@@ -328,14 +306,14 @@ impl Narrator<'_> {
                     .filter(|batch| !matches!(batch.payload, Payload::Marker { .. }))
                     .fold(0_u64, |sum, batch| sum.saturating_add(batch.count));
                 if !self.run.scenario.settings.rules.transactions {
-                    say!(text, QueryFetchNoLso, n = n, hw = *hw)
+                    say!(text, QueryFetchNoLso, n, hw = *hw)
                 } else if *aborted == 0 {
-                    say!(text, QueryFetch, n = n, hw = *hw, lso = *lso)
+                    say!(text, QueryFetch, n, hw = *hw, lso = *lso)
                 } else {
                     say!(
                         text,
                         QueryFetchAborted,
-                        n = n,
+                        n,
                         hw = *hw,
                         lso = *lso,
                         aborted = *aborted

@@ -13,14 +13,14 @@ impl Narrator<'_> {
     pub(super) fn incident(&self, broker: BrokerId, what: Incident) -> String {
         let text = self.text;
         match what {
-            Incident::Frozen => say!(text, IncidentFrozen, broker = broker),
-            Incident::Thawed => say!(text, IncidentThawed, broker = broker),
-            Incident::Blackholed => say!(text, IncidentBlackholed, broker = broker),
-            Incident::Reconnected => say!(text, IncidentReconnected, broker = broker),
-            Incident::DiskWiped => say!(text, IncidentDiskWiped, broker = broker),
-            Incident::ReplicaDeleted => say!(text, IncidentReplicaDeleted, broker = broker),
+            Incident::Frozen => say!(text, IncidentFrozen, broker),
+            Incident::Thawed => say!(text, IncidentThawed, broker),
+            Incident::Blackholed => say!(text, IncidentBlackholed, broker),
+            Incident::Reconnected => say!(text, IncidentReconnected, broker),
+            Incident::DiskWiped => say!(text, IncidentDiskWiped, broker),
+            Incident::ReplicaDeleted => say!(text, IncidentReplicaDeleted, broker),
             Incident::LogStartMoved(offset) => {
-                say!(text, IncidentLogStart, broker = broker, offset = offset)
+                say!(text, IncidentLogStart, broker, offset)
             }
         }
     }
@@ -33,19 +33,13 @@ impl Narrator<'_> {
             return say!(
                 text,
                 ChangeReassigning,
-                replicas = replicas,
+                replicas,
                 adding = set(&after.adding),
                 removing = set(&after.removing)
             );
         }
         let leader = value(text, &Value::Broker(after.leader));
-        say!(
-            text,
-            ChangeAssignment,
-            replicas = replicas,
-            leader = leader,
-            isr = after.isr
-        )
+        say!(text, ChangeAssignment, replicas, leader, isr = after.isr)
     }
 
     pub(super) fn why_incident(&self, rule: Rule) -> Option<String> {

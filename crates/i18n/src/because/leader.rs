@@ -37,7 +37,7 @@ impl Narrator<'_> {
                     DuplicateRecognised,
                     broker = *broker,
                     records = self.records(*send),
-                    offsets = offsets
+                    offsets
                 )
             }
             EventKind::ProduceParked {
@@ -62,15 +62,15 @@ impl Narrator<'_> {
                 let records = self.records(*send);
                 match result {
                     Ok(_) if event.cause.rule == Rule::AcksNone => {
-                        say!(text, CompletedSilently, broker = *broker, records = records)
+                        say!(text, CompletedSilently, broker = *broker, records)
                     }
-                    Ok(_) => say!(text, CompletedOk, broker = *broker, records = records),
+                    Ok(_) => say!(text, CompletedOk, broker = *broker, records),
                     Err(error) => say!(
                         text,
                         CompletedError,
                         broker = *broker,
                         error = *error,
-                        records = records
+                        records
                     ),
                 }
             }
@@ -130,7 +130,7 @@ impl Narrator<'_> {
                         FetchData,
                         broker = *broker,
                         by = *by,
-                        offsets = offsets,
+                        offsets,
                         hw = *hw
                     )
                 } else {
@@ -177,27 +177,15 @@ impl Narrator<'_> {
                 let members: Vec<_> = members.iter().collect();
                 match change {
                     IsrChange::Shrink => {
-                        say!(
-                            text,
-                            IsrShrinkProposed,
-                            leader = *leader,
-                            isr = isr,
-                            members = members
-                        )
+                        say!(text, IsrShrinkProposed, leader = *leader, isr, members)
                     }
                     IsrChange::Expand => {
-                        say!(
-                            text,
-                            IsrExpandProposed,
-                            leader = *leader,
-                            isr = isr,
-                            members = members
-                        )
+                        say!(text, IsrExpandProposed, leader = *leader, isr, members)
                     }
                 }
             }
             EventKind::IsrAnswered { leader, result } => match result {
-                Ok(isr) => say!(text, IsrAccepted, leader = *leader, isr = isr),
+                Ok(isr) => say!(text, IsrAccepted, leader = *leader, isr),
                 Err(error) => say!(text, IsrRefused, leader = *leader, error = *error),
             },
             _ => String::new(),

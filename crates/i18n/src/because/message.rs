@@ -19,15 +19,15 @@ impl Narrator<'_> {
         match kind {
             EventKind::MessageSent { message } => {
                 let (from, to, what) = self.message_parts(*message);
-                say!(text, MessageSent, from = from, to = to, what = what)
+                say!(text, MessageSent, from, to, what)
             }
             EventKind::MessageArrived { message } => {
                 let (from, to, what) = self.message_parts(*message);
-                say!(text, MessageArrived, from = from, to = to, what = what)
+                say!(text, MessageArrived, from, to, what)
             }
             EventKind::MessageHeld { message } => {
                 let (from, to, what) = self.message_parts(*message);
-                say!(text, MessageHeld, from = from, to = to, what = what)
+                say!(text, MessageHeld, from, to, what)
             }
             EventKind::MessageLost { message, why } => self.lost(*message, *why),
             EventKind::MessageIgnored { message, by, why } => self.ignored(*message, *by, *why),
@@ -39,18 +39,12 @@ impl Narrator<'_> {
         let text = self.text;
         let (from, to, what) = self.message_parts(message);
         match why {
-            Loss::Dropped => say!(text, MessageDropped, from = from, to = to, what = what),
-            Loss::LinkCut => say!(text, MessageLinkCut, from = from, to = to, what = what),
+            Loss::Dropped => say!(text, MessageDropped, from, to, what),
+            Loss::LinkCut => say!(text, MessageLinkCut, from, to, what),
             Loss::ReceiverDown => {
-                say!(text, MessageReceiverDown, from = from, to = to, what = what)
+                say!(text, MessageReceiverDown, from, to, what)
             }
-            Loss::ConnectionClosed => say!(
-                text,
-                MessageConnectionClosed,
-                from = from,
-                to = to,
-                what = what
-            ),
+            Loss::ConnectionClosed => say!(text, MessageConnectionClosed, from, to, what),
         }
     }
 
@@ -61,12 +55,12 @@ impl Narrator<'_> {
             None => say!(text, BodySomething),
         };
         match why {
-            Stale::LeaderEpoch => say!(text, IgnoredLeaderEpoch, by = by, what = what),
-            Stale::FetchOffset => say!(text, IgnoredFetchOffset, by = by, what = what),
-            Stale::PartitionState => say!(text, IgnoredPartitionState, by = by, what = what),
-            Stale::Metadata => say!(text, IgnoredMetadata, by = by, what = what),
-            Stale::Incarnation => say!(text, IgnoredIncarnation, by = by, what = what),
-            Stale::Attempt => say!(text, IgnoredAttempt, by = by, what = what),
+            Stale::LeaderEpoch => say!(text, IgnoredLeaderEpoch, by, what),
+            Stale::FetchOffset => say!(text, IgnoredFetchOffset, by, what),
+            Stale::PartitionState => say!(text, IgnoredPartitionState, by, what),
+            Stale::Metadata => say!(text, IgnoredMetadata, by, what),
+            Stale::Incarnation => say!(text, IgnoredIncarnation, by, what),
+            Stale::Attempt => say!(text, IgnoredAttempt, by, what),
         }
     }
 
@@ -109,16 +103,16 @@ impl Narrator<'_> {
                     response.answer.epoch,
                     response.answer.end_offset,
                 ) {
-                    (Some(error), _, _) => say!(text, BodyFetchError, error = error),
+                    (Some(error), _, _) => say!(text, BodyFetchError, error),
                     (None, Some(epoch), Some(end)) => {
-                        say!(text, BodyEpochAnswer, epoch = epoch, end = end)
+                        say!(text, BodyEpochAnswer, epoch, end)
                     }
                     _ => say!(text, BodyEpochUnknown),
                 }
             }
             Body::ListOffsetsRequest(_) => say!(text, BodyListRequest),
             Body::ListOffsetsResponse(response) => match response.error {
-                Some(error) => say!(text, BodyFetchError, error = error),
+                Some(error) => say!(text, BodyFetchError, error),
                 None => say!(
                     text,
                     BodyListAnswer,
@@ -134,7 +128,7 @@ impl Narrator<'_> {
             Body::RegistrationRequest(_) => say!(text, BodyRegister),
             Body::RegistrationResponse(response) => match response.result {
                 Ok(_) => say!(text, BodyRegisterAnswer),
-                Err(error) => say!(text, BodyRegisterError, error = error),
+                Err(error) => say!(text, BodyRegisterError, error),
             },
             Body::HeartbeatRequest(request) if request.want_shut_down => {
                 say!(text, BodyHeartbeatShutDown)
@@ -149,33 +143,28 @@ impl Narrator<'_> {
     fn produce_response(&self, response: &ProduceResponse) -> String {
         let records = self.records(response.send);
         match response.result {
-            Ok(_) => say!(self.text, BodyProduceOk, records = records),
-            Err(error) => say!(
-                self.text,
-                BodyProduceError,
-                error = error,
-                records = records
-            ),
+            Ok(_) => say!(self.text, BodyProduceOk, records),
+            Err(error) => say!(self.text, BodyProduceError, error, records),
         }
     }
 
     fn fetch_response(&self, response: &FetchResponse) -> String {
         let (text, hw) = (self.text, response.high_watermark);
         if let Some(error) = response.error {
-            return say!(text, BodyFetchError, error = error);
+            return say!(text, BodyFetchError, error);
         }
         if response.diverging.is_some() {
             return say!(text, BodyFetchDiverging);
         }
         match span(&response.batches) {
-            Some(offsets) => say!(text, BodyFetchData, offsets = offsets, hw = hw),
-            None => say!(text, BodyFetchEmpty, hw = hw),
+            Some(offsets) => say!(text, BodyFetchData, offsets, hw),
+            None => say!(text, BodyFetchEmpty, hw),
         }
     }
 
     fn alter_response(&self, response: &AlterPartitionResponse) -> String {
         match response.error {
-            Some(error) => say!(self.text, BodyAlterError, error = error),
+            Some(error) => say!(self.text, BodyAlterError, error),
             None => say!(self.text, BodyAlterAnswer, isr = &response.isr),
         }
     }
@@ -183,7 +172,7 @@ impl Narrator<'_> {
     fn heartbeat_response(&self, response: &HeartbeatResponse) -> String {
         let text = self.text;
         match response.error {
-            Some(error) => say!(text, BodyRegisterError, error = error),
+            Some(error) => say!(text, BodyRegisterError, error),
             None if response.should_shut_down => say!(text, BodyHeartbeatStop),
             None if response.is_fenced => say!(text, BodyHeartbeatFenced),
             None => say!(text, BodyHeartbeatAnswer),
@@ -196,7 +185,7 @@ impl Narrator<'_> {
             Some(leader) => say!(
                 text,
                 BodyMetadata,
-                leader = leader,
+                leader,
                 epoch = partition.leader_epoch,
                 isr = &partition.isr,
             ),

@@ -77,34 +77,24 @@ pub fn value(text: &Text, value: &Value) -> String {
 /// The translated name of a value that a replication rule reads, such as the leader's HW.
 pub fn label(text: &Text, quantity: Quantity) -> String {
     match quantity {
-        Quantity::Leo(broker) => say!(text, NumberLeo, broker = broker),
-        Quantity::Hw(broker) => say!(text, NumberHw, broker = broker),
-        Quantity::Lso(broker) => say!(text, NumberLso, broker = broker),
+        Quantity::Leo(broker) => say!(text, NumberLeo, broker),
+        Quantity::Hw(broker) => say!(text, NumberHw, broker),
+        Quantity::Lso(broker) => say!(text, NumberLso, broker),
         Quantity::FollowerLeo { leader, follower } => {
-            say!(
-                text,
-                NumberFollowerLeo,
-                leader = leader,
-                follower = follower
-            )
+            say!(text, NumberFollowerLeo, leader, follower)
         }
         Quantity::LastCaughtUp { leader, follower } => {
-            say!(
-                text,
-                NumberLastCaughtUp,
-                leader = leader,
-                follower = follower
-            )
+            say!(text, NumberLastCaughtUp, leader, follower)
         }
-        Quantity::CommittedIsr(broker) => say!(text, NumberCommittedIsr, broker = broker),
-        Quantity::MaximalIsr(broker) => say!(text, NumberMaximalIsr, broker = broker),
-        Quantity::EpochStart(broker) => say!(text, NumberEpochStart, broker = broker),
-        Quantity::BrokerLeaderEpoch(broker) => say!(text, NumberBrokerLeaderEpoch, broker = broker),
-        Quantity::Running(broker) => say!(text, NumberRunning, broker = broker),
-        Quantity::BrokerEpoch(broker) => say!(text, NumberBrokerEpoch, broker = broker),
-        Quantity::Fenced(broker) => say!(text, NumberFenced, broker = broker),
-        Quantity::InControlledShutdown(broker) => say!(text, NumberShutdown, broker = broker),
-        Quantity::LastContact(broker) => say!(text, NumberLastContact, broker = broker),
+        Quantity::CommittedIsr(broker) => say!(text, NumberCommittedIsr, broker),
+        Quantity::MaximalIsr(broker) => say!(text, NumberMaximalIsr, broker),
+        Quantity::EpochStart(broker) => say!(text, NumberEpochStart, broker),
+        Quantity::BrokerLeaderEpoch(broker) => say!(text, NumberBrokerLeaderEpoch, broker),
+        Quantity::Running(broker) => say!(text, NumberRunning, broker),
+        Quantity::BrokerEpoch(broker) => say!(text, NumberBrokerEpoch, broker),
+        Quantity::Fenced(broker) => say!(text, NumberFenced, broker),
+        Quantity::InControlledShutdown(broker) => say!(text, NumberShutdown, broker),
+        Quantity::LastContact(broker) => say!(text, NumberLastContact, broker),
         other => plain_label(text, other),
     }
 }

@@ -148,7 +148,7 @@ impl Narrator<'_> {
                     broker = *broker,
                     leo = *leo,
                     hw = *hw,
-                    n = n
+                    n
                 ),
             },
             EventKind::BrokerExited {
@@ -225,17 +225,17 @@ impl Narrator<'_> {
                             from: *base,
                             end: base.plus(records.count()),
                         };
-                        say!(text, AnsweredOk, records = records, offsets = offsets)
+                        say!(text, AnsweredOk, records, offsets)
                     }
                     Outcome::Refused(error) => {
-                        say!(text, AnsweredError, error = *error, records = records)
+                        say!(text, AnsweredError, error = *error, records)
                     }
-                    Outcome::NoAnswer => say!(text, AnsweredNothing, records = records),
-                    Outcome::ConnectionClosed => say!(text, AnsweredClosed, records = records),
-                    Outcome::LeaderDown => say!(text, AnsweredLeaderDown, records = records),
-                    Outcome::NoLeader => say!(text, AnsweredNoLeader, records = records),
-                    Outcome::NoAnswerExpected => say!(text, AnsweredNotExpected, records = records),
-                    Outcome::ResponseLost => say!(text, AnsweredLost, records = records),
+                    Outcome::NoAnswer => say!(text, AnsweredNothing, records),
+                    Outcome::ConnectionClosed => say!(text, AnsweredClosed, records),
+                    Outcome::LeaderDown => say!(text, AnsweredLeaderDown, records),
+                    Outcome::NoLeader => say!(text, AnsweredNoLeader, records),
+                    Outcome::NoAnswerExpected => say!(text, AnsweredNotExpected, records),
+                    Outcome::ResponseLost => say!(text, AnsweredLost, records),
                 }
             }
             EventKind::DeliveryTimedOut { send } => {
@@ -266,8 +266,8 @@ impl Narrator<'_> {
                         text,
                         AppendedLeader,
                         broker = *broker,
-                        records = records,
-                        offsets = offsets,
+                        records,
+                        offsets,
                         leo = *leo
                     )
                 } else {
@@ -275,8 +275,8 @@ impl Narrator<'_> {
                         text,
                         AppendedFollower,
                         broker = *broker,
-                        records = records,
-                        offsets = offsets,
+                        records,
+                        offsets,
                         leo = *leo
                     )
                 }
@@ -325,14 +325,14 @@ impl Narrator<'_> {
                     };
                     match find(&event.cause, isr_quantity) {
                         Some(Value::Brokers(set)) => {
-                            say!(text, HwHeldBelowMinSet, at = *at, set = set, min = *min)
+                            say!(text, HwHeldBelowMinSet, at = *at, set, min = *min)
                         }
                         _ => say!(text, HwHeldBelowMin, at = *at, isr = *isr, min = *min),
                     }
                 }
                 HwHold::Replicas(brokers) => {
                     let brokers: Vec<_> = brokers.iter().collect();
-                    say!(text, HwHeldReplicas, at = *at, brokers = brokers)
+                    say!(text, HwHeldReplicas, at = *at, brokers)
                 }
             },
             EventKind::LsoChanged { from, to, .. } => {

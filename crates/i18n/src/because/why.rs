@@ -122,7 +122,7 @@ impl Narrator<'_> {
             _ if cause.rule == Rule::ProducerSequenceRestart => {
                 say!(self.text, WhyProducerSequenceRestart)
             }
-            Some(backoff) => say!(self.text, WhyProducerRetryAfter, backoff = backoff),
+            Some(backoff) => say!(self.text, WhyProducerRetryAfter, backoff),
             None => say!(self.text, RetryFollows),
         }
     }
@@ -133,7 +133,7 @@ impl Narrator<'_> {
             Rule::Script => say!(text, WhyScript),
             Rule::Start => say!(text, WhyStart),
             Rule::Link => match millis(cause, Quantity::Waited) {
-                Some(wait) => say!(text, WhyLink, wait = wait),
+                Some(wait) => say!(text, WhyLink, wait),
                 None => String::new(),
             },
             Rule::LinkBroken => say!(text, WhyLinkBroken),
@@ -143,7 +143,7 @@ impl Narrator<'_> {
             Rule::ProducerSend => say!(text, WhyProducerSend),
             Rule::ProducerAnswer => say!(text, WhyProducerAnswer),
             Rule::ProducerRetry => match millis(cause, Quantity::Backoff) {
-                Some(backoff) => say!(text, WhyProducerRetryAfter, backoff = backoff),
+                Some(backoff) => say!(text, WhyProducerRetryAfter, backoff),
                 None => say!(text, WhyProducerRetry),
             },
             Rule::ProducerRequestTimeout => {
@@ -178,14 +178,14 @@ impl Narrator<'_> {
             .filter(|broker| !isr.contains(*broker))
             .collect();
         if !others.is_empty() {
-            return say!(text, WhyLeaderHwOthers, isr = isr, others = others);
+            return say!(text, WhyLeaderHwOthers, isr, others);
         }
         if isr.len() == 1 {
             return say!(text, WhyLeaderHwAlone);
         }
         match last_to_move(cause, isr) {
-            Some(last) => say!(text, WhyLeaderHwLast, isr = isr, last = last),
-            None => say!(text, WhyLeaderHw, isr = isr),
+            Some(last) => say!(text, WhyLeaderHwLast, isr, last),
+            None => say!(text, WhyLeaderHw, isr),
         }
     }
 
@@ -209,7 +209,7 @@ impl Narrator<'_> {
                 count(cause, Quantity::ExpectedSequence),
             ) {
                 (Some(sequence), Some(expected)) => {
-                    say!(text, WhySequence, sequence = sequence, expected = expected)
+                    say!(text, WhySequence, sequence, expected)
                 }
                 _ => say!(text, WhySequencePlain),
             },
@@ -219,13 +219,13 @@ impl Narrator<'_> {
                 let hw = find(cause, |q| matches!(q, Quantity::Hw(_))).and_then(offset_of);
                 match (hw, offset(cause, Quantity::RequiredOffset)) {
                     (Some(hw), Some(required)) => {
-                        say!(text, WhyHwReached, hw = hw, required = required)
+                        say!(text, WhyHwReached, hw, required)
                     }
                     _ => say!(text, WhyDelayedProduce),
                 }
             }
             Rule::DelayedProduceExpired => match offset(cause, Quantity::RequiredOffset) {
-                Some(required) => say!(text, WhyProduceExpired, required = required),
+                Some(required) => say!(text, WhyProduceExpired, required),
                 None => say!(text, WhyProduceExpiredPlain),
             },
             Rule::DelayedProduceNotLeader => say!(text, WhyProduceNotLeader),
@@ -236,7 +236,7 @@ impl Narrator<'_> {
                     find(cause, |q| matches!(q, Quantity::BrokerLeaderEpoch(_))).and_then(epoch_of);
                 match (find_epoch(cause, Quantity::RequestEpoch), own) {
                     (Some(request), Some(own)) => {
-                        say!(text, WhyFetchEpoch, request = request, own = own)
+                        say!(text, WhyFetchEpoch, request, own)
                     }
                     _ => say!(text, WhyFetchEpochDiffers),
                 }
@@ -258,7 +258,7 @@ impl Narrator<'_> {
                     find(cause, |q| matches!(q, Quantity::FollowerLeo { .. })).and_then(offset_of);
                 let hw = find(cause, |q| matches!(q, Quantity::Hw(_))).and_then(offset_of);
                 match (leo, hw) {
-                    (Some(leo), Some(hw)) => say!(text, WhyIsrExpandAt, leo = leo, hw = hw),
+                    (Some(leo), Some(hw)) => say!(text, WhyIsrExpandAt, leo, hw),
                     _ => say!(text, WhyIsrExpand),
                 }
             }
@@ -283,8 +283,8 @@ impl Narrator<'_> {
             })
             .collect();
         match caught_up.as_slice() {
-            [Some(at)] => say!(self.text, WhyIsrShrinkSince, at = *at, max = max),
-            several => say!(self.text, WhyIsrShrink, n = several.len().max(1), max = max),
+            [Some(at)] => say!(self.text, WhyIsrShrinkSince, at = *at, max),
+            several => say!(self.text, WhyIsrShrink, n = several.len().max(1), max),
         }
     }
 
@@ -297,7 +297,7 @@ impl Narrator<'_> {
             }
         });
         match (isr, count(cause, Quantity::MinIsr)) {
-            (Some(isr), Some(min)) => say!(text, WhyMinIsrGate, isr = isr, min = min),
+            (Some(isr), Some(min)) => say!(text, WhyMinIsrGate, isr, min),
             _ => say!(text, WhyMinIsrGatePlain),
         }
     }

@@ -10,12 +10,7 @@ use crate::{Text, kafka_names, say};
 pub fn clause(text: &Text, found: &WaitCause) -> String {
     let cause = condition(text, &found.cause);
     match &found.limit {
-        Some(found) => say!(
-            text,
-            CauseWithLimit,
-            cause = cause,
-            limit = limit(text, found)
-        ),
+        Some(found) => say!(text, CauseWithLimit, cause, limit = limit(text, found)),
         None => cause,
     }
 }
@@ -27,8 +22,8 @@ pub fn limit(text: &Text, limit: &Limit) -> String {
         duration(limit.value),
     );
     let mut words = match limit.is_fixed {
-        true => say!(text, LimitDefault, setting = setting, value = value),
-        false => say!(text, LimitPlain, setting = setting, value = value),
+        true => say!(text, LimitDefault, setting, value),
+        false => say!(text, LimitPlain, setting, value),
     };
     if limit.from_heartbeat {
         words = say!(text, LimitFromHeartbeat, limit = words);
@@ -42,11 +37,11 @@ pub fn limit(text: &Text, limit: &Limit) -> String {
 fn condition(text: &Text, cause: &Cause) -> String {
     match cause {
         &Cause::LeaderSession { broker, dead: true } => {
-            say!(text, CauseDeadLeader, broker = broker)
+            say!(text, CauseDeadLeader, broker)
         }
-        &Cause::LeaderSession { broker, .. } => say!(text, CauseSilentLeader, broker = broker),
-        &Cause::LeaderAway { broker, dead: true } => say!(text, CauseLeaderDown, broker = broker),
-        &Cause::LeaderAway { broker, .. } => say!(text, CauseLeaderSilent, broker = broker),
+        &Cause::LeaderSession { broker, .. } => say!(text, CauseSilentLeader, broker),
+        &Cause::LeaderAway { broker, dead: true } => say!(text, CauseLeaderDown, broker),
+        &Cause::LeaderAway { broker, .. } => say!(text, CauseLeaderSilent, broker),
         Cause::NoController { quorum: true } => say!(text, CauseNoQuorum),
         Cause::NoController { .. } => say!(text, CauseNoController),
         Cause::NoCandidate {
@@ -56,8 +51,8 @@ fn condition(text: &Text, cause: &Cause) -> String {
             let (brokers, others) = (broker_list(awaited), broker_list(out_of_sync));
             match (brokers.is_empty(), others.is_empty()) {
                 (true, _) => say!(text, CauseNoCandidate),
-                (_, true) => say!(text, CauseAwaited, brokers = brokers),
-                _ => say!(text, CauseUncleanOff, brokers = brokers, others = others),
+                (_, true) => say!(text, CauseAwaited, brokers),
+                _ => say!(text, CauseUncleanOff, brokers, others),
             }
         }
         Cause::ControllerElection => say!(text, CauseControllerElection),
@@ -84,17 +79,17 @@ fn condition(text: &Text, cause: &Cause) -> String {
         } => {
             let brokers = broker_list(brokers);
             match (fault, removed) {
-                (FollowerFault::Slow, false) => say!(text, CauseSlowFollowers, brokers = brokers),
-                (FollowerFault::Slow, true) => say!(text, CauseRemoved, brokers = brokers),
-                (FollowerFault::Down, false) => say!(text, CauseFollowersDown, brokers = brokers),
+                (FollowerFault::Slow, false) => say!(text, CauseSlowFollowers, brokers),
+                (FollowerFault::Slow, true) => say!(text, CauseRemoved, brokers),
+                (FollowerFault::Down, false) => say!(text, CauseFollowersDown, brokers),
                 (FollowerFault::Down, true) => {
-                    say!(text, CauseFollowersDownRemoved, brokers = brokers)
+                    say!(text, CauseFollowersDownRemoved, brokers)
                 }
                 (FollowerFault::Unreachable, false) => {
-                    say!(text, CauseFollowersUnreachable, brokers = brokers)
+                    say!(text, CauseFollowersUnreachable, brokers)
                 }
                 (FollowerFault::Unreachable, true) => {
-                    say!(text, CauseFollowersUnreachableRemoved, brokers = brokers)
+                    say!(text, CauseFollowersUnreachableRemoved, brokers)
                 }
             }
         }
@@ -124,13 +119,7 @@ fn condition(text: &Text, cause: &Cause) -> String {
             number,
             offset,
             broker,
-        } => say!(
-            text,
-            CauseMarkerLost,
-            broker = broker,
-            n = number,
-            lso = offset
-        ),
+        } => say!(text, CauseMarkerLost, broker, n = number, lso = offset),
         &Cause::HangingTransaction { number, offset } => {
             say!(text, CauseHangingTransaction, n = number, lso = offset)
         }
@@ -138,27 +127,22 @@ fn condition(text: &Text, cause: &Cause) -> String {
         &Cause::WrongLeader {
             broker,
             timed_out: true,
-        } => say!(text, CauseRequestTimeout, broker = broker),
-        &Cause::WrongLeader { broker, .. } => say!(text, CauseWrongLeader, broker = broker),
+        } => say!(text, CauseRequestTimeout, broker),
+        &Cause::WrongLeader { broker, .. } => say!(text, CauseWrongLeader, broker),
         Cause::Unreachable(broker) => say!(text, CauseUnreachable, broker = *broker),
         Cause::ConsumerAtDeposed(broker) => say!(text, CauseConsumerAtDeposed, broker = *broker),
         &Cause::ConsumerUnanswered {
             broker,
             timed_out: true,
-        } => say!(text, CauseConsumerTimeout, broker = broker),
+        } => say!(text, CauseConsumerTimeout, broker),
         &Cause::ConsumerUnanswered { broker, .. } => {
-            say!(text, CauseConsumerUnanswered, broker = broker)
+            say!(text, CauseConsumerUnanswered, broker)
         }
         Cause::ConsumerCutOff(broker) => say!(text, CauseConsumerCutOff, broker = *broker),
         &Cause::ConsumerStopped {
             position,
             exception,
-        } => say!(
-            text,
-            CauseConsumerStopped,
-            position = position,
-            exception = exception
-        ),
+        } => say!(text, CauseConsumerStopped, position, exception),
         Cause::ConsumerFetchWait => say!(text, CauseConsumerFetchWait),
         Cause::RetryBackoff => say!(text, CauseRetryBackoff),
         Cause::Network => say!(text, CauseNetwork),

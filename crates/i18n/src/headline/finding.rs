@@ -49,7 +49,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             });
             let n: u64 = ranges.clone().map(|range| range.count()).sum();
             let offsets = list(text, ranges.map(|range| range.write(text)).collect());
-            say!(text, LostInitial, n = n, offsets = offsets)
+            say!(text, LostInitial, n, offsets)
         }
         Finding::CutOff(end) => cut_off(text, *end),
 
@@ -92,7 +92,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         &Finding::Overtaken {
             in_flight: n @ 2..,
             idempotence: false,
-        } => say!(text, ReorderedInFlight, n = n),
+        } => say!(text, ReorderedInFlight, n),
         Finding::Overtaken { .. } => say!(text, VerdictReorderedWhy),
         Finding::TimedOutAndRetried { copies, timeout } => say!(
             text,
@@ -156,17 +156,17 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
                 count: 1,
             };
             match (part, period.duration().map(duration)) {
-                (Part::Writes, Some(time)) => say!(text, StallAck, record = record, time = time),
-                (Part::Writes, None) => say!(text, StillPending, record = record),
-                (_, Some(time)) => say!(text, StallHidden, record = record, time = time),
+                (Part::Writes, Some(time)) => say!(text, StallAck, record, time),
+                (Part::Writes, None) => say!(text, StillPending, record),
+                (_, Some(time)) => say!(text, StallHidden, record, time),
                 (_, None) => say!(text, StillHidden, records = record),
             }
         }
         Finding::Because(found) => {
             let cause = clause(text, found);
             match found.share {
-                Some(share) => say!(text, CausePart, time = duration(share), cause = cause),
-                None => say!(text, CauseWhole, cause = cause),
+                Some(share) => say!(text, CausePart, time = duration(share), cause),
+                None => say!(text, CauseWhole, cause),
             }
         }
         Finding::StillStoppedBecause(Part::Writes, found) => {
@@ -279,8 +279,8 @@ fn stop(text: &Text, part: Part, period: Period, unmet: Option<UnmetSend>) -> St
     let at = duration(period.start);
     match (part, period.duration(), unmet) {
         (Part::Writes, None, _) if period.start.0 == 0 => say!(text, OutageWritesThroughout),
-        (Part::Writes, None, _) => say!(text, OutageWritesSince, at = at),
-        (_, None, _) => say!(text, OutageReadsSince, at = at),
+        (Part::Writes, None, _) => say!(text, OutageWritesSince, at),
+        (_, None, _) => say!(text, OutageReadsSince, at),
         (_, Some(time), Some(unmet)) => {
             say!(text, CauseWhole, cause = unmet_send(text, unmet, time))
         }
@@ -292,11 +292,11 @@ fn stop(text: &Text, part: Part, period: Period, unmet: Option<UnmetSend>) -> St
 fn failure(text: &Text, records: Arg<'_>, outcome: Outcome) -> String {
     match outcome {
         Outcome::Refused(error) if error.excludes_append() => {
-            say!(text, Refused, records = records, error = error)
+            say!(text, Refused, records, error)
         }
-        Outcome::Refused(error) => say!(text, SendFailed, records = records, error = error),
-        Outcome::NoLeader | Outcome::LeaderDown => say!(text, SendNoLeader, records = records),
-        _ => say!(text, SendDisconnected, records = records),
+        Outcome::Refused(error) => say!(text, SendFailed, records, error),
+        Outcome::NoLeader | Outcome::LeaderDown => say!(text, SendNoLeader, records),
+        _ => say!(text, SendDisconnected, records),
     }
 }
 
@@ -304,6 +304,6 @@ fn failure(text: &Text, records: Arg<'_>, outcome: Outcome) -> String {
 pub fn cut_off(text: &Text, end: CutOff) -> String {
     match end.steps_left {
         0 => say!(text, CutOffUnsettled, at = end.at),
-        n => say!(text, CutOff, at = end.at, n = n),
+        n => say!(text, CutOff, at = end.at, n),
     }
 }

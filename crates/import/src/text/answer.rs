@@ -81,7 +81,7 @@ pub fn reason(text: &Text, report: &Report, reason: &Reason) -> String {
                 ImportHeadOffline,
                 names = names(Status::Offline),
                 n = *n,
-                total = total
+                total
             )
         }
         Reason::Partitions(Status::BelowMinIsr, n) => {
@@ -90,13 +90,13 @@ pub fn reason(text: &Text, report: &Report, reason: &Reason) -> String {
                 ImportHeadBelow,
                 names = names(Status::BelowMinIsr),
                 n = *n,
-                total = total
+                total
             )
         }
-        Reason::Partitions(_, n) => say!(text, ImportHeadAway, n = *n, total = total),
+        Reason::Partitions(_, n) => say!(text, ImportHeadAway, n = *n, total),
         Reason::WeakTopics(n) => say!(text, ImportWeakTopics, n = *n),
         Reason::LosesRecord => match weak_acks(report) {
-            Some(value) => say!(text, ImportLosesRecordByAcks, value = value),
+            Some(value) => say!(text, ImportLosesRecordByAcks, value),
             None if has_unclean_election(report) => say!(text, ImportLosesRecordUnclean),
             None => say!(text, ImportLosesRecord),
         },

@@ -28,14 +28,14 @@ pub fn error(text: &Text, error: &ImportError) -> String {
 fn limit(text: &Text, limit: Limit) -> String {
     let max = limit.max();
     match limit {
-        Limit::Lines => say!(text, ImportLimitLines, max = max),
-        Limit::Partitions => say!(text, ImportLimitPartitions, max = max),
-        Limit::Replicas => say!(text, ImportLimitReplicas, max = max),
-        Limit::Brokers => say!(text, ImportLimitBrokers, max = max),
-        Limit::Settings => say!(text, ImportLimitSettings, max = max),
-        Limit::Profiles => say!(text, ImportLimitProfiles, max = max),
-        Limit::Values => say!(text, ImportLimitValues, max = max),
-        Limit::ItemLength => say!(text, ImportLimitItemLength, max = max),
+        Limit::Lines => say!(text, ImportLimitLines, max),
+        Limit::Partitions => say!(text, ImportLimitPartitions, max),
+        Limit::Replicas => say!(text, ImportLimitReplicas, max),
+        Limit::Brokers => say!(text, ImportLimitBrokers, max),
+        Limit::Settings => say!(text, ImportLimitSettings, max),
+        Limit::Profiles => say!(text, ImportLimitProfiles, max),
+        Limit::Values => say!(text, ImportLimitValues, max),
+        Limit::ItemLength => say!(text, ImportLimitItemLength, max),
     }
 }
 

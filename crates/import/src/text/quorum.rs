@@ -61,8 +61,8 @@ pub fn quorum(text: &Text, report: &Report, assessment: &Assessment) -> String {
             return String::new();
         }
         None => return say!(text, ImportQuorumUnchecked),
-        Some(row) if row.is_assumed() => say!(text, ImportVotersAssumed, brokers = brokers),
-        Some(_) => say!(text, ImportVoters, brokers = brokers),
+        Some(row) if row.is_assumed() => say!(text, ImportVotersAssumed, brokers),
+        Some(_) => say!(text, ImportVoters, brokers),
     };
     let mut reasons = assessment.reasons.iter();
     let are_named = reasons.any(|reason| matches!(reason, Reason::Quorum(..)));

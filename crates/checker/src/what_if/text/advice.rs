@@ -49,9 +49,9 @@ pub fn advice(text: &Text, query: &Query, advice: &Advice) -> Option<AdviceText>
     }
     Some(AdviceText {
         goal: match (advice.problem, advice.incident) {
-            (Problem::Loss, _) => say!(text, WhatIfFixLoss, failure = failure),
+            (Problem::Loss, _) => say!(text, WhatIfFixLoss, failure),
             (Problem::Outage, Incident::Zone) => say!(text, WhatIfFixZone),
-            (Problem::Outage, _) => say!(text, WhatIfFixOutage, failure = failure),
+            (Problem::Outage, _) => say!(text, WhatIfFixOutage, failure),
         },
         steps: steps(text, &advice.change, &before, &after),
         costs: text.sentences(costs),
@@ -85,17 +85,17 @@ fn steps(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<St
     for &broker in &new.brokers {
         let zone = after.placement().zone_of(broker);
         steps.extend(match (old.brokers.contains(&broker), zone) {
-            (false, None) => Some(say!(text, WhatIfStepAdd, broker = broker)),
-            (false, Some(zone)) => Some(say!(text, WhatIfStepAddIn, broker = broker, zone = zone)),
+            (false, None) => Some(say!(text, WhatIfStepAdd, broker)),
+            (false, Some(zone)) => Some(say!(text, WhatIfStepAddIn, broker, zone)),
             (true, Some(zone)) if before.placement().zone_of(broker) != Some(zone) => {
-                Some(say!(text, WhatIfStepMove, broker = broker, zone = zone))
+                Some(say!(text, WhatIfStepMove, broker, zone))
             }
             (true, _) => None,
         });
     }
     if new.replicas != old.replicas {
         let (brokers, n) = (ids(text, &new.replicas), new.replicas.len());
-        steps.push(say!(text, WhatIfStepReassign, list = brokers, n = n));
+        steps.push(say!(text, WhatIfStepReassign, list = brokers, n));
     }
     if change.has(VOTERS) {
         steps.push(voters(text, after));
@@ -133,8 +133,8 @@ fn voters(text: &Text, cluster: &Script) -> String {
         false => say!(text, WhatIfInZones, list = list(text, zones)),
     };
     match cluster.settings().rules.controller {
-        ControllerKind::KRaft => say!(text, WhatIfStepVoters, places = places),
-        ControllerKind::ZooKeeper => say!(text, WhatIfStepEnsemble, places = places),
+        ControllerKind::KRaft => say!(text, WhatIfStepVoters, places),
+        ControllerKind::ZooKeeper => say!(text, WhatIfStepEnsemble, places),
     }
 }
 

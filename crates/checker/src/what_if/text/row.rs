@@ -92,7 +92,7 @@ impl RowText {
                 timeout.or(awaits_broker.then(|| say!(text, WhatIfBrokerReturn))),
             )
         });
-        let line = |name, value| say!(text, WhatIfTimeout, name = name, value = value);
+        let line = |name, value| say!(text, WhatIfTimeout, name, value);
         let timeouts = match (of_writes, of_reads) {
             (Some(a), Some(b)) if a == b => line(say!(text, WhatIfWritesAndReads), a),
             (a, b) => text.sentences(
@@ -262,11 +262,11 @@ fn notes(text: &Text, cluster: &Script, row: &Row, run: &Simulated) -> Vec<Note>
             let [writes, reads] = parts.map(|part| {
                 let (cell, timeout) = service(text, cluster.client(), &silent, part);
                 match timeout {
-                    Some(note) => say!(text, AnswerWithNote, value = cell.value, note = note),
+                    Some(note) => say!(text, AnswerWithNote, value = cell.value, note),
                     None => cell.value,
                 }
             });
-            let sentence = say!(text, WhatIfIfSilent, writes = writes, reads = reads);
+            let sentence = say!(text, WhatIfIfSilent, writes, reads);
             add(sentence, Some(&silent.script));
         }
     }

@@ -39,26 +39,15 @@ pub fn defaults(text: &Text, query: &Query, cluster: &Script) -> String {
     let version = cluster.settings().release_name();
     let others = match (cluster.settings().defaults, cluster.client()) {
         (Defaults::Lab, _) => say!(text, WhatIfLabDefaults),
-        (_, None) => say!(text, WhatIfJavaDefaults, version = version),
+        (_, None) => say!(text, WhatIfJavaDefaults, version),
         (_, Some(client)) => {
-            say!(
-                text,
-                WhatIfClientDefaults,
-                version = version,
-                name = client.name()
-            )
+            say!(text, WhatIfClientDefaults, version, name = client.name())
         }
     };
     let own = overridden(query, cluster);
     let own = Vec::from_iter(own.pairs().map(|(name, value)| setting(text, name, value)));
-    let own = (!own.is_empty()).then(|| {
-        say!(
-            text,
-            WhatIfOwnDefaults,
-            version = version,
-            list = list(text, own)
-        )
-    });
+    let own =
+        (!own.is_empty()).then(|| say!(text, WhatIfOwnDefaults, version, list = list(text, own)));
     text.sentences([others].into_iter().chain(own))
 }
 
@@ -70,7 +59,7 @@ pub fn warnings(text: &Text, cluster: &Script) -> Vec<String> {
     let mut all = warnings::warnings(text, &sim::run(&scenario));
     all.retain(|warning| warning.severity == Severity::Warning);
     let brokers = layout::without_rack(cluster);
-    let no_rack = (!brokers.is_empty()).then(|| say!(text, WhatIfNoRack, brokers = brokers));
+    let no_rack = (!brokers.is_empty()).then(|| say!(text, WhatIfNoRack, brokers));
     let all = all.into_iter().map(|warning| warning.text);
     all.chain(no_rack).collect()
 }
