@@ -27,7 +27,7 @@ pub use json::AnswerJson;
 pub use service::Availability;
 
 use copies::WeakestAck;
-use service::Service;
+use service::ServiceDelays;
 
 use crate::cause::Cause;
 use crate::facts::Facts;
@@ -120,7 +120,7 @@ impl Answer {
     pub(crate) fn new(facts: Facts<'_>) -> Answer {
         let harms = harm::harms(facts);
         let data = (harms.first()).map_or_else(|| Data::unharmed(facts), |harm| harm.data.clone());
-        let services = [Service::writes(facts), Service::reads(facts)];
+        let services = [ServiceDelays::writes(facts), ServiceDelays::reads(facts)];
         let write_stop = services[0].longest_stop();
         let is_during_stop = |at: Millis| {
             write_stop.is_some_and(|stop| stop.period.start < at && at < stop.period.until())

@@ -11,11 +11,11 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::sim::impact::Blocker;
 
 pub(crate) use clients::{consumer_cause, consumer_fetch_wait};
-pub(crate) use transaction::lost_marker;
+pub(crate) use transaction::HangingTransaction;
 
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::LONG_WAIT;
-use crate::interval::Interval;
+use crate::interval::{Interval, Period};
 use crate::limit::Limit;
 
 /// The condition that kept a client waiting.
@@ -202,14 +202,17 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
     })
 }
 
-/// The causes of a wait that took `total`, the deciding one first: the longest, and every other that took a second or a quarter
-/// of the wait.
+/// The causes of a wait, the deciding one first: the longest, and every other that took a second or a quarter of the
+/// wait. A wait without an end has only the cause that applies at the end of the run.
 pub(crate) fn causes_of(
     facts: Facts<'_>,
     intervals: &[Interval],
-    total: Millis,
+    wait: Period,
     explain: fn(Facts<'_>, &Interval) -> Option<WaitCause>,
 ) -> Vec<WaitCause> {
+    let Some(total) = wait.duration() else {
+        return Vec::from_iter(intervals.last().and_then(|last| explain(facts, last)));
+    };
     let mut intervals = deciding_intervals(facts, intervals);
     let mut causes = Vec::new();
     while let Some(mut span) = intervals.iter().max_by_key(|part| part.length()).cloned() {

@@ -6,7 +6,7 @@ use highwater_core::sim::impact::{Blocker, Delivery, Wait, Write};
 use crate::cause::{Cause, WaitCause, causes_of, consumer_fetch_wait, explain, is_major_share};
 use crate::facts::{Facts, SHORTEST_STALL};
 use crate::interval::{Interval, Period};
-use crate::stops::{ServiceStop, read_times};
+use crate::stops::ServiceStop;
 
 /// One record's wait.
 #[derive(Clone, Copy)]
@@ -33,7 +33,7 @@ pub fn ack_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
 
 /// The waits from each record's append until the consumer's first read after it became readable.
 pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
-    let reads = read_times(facts);
+    let reads = &facts.index.read_times;
     let skipped = facts.records(&|record| record.skipped).unwrap_or_default();
     let next_read = |readable| {
         let next = reads.get(reads.partition_point(|at| *at < readable));
@@ -115,10 +115,7 @@ impl RecordWait<'_> {
         explain: fn(Facts<'_>, &Interval) -> Option<WaitCause>,
     ) -> Vec<WaitCause> {
         let intervals: Vec<Interval> = self.wait.holds.iter().map(Interval::from).collect();
-        match self.period.duration() {
-            Some(total) => causes_of(facts, &intervals, total, explain),
-            None => Vec::from_iter(intervals.last().and_then(|last| explain(facts, last))),
-        }
+        causes_of(facts, &intervals, self.period, explain)
     }
 }
 

@@ -1,17 +1,17 @@
 //! Queries over a run that several kinds of findings share.
 
+use highwater_core::kafka::call::Call;
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::Event;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::partition::PartitionState;
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{Acks, Settings};
-use highwater_core::sim::impact::{Blocker, Delivery, OpenTransaction};
+use highwater_core::sim::impact::{Blocker, Delivery};
 use highwater_core::sim::{Impact, Instant, RecordVerdict, Run, State, Verdict};
 
-use crate::cause::lost_marker;
 use crate::index::{ClusterStatus, RunIndex};
-use crate::interval::{FOREVER, Interval};
+use crate::interval::Interval;
 
 /// The shortest outage or wait worth reporting. Shorter ones are normal, such as a planned leader change or a round of
 /// replication.
@@ -21,6 +21,7 @@ pub const NOTICEABLE: Millis = Millis(100);
 /// can delay a producer that long.
 pub const SHORTEST_STALL: Millis = Millis(200);
 
+/// A run with everything that is computed before its answer.
 #[derive(Clone, Copy)]
 pub struct Facts<'a> {
     pub run: &'a Run,
@@ -42,6 +43,11 @@ impl<'a> Facts<'a> {
         self.run.last().cluster()
     }
 
+    /// The application's sends, indexed by their ids.
+    pub fn calls(self) -> &'a [Call] {
+        &self.final_cluster().producer.calls
+    }
+
     /// The state after all events of a millisecond.
     pub fn state_at(self, at: Millis) -> State {
         self.run.at(Instant::end_of(at))
@@ -60,7 +66,7 @@ impl<'a> Facts<'a> {
     }
 
     /// The periods in which the cluster's status has a blocker.
-    pub fn intervals(self, blocker: impl Fn(&ClusterStatus) -> Option<Blocker>) -> Vec<Interval> {
+    pub fn intervals(self, blocker: &dyn Fn(&ClusterStatus) -> Option<Blocker>) -> Vec<Interval> {
         let spans = self.index.spans(blocker).into_iter();
         let intervals = spans.map(|span| Interval {
             start: span.start,
@@ -68,16 +74,6 @@ impl<'a> Facts<'a> {
             by: span.value,
         });
         intervals.collect()
-    }
-
-    /// The transaction that holds the LSO at the end although it has ended and its marker is not on its way.
-    pub fn hanging_transaction(self) -> Option<OpenTransaction> {
-        let open = (self.impact.open_transaction).filter(|open| open.expires.is_none())?;
-        let leader = self.final_cluster().acting_leader()?;
-        // The coordinator keeps resending a marker that the leader rejects or cannot commit.
-        let accepts_markers = leader.hw() == leader.leo() && self.verdict.unavailable.is_none();
-        let is_lost = || lost_marker(self, open.offset, FOREVER).is_some();
-        (!self.run.cut_off && (accepts_markers || is_lost())).then_some(open)
     }
 
     /// The numbers of the matching records, if there are any.
@@ -88,28 +84,17 @@ impl<'a> Facts<'a> {
 
     /// The `acks` that a record was sent with. Its produce step may have overridden the scenario's setting.
     pub fn acks(self, record: &RecordVerdict) -> Option<Acks> {
-        Some(
-            self.final_cluster()
-                .producer
-                .calls
-                .get(record.send.0 as usize)?
-                .acks,
-        )
+        Some(self.calls().get(record.send.0 as usize)?.acks)
     }
 
     /// Whether any write of the run waits for the ISR.
     pub fn uses_acks_all(self) -> bool {
-        let mut calls = self.final_cluster().producer.calls.iter();
-        self.settings().acks == Acks::All || calls.any(|call| call.acks == Acks::All)
+        self.settings().acks == Acks::All || self.calls().iter().any(|call| call.acks == Acks::All)
     }
 
     /// The most times that one of these duplicated records is in a replica's final log.
     pub fn most_copies(self, records: &[u64]) -> usize {
-        let logs = self
-            .final_cluster()
-            .brokers
-            .iter()
-            .map(|broker| &broker.log);
+        let logs = self.final_cluster().brokers.iter().map(|b| &b.log);
         let all = self.verdict.records.iter();
         let duplicates = all.filter(|r| records.binary_search(&r.record).is_ok());
         let most_appended = duplicates.max_by_key(|r| r.appended.len());

@@ -13,7 +13,9 @@ use highwater_core::sim::{Impact, Run, Verdict};
 
 pub use status::{BrokerFault, ClusterStatus, ReplicaRole};
 
+use crate::cause::HangingTransaction;
 use crate::facts::Facts;
+use crate::interval::Period;
 use crate::losses::{UnnamedLoss, unnamed_losses};
 use crate::stops::Stops;
 
@@ -24,10 +26,15 @@ pub struct RunIndex {
     pub stops: Stops,
     /// The lost entries other than the script's records, each with the event that lost them.
     pub unnamed_losses: Vec<(EventId, UnnamedLoss)>,
+    pub(crate) hanging_transaction: Option<HangingTransaction>,
+    /// The periods in which no controller ran.
+    pub(crate) controller_outages: Vec<Period>,
+    /// The times at which the consumer received records.
+    pub(crate) read_times: Vec<Millis>,
     /// The initial status, then each change in order.
     changes: Vec<StatusChange>,
     /// When each transaction was committed or aborted, by its number.
-    transaction_ends: Map<u32, (Millis, TransactionState)>,
+    pub(crate) transaction_ends: Map<u32, (Millis, TransactionState)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,7 +58,11 @@ pub struct StatusSpan<T> {
 
 impl RunIndex {
     pub(crate) fn new(run: &Run, verdict: &Verdict, impact: &Impact) -> RunIndex {
-        let mut index = RunIndex::without_stops(run);
+        let mut index = RunIndex::from_events(run);
+        index.hanging_transaction = HangingTransaction::find(run, verdict, impact);
+        let outages = index.spans(|status| status.controller_down.then_some(()));
+        let period = |StatusSpan { start, end, .. }| Period { start, end };
+        index.controller_outages = outages.into_iter().map(period).collect();
         let facts = Facts {
             run,
             index: &index,
@@ -62,7 +73,7 @@ impl RunIndex {
         index
     }
 
-    fn without_stops(run: &Run) -> RunIndex {
+    fn from_events(run: &Run) -> RunIndex {
         let mut status = ClusterStatus::initial(run);
         let mut changes = vec![StatusChange {
             events: 0,
@@ -70,12 +81,13 @@ impl RunIndex {
             status: status.clone(),
         }];
         let (replicas, mut action) = (run.scenario.all_replicas(), None);
-        let mut transaction_ends = Map::new();
+        let (mut transaction_ends, mut read_times) = (Map::new(), Vec::new());
         for event in &run.events {
             match event.kind {
                 EventKind::Step { step } => {
                     action = Some(&run.scenario.steps[step as usize].action)
                 }
+                EventKind::Consumed { .. } => read_times.push(event.at),
                 EventKind::TransactionChanged { transaction, state }
                     if state != TransactionState::Began =>
                 {
@@ -96,6 +108,9 @@ impl RunIndex {
         RunIndex {
             stops: Stops::default(),
             unnamed_losses: Vec::new(),
+            hanging_transaction: None,
+            controller_outages: Vec::new(),
+            read_times,
             changes,
             transaction_ends,
         }

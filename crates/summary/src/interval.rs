@@ -45,7 +45,7 @@ impl From<&Wait> for Period {
     }
 }
 
-/// A half-open period with one reason for waiting.
+/// A half-open period with one reason for waiting. It mirrors [`Hold`], which only the core can construct.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Interval {
     pub start: Millis,
@@ -65,7 +65,7 @@ impl From<&Hold> for Interval {
 }
 
 impl Interval {
-    fn period(&self) -> Period {
+    pub fn period(&self) -> Period {
         Period {
             start: self.start,
             end: self.end,
@@ -90,9 +90,12 @@ impl Interval {
         (self.middle()..=self.until()).contains(&at)
     }
 
-    /// How much of the interval lies between `start` and `end`.
-    pub fn overlap(&self, start: Millis, end: Option<Millis>) -> Millis {
-        self.period().overlap(Period { start, end })
+    /// The same interval, but starting earlier by `time`.
+    pub fn extended_back(&self, time: Millis) -> Interval {
+        Interval {
+            start: self.start.since(time),
+            ..self.clone()
+        }
     }
 
     /// The part between `from` and `to`, unless it is empty.
@@ -107,9 +110,10 @@ impl Interval {
 }
 
 /// Sorts intervals and removes their overlaps. The one that began first keeps the shared time.
-pub fn flatten(intervals: impl IntoIterator<Item = Interval>) -> Vec<Interval> {
+pub fn flatten(mut intervals: Vec<Interval>) -> Vec<Interval> {
+    intervals.sort_by_key(|interval| interval.start);
     let mut flat: Vec<Interval> = Vec::new();
-    for interval in sorted(intervals) {
+    for interval in intervals {
         let reached = flat.last().map_or(Millis(0), Interval::until);
         let Some(rest) = interval.clipped(reached, FOREVER) else {
             continue;
@@ -122,10 +126,10 @@ pub fn flatten(intervals: impl IntoIterator<Item = Interval>) -> Vec<Interval> {
     flat
 }
 
-fn sorted(intervals: impl IntoIterator<Item = Interval>) -> Vec<Interval> {
-    let mut intervals = Vec::from_iter(intervals);
-    intervals.sort_by_key(|interval| interval.start);
-    intervals
+/// The flattened intervals of several waits.
+pub fn of_waits<'a>(waits: impl Iterator<Item = &'a Wait>) -> Vec<Interval> {
+    let holds = waits.flat_map(|wait| &wait.holds);
+    flatten(holds.map(Interval::from).collect())
 }
 
 /// The parts of `intervals` outside `covered`. Both must be sorted and free of overlaps.
@@ -147,7 +151,7 @@ pub fn outside(intervals: &[Interval], covered: &[Interval]) -> Vec<Interval> {
 /// Combines two flattened lists. Where they overlap, `first` gives the reason.
 pub fn overlay(first: Vec<Interval>, second: &[Interval]) -> Vec<Interval> {
     let rest = outside(second, &first);
-    flatten(first.into_iter().chain(rest))
+    flatten([first, rest].concat())
 }
 
 /// An unbroken time in which a client was not served. It has at least one interval.
@@ -233,6 +237,50 @@ mod tests {
                 assert_eq!(reasons(&flat, at), expected, "seed {seed} at {at}");
             }
         }
+    }
+
+    #[test]
+    fn overlap_and_clipping_count_the_shared_milliseconds() {
+        for seed in 0..200 {
+            let intervals = random_intervals(&mut Random::new(seed));
+            let (a, b) = (&intervals[0], &intervals[1]);
+            let shared = (0..HORIZON).filter(|at| covering(&intervals[..2], *at).len() == 2);
+            let shared = Vec::from_iter(shared);
+            let (overlap, clipped) = (
+                a.period().overlap(b.period()),
+                a.clipped(b.start, b.until()),
+            );
+            assert_eq!(
+                clipped.as_ref().map(|part| part.start.0),
+                shared.first().copied(),
+                "seed {seed}"
+            );
+            if a.end.is_none() && b.end.is_none() {
+                assert!(
+                    overlap.0 > HORIZON && clipped.unwrap().end.is_none(),
+                    "seed {seed}"
+                );
+            } else {
+                assert_eq!(overlap.0, shared.len() as u64, "seed {seed}");
+                assert_eq!(
+                    clipped.map_or(Millis(0), |part| part.length()),
+                    overlap,
+                    "seed {seed}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn the_second_half_of_an_interval_includes_its_end() {
+        let interval = Interval {
+            start: Millis(10),
+            end: Some(Millis(20)),
+            by: Blocker::Network,
+        };
+        let near_end = (0..HORIZON).filter(|at| interval.is_near_end(Millis(*at)));
+        assert_eq!(Vec::from_iter(near_end), [15, 16, 17, 18, 19, 20]);
+        assert_eq!(interval.extended_back(Millis(30)).start, Millis(0));
     }
 
     #[test]

@@ -7,9 +7,7 @@ use highwater_core::kafka::ids::{EventId, Offset};
 use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::{Impact, RecordVerdict, Run};
 
-use crate::cause::lost_marker;
 use crate::facts::{Facts, is_missing};
-use crate::interval::FOREVER;
 
 /// Lost entries of the log that are not the script's records, and so have no name like m1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -102,11 +100,7 @@ pub(crate) fn unnamed_losses(facts: Facts<'_>) -> Vec<(EventId, UnnamedLoss)> {
 }
 
 fn marker_loss(facts: Facts<'_>) -> Option<(EventId, UnnamedLoss)> {
-    let lost = lost_marker(facts, facts.hanging_transaction()?.offset, FOREVER)?;
-    let election = facts.run.events.iter().find(|event| {
-        event.at == lost.at
-            && matches!(event.kind, EventKind::BecameLeader { broker, .. } if broker == lost.broker)
-    })?;
+    let lost = facts.index.hanging_transaction?.lost_marker?;
     let commit = lost.commit;
-    Some((election.id, UnnamedLoss::Marker { commit }))
+    Some((lost.election, UnnamedLoss::Marker { commit }))
 }

@@ -1,6 +1,8 @@
 //! The times in which the application's writes or reads stopped, and why.
 
 mod reads;
+#[cfg(test)]
+mod tests;
 mod writes;
 
 use highwater_core::kafka::ids::Millis;
@@ -11,8 +13,6 @@ use crate::cause::{Cause, WaitCause, causes_of};
 use crate::facts::Facts;
 use crate::finding::LONG_WAIT;
 use crate::interval::{Gap, Interval, Period};
-
-pub(crate) use reads::read_times;
 
 /// The stops of a run, in order of time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -83,10 +83,7 @@ impl ServiceStop {
         explain: fn(Facts<'_>, &Interval) -> Option<WaitCause>,
     ) -> ServiceStop {
         let (period, intervals) = (gap.period(), gap.intervals());
-        let causes = match period.duration() {
-            Some(total) => causes_of(facts, intervals, total, explain),
-            None => Vec::from_iter(intervals.last().and_then(|last| explain(facts, last))),
-        };
+        let causes = causes_of(facts, intervals, period, explain);
         let longest = intervals.iter().max_by_key(|part| part.length());
         ServiceStop {
             endless: period.end.is_none() && causes.iter().any(|cause| persists(facts, cause)),

@@ -4,7 +4,7 @@ use super::failures::failures;
 use super::harm::DataHarm;
 use super::leader_changes::{is_handover, lost_contact};
 use super::loss::lossless_election;
-use super::service::Service;
+use super::service::ServiceDelays;
 use super::{Data, Part, notes};
 use crate::cause::Cause;
 use crate::delay::longest_outside;
@@ -29,7 +29,7 @@ impl FullVerdict {
         facts: Facts<'_>,
         data: &Data,
         harms: &[DataHarm],
-        [writes, reads]: &[Service<'_>; 2],
+        [writes, reads]: &[ServiceDelays<'_>; 2],
     ) -> FullVerdict {
         let of_harm = |harm: &DataHarm| {
             let (first, others) = harm.statements.split_at(1);
@@ -84,7 +84,7 @@ fn absence_of_loss(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Fi
 }
 
 /// The longest stop, then the others of a second or more. A stop is left out if one in `told` has the same causes.
-fn stops(service: &Service<'_>, told: &[ServiceStop]) -> Vec<Vec<Finding>> {
+fn stops(service: &ServiceDelays<'_>, told: &[ServiceStop]) -> Vec<Vec<Finding>> {
     let mut stops: Vec<&ServiceStop> = service.stops.iter().collect();
     stops.sort_by_key(|stop| std::cmp::Reverse(stop.length()));
     let is_told = |stop: &ServiceStop| {
@@ -112,7 +112,11 @@ fn stops(service: &Service<'_>, told: &[ServiceStop]) -> Vec<Vec<Finding>> {
 }
 
 /// The longest wait for an ack, and the longest for the consumer, that no stop explains.
-fn waits(facts: Facts<'_>, writes: &Service<'_>, reads: &Service<'_>) -> Vec<Vec<Finding>> {
+fn waits(
+    facts: Facts<'_>,
+    writes: &ServiceDelays<'_>,
+    reads: &ServiceDelays<'_>,
+) -> Vec<Vec<Finding>> {
     let ack = longest_outside(&writes.waits, &[writes.stops]);
     // With acks=all one stall delays both the producer and the consumer, and is reported once.
     let read = longest_outside(&reads.waits, &[writes.stops, reads.stops]).filter(|read| {
@@ -138,7 +142,7 @@ fn waits(facts: Facts<'_>, writes: &Service<'_>, reads: &Service<'_>) -> Vec<Vec
 }
 
 /// Reports a controller that is down at the end, unless the cause of a stop already does.
-fn controller_down(facts: Facts<'_>, writes: &Service<'_>) -> Option<Finding> {
+fn controller_down(facts: Facts<'_>, writes: &ServiceDelays<'_>) -> Option<Finding> {
     let mut causes = writes
         .stops
         .last()

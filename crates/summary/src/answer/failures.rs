@@ -52,11 +52,7 @@ fn error(
         }
         Delivery::Failed(outcome) => {
             findings.push(Finding::Failed { records, outcome });
-            let call = facts
-                .final_cluster()
-                .producer
-                .calls
-                .get(write.send.0 as usize)?;
+            let call = facts.calls().get(write.send.0 as usize)?;
             if was_misdirected(first)
                 && call.to.is_none()
                 && settings.producer_metadata != ProducerMetadata::Fresh

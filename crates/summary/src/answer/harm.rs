@@ -4,10 +4,9 @@ use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::Blocker;
 
 use super::{Data, loss};
-use crate::cause::{Cause, lost_marker};
+
 use crate::facts::{Facts, is_missing};
 use crate::finding::Finding;
-use crate::interval::FOREVER;
 
 /// One kind of harm to records.
 pub struct DataHarm {
@@ -72,26 +71,19 @@ fn lost(facts: Facts<'_>) -> Option<DataHarm> {
 }
 
 fn marker_lost(facts: Facts<'_>) -> Option<DataHarm> {
-    let open = facts.hanging_transaction()?;
-    let marker = lost_marker(facts, open.offset, FOREVER)?;
+    let hanging = facts.index.hanging_transaction?;
+    let marker = hanging.lost_marker?;
     let data = Data::MarkerLost {
-        transaction: open.number,
+        transaction: hanging.number,
         commit: marker.commit,
     };
-    let cause = Cause::MarkerLost {
-        number: open.number,
-        offset: open.offset,
-        broker: marker.broker,
-    };
-    let causes = [Finding::Because(cause.into())].into_iter();
-    Some(DataHarm::new(
-        data,
-        causes.chain(loss::lossless_election(facts)),
-    ))
+    let mut causes = vec![Finding::Because(marker.cause())];
+    causes.extend(loss::lossless_election(facts));
+    Some(DataHarm::new(data, causes))
 }
 
 fn is_idempotent(facts: Facts<'_>) -> bool {
-    let mut calls = facts.final_cluster().producer.calls.iter();
+    let mut calls = facts.calls().iter();
     calls.any(|call| call.batch.producer.is_some())
 }
 

@@ -9,7 +9,7 @@ use super::harm::DataHarm;
 use super::leader_changes::handover;
 use super::loss::lossless_election;
 use super::notes;
-use super::service::Service;
+use super::service::ServiceDelays;
 use crate::cause::{Cause, WaitCause};
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::{Finding, LONG_WAIT};
@@ -22,7 +22,7 @@ const MOST_CAUSES: usize = 2;
 pub(super) fn reasons(
     facts: Facts<'_>,
     harm: Option<&DataHarm>,
-    services: &[Service<'_>; 2],
+    services: &[ServiceDelays<'_>; 2],
     weakest: Option<WeakestAck>,
 ) -> Vec<Finding> {
     let of_harm = harm.iter().flat_map(|harm| &harm.causes);
@@ -46,7 +46,7 @@ pub(super) fn reasons(
     reasons
 }
 
-fn of_lasting_stop(service: &Service<'_>) -> Option<Finding> {
+fn of_lasting_stop(service: &ServiceDelays<'_>) -> Option<Finding> {
     let stop = service
         .longest_stop()
         .filter(|stop| stop.period.end.is_none())?;
@@ -55,7 +55,11 @@ fn of_lasting_stop(service: &Service<'_>) -> Option<Finding> {
 }
 
 /// Explains the longest stop or wait with up to `room` causes.
-fn of_delay(facts: Facts<'_>, [writes, reads]: &[Service<'_>; 2], room: usize) -> Vec<Finding> {
+fn of_delay(
+    facts: Facts<'_>,
+    [writes, reads]: &[ServiceDelays<'_>; 2],
+    room: usize,
+) -> Vec<Finding> {
     let (write_time, read_time) = (writes.availability.delay(), reads.availability.delay());
     // One outage stops both, so reads come first only if the consumer waited clearly longer.
     let (first, second) = match read_time.since(write_time) >= LONG_WAIT.min(write_time) {

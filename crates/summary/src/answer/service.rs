@@ -52,7 +52,7 @@ impl Availability {
 }
 
 /// The stops and waits behind one [`Availability`].
-pub(super) struct Service<'a> {
+pub(super) struct ServiceDelays<'a> {
     pub part: Part,
     pub availability: Availability,
     pub stops: &'a [ServiceStop],
@@ -61,15 +61,15 @@ pub(super) struct Service<'a> {
     pub worst: Option<(Period, Vec<WaitCause>)>,
 }
 
-impl<'a> Service<'a> {
-    pub fn writes(facts: Facts<'a>) -> Service<'a> {
+impl<'a> ServiceDelays<'a> {
+    pub fn writes(facts: Facts<'a>) -> ServiceDelays<'a> {
         let (stops, waits) = (&facts.index.stops.writes, delay::ack_waits(facts));
-        Service::new(Part::Writes, stops, waits, |wait| wait.ack_causes(facts))
+        ServiceDelays::new(Part::Writes, stops, waits, |wait| wait.ack_causes(facts))
     }
 
-    pub fn reads(facts: Facts<'a>) -> Service<'a> {
+    pub fn reads(facts: Facts<'a>) -> ServiceDelays<'a> {
         let (stops, waits) = (&facts.index.stops.reads, delay::read_waits(facts));
-        Service::new(Part::Reads, stops, waits, |wait| wait.read_causes(facts))
+        ServiceDelays::new(Part::Reads, stops, waits, |wait| wait.read_causes(facts))
     }
 
     fn new(
@@ -77,7 +77,7 @@ impl<'a> Service<'a> {
         stops: &'a [ServiceStop],
         waits: Vec<RecordWait<'a>>,
         explain: impl Fn(RecordWait<'a>) -> Vec<WaitCause>,
-    ) -> Service<'a> {
+    ) -> ServiceDelays<'a> {
         let (stop, wait) = (stops::longest(stops), delay::longest(waits.iter().copied()));
         let mut availability = Availability {
             stop: stop.map(|stop| stop.period),
@@ -89,9 +89,9 @@ impl<'a> Service<'a> {
         };
         let late = (availability.late().and(wait)).map(|wait| (wait.period, explain(wait)));
         let stopped = stop.map(|stop| (stop.period, stop.causes.clone()));
-        let causes = stopped.iter().chain(&late).next().map(|(_, causes)| causes);
-        availability.limit = causes.and_then(|causes| causes.first()?.limit);
-        Service {
+        let limiting = stopped.as_ref().or(late.as_ref());
+        availability.limit = limiting.and_then(|(_, causes)| causes.first()?.limit);
+        ServiceDelays {
             part,
             availability,
             stops,

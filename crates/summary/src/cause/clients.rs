@@ -30,10 +30,7 @@ pub fn producer_at_former_leader(
 /// Explains an interval in which a batch waited in the producer although the partition had a leader.
 pub fn producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCause {
     let settings = facts.settings();
-    let since = Interval {
-        start: (interval.start).since(settings.retry_backoff.max(settings.retry_backoff_max)),
-        ..interval.clone()
-    };
+    let since = interval.extended_back(settings.retry_backoff.max(settings.retry_backoff_max));
     let backoff = facts.events_during(&since).iter().rev().find_map(|event| {
         let is_retry = matches!(event.kind, EventKind::ProduceAnswered { retry: true, .. });
         let backoff = duration_in(event, Quantity::Backoff).filter(|_| is_retry)?;

@@ -94,10 +94,8 @@ fn shrink_rule(facts: Facts<'_>, interval: &Interval, brokers: &BrokerSet) -> Op
 
 /// Whether the controller was down for at least half of the interval.
 fn waited_for_controller(facts: Facts<'_>, interval: &Interval) -> bool {
-    let outages = (facts.index).spans(|status| status.controller_down.then_some(()));
-    let overlaps = outages
-        .iter()
-        .map(|span| interval.overlap(span.start, span.end));
+    let outages = facts.index.controller_outages.iter();
+    let overlaps = outages.map(|outage| outage.overlap(interval.period()));
     overlaps.fold(Millis(0), Millis::plus).0 >= interval.length().0 / 2
 }
 
@@ -109,10 +107,7 @@ fn fetch_delay(facts: Facts<'_>, interval: &Interval, follower: BrokerId) -> Opt
         return Some(wait);
     }
     let backoff = settings.replica_fetch_backoff;
-    let since = Interval {
-        start: interval.start.since(backoff),
-        ..interval.clone()
-    };
+    let since = interval.extended_back(backoff);
     // A new leader ends the back-off early.
     let events = facts.events_during(&since).iter().rev();
     let mut events = events.take_while(|event| !matches!(event.kind, EventKind::BecameFollower { broker, .. } if broker == follower));

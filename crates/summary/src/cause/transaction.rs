@@ -1,21 +1,63 @@
 //! Explains the time in which a transaction holds the LSO back.
 
 use highwater_core::kafka::cause::Rule;
-use highwater_core::kafka::event::{Event, EventKind};
-use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
+use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::ids::{BrokerId, EventId, Millis, Offset};
 use highwater_core::kafka::record::Payload;
+use highwater_core::sim::{Impact, Run, Verdict};
 
 use super::{Cause, WaitCause};
 use crate::facts::Facts;
-use crate::interval::Interval;
+use crate::interval::{FOREVER, Interval};
 use crate::limit::Limit;
 
+/// A transaction that has ended, but still holds the LSO at the end of the run because no marker will close it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct HangingTransaction {
+    pub number: u32,
+    /// The offset of its first record.
+    pub offset: Offset,
+    /// The election that dropped its marker, if that is the reason.
+    pub lost_marker: Option<LostMarker>,
+}
+
 /// An election whose winner had a transaction's records, but not the committed marker that ended it.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LostMarker {
-    pub broker: BrokerId,
+    number: u32,
+    offset: Offset,
+    winner: BrokerId,
+    /// The event in which the winner became the leader.
+    pub election: EventId,
     pub at: Millis,
+    /// Whether the marker committed the transaction, rather than aborted it.
     pub commit: bool,
+}
+
+impl HangingTransaction {
+    pub fn find(run: &Run, verdict: &Verdict, impact: &Impact) -> Option<HangingTransaction> {
+        let open =
+            (impact.open_transaction).filter(|open| open.expires.is_none() && !run.cut_off)?;
+        let leader = run.last().cluster().acting_leader()?;
+        // The coordinator keeps resending a marker that the leader rejects or cannot commit.
+        let accepts_markers = leader.hw() == leader.leo() && verdict.unavailable.is_none();
+        let lost_marker = lost_marker(run, open.number, open.offset, FOREVER);
+        (accepts_markers || lost_marker.is_some()).then_some(HangingTransaction {
+            number: open.number,
+            offset: open.offset,
+            lost_marker,
+        })
+    }
+}
+
+impl LostMarker {
+    pub fn cause(self) -> WaitCause {
+        WaitCause::from(Cause::MarkerLost {
+            number: self.number,
+            offset: self.offset,
+            broker: self.winner,
+        })
+    }
 }
 
 /// Explains an interval in which transaction `number` held the LSO at `offset`.
@@ -25,13 +67,8 @@ pub fn holding_lso(
     number: u32,
     offset: Offset,
 ) -> WaitCause {
-    if let Some(LostMarker { broker, .. }) = lost_marker(facts, offset, interval.middle()) {
-        let cause = Cause::MarkerLost {
-            number,
-            offset,
-            broker,
-        };
-        return cause.into();
+    if let Some(lost) = lost_marker(facts.run, number, offset, interval.middle()) {
+        return lost.cause();
     }
     let open = facts
         .impact
@@ -54,11 +91,10 @@ pub fn holding_lso(
 }
 
 /// Finds the last election up to `until` that dropped the marker of the transaction that begins at `offset`.
-pub fn lost_marker(facts: Facts<'_>, offset: Offset, until: Millis) -> Option<LostMarker> {
+fn lost_marker(run: &Run, number: u32, offset: Offset, until: Millis) -> Option<LostMarker> {
     let (mut producer, mut marker, mut is_committed, mut lost) = (None, None, false, None);
-    let events = facts.run.events.iter();
-    for Event { kind, at, .. } in events.take_while(|event| event.at <= until) {
-        match *kind {
+    for event in run.events.iter().take_while(|event| event.at <= until) {
+        match event.kind {
             EventKind::Appended {
                 batch,
                 send: Some(_),
@@ -85,8 +121,14 @@ pub fn lost_marker(facts: Facts<'_>, offset: Offset, until: Millis) -> Option<Lo
                 let dropped = marker.take_if(|(base, _)| epoch_start <= *base);
                 if let Some((_, commit)) = dropped.filter(|_| is_committed && offset < epoch_start)
                 {
-                    let at = *at;
-                    lost = Some(LostMarker { broker, at, commit });
+                    lost = Some(LostMarker {
+                        number,
+                        offset,
+                        winner: broker,
+                        election: event.id,
+                        at: event.at,
+                        commit,
+                    });
                 }
             }
             _ => {}

@@ -1,36 +1,36 @@
 //! Finds the times in which the consumer could receive no committed record.
 
-use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState, TransactionState};
+use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState};
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Isolation;
-use highwater_core::sim::impact::{Blocker, OpenTransaction, OutageKind};
+use highwater_core::sim::impact::{Blocker, OutageKind};
 
 use super::ServiceStop;
-use crate::cause::{Cause, consumer_cause, lost_marker};
+use crate::cause::{Cause, HangingTransaction, consumer_cause};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
-use crate::interval::{FOREVER, Gap, Interval, Period, flatten, outside};
+use crate::interval::{FOREVER, Gap, Interval, Period, flatten, of_waits, outside};
 
 /// How much longer than `fetch.max.wait.ms` a fetch may take before it counts as unanswered.
-const GRACE: Millis = Millis(1_000);
+const FETCH_MARGIN: Millis = Millis(1_000);
 
 pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     let outages = facts.impact.outages.iter();
     let outages = outages.filter(|outage| outage.kind == OutageKind::NoLeader);
-    let outages = flatten(outages.flat_map(|o| o.wait.holds.iter().map(Interval::from)));
+    let outages = of_waits(outages.map(|outage| &outage.wait));
 
     let mut waits = outside(&consumer_waits(facts), &outages);
     // After any leader change the consumer backs off once before it finds the new leader.
     let backoff = facts.settings().retry_backoff;
     waits.retain(|wait| wait.length() > SHORTEST_STALL.max(backoff.plus(backoff)));
 
-    let reads = read_times(facts);
-    let gaps = Gap::all(&flatten(outages.into_iter().chain(waits)), &reads);
+    let reads = &facts.index.read_times;
+    let gaps = Gap::all(&flatten([outages, waits].concat()), reads);
     let mut stops: Vec<ServiceStop> = (gaps.iter())
         .filter(|gap| gap.period().length() >= NOTICEABLE)
         .map(|gap| ServiceStop::new(facts, gap, consumer_cause))
         .collect();
-    if let Some(mut hanging) = hanging_transaction(facts, reads.last().copied()) {
+    if let Some(mut hanging) = stop_at_transaction(facts, reads.last().copied()) {
         while let Some(stop) = stops.pop_if(|stop| stop.period.until() >= hanging.period.start) {
             hanging.period.start = hanging.period.start.min(stop.period.start);
         }
@@ -39,34 +39,21 @@ pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     stops
 }
 
-/// The times at which the consumer received records.
-pub fn read_times(facts: Facts<'_>) -> Vec<Millis> {
-    let events = facts.run.events.iter();
-    let reads = events.filter(|event| matches!(event.kind, EventKind::Consumed { .. }));
-    reads.map(|event| event.at).collect()
-}
-
 /// The stop of a `read_committed` consumer at a transaction that has ended, but that no marker will close.
-fn hanging_transaction(facts: Facts<'_>, last_read: Option<Millis>) -> Option<ServiceStop> {
-    let OpenTransaction { number, offset, .. } = facts.hanging_transaction()?;
+fn stop_at_transaction(facts: Facts<'_>, last_read: Option<Millis>) -> Option<ServiceStop> {
+    let HangingTransaction {
+        number,
+        offset,
+        lost_marker,
+    } = facts.index.hanging_transaction?;
     if facts.settings().isolation != Isolation::ReadCommitted {
         return None;
     }
-    let (since, cause) = match lost_marker(facts, offset, FOREVER) {
-        Some(marker) => {
-            let cause = Cause::MarkerLost {
-                number,
-                offset,
-                broker: marker.broker,
-            };
-            (marker.at, cause)
-        }
+    let (since, cause) = match lost_marker {
+        Some(marker) => (marker.at, marker.cause()),
         None => {
-            let decision = facts.run.events.iter().rfind(|event| {
-                matches!(event.kind, EventKind::TransactionChanged { transaction, state }
-                    if transaction == number && state != TransactionState::Began)
-            });
-            (decision?.at, Cause::HangingTransaction { number, offset })
+            let (ended, _) = facts.index.transaction_ends.get(&number)?;
+            (*ended, Cause::HangingTransaction { number, offset }.into())
         }
     };
     Some(ServiceStop {
@@ -77,7 +64,7 @@ fn hanging_transaction(facts: Facts<'_>, last_read: Option<Millis>) -> Option<Se
         endless: true,
         hypothetical: None,
         blocker: None,
-        causes: vec![cause.into()],
+        causes: vec![cause],
     })
 }
 
@@ -91,7 +78,7 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
         })
         .collect();
     let deposed = (facts.index).spans(|status| Some(status.replaced.clone()));
-    let patience = facts.settings().consumer_fetch_wait_max.plus(GRACE);
+    let longest_normal_fetch = facts.settings().consumer_fetch_wait_max.plus(FETCH_MARGIN);
     let mut waits = Vec::new();
     for (index, &(start, broker)) in requests.iter().enumerate() {
         let end = requests.get(index + 1).map(|(next, _)| *next);
@@ -100,7 +87,7 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
             end,
             by: Blocker::Unreachable(broker),
         };
-        let is_late = end.unwrap_or(run.end).since(start) > patience;
+        let is_late = end.unwrap_or(run.end).since(start) > longest_normal_fetch;
         let fault = (is_late || end.is_none()).then(|| first_fault(facts, &request, broker));
         match fault.flatten() {
             Some(at) if is_late || is_stuck(facts, broker) => {
@@ -108,7 +95,7 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
                 waits.push(request);
             }
             // The fault came before the request, as with held messages.
-            None if is_late && facts.settings().link_latency < GRACE => waits.push(request),
+            None if is_late && facts.settings().link_latency < FETCH_MARGIN => waits.push(request),
             None if end.is_none() && is_stuck(facts, broker) => waits.push(request),
             None if let Some(replica) = silent_read_replica(facts).filter(|_| end.is_none()) => {
                 request.by = Blocker::Unreachable(replica);

@@ -6,18 +6,18 @@
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::{Acks, FetchMode};
-use highwater_core::sim::impact::{Blocker, Delivery, Wait, Write};
+use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
 use super::{ServiceStop, UnmetSend};
 use crate::cause::explain;
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::finding::LONG_WAIT;
 use crate::index::ClusterStatus;
-use crate::interval::{FOREVER, Gap, Interval, Period, flatten, overlay};
+use crate::interval::{FOREVER, Gap, Interval, Period, flatten, of_waits, overlay};
 
 pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     let waits_for_isr = facts.uses_acks_all();
-    let calls = &facts.final_cluster().producer.calls;
+    let calls = facts.calls();
     let counts = |write: &&Write| !waits_for_isr || calls[write.send.0 as usize].acks == Acks::All;
     let writes: Vec<&Write> = facts.impact.writes.iter().filter(counts).collect();
     // Each send's time from its call to its result. With `acks=0` that is one millisecond.
@@ -46,7 +46,7 @@ pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
 
 fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let outages = facts.impact.outages.iter().filter(|o| o.stops_writes);
-    let outages = intervals(outages.map(|outage| &outage.wait));
+    let outages = of_waits(outages.map(|outage| &outage.wait));
     let acked = writes
         .iter()
         .filter(|w| w.delivery == Delivery::Acknowledged);
@@ -54,7 +54,7 @@ fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     acks.sort();
 
     // A batch that is queued or in transit says less about the cause than a fault does.
-    let waits = intervals(writes.iter().flat_map(|write| &write.ack));
+    let waits = of_waits(writes.iter().flat_map(|write| &write.ack));
     let (vague, specific): (Vec<_>, Vec<_>) = (waits.into_iter())
         .partition(|wait| matches!(wait.by, Blocker::Network | Blocker::ProducerQueue));
     let faults = follower_faults(facts);
@@ -71,7 +71,7 @@ fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     gaps.retain(|gap| {
         let period = gap.period();
         let during = |list: &[Interval], least| {
-            (list.iter()).any(|other| other.overlap(period.start, period.end) >= least)
+            (list.iter()).any(|other| other.period().overlap(period) >= least)
         };
         let is_misdirected = |part: &Interval| {
             matches!(
@@ -95,13 +95,9 @@ fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     gaps
 }
 
-fn intervals<'a>(waits: impl Iterator<Item = &'a Wait>) -> Vec<Interval> {
-    flatten(waits.flat_map(|wait| wait.holds.iter().map(Interval::from)))
-}
-
 /// The periods in which the producer's link to the leader delivers nothing.
 fn unreachable_leader(facts: Facts<'_>) -> Vec<Interval> {
-    facts.intervals(|status| {
+    facts.intervals(&|status| {
         let leader = status.partition.leader?;
         (status.is_blocked(Node::Producer, leader)).then_some(Blocker::Unreachable(leader))
     })
@@ -116,7 +112,7 @@ fn abandoned_records(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interval> {
     let failed = writes
         .iter()
         .filter(|w| w.delivery != Delivery::Acknowledged);
-    let mut held = intervals(failed.flat_map(|write| &write.hidden));
+    let mut held = of_waits(failed.flat_map(|write| &write.hidden));
     held.retain(|interval| matches!(interval.by, Blocker::Followers(_)));
     held
 }
@@ -132,7 +128,7 @@ fn follower_faults(facts: Facts<'_>) -> Vec<Interval> {
         return Vec::new();
     }
     let counts_pauses = waits_for_followers(facts);
-    facts.intervals(|status: &ClusterStatus| {
+    facts.intervals(&|status: &ClusterStatus| {
         let followers = status.leader_isr.without(status.partition.leader?);
         let is_stalled = |id: &_| {
             status.cannot_reach_leader(*id) || (counts_pauses && status.paused.contains(*id))
@@ -150,19 +146,18 @@ fn idle_stalls(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval> {
         .plus(settings.lag_check_period())
         .plus(NOTICEABLE);
     // Under KRaft, only the controller can shrink the ISR.
-    let outages = (facts.index).spans(|status| status.controller_down.then_some(()));
-    let outages = outages.iter().filter(|_| !facts.uses_zookeeper());
+    let outages = (facts.index.controller_outages.iter()).filter(|_| !facts.uses_zookeeper());
     let stalls = faults.iter().flat_map(|fault| {
         let whole = Some(fault.clone()).filter(|_| fault.length() <= longest);
         let without_controller = outages.clone().filter_map(|outage| {
             let recovery = (outage.end).map_or(FOREVER, |end| end.plus(longest));
             let end = Some(fault.until()).filter(|end| *end <= recovery);
-            let overlaps = fault.overlap(outage.start, outage.end) > Millis(0);
+            let overlaps = fault.period().overlap(*outage) > Millis(0);
             (fault.clipped(outage.start, end.or(outage.end)?)).filter(|_| overlaps)
         });
         whole.into_iter().chain(without_controller)
     });
-    flatten(stalls)
+    flatten(stalls.collect())
 }
 
 fn unmet_send(facts: Facts<'_>, gap: &Gap) -> UnmetSend {

@@ -1,0 +1,139 @@
+use highwater_core::check::random;
+use highwater_core::kafka::settings::Acks;
+use highwater_core::scenario::parse;
+use highwater_core::sim::{self, Impact, Run, Verdict};
+
+use super::*;
+use crate::{NOTICEABLE, RunIndex};
+
+fn index(run: &Run) -> (RunIndex, Verdict) {
+    let verdict = sim::verdict(run);
+    (
+        RunIndex::new(run, &verdict, &Impact::new(run, &verdict)),
+        verdict,
+    )
+}
+
+fn stops(script: &str) -> (Stops, Verdict) {
+    let (index, verdict) = index(&sim::run(&parse(&script.replace(" / ", "\n")).unwrap()));
+    (index.stops, verdict)
+}
+
+fn only(stops: &[ServiceStop]) -> &ServiceStop {
+    assert_eq!(stops.len(), 1, "{stops:?}");
+    &stops[0]
+}
+
+#[test]
+fn a_run_without_a_fault_has_no_stop() {
+    assert_eq!(stops("at 0ms produce / at 5s produce").0, Stops::default());
+}
+
+#[test]
+fn a_stop_of_writes_lasts_from_the_fault_to_the_next_ack() {
+    let (stops, verdict) = stops("set defaults=kafka / at 1s kill 1 / at 2s produce");
+    let stop = only(&stops.writes);
+    assert_eq!(stop.period.start, Millis(1_000));
+    let ack = verdict.records[0].acknowledged.unwrap().at;
+    assert_eq!(stop.period.end, Some(ack));
+    assert_eq!((stop.endless, stop.hypothetical), (false, None));
+    assert_eq!(
+        stop.causes[0].limit.unwrap().setting,
+        "broker.session.timeout.ms"
+    );
+}
+
+#[test]
+fn a_stop_that_no_send_met_says_what_a_send_would_have_got() {
+    for (faults, expected) in [
+        ("at 1s kill 1", UnmetSend::Waits),
+        ("at 1s freeze 1", UnmetSend::WaitsLonger),
+        (
+            "at 1s stop 2 / then stop 3 / after 5s start 3",
+            UnmetSend::Rejected,
+        ),
+    ] {
+        let (stops, _) = stops(&format!(
+            "set min.insync.replicas=2 / at 0ms produce / {faults}"
+        ));
+        assert_eq!(only(&stops.writes).hypothetical, Some(expected), "{faults}");
+    }
+}
+
+#[test]
+fn too_few_replicas_stop_writes_for_good_but_not_reads() {
+    let (stops, _) = stops("set min.insync.replicas=2 / at 1s stop 2 / then stop 3 / then produce");
+    let stop = only(&stops.writes);
+    assert!(stop.endless && stop.period.end.is_none());
+    assert!(matches!(
+        stop.causes[0].cause,
+        Cause::SmallIsr { min: 2, .. }
+    ));
+    assert_eq!(stops.reads, []);
+}
+
+#[test]
+fn a_cut_off_consumer_stops_only_reads() {
+    let (stops, _) = stops("at 1s cut consumer 1 / at 2s produce / at 5s check");
+    let stop = only(&stops.reads);
+    assert_eq!((stop.period.start, stop.endless), (Millis(1_000), true));
+    assert_eq!(stops.writes, []);
+}
+
+#[test]
+fn the_longest_stop_is_the_first_of_equals_or_the_one_without_an_end() {
+    let stop = |(start, end): (u64, Option<u64>)| ServiceStop {
+        period: Period {
+            start: Millis(start),
+            end: end.map(Millis),
+        },
+        endless: false,
+        hypothetical: None,
+        blocker: None,
+        causes: Vec::new(),
+    };
+    let all = [
+        (0, Some(999)),
+        (2_000, Some(3_000)),
+        (4_000, Some(5_000)),
+        (6_000, None),
+    ]
+    .map(stop);
+    assert_eq!(longest(&all[..3]), Some(&all[1]));
+    assert_eq!(longest(&all), Some(&all[3]));
+    let stops = Stops {
+        writes: all.to_vec(),
+        reads: Vec::new(),
+    };
+    assert!(stops.long(Service::Writes).eq(&all[1..]));
+}
+
+#[test]
+fn stops_are_in_order_and_no_client_is_served_during_one() {
+    let mut checked = 0;
+    for seed in 0..150 {
+        let run = sim::run_watched(&random::scenario(seed), 2_000, &mut |_, _| {});
+        let (index, verdict) = index(&run);
+        let calls = &run.last().cluster().producer.calls;
+        let records = verdict.records.iter();
+        let of_acks_all = records.filter(|record| calls[record.send.0 as usize].acks == Acks::All);
+        let acks = Vec::from_iter(of_acks_all.filter_map(|record| Some(record.acknowledged?.at)));
+        for (stops, served) in [
+            (&index.stops.writes, &acks),
+            (&index.stops.reads, &index.read_times),
+        ] {
+            let mut previous_end = Millis(0);
+            for ServiceStop { period, .. } in stops {
+                assert!(
+                    period.start >= previous_end && period.length() >= NOTICEABLE,
+                    "seed {seed}"
+                );
+                let is_inside = |at: &Millis| period.start < *at && *at < period.until();
+                assert!(!served.iter().any(is_inside), "seed {seed}: {period:?}");
+                previous_end = period.until();
+                checked += 1;
+            }
+        }
+    }
+    assert!(checked > 100, "only {checked} stops");
+}
