@@ -19,10 +19,7 @@ pub fn PreventedBy() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let is_allowed =
         lab.select(|session| session.until().is_none() && session.compared().is_none());
-    let has_harm = Memo::new(move |_| {
-        let result = lab.run.read();
-        Harm::of(&result.run, result.answer()).is_some()
-    });
+    let has_harm = Memo::new(move |_| Harm::of(lab.run.read().answer()).is_some());
     let is_shown = Memo::new(move |_| is_allowed.get() && has_harm.get());
     let progress = lab.select(Session::progress);
     let found = search(lab, is_shown);
@@ -61,7 +58,7 @@ fn search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevention>> {
         Some(search) => search.step(),
         None => {
             let result = lab.run.get_untracked();
-            *search = PreventionSearch::new(&result.script, &result.run, result.answer());
+            *search = PreventionSearch::new(&result.script, &result.verdict, result.answer());
         }
     };
     let found = Memo::new(move |_| search.with(|search| search.as_ref()?.result().cloned()));

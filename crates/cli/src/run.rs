@@ -131,7 +131,7 @@ impl Args {
         let answer = summary.answer;
         out.push_str(&format!("\n{}\n", answer::lines(&text, &answer).join("\n")));
         if self.story
-            && let Some(found) = Prevention::of(script, run, &answer)
+            && let Some(found) = Prevention::of(script, &verdict, &answer)
         {
             out.push_str(&format!("{}\n", prevention::line(&text, &found)));
         }
@@ -177,8 +177,9 @@ impl Args {
 /// Adds the `answer` key to a run's JSON object, without parsing it again.
 fn with_answer(mut object: String, script: &Script, run: &sim::Run) -> String {
     object.pop();
-    let answer = Answer::of(run);
-    let prevention = Prevention::of(script, run, &answer);
+    let verdict = sim::verdict(run);
+    let answer = Answer::with_verdict(run, &verdict);
+    let prevention = Prevention::of(script, &verdict, &answer);
     let answer = json!(PreventionJson::new(&answer, prevention.as_ref()));
     format!("{object},\"answer\":{answer}}}\n")
 }

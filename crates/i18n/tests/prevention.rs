@@ -17,7 +17,7 @@ fn search(script: &str) -> Option<Prevention> {
     let text = std::fs::read_to_string(file).unwrap_or(script.replace(" / ", "\n"));
     let script = Script::parse(&text).unwrap();
     let run = sim::run(script.scenario());
-    Prevention::of(&script, &run, &Answer::of(&run))
+    Prevention::of(&script, &sim::verdict(&run), &Answer::of(&run))
 }
 
 fn assert_lines(cases: &[(&str, &str)]) {

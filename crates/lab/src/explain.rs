@@ -34,7 +34,7 @@ pub struct NoEffect {
 
 /// The remark on a change that prevented the worst harm of the run `before`.
 pub fn prevented(before: &RunResult, after: &RunResult) -> Option<Remark> {
-    let harm = Harm::of(&before.run, before.answer())?;
+    let harm = Harm::of(before.answer())?;
     if !harm.is_absent_from(after.answer()) {
         return None;
     }

@@ -17,7 +17,7 @@ use highwater_core::kafka::event::Outcome;
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
-use highwater_core::sim::{self, Impact, Run};
+use highwater_core::sim::{self, Impact, Run, Verdict};
 
 pub use crate::interval::Period;
 pub use copies::Copies;
@@ -60,6 +60,8 @@ pub struct Answer {
     pub only_acks_all: bool,
     /// Whether the run was cut off, so that a stop without an end may still have ended.
     pub cut_off: bool,
+    /// Whether the run ends before an open transaction's timeout, which will make the records behind it readable.
+    pub(crate) awaits_transaction_timeout: bool,
     /// The cause of the worst part, and of a stop that outlasts the run.
     pub reasons: Vec<Finding>,
     /// Every finding about the run.
@@ -113,8 +115,12 @@ fn new_leader(facts: Facts<'_>) -> Option<BrokerId> {
 impl Answer {
     /// Computes the answer of a run. A caller that has a [`Summary`] should use its `answer` instead.
     pub fn of(run: &Run) -> Answer {
-        let verdict = sim::verdict(run);
-        Summary::new(run, &verdict, &Impact::new(run, &verdict)).answer
+        Answer::with_verdict(run, &sim::verdict(run))
+    }
+
+    /// Like [`Answer::of`], for a caller that also needs the run's verdict.
+    pub fn with_verdict(run: &Run, verdict: &Verdict) -> Answer {
+        Summary::new(run, verdict, &Impact::new(run, verdict)).answer
     }
 
     pub(crate) fn new(facts: Facts<'_>) -> Answer {
@@ -143,6 +149,8 @@ impl Answer {
                 .sum(),
             only_acks_all: acks.any(|ack| is_during_stop(ack.at)),
             cut_off: facts.run.cut_off,
+            awaits_transaction_timeout: (facts.impact.open_transaction)
+                .is_some_and(|open| open.expires.is_some()),
             reasons: reason::reasons(facts, harms.first(), &services, weakest),
             full: FullVerdict::new(facts, &data, &harms, &services),
             data,

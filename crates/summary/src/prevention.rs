@@ -8,7 +8,7 @@ mod json;
 use std::collections::VecDeque;
 
 use highwater_core::scenario::Script;
-use highwater_core::sim::{self, Run, Verdict};
+use highwater_core::sim::{self, Verdict};
 
 pub use cost::{ChangeCost, Slowdown, Traffic};
 pub use harm::Harm;
@@ -44,9 +44,9 @@ pub struct Remedy {
 }
 
 impl Prevention {
-    /// Runs a whole search. `run` and `answer` are those of `script`. Returns `None` if the run did no harm.
-    pub fn of(script: &Script, run: &Run, answer: &Answer) -> Option<Prevention> {
-        let mut search = PreventionSearch::new(script, run, answer)?;
+    /// Runs a whole search. `verdict` and `answer` are those of `script`. Returns `None` if the run did no harm.
+    pub fn of(script: &Script, verdict: &Verdict, answer: &Answer) -> Option<Prevention> {
+        let mut search = PreventionSearch::new(script, verdict, answer)?;
         while search.result().is_none() {
             search.step();
         }
@@ -67,12 +67,12 @@ pub struct PreventionSearch {
 
 impl PreventionSearch {
     /// Prepares a search without running anything. See [`Prevention::of`].
-    pub fn new(script: &Script, run: &Run, answer: &Answer) -> Option<PreventionSearch> {
-        let harm = Harm::of(run, answer)?;
+    pub fn new(script: &Script, verdict: &Verdict, answer: &Answer) -> Option<PreventionSearch> {
+        let harm = Harm::of(answer)?;
         Some(PreventionSearch {
             script: script.clone(),
             answer: answer.clone(),
-            verdict: sim::verdict(run),
+            verdict: verdict.clone(),
             pending: candidates(script.settings(), &harm).into(),
             events_left: MAX_SEARCH_EVENTS,
             found: Prevention {
@@ -114,14 +114,15 @@ impl PreventionSearch {
             self.found.is_complete = false;
             return None;
         }
-        let (harm, answer) = (&self.found.harm, Answer::of(&run));
+        let verdict = sim::verdict(&run);
+        let (harm, answer) = (&self.found.harm, Answer::with_verdict(&run, &verdict));
         if !harm.is_absent_from(&answer) {
             return None;
         }
         let costs = harm.costs(
             [self.script.settings(), script.settings()],
             [&self.answer, &answer],
-            [&self.verdict, &sim::verdict(&run)],
+            [&self.verdict, &verdict],
         );
         let trial = SettingsTrial::new(&self.answer, change, answer);
         Some(Remedy { trial, costs })

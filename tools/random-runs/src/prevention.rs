@@ -22,9 +22,9 @@ pub fn check(scenario: &Scenario) -> Result<u64, String> {
     if run.cut_off {
         return Ok(0);
     }
-    let answer = Answer::of(&run);
-    let prevention = Prevention::of(&script, &run, &answer);
     let before = JudgedRun::new(run);
+    let answer = Answer::with_verdict(&before.run, &before.verdict);
+    let prevention = Prevention::of(&script, &before.verdict, &answer);
     let harm = prevention.as_ref().map(|found| &found.harm);
     let is_ranked_right = match harm {
         Some(Harm::Loss(_)) => before.loses(),

@@ -31,10 +31,11 @@ impl Simulated {
     /// Runs a script. Returns `None` if it is invalid.
     pub fn of(script: &str) -> Option<Simulated> {
         let run = sim::run(Script::parse(script).ok()?.scenario());
+        let verdict = sim::verdict(&run);
         Some(Simulated {
             script: script.to_owned(),
-            answer: Answer::of(&run),
-            unavailable: sim::verdict(&run).unavailable,
+            answer: Answer::with_verdict(&run, &verdict),
+            unavailable: verdict.unavailable,
             run,
         })
     }

@@ -142,7 +142,7 @@ fn verdict(text: &Text, session: &Session, result: &RunResult, width: u32) -> Fi
     let warnings = text.sentences(warnings.map(|warning| warning.text));
     // In a comparison, run B is the change that was tried.
     let prevented_by = (session.compared().is_none())
-        .then(|| Prevention::of(&result.script, &result.run, result.answer()))
+        .then(|| Prevention::of(&result.script, &result.verdict, result.answer()))
         .flatten()
         .map_or_else(String::new, |found| prevention::line(text, &found));
     let blocks = [

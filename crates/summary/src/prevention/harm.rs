@@ -1,7 +1,5 @@
 //! The lasting harm of a run.
 
-use highwater_core::sim::{self, Run};
-
 use crate::Records;
 use crate::answer::{Answer, Data};
 
@@ -29,7 +27,7 @@ pub enum Harm {
 
 impl Harm {
     /// The worst lasting harm of a run, if it has one.
-    pub fn of(run: &Run, answer: &Answer) -> Option<Harm> {
+    pub fn of(answer: &Answer) -> Option<Harm> {
         match &answer.data {
             Data::Lost { records, .. } => Some(Harm::Loss(records.clone())),
             Data::MarkerLost { .. } => Some(Harm::LostMarker),
@@ -38,7 +36,7 @@ impl Harm {
             _ if answer.cut_off => None,
             _ => {
                 let (writes, reads) = (answer.writes.endless, answer.reads.endless);
-                let hidden = hides_records(answer) && !has_expiring_transaction(run);
+                let hidden = hides_records(answer) && !answer.awaits_transaction_timeout;
                 (writes || reads || hidden).then_some(Harm::Stall {
                     writes,
                     reads,
@@ -85,9 +83,4 @@ impl Harm {
 /// Whether a record in the log is still unreadable when the run ends.
 pub(super) fn hides_records(answer: &Answer) -> bool {
     (answer.reads.longest_wait).is_some_and(|wait| wait.end.is_none())
-}
-
-/// Whether the run ends before a transaction's timeout, which would make the records behind it readable.
-fn has_expiring_transaction(run: &Run) -> bool {
-    (sim::impact(run).open_transaction).is_some_and(|open| open.expires.is_some())
 }

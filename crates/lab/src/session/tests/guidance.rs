@@ -75,7 +75,7 @@ fn a_listed_change_applies_as_one_edit_and_gives_the_listed_answer() {
     for entry in library::entries() {
         let mut session = Session::new(entry.id);
         let before = session.result().clone();
-        let found = Prevention::of(&before.script, &before.run, before.answer());
+        let found = Prevention::of(&before.script, &before.verdict, before.answer());
         for remedy in found.into_iter().flat_map(|found| found.remedies) {
             session.apply(Command::ChangeSettings(remedy.trial.change));
             assert!(
