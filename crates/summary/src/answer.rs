@@ -44,7 +44,7 @@ pub struct Answer {
     pub new_leader: Option<BrokerId>,
     /// The fewest replicas that held a record when its ack was sent. `None` without an ack.
     pub copies: Option<Copies>,
-    /// The record with the fewest copies and its `acks`, if it was sent with another value than the setting's.
+    /// The number and the `acks` of the record with the fewest copies, if its send overrode the `acks` setting.
     pub acks_exception: Option<(u64, Acks)>,
     /// How long the application could get no ack.
     pub writes: Availability,
@@ -54,7 +54,7 @@ pub struct Answer {
     pub failed: u64,
     /// The error for the last send that was rejected, if the run ends with writes still stopped for that reason.
     pub rejection: Option<KafkaError>,
-    /// What held writes back for the longest part of their stop.
+    /// The blocker that held writes back for the longest part of their stop.
     pub writes_blocked_by: Option<Blocker>,
     /// Whether the stop of writes applied only to `acks=all`, while other writes were acknowledged.
     pub only_acks_all: bool,
@@ -157,7 +157,7 @@ impl Answer {
         }
     }
 
-    /// How to colour a part.
+    /// The severity of a part, which decides its colour.
     pub fn severity(&self, part: Part) -> Severity {
         match part {
             Part::Data => self.data.severity(),

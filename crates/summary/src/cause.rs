@@ -122,9 +122,9 @@ pub enum FollowerFault {
 pub struct WaitCause {
     /// The condition.
     pub cause: Cause,
-    /// The timeout that ended it, or that will end it after the run.
+    /// The timeout that ended the condition, or that will end it after the run.
     pub limit: Option<Limit>,
-    /// How long it applied, if that was only a part of the wait.
+    /// How long the condition applied, if that was only a part of the wait.
     pub share: Option<Millis>,
 }
 
@@ -139,7 +139,7 @@ impl Cause {
 }
 
 impl WaitCause {
-    /// The value of the timeout, if it is one with which a client leaves a former leader.
+    /// The timeout after which a client gives up on a former leader, if this cause has one.
     fn client_timer(&self) -> Option<Millis> {
         let is_client = matches!(
             self.cause,
@@ -162,8 +162,10 @@ impl From<Cause> for WaitCause {
 /// Explains an interval in which the partition was unavailable, or in which a record waited.
 pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     Some(match &interval.by {
-        &Blocker::LeaderDown(broker) => leader::away(facts, interval, broker, true),
-        &Blocker::LeaderUnresponsive(broker) => leader::away(facts, interval, broker, false),
+        &Blocker::LeaderDown(broker) => leader::unavailable_leader(facts, interval, broker, true),
+        &Blocker::LeaderUnresponsive(broker) => {
+            leader::unavailable_leader(facts, interval, broker, false)
+        }
         Blocker::ControllerDown => leader::no_controller(facts, interval),
         Blocker::NoEligibleLeader(awaited) => leader::no_candidate(facts, interval, awaited),
         Blocker::LeaderChange(broker) => Cause::LateMetadata(*broker).into(),
@@ -219,7 +221,8 @@ pub(crate) fn causes_of(
         let (by, mut time) = (span.by.clone(), Millis(0));
         for part in intervals.extract_if(.., |part| part.by == by) {
             time = time.plus(part.length());
-            // Retries split one wait into many intervals. Its cause is decided at the end of the last.
+            // Retries split one wait into many intervals. They are joined, because the event that explains the wait is
+            // at the end of the last.
             if (span.until()..span.until().plus(LONG_WAIT)).contains(&part.start) {
                 span.end = part.end;
             }
@@ -229,7 +232,7 @@ pub(crate) fn causes_of(
             causes.extend(explain(facts, &span).map(|cause| WaitCause { share, ..cause }));
         }
     }
-    // A client's own timer runs during the election too, so it decides more than its share shows.
+    // A client's timeout also runs while the leader's session expires, so that time counts towards its rank.
     let share = |found: &WaitCause| found.share.unwrap_or(total);
     let elections = causes
         .iter()
@@ -258,9 +261,10 @@ pub(crate) fn is_major_share(time: Millis, total: Millis) -> bool {
     time >= LONG_WAIT.min(Millis(total.0 / 4))
 }
 
-/// The intervals of a wait, by the cause that decided their length. If no other replica could replace a dead leader,
-/// a shorter session timeout would not have helped, so the wait for its session counts as a wait for a candidate. A
-/// follower's session runs again from the election of a controller, so the time before counts as a wait for that.
+/// Reassigns parts of a wait to the blocker that decided their length.
+/// The wait for a dead leader's session counts as a wait for a candidate if no other replica could replace it, because
+/// a shorter session timeout would not have helped. A new controller restarts a follower's session, so the time before
+/// its election counts as a wait for the controller.
 fn deciding_intervals(facts: Facts<'_>, intervals: &[Interval]) -> Vec<Interval> {
     let mut deciding: Vec<Interval> = Vec::new();
     for interval in intervals {

@@ -12,7 +12,7 @@ use crate::stops::ServiceStop;
 #[derive(Clone, Copy)]
 pub struct RecordWait<'a> {
     pub record: u64,
-    /// From the send to the ack, or from the append until the consumer received the record.
+    /// The time from the send to the ack, or from the append until the consumer received the record.
     pub period: Period,
     wait: &'a Wait,
 }
@@ -119,7 +119,7 @@ impl RecordWait<'_> {
     }
 }
 
-/// Explains the time from a record's becoming readable until the consumer received it.
+/// Explains the time between a record becoming readable and the consumer receiving it.
 fn why_undelivered(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let mut stops = facts.index.stops.reads.iter();
     let stop =

@@ -13,11 +13,11 @@ use crate::interval::Interval;
 pub struct Limit {
     /// The name of the setting, as a script writes it.
     pub setting: &'static str,
-    /// Its value.
+    /// The setting's value in this run.
     pub value: Millis,
-    /// How often it is checked, which can make the wait that much longer.
+    /// How often the timeout is checked. The wait can be longer by that much.
     pub checked_every: Option<Millis>,
-    /// Whether it counts from the last heartbeat, which can make the wait shorter.
+    /// Whether the timeout counts from the last heartbeat, which can make the wait shorter.
     pub from_heartbeat: bool,
     /// Whether the model always uses Kafka's default, so that no script can change the value.
     pub is_fixed: bool,
@@ -49,7 +49,7 @@ impl Limit {
         }
     }
 
-    /// Whether this wait, twice over, is long enough to account for an interval.
+    /// Whether this timeout can account for an interval, that is, for at least half of its length.
     pub(crate) fn can_explain(self, interval: &Interval) -> bool {
         interval.length().0 / 2 <= self.value.0
     }

@@ -26,11 +26,11 @@ const MAX_SEARCH_EVENTS: usize = 600_000;
 /// The changes of settings that prevent a run's worst harm.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Prevention {
-    /// The harm that they prevent.
+    /// The run's worst lasting harm.
     pub harm: Harm,
-    /// The smallest changes that prevent it, cheapest first.
+    /// The smallest changes that prevent the harm, cheapest first.
     pub remedies: Vec<Remedy>,
-    /// False if a change was left untried or its run was cut off, so that there may be more.
+    /// False if a change was left untried or its run was cut off, so that more remedies may exist.
     pub is_complete: bool,
 }
 
@@ -98,7 +98,7 @@ impl PreventionSearch {
             let works = &remedy.trial.change;
             (self.pending).retain(|next| next.size == size && !next.change.covers(works));
             self.found.remedies.push(remedy);
-            (self.found.remedies).sort_by_key(|remedy| cost::price(&remedy.costs));
+            (self.found.remedies).sort_by_key(|remedy| cost::sort_key(&remedy.costs));
         }
         if self.events_left == 0 && !self.pending.is_empty() {
             self.pending.clear();

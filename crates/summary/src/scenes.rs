@@ -27,7 +27,7 @@ pub fn has_traffic(run: &Run) -> bool {
     sends.count() > MAX_SENDS_IN_STORY
 }
 
-/// A scene that follows at least this much time says so.
+/// A scene that begins at least this long after the previous one is labelled with the pause.
 pub const LONG_PAUSE: Millis = Millis(2_000);
 
 /// The scenes of a run, in order. There is at least one.
@@ -41,7 +41,7 @@ pub struct Scene {
     pub opening: Opening,
     /// The indexes of its script steps, without those that only wait.
     pub steps: Vec<u32>,
-    /// The steps among them that the voters added, because they lost or regained their majority.
+    /// The members of `steps` that the parser added because the voters lost or regained their majority.
     pub quorum_steps: Vec<u32>,
     /// The ids of its events.
     pub events: Range<u32>,
@@ -57,7 +57,7 @@ pub struct Scene {
     pub zone: Option<(ZoneChange, String)>,
 }
 
-/// The steps on a whole zone that make one scene. Others are grouped like steps on single brokers.
+/// An action on a whole zone that gets one scene. Other zone actions are grouped like steps on single brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "each names an action of a script")]
 pub enum ZoneChange {
@@ -106,7 +106,7 @@ impl Scenes {
         summary: &Summary,
     ) -> Scenes {
         let mut scenes = Scenes(builder::scenes(script, run, &summary.index.stops));
-        scenes.close(run);
+        scenes.set_ends(run);
         causes::mark(&mut scenes, run, verdict, impact, summary);
         scenes
     }
@@ -135,7 +135,7 @@ impl Scenes {
         (over.last().map(|s| s.end), later.first().map(|s| s.end))
     }
 
-    /// A place in the script for each scene: the last step so far, and the number of timers since then.
+    /// Returns each scene's place in the script: the last step so far, and the number of timer scenes since that step.
     /// Scenes of two runs of one script correspond if their places are equal.
     pub fn places(&self) -> impl Iterator<Item = (Option<u32>, usize)> {
         self.0.iter().scan((None, 0), |place, scene| {
@@ -149,7 +149,7 @@ impl Scenes {
     }
 
     /// Ends each scene where the next one begins.
-    fn close(&mut self, run: &Run) {
+    fn set_ends(&mut self, run: &Run) {
         let mut next = run.events.len() as u32;
         for scene in self.0.iter_mut().rev() {
             scene.events.end = next;

@@ -17,7 +17,7 @@ use crate::interval::{Gap, Interval, Period};
 /// The stops of a run, in order of time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Stops {
-    /// The times without an ack. If the run uses `acks=all` at all, they are those of its `acks=all` writes.
+    /// The periods without an ack. If any send of the run uses `acks=all`, only such sends count.
     pub writes: Vec<ServiceStop>,
     /// The times in which the consumer could receive no committed record.
     pub reads: Vec<ServiceStop>,
@@ -41,7 +41,7 @@ pub struct ServiceStop {
     pub endless: bool,
     /// The result that a send would have had, if no send met this stop of writes.
     pub hypothetical: Option<UnmetSend>,
-    /// The blocker of its longest part.
+    /// The blocker of the stop's longest interval.
     pub blocker: Option<Blocker>,
     /// Its causes, the deciding one first. A stop that outlasts the run has only the cause that applies at the end.
     pub causes: Vec<WaitCause>,
@@ -86,7 +86,8 @@ impl ServiceStop {
         let causes = causes_of(facts, intervals, period, explain);
         let longest = intervals.iter().max_by_key(|part| part.length());
         ServiceStop {
-            endless: period.end.is_none() && causes.iter().any(|cause| persists(facts, cause)),
+            endless: period.end.is_none()
+                && causes.iter().any(|cause| needs_operator(facts, cause)),
             hypothetical: None,
             blocker: longest.map(|part| part.by.clone()),
             period,
@@ -94,7 +95,7 @@ impl ServiceStop {
         }
     }
 
-    /// The stop's duration, in which one without an end is the longest.
+    /// The stop's duration for comparisons. A stop without an end is the longest.
     pub fn length(&self) -> Millis {
         self.period.length()
     }
@@ -106,7 +107,7 @@ pub(crate) fn longest(stops: &[ServiceStop]) -> Option<&ServiceStop> {
 }
 
 /// Whether a cause that applies at the end of the run will apply until an operator acts.
-fn persists(facts: Facts<'_>, cause: &WaitCause) -> bool {
+fn needs_operator(facts: Facts<'_>, cause: &WaitCause) -> bool {
     let status = facts.index.last();
     let partition = &status.partition;
     // The periodic election of the preferred leader may replace a leader that cannot serve.

@@ -147,7 +147,7 @@ impl AnswerDiff {
         let copies = |of: &Answer| of.copies.map(|c| Reverse((c.fewest, c.replicas)));
         AnswerDiff(Part::ALL.map(|part| {
             match part {
-                Part::Data => PartChange::of(damage(&before.data), damage(&after.data)),
+                Part::Data => PartChange::of(data_rank(&before.data), data_rank(&after.data)),
                 Part::Copies => PartChange::of(copies(before), copies(after)),
                 Part::Writes => PartChange::of_availability(before.writes, after.writes)
                     .then(PartChange::of(before.failed, after.failed)),
@@ -177,9 +177,10 @@ impl AnswerDiff {
     }
 }
 
-/// Ranks what happened to the records: by its kind, then by how many records, then by which. The brokers that still have
+/// Returns a sort key for the outcome: its kind, then the number of records, then their numbers. The brokers that still
+/// have
 /// a lost record make no difference.
-fn damage(data: &Data) -> (u8, u64, &[u64], usize) {
+fn data_rank(data: &Data) -> (u8, u64, &[u64], usize) {
     let (kind, records, detail): (u8, &[u64], usize) = match data {
         Data::Lost {
             records, initial, ..

@@ -60,7 +60,7 @@ fn fewest_holders(facts: Facts<'_>) -> Option<(usize, u64, EventId)> {
         .filter_map(|record| Some((ack_sent(run, record)?, record.record)))
         .collect();
     acks.sort();
-    let mut logs: Map<BrokerId, Log> = Map::new();
+    let mut logs: Map<BrokerId, ReplayedLog> = Map::new();
     let mut events = run.events.iter().peekable();
     let counts = acks.into_iter().map(|(sent, record)| {
         while let Some(event) = events.next_if(|event| event.id <= sent) {
@@ -102,13 +102,13 @@ fn ack_sent(run: &Run, record: &RecordVerdict) -> Option<EventId> {
 }
 
 #[derive(Default)]
-struct Log {
+struct ReplayedLog {
     batches: Vec<Batch>,
     /// How often each record is in the log, by its number.
     occurrences: Vec<u32>,
 }
 
-impl Log {
+impl ReplayedLog {
     fn holds(&self, record: u64) -> bool {
         self.occurrences
             .get(record as usize)

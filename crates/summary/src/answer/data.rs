@@ -7,7 +7,7 @@ use highwater_core::kafka::record::Payload;
 use crate::facts::Facts;
 use crate::finding::{Records, Severity};
 
-/// What happened to the records. The variants are in order from worst to best.
+/// The outcome for the records. The variants are in order from worst to best.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Data {
     /// Records are gone although they were acknowledged, readable, or sent with `acks=0`.
@@ -65,7 +65,7 @@ impl Data {
         }
     }
 
-    /// The loss of these records, and of any that were committed before the first step.
+    /// Describes the loss of `records`, together with any lost records that were committed before the first step.
     pub(super) fn loss(facts: Facts<'_>, records: Records, acknowledged: bool) -> Data {
         let initial = facts.verdict.lost_initial_count();
         let first_initial = facts.verdict.lost_initial.first().map(|range| range.start);
@@ -99,7 +99,7 @@ impl Data {
         }
     }
 
-    /// How to colour this outcome.
+    /// The severity of this outcome, which decides its colour.
     pub fn severity(&self) -> Severity {
         match self {
             Data::Lost { .. } | Data::MarkerLost { .. } => Severity::Loss,

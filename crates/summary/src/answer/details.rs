@@ -4,6 +4,7 @@ use super::failures::failures;
 use super::harm::DataHarm;
 use super::leader_changes::{is_handover, lost_contact};
 use super::loss::lossless_election;
+use super::reason::cause_findings;
 use super::service::ServiceDelays;
 use super::{Data, Part, notes};
 use crate::cause::Cause;
@@ -18,7 +19,7 @@ const MOST_STOPS: usize = 8;
 /// The full verdict of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FullVerdict {
-    /// Whether records were lost, and if none were, the worst other problem.
+    /// The headline's findings: whether records were lost and, if none were, the worst other problem.
     pub title: Vec<Finding>,
     /// The causes of the problem in the title, then other problems with their causes, then notes.
     pub details: Vec<Finding>,
@@ -83,18 +84,19 @@ fn absence_of_loss(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Fi
     })
 }
 
-/// The longest stop, then the others of a second or more. A stop is left out if one in `told` has the same causes.
-fn stops(service: &ServiceDelays<'_>, told: &[ServiceStop]) -> Vec<Vec<Finding>> {
+/// Lists the longest stop, then the others of a second or more. Omits a stop if an overlapping one in `reported` has
+/// the same causes.
+fn stops(service: &ServiceDelays<'_>, reported: &[ServiceStop]) -> Vec<Vec<Finding>> {
     let mut stops: Vec<&ServiceStop> = service.stops.iter().collect();
     stops.sort_by_key(|stop| std::cmp::Reverse(stop.length()));
-    let is_told = |stop: &ServiceStop| {
-        let overlapping = (told.iter()).filter(|other| other.period.overlap(stop.period).0 > 0);
+    let is_reported = |stop: &ServiceStop| {
+        let overlapping = (reported.iter()).filter(|other| other.period.overlap(stop.period).0 > 0);
         let causes = overlapping.flat_map(|other| &other.causes);
         (stop.causes.iter()).all(|own| causes.clone().any(|other| other.cause == own.cause))
     };
     let listed = stops.into_iter().take(MOST_STOPS).enumerate();
     listed
-        .filter(|(rank, stop)| (*rank == 0 || stop.length() >= LONG_WAIT) && !is_told(stop))
+        .filter(|(rank, stop)| (*rank == 0 || stop.length() >= LONG_WAIT) && !is_reported(stop))
         .map(|(rank, stop)| {
             let statement = Finding::Stopped {
                 part: service.part,
@@ -102,11 +104,7 @@ fn stops(service: &ServiceDelays<'_>, told: &[ServiceStop]) -> Vec<Vec<Finding>>
                 hypothetical: stop.hypothetical,
                 is_longest: rank == 0,
             };
-            [
-                vec![statement],
-                super::reason::because(&stop.causes, stop.period),
-            ]
-            .concat()
+            [vec![statement], cause_findings(&stop.causes, stop.period)].concat()
         })
         .collect()
 }
@@ -132,11 +130,7 @@ fn waits(
             record: wait.record,
             period: wait.period,
         };
-        [
-            vec![statement],
-            super::reason::because(&causes, wait.period),
-        ]
-        .concat()
+        [vec![statement], cause_findings(&causes, wait.period)].concat()
     });
     findings.collect()
 }
@@ -148,6 +142,6 @@ fn controller_down(facts: Facts<'_>, writes: &ServiceDelays<'_>) -> Option<Findi
         .last()
         .into_iter()
         .flat_map(|stop| &stop.causes);
-    let is_told = causes.any(|found| matches!(found.cause, Cause::NoController { .. }));
-    (facts.index.last().controller_down && !is_told).then_some(Finding::ControllerDown)
+    let is_reported = causes.any(|found| matches!(found.cause, Cause::NoController { .. }));
+    (facts.index.last().controller_down && !is_reported).then_some(Finding::ControllerDown)
 }

@@ -34,11 +34,11 @@ pub fn failures(facts: Facts<'_>) -> Vec<Vec<Finding>> {
     }
     groups
         .into_iter()
-        .filter_map(|(first, write, records)| error(facts, first, write, records))
+        .filter_map(|(first, write, records)| explain_failure(facts, first, write, records))
         .collect()
 }
 
-fn error(
+fn explain_failure(
     facts: Facts<'_>,
     first: &RecordVerdict,
     write: &Write,
@@ -77,7 +77,8 @@ fn error(
         }
         _ => return None,
     }
-    // Whatever delayed a request did not break its connection, and a stop has causes of its own.
+    // The delay explains neither a broken connection, nor a failure during a stop, whose causes are reported with the
+    // stop.
     let is_broken = matches!(
         write.delivery,
         Delivery::Failed(Outcome::ConnectionClosed | Outcome::ResponseLost)

@@ -11,9 +11,9 @@ use crate::finding::Finding;
 /// One kind of harm to records.
 pub struct DataHarm {
     pub data: Data,
-    /// The full verdict's sentences for it. There is at least one.
+    /// The findings that state this harm in the full verdict. There is at least one.
     pub statements: Vec<Finding>,
-    /// The most important first.
+    /// The findings that explain this harm, the most important first.
     pub causes: Vec<Finding>,
 }
 
@@ -121,7 +121,8 @@ fn skipped(facts: Facts<'_>) -> Option<DataHarm> {
     Some(DataHarm::new(Data::Skipped(records), [cause]))
 }
 
-/// A send of unknown outcome has no cause of its own, because the stop or the error that it met explains it.
+/// Reports the sends whose outcome the producer cannot know. They get no cause, because the stop or the error that they
+/// met is reported separately.
 fn unknown(facts: Facts<'_>) -> Option<DataHarm> {
     let is_unknown = |r: &RecordVerdict| r.unknown && !facts.is_unconfirmed(r);
     let records = facts.records(&is_unknown)?;

@@ -1,4 +1,4 @@
-//! Tells planned leader changes from those that the controller forced.
+//! Distinguishes planned leader changes from those that a failure forced.
 
 use highwater_core::kafka::event::{Election, Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};

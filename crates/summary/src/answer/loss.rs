@@ -82,12 +82,12 @@ fn committed_loss(facts: Facts<'_>) -> Option<Vec<Finding>> {
     if let Some(record) = facts.verdict.lost().find(|r| r.committed.is_some()) {
         let (append, lost) = (record.appended.last()?, record.lost?.event);
         let records = facts.records(&|r| r.committed.is_some() && r.lost == record.lost)?;
-        let life = events.get(append.since.event.0 as usize..=lost.0 as usize)?;
+        let since_append = events.get(append.since.event.0 as usize..=lost.0 as usize)?;
         let awaits_election = facts.index.last().partition.leader.is_none()
-            && !matches!(life.last()?.kind, EventKind::BecameLeader { .. });
+            && !matches!(since_append.last()?.kind, EventKind::BecameLeader { .. });
         return match awaits_election {
             true => Some(vec![Finding::NoElectableCopy]),
-            false => loss_cause(life, append.offset, records),
+            false => loss_cause(since_append, append.offset, records),
         };
     }
     let offset = facts.verdict.lost_initial.first()?.start;
@@ -103,22 +103,22 @@ fn loss_cause(events: &[Event], offset: Offset, records: Records) -> Option<Vec<
         EventKind::BecameLeader { broker, .. } => Some(broker),
         _ => None,
     };
-    let matters = |broker: BrokerId| new_leader.is_none_or(|leader| leader == broker);
+    let is_relevant = |broker: BrokerId| new_leader.is_none_or(|leader| leader == broker);
     let election = elections(events).rfind(|(broker, ..)| Some(*broker) == new_leader);
     let damage = events.iter().rev().find_map(|event| match event.kind {
         EventKind::Incident {
             broker,
             what: Incident::DiskWiped,
-        } if matters(broker) => Some(Finding::DiskWiped(broker)),
+        } if is_relevant(broker) => Some(Finding::DiskWiped(broker)),
         EventKind::BrokerStopped {
             broker,
             how: Stop::PowerLoss(_),
             leo,
             ..
-        } if matters(broker) && leo <= offset => Some(Finding::PowerLoss(broker)),
+        } if is_relevant(broker) && leo <= offset => Some(Finding::PowerLoss(broker)),
         EventKind::Truncated {
             broker, from, to, ..
-        } if matters(broker)
+        } if is_relevant(broker)
             && (to..from).contains(&offset)
             && event.cause.rule == Rule::TruncateToHw =>
         {
@@ -129,7 +129,7 @@ fn loss_cause(events: &[Event], offset: Offset, records: Records) -> Option<Vec<
     let Some((broker, Election::Unclean, _)) = election else {
         return Some(vec![damage.or(new_leader.map(Finding::LeaderLacked))?]);
     };
-    // The damage to an unclean leader's log matters only if the log had the record before it.
+    // Damage to the new leader's log is a cause only if that log held the record beforehand.
     let had_record = events.iter().any(|event| match event.kind {
         EventKind::Appended {
             broker: to, leo, ..

@@ -18,7 +18,8 @@ use crate::interval::Period;
 /// The most causes that the answer gives for one harm or one stop. The full verdict has the others.
 const MOST_CAUSES: usize = 2;
 
-/// The causes of the worst harm and of any stop that lasts. Without a harm, those of the longest stop or wait.
+/// Chooses the causes of the worst harm and of any stop that outlasts the run. If no record was harmed, chooses those
+/// of the longest stop or wait.
 pub(super) fn reasons(
     facts: Facts<'_>,
     harm: Option<&DataHarm>,
@@ -30,23 +31,26 @@ pub(super) fn reasons(
     if !reasons.is_empty() {
         let is_new =
             |found: &Finding| !reasons.iter().any(|r| r.wait_cause() == found.wait_cause());
-        let lasting = services.iter().filter_map(of_lasting_stop).find(is_new);
+        let lasting = services
+            .iter()
+            .filter_map(explain_lasting_stop)
+            .find(is_new);
         reasons.extend(lasting);
         return reasons;
     }
-    // Without this election, the stop would have been longer or records would have been lost.
+    // An election from outside the ISR is worth naming: without it, writes would have stopped for longer.
     reasons.extend(lossless_election(facts));
-    match services.iter().find_map(of_lasting_stop) {
+    match services.iter().find_map(explain_lasting_stop) {
         Some(lasting) if !reasons.is_empty() => reasons.push(lasting),
-        _ => reasons.extend(of_delay(facts, services, MOST_CAUSES - reasons.len())),
+        _ => reasons.extend(explain_delay(facts, services, MOST_CAUSES - reasons.len())),
     }
     if reasons.is_empty() {
-        reasons.extend(of_quiet_run(facts, weakest));
+        reasons.extend(describe_quiet_run(facts, weakest));
     }
     reasons
 }
 
-fn of_lasting_stop(service: &ServiceDelays<'_>) -> Option<Finding> {
+fn explain_lasting_stop(service: &ServiceDelays<'_>) -> Option<Finding> {
     let stop = service
         .longest_stop()
         .filter(|stop| stop.period.end.is_none())?;
@@ -54,29 +58,26 @@ fn of_lasting_stop(service: &ServiceDelays<'_>) -> Option<Finding> {
     Some(Finding::StillStoppedBecause(service.part, cause))
 }
 
-/// Explains the longest stop or wait with up to `room` causes.
-fn of_delay(
+/// Explains the longest stop or wait with at most `max_causes` causes.
+fn explain_delay(
     facts: Facts<'_>,
     [writes, reads]: &[ServiceDelays<'_>; 2],
-    room: usize,
+    max_causes: usize,
 ) -> Vec<Finding> {
     let (write_time, read_time) = (writes.availability.delay(), reads.availability.delay());
-    // One outage stops both, so reads come first only if the consumer waited clearly longer.
-    let (first, second) = match read_time.since(write_time) >= LONG_WAIT.min(write_time) {
-        true if reads
-            .worst
-            .as_ref()
-            .is_some_and(|(_, causes)| !causes.is_empty()) =>
-        {
-            (reads, writes)
-        }
-        _ => (writes, reads),
+    // One outage stops writes and reads, so reads are explained first only if the consumer waited clearly longer.
+    let is_reads_first = read_time.since(write_time) >= LONG_WAIT.min(write_time)
+        && (reads.worst.iter()).any(|(_, causes)| !causes.is_empty());
+    let (first, second) = match is_reads_first {
+        true => (reads, writes),
+        false => (writes, reads),
     };
     let Some((period, causes)) = &first.worst else {
         return Vec::new();
     };
-    let mut causes = causes[..causes.len().min(room)].to_vec();
-    // A minor cause is left out, unless it is another timeout and took a tenth of the time.
+    let mut causes = causes[..causes.len().min(max_causes)].to_vec();
+    // The main cause stands alone if it took three quarters of the time, unless the next one is a timeout that took a
+    // tenth.
     let is_timeout = |cause: &WaitCause| {
         cause.limit.is_some() && cause.share >= Some(LONG_WAIT.max(Millis(period.length().0 / 10)))
     };
@@ -89,11 +90,12 @@ fn of_delay(
         main.share = None;
         causes.truncate(1);
     }
-    let mut reasons = because(&causes, *period);
+    let mut reasons = cause_findings(&causes, *period);
     if let [only] = &causes[..]
-        && room > 1
+        && max_causes > 1
     {
-        // The other client can wait for a timeout of its own, and a clean handover shows what a crash cost.
+        // A second sentence names the other client's own timeout, or else a clean handover to compare the failover
+        // with.
         let other = (second.worst.iter()).filter(|(period, _)| period.length() >= LONG_WAIT);
         let other = other.filter_map(|(_, causes)| causes.first());
         let mut own_limit =
@@ -110,14 +112,15 @@ fn of_delay(
     reasons
 }
 
-/// States the causes of a period, and the time that their shares leave over, so that the times add up.
-pub(super) fn because(causes: &[WaitCause], period: Period) -> Vec<Finding> {
+/// Turns the causes of a period into findings. A last finding has the time that they leave over, so that the times add
+/// up.
+pub(super) fn cause_findings(causes: &[WaitCause], period: Period) -> Vec<Finding> {
     // Durations are shown to a tenth of a second.
     let shown = |time: Millis| Millis(time.0.saturating_add(50) / 100 * 100);
     let shares = causes
         .iter()
         .map(|cause| shown(cause.share.unwrap_or(period.length())));
-    let rest = (shares.reduce(Millis::plus)).map(|told| shown(period.length()).since(told));
+    let rest = (shares.reduce(Millis::plus)).map(|sum| shown(period.length()).since(sum));
     let rest = rest
         .filter(|rest| *rest >= NOTICEABLE)
         .map(Finding::OtherWaits);
@@ -125,25 +128,25 @@ pub(super) fn because(causes: &[WaitCause], period: Period) -> Vec<Finding> {
     causes.chain(rest).collect()
 }
 
-/// The most telling fact of a run without harm or delay.
-fn of_quiet_run(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<Finding> {
+/// Chooses the most informative finding for a run without harm or delay.
+fn describe_quiet_run(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<Finding> {
     let failure = failures(facts).into_iter().flatten().next();
     let risk = || weakest.filter(|ack| ack.copies.is_at_risk());
     let aborted = || facts.records(&|r| facts.is_aborted(r) && r.in_final_log);
     let nothing_sent = facts.verdict.records.is_empty() && facts.run.scenario.start.is_none();
     failure
-        .or_else(|| risk().map(|ack| of_weakest_ack(facts, ack)))
+        .or_else(|| risk().map(|ack| explain_weakest_ack(facts, ack)))
         .or_else(|| notes::stuck_reassignment(facts))
         .or_else(|| aborted().map(Finding::Aborted))
         .or_else(|| handover(facts))
         .or_else(|| notes::acked_without(facts))
         .or_else(|| notes::unconfirmed(facts))
-        .or_else(|| weakest.map(|ack| of_weakest_ack(facts, ack)))
+        .or_else(|| weakest.map(|ack| explain_weakest_ack(facts, ack)))
         .or(nothing_sent.then_some(Finding::SendHint))
 }
 
 /// Says which setting let the record with the fewest copies be acknowledged.
-fn of_weakest_ack(facts: Facts<'_>, ack: WeakestAck) -> Finding {
+fn explain_weakest_ack(facts: Facts<'_>, ack: WeakestAck) -> Finding {
     let WeakestAck { record, copies, .. } = ack;
     match ack.acks {
         Acks::All if copies.fewest == copies.replicas => Finding::AckedByAll,

@@ -25,7 +25,7 @@ pub struct Availability {
     pub count: usize,
     /// The longest wait of a record: from its send to its ack, or from its append until the consumer received it.
     pub longest_wait: Option<Period>,
-    /// The timeout that decided most of the stop, or else of the wait.
+    /// The timeout that decided the length of the stop or, if there was no stop, of the longest wait.
     pub limit: Option<Limit>,
 }
 
@@ -44,7 +44,7 @@ impl Availability {
         })
     }
 
-    /// The longer of the stop and the lateness. Zero if there is neither.
+    /// The length of the [`late`](Availability::late) wait or else of the stop. Zero if there is neither.
     pub fn delay(self) -> Millis {
         let worst = self.late().or(self.stop);
         worst.map_or(Millis(0), Period::length)

@@ -18,7 +18,7 @@ pub fn producer_at_former_leader(
 ) -> WaitCause {
     let mut events = facts.events_during(interval).iter();
     let timeout = events.rfind(|event| event.cause.rule == Rule::ProducerRequestTimeout);
-    // A step can override the setting, which then decides nothing.
+    // A produce step can have its own timeout, and then the setting is not the cause.
     let setting = facts.settings().request_timeout;
     let limit = timeout
         .filter(|event| duration_in(event, Quantity::RequestTimeout).is_none_or(|t| t == setting))
@@ -46,13 +46,14 @@ pub fn producer_queue(facts: Facts<'_>, interval: &Interval) -> WaitCause {
     Cause::RetryBackoff.limited_by(limit)
 }
 
-/// Explains an interval of a stop of reads. Unless the partition had no leader, the consumer did not fetch from it.
+/// Explains an interval in which reads were stopped: either the partition had no leader, or the consumer did not fetch
+/// from it.
 pub fn consumer_cause(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let mut events = facts.events_during(interval).iter();
     let broker = match interval.by {
         Blocker::Unreachable(broker) => broker,
         Blocker::WrongLeader(broker) => {
-            // Otherwise the broker learned of its replacement, and told the consumer.
+            // The metadata refresh ended the wait only if the broker still did not know that it had been replaced.
             let refreshes = |end| facts.index.at(end).replaced.contains(broker);
             let limit = (interval.end.is_none_or(refreshes)).then_some(Limit::METADATA_AGE);
             return Some(Cause::ConsumerAtDeposed(broker).limited_by(limit));
@@ -88,7 +89,8 @@ pub fn consumer_cause(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
     Some(Cause::ConsumerUnanswered { broker, timed_out }.limited_by(limit))
 }
 
-/// Explains an interval from a record's becoming readable until the consumer received it, if a fetch's wait did that.
+/// Blames `fetch.max.wait.ms` for the time between a record becoming readable and its delivery, if a fetch waited that
+/// long.
 pub fn consumer_fetch_wait(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
     let limit = fetch_wait(facts);
     (limit.can_explain(interval) && fetch_wait_expired(facts, interval, Node::Consumer))

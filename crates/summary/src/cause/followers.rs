@@ -58,7 +58,7 @@ pub fn unaware_of_hw(facts: Facts<'_>, interval: &Interval, broker: BrokerId) ->
     Cause::FollowerHw(broker).limited_by(fetch_delay(facts, interval, broker))
 }
 
-/// The leader, if it was the one cut off, and the interval ended because its own session expired.
+/// The leader, if its own session expired during the interval. In that case the leader was cut off, not its followers.
 fn replaced_leader(facts: Facts<'_>, interval: &Interval) -> Option<BrokerId> {
     let leader = facts.index.at(interval.middle()).partition.leader?;
     let expired = EventKind::BrokerFenced {

@@ -9,7 +9,12 @@ use crate::facts::{Facts, NOTICEABLE};
 use crate::interval::Interval;
 use crate::limit::Limit;
 
-pub fn away(facts: Facts<'_>, interval: &Interval, broker: BrokerId, dead: bool) -> WaitCause {
+pub fn unavailable_leader(
+    facts: Facts<'_>,
+    interval: &Interval,
+    broker: BrokerId,
+    dead: bool,
+) -> WaitCause {
     match waited_for_session(facts, interval) {
         true => Cause::LeaderSession { broker, dead }.limited_by(session_limit(facts, interval)),
         false => Cause::LeaderAway { broker, dead }.into(),
@@ -27,7 +32,7 @@ pub fn session_limit(facts: Facts<'_>, interval: &Interval) -> Limit {
     }
 }
 
-/// When the voters elected a new active controller during an interval.
+/// The time at which the voters elected a new active controller, if they did during the interval.
 pub fn controller_elected(facts: Facts<'_>, interval: &Interval) -> Option<Millis> {
     let mut events = facts.events_during(interval).iter();
     Some(events.rfind(|event| event.elects_controller())?.at)

@@ -15,7 +15,7 @@ pub struct ClusterStatus {
     pub partition: PartitionState,
     /// The brokers that act as leader. A replaced one does so until it learns otherwise.
     pub leaders: BrokerSet,
-    /// The ISR as the controller's choice of leader knows it.
+    /// The ISR according to the leader that the controller elected. It can lag behind the controller's ISR.
     pub leader_isr: BrokerSet,
     /// The brokers that the controller replaced as leader, and that have neither learned of it nor restarted.
     pub replaced: BrokerSet,
@@ -98,7 +98,7 @@ impl ClusterStatus {
         } else if self.silent.contains(broker) || self.isolated.contains(broker) {
             return Some(BrokerFault::Isolated);
         }
-        // A leader's isolation is its own fault, not a cut link of every follower.
+        // An isolated leader is shown as one fault of the leader, rather than as a cut link of every follower.
         let leader = (self.partition.leader).filter(|leader| !self.isolated.contains(*leader));
         let mut peers = (leader.map(Node::Broker).into_iter()).chain([Node::Controller]);
         let cut = peers.find(|peer| self.is_cut(Node::Broker(broker), *peer));
@@ -120,7 +120,7 @@ impl ClusterStatus {
             || self.held.contains(&(broker, client))
     }
 
-    /// Whether a follower is down, unregistered, frozen, silent or cut off from the controller's choice of leader.
+    /// Whether a follower is down, unregistered, frozen, silent or cut off from the elected leader.
     pub(crate) fn cannot_reach_leader(&self, follower: BrokerId) -> bool {
         let is_cut = |leader| self.is_cut(Node::Broker(follower), Node::Broker(leader));
         let stopped = [&self.down, &self.registering, &self.frozen, &self.silent];
@@ -163,7 +163,8 @@ impl ClusterStatus {
                 Some(&Action::Hold { from, to }) => {
                     self.held.insert((from, to));
                 }
-                // With a count, the link goes on holding the other messages.
+                // A release with a count keeps holding the remaining messages, so only one without a count ends the
+                // hold.
                 Some(&Action::Release {
                     from,
                     to,

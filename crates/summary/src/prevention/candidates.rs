@@ -26,17 +26,17 @@ pub(super) fn candidates(settings: &Settings, harm: &Harm) -> Vec<Candidate> {
         std::mem::swap(&mut helpful, &mut opposite);
     }
     if !settings.elr {
-        helpful.insert(0, one("eligible.leader.replicas", "on"));
+        helpful.insert(0, single_change("eligible.leader.replicas", "on"));
     } else if settings.elr_enabled() {
-        opposite.push(one("eligible.leader.replicas", "off"));
+        opposite.push(single_change("eligible.leader.replicas", "off"));
     }
     if matches!(harm, Harm::Skip(_) | Harm::Stall { .. })
         && settings.auto_offset_reset != OffsetReset::Earliest
     {
-        helpful.push(one("auto.offset.reset", "earliest"));
+        helpful.push(single_change("auto.offset.reset", "earliest"));
     }
     let newer = Version::ALL.into_iter().filter(|v| *v > settings.version);
-    let releases = Vec::from_iter(newer.map(|version| one("kafka.version", version)));
+    let releases = Vec::from_iter(newer.map(|version| single_change("kafka.version", version)));
 
     let mut combinations = vec![Candidate {
         size: 0,
@@ -57,7 +57,7 @@ pub(super) fn candidates(settings: &Settings, harm: &Harm) -> Vec<Candidate> {
     singles.chain(combinations).collect()
 }
 
-fn one(name: &str, value: impl ToString) -> SettingsChange {
+fn single_change(name: &str, value: impl ToString) -> SettingsChange {
     SettingsChange::from_iter([(name, value.to_string())])
 }
 
@@ -65,13 +65,13 @@ fn one(name: &str, value: impl ToString) -> SettingsChange {
 fn for_durability(settings: &Settings) -> Vec<SettingsChange> {
     let mut changes = Vec::new();
     if settings.acks != Acks::All {
-        changes.push(one("acks", "all"));
+        changes.push(single_change("acks", "all"));
     }
     if settings.unclean_leader_election {
-        changes.push(one("unclean.leader.election.enable", false));
+        changes.push(single_change("unclean.leader.election.enable", false));
     }
     let higher = settings.min_insync_replicas as usize + 1..=settings.replicas.len();
-    changes.extend(higher.map(|min| one("min.insync.replicas", min)));
+    changes.extend(higher.map(|min| single_change("min.insync.replicas", min)));
     if !settings.idempotence_in_force() {
         changes.extend(idempotence(settings));
     }
@@ -81,22 +81,27 @@ fn for_durability(settings: &Settings) -> Vec<SettingsChange> {
 /// The changes that keep a partition writable. `acks=0` is not among them, because it only hides failures.
 fn for_availability(settings: &Settings) -> Vec<SettingsChange> {
     let min = (settings.min_insync_replicas as usize).min(settings.replicas.len() + 1);
-    let mut changes = Vec::from_iter((1..min).rev().map(|min| one("min.insync.replicas", min)));
+    let mut changes = Vec::from_iter(
+        (1..min)
+            .rev()
+            .map(|min| single_change("min.insync.replicas", min)),
+    );
     if !settings.unclean_leader_election {
-        changes.push(one("unclean.leader.election.enable", true));
+        changes.push(single_change("unclean.leader.election.enable", true));
     }
     // A producer with explicit idempotence refuses to start with another acks than all.
     if settings.acks != Acks::Leader && (!settings.idempotence || settings.idempotence_by_default) {
-        changes.push(one("acks", 1));
+        changes.push(single_change("acks", 1));
     }
     changes
 }
 
-/// Idempotence with the prerequisites that these settings lack. `None` if only the release lacks it.
+/// The change that enables idempotence, with the prerequisites that these settings lack. `None` if nothing is left to
+/// change, because only the release lacks idempotence.
 fn idempotence(settings: &Settings) -> Option<SettingsChange> {
     let mut enabled = settings.clone();
     if !settings.idempotence {
-        // Under Kafka's defaults this moves some of the prerequisites too.
+        // Under Kafka's defaults, enabling idempotence also changes some of its prerequisites.
         names::set(&mut enabled, IDEMPOTENCE, "true").ok()?;
     }
     let limit = settings.idempotent_in_flight_limit();

@@ -35,29 +35,29 @@ pub enum ChangeCost {
 /// The requests that a [`Slowdown`] affects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Traffic {
-    /// The producer's.
+    /// The producer's requests.
     Writes,
-    /// The consumer's.
+    /// The consumer's requests.
     Reads,
-    /// Those of both clients.
+    /// The requests of both clients.
     Both,
 }
 
 /// How writes or reads are served worse.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Slowdown {
-    /// They stay stopped.
+    /// Service stays stopped until an operator acts.
     Endless,
-    /// They are stopped when the run ends, but a timer would end the stop later.
+    /// Service is stopped when the run ends, but a timer would end the stop later.
     Unfinished,
-    /// They stop for longer.
+    /// Service stops for longer.
     Stop {
         /// The longest stop without the change. Zero if there was none.
         before: Millis,
         /// The longest stop with it.
         after: Millis,
     },
-    /// They take up to this long.
+    /// Requests take up to this long.
     Late(Millis),
 }
 
@@ -82,7 +82,7 @@ impl Slowdown {
         is_longer(before, after).then_some(Slowdown::Stop { before, after })
     }
 
-    /// Whether one phrase can describe both.
+    /// Whether two slowdowns are so similar that one phrase can describe both.
     fn resembles(self, other: Slowdown) -> bool {
         let is_same = |a, b| PartChange::of_durations(a, b) == PartChange::Same;
         match (self, other) {
@@ -107,7 +107,7 @@ impl Harm {
         [before, after]: [&Answer; 2],
         verdicts: [&Verdict; 2],
     ) -> Vec<ChangeCost> {
-        let (refused, unacknowledged) = withheld(self.records(), verdicts);
+        let (refused, unacknowledged) = without_ack(self.records(), verdicts);
         let explained = before.failed + (refused.len() + unacknowledged.len()) as u64;
         let mut costs = Vec::new();
         if !refused.is_empty() {
@@ -152,14 +152,14 @@ impl Harm {
         costs.extend(after.copies.filter(is_weaker).map(ChangeCost::FewerCopies));
         let shows_risk =
             |cost: &ChangeCost| matches!(cost, ChangeCost::Data(_) | ChangeCost::FewerCopies(_));
-        if weakens(settings) && !costs.iter().any(shows_risk) {
+        if weakens_durability(settings) && !costs.iter().any(shows_risk) {
             costs.push(ChangeCost::Risk);
         }
         costs
     }
 }
 
-fn weakens([before, after]: [&Settings; 2]) -> bool {
+fn weakens_durability([before, after]: [&Settings; 2]) -> bool {
     let min_isr = |settings: &Settings| settings.effective_min_isr(settings.min_insync_replicas);
     after.acks < before.acks
         || min_isr(after) < min_isr(before)
@@ -168,11 +168,11 @@ fn weakens([before, after]: [&Settings; 2]) -> bool {
 }
 
 /// The harmed records that are refused after the change, and the others that get no ack.
-fn withheld(harmed: &[u64], [before, after]: [&Verdict; 2]) -> (Records, Records) {
+fn without_ack(harmed: &[u64], [before, after]: [&Verdict; 2]) -> (Records, Records) {
     let (mut refused, mut unacknowledged) = (Vec::new(), Vec::new());
     for &record in harmed {
-        let was_acked = find(before, record).is_some_and(|old| old.acknowledged.is_some());
-        match find(after, record) {
+        let was_acked = find_record(before, record).is_some_and(|old| old.acknowledged.is_some());
+        match find_record(after, record) {
             Some(new) if new.is_refused() => refused.push(record),
             Some(new) if new.acknowledged.is_some() || (new.in_final_log && !was_acked) => {}
             _ => unacknowledged.push(record),
@@ -181,13 +181,13 @@ fn withheld(harmed: &[u64], [before, after]: [&Verdict; 2]) -> (Records, Records
     (refused, unacknowledged)
 }
 
-fn find(verdict: &Verdict, record: u64) -> Option<&RecordVerdict> {
+fn find_record(verdict: &Verdict, record: u64) -> Option<&RecordVerdict> {
     let index = verdict.records.binary_search_by_key(&record, |r| r.record);
     verdict.records.get(index.ok()?)
 }
 
 /// A sort key by which the change with the least serious worst cost comes first.
-pub(super) fn price(costs: &[ChangeCost]) -> Vec<(u8, u64)> {
+pub(super) fn sort_key(costs: &[ChangeCost]) -> Vec<(u8, u64)> {
     let weight = |cost: &ChangeCost| match cost {
         ChangeCost::Data(data) => (7, data.lost().len() as u64),
         ChangeCost::Slower(_, Slowdown::Endless) => (6, 0),

@@ -14,7 +14,7 @@ pub enum Harm {
     Duplicate(Records),
     /// The consumer passed these records without reading them.
     Skip(Records),
-    /// Service does not resume. These usually have one cause, so a change must end all that apply.
+    /// Service does not resume. The three symptoms usually have one cause, so a remedy must end all that apply.
     Stall {
         /// Whether writes stay stopped.
         writes: bool,

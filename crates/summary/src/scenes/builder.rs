@@ -24,11 +24,11 @@ pub fn scenes(script: &Script, run: &Run, stops: &Stops) -> Vec<Scene> {
     for (at, service) in ends(Service::Reads).chain(ends(Service::Writes)) {
         recoveries.insert(at, service);
     }
-    let mut builder = Builder::new(script, run);
+    let mut builder = SceneBuilder::new(script, run);
     for events in run.events.chunk_by(|a, b| a.at == b.at) {
         events.iter().for_each(|event| builder.add(event));
         if let Some(service) = recoveries.get(&events[0].at) {
-            builder.recover(*service, &events[events.len() - 1]);
+            builder.open_recovery(*service, &events[events.len() - 1]);
         }
     }
     builder.scenes
@@ -63,8 +63,8 @@ fn timed_out_client(event: &Event) -> Option<usize> {
     }
 }
 
-/// Whether a send is rigged to lose a message or repeats another, which makes it a scene of its own.
-fn is_rigged_send(action: &Action) -> bool {
+/// Whether a send is scripted to lose a message or repeats another send, which makes it a scene of its own.
+fn is_special_send(action: &Action) -> bool {
     matches!(action, Action::Produce(call) if call.retry_of.is_some() || call.lose_request || call.lose_response)
 }
 
@@ -93,22 +93,22 @@ fn zone_change(statement: &Statement) -> Option<(ZoneChange, String)> {
     Some((change, name.to_owned()))
 }
 
-struct Builder<'a> {
+struct SceneBuilder<'a> {
     run: &'a Run,
     script: &'a Script,
     has_traffic: bool,
     scenes: Vec<Scene>,
     /// When the current scene opened or, if later, had its last step.
     last_action: Millis,
-    /// Whether something has happened since then that separates two steps of one kind.
-    is_eventful: bool,
+    /// Whether the partition or a log has changed since `last_action`, which puts the next step in a new scene.
+    has_changed: bool,
     /// Whether the producer and the consumer have timed out since the last scene that was not a send. Later timeouts
     /// only repeat that.
     has_timed_out: [bool; 2],
 }
 
-impl<'a> Builder<'a> {
-    fn new(script: &'a Script, run: &'a Run) -> Builder<'a> {
+impl<'a> SceneBuilder<'a> {
+    fn new(script: &'a Script, run: &'a Run) -> SceneBuilder<'a> {
         let first = Scene {
             opening: Opening::Start,
             steps: Vec::new(),
@@ -120,13 +120,13 @@ impl<'a> Builder<'a> {
             role: Role::Context,
             zone: None,
         };
-        Builder {
+        SceneBuilder {
             run,
             script,
             has_traffic: has_traffic(run),
             scenes: vec![first],
             last_action: Millis(0),
-            is_eventful: false,
+            has_changed: false,
             has_timed_out: [false; 2],
         }
     }
@@ -135,7 +135,7 @@ impl<'a> Builder<'a> {
         &self.run.scenario.steps[step as usize].action
     }
 
-    /// The statement that expands to a step. Those that set up the voters' initial state have none.
+    /// The statement that a step was expanded from. `None` for the steps that set up the voters' initial state.
     fn statement(&self, step: u32) -> Option<&'a Statement> {
         let statement = &self.script.statements()[self.script.statement_of(step as usize)?];
         statement
@@ -157,14 +157,14 @@ impl<'a> Builder<'a> {
             let first = earlier.take_while(|other| other.at == event.at).last();
             self.open(Opening::Timer(event.id), first.unwrap_or(event).id, event);
         }
-        self.is_eventful |= matches!(
+        self.has_changed |= matches!(
             event.kind,
             EventKind::PartitionChanged { .. } | EventKind::Truncated { .. }
         );
     }
 
     /// Opens a scene where a stop ends, unless the current one is recent. `last` is the last event of that millisecond.
-    fn recover(&mut self, service: Service, last: &Event) {
+    fn open_recovery(&mut self, service: Service, last: &Event) {
         let earlier = self.run.events[..=last.id.0 as usize].iter().rev();
         // The requests that ended the stop belong to the new scene.
         let requests = earlier.take_while(|event| {
@@ -182,7 +182,7 @@ impl<'a> Builder<'a> {
         let statement = self.statement(step);
         let zone = statement.and_then(zone_change);
         let is_of_quorum = self.script.origin_of(step as usize) == Some(StepOrigin::Quorum);
-        // A zone that holds only a voter has no other step to show.
+        // A wait is normally skipped, but it is the only step of an action on a zone that holds just a voter.
         if only_waits(action) && zone.is_none() {
             return;
         }
@@ -190,7 +190,7 @@ impl<'a> Builder<'a> {
         let is_send = matches!(action, Action::Produce(_));
         let continues = match scene.opening {
             Opening::Start => false,
-            _ if is_rigged_send(action) && !self.has_traffic => false,
+            _ if is_special_send(action) && !self.has_traffic => false,
             _ if is_send && self.has_traffic => true,
             Opening::Timer(_) | Opening::Recovery(_) => false,
             Opening::Step(first) if zone.is_some() || scene.zone.is_some() => {
@@ -203,8 +203,8 @@ impl<'a> Builder<'a> {
             }
             Opening::Step(first) => {
                 is_same_kind(self.action(first), action)
-                    && !is_rigged_send(self.action(first))
-                    && !self.is_eventful
+                    && !is_special_send(self.action(first))
+                    && !self.has_changed
                     && event.at.since(self.last_action) < LONG_PAUSE
             }
         };
@@ -280,6 +280,6 @@ impl<'a> Builder<'a> {
             role: Role::Context,
             zone: None,
         });
-        (self.last_action, self.is_eventful) = (event.at, false);
+        (self.last_action, self.has_changed) = (event.at, false);
     }
 }

@@ -36,30 +36,20 @@ pub fn mark(scenes: &mut Scenes, run: &Run, verdict: &Verdict, impact: &Impact, 
                 (record.acknowledged).inspect(|ack| mark(ack.event, Role::AckOfLost));
             }
         }
-        let first = verdict
-            .lost()
-            .next()
-            .and_then(|record| record.appended.last());
+        let first_lost = verdict.lost().next();
+        let first = first_lost.and_then(|record| record.appended.last());
         let drops_it = |event: &&Event| {
             matches!(event.kind, EventKind::Truncated { from, to, .. }
                 if event.cause.rule == Rule::TruncateToHw && first.is_some_and(|a| (to..from).contains(&a.offset)))
         };
-        let before_loss = |event: &&Event| {
-            verdict
-                .lost()
-                .next()
-                .and_then(|r| r.lost)
-                .is_some_and(|l| event.id < l.event)
-        };
+        let loss = first_lost.and_then(|record| record.lost);
+        let before_loss = |event: &&Event| loss.is_some_and(|loss| event.id < loss.event);
         for event in run.events.iter().take_while(before_loss).filter(drops_it) {
             mark(event.id, Role::Cause);
         }
         return;
     }
-    let last_event = |at: Millis| {
-        let instant = Instant::end_of(at);
-        run.last_event(instant).map(|event| event.id)
-    };
+    let last_event = |at| Some(run.last_event(Instant::end_of(at))?.id);
     for (part, of) in [(Part::Writes, answer.writes), (Part::Reads, answer.reads)] {
         let period = of.stop.or(of.late());
         let start = period.filter(|_| answer.severity(part) >= Severity::Warning);

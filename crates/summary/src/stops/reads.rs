@@ -94,7 +94,7 @@ fn consumer_waits(facts: Facts<'_>) -> Vec<Interval> {
                 request.start = at;
                 waits.push(request);
             }
-            // The fault came before the request, as with held messages.
+            // A late response without a fault during the request means an earlier fault, such as held messages.
             None if is_late && facts.settings().link_latency < FETCH_MARGIN => waits.push(request),
             None if end.is_none() && is_stuck(facts, broker) => waits.push(request),
             None if let Some(replica) = silent_read_replica(facts).filter(|_| end.is_none()) => {
@@ -137,7 +137,7 @@ fn silent_read_replica(facts: Facts<'_>) -> Option<BrokerId> {
     replica.filter(|id| status.frozen.contains(*id) || status.silent.contains(*id))
 }
 
-/// When something first came between the consumer and this broker during a request.
+/// The time of the first fault that could keep broker `to` from answering the consumer's request.
 fn first_fault(facts: Facts<'_>, request: &Interval, to: BrokerId) -> Option<Millis> {
     let is_fault = |event: &&Event| match event.kind {
         EventKind::BrokerStopped { broker, .. }

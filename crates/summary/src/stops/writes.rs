@@ -53,7 +53,7 @@ fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let mut acks: Vec<Millis> = acked.filter_map(|write| write.ack.as_ref()?.end).collect();
     acks.sort();
 
-    // A batch that is queued or in transit says less about the cause than a fault does.
+    // "Queued" and "in transit" explain little, so any fault at the same time takes precedence over them.
     let waits = of_waits(writes.iter().flat_map(|write| &write.ack));
     let (vague, specific): (Vec<_>, Vec<_>) = (waits.into_iter())
         .partition(|wait| matches!(wait.by, Blocker::Network | Blocker::ProducerQueue));
@@ -140,7 +140,8 @@ fn follower_faults(facts: Facts<'_>) -> Vec<Interval> {
 
 /// The parts of the followers' faults that would have stopped a send, whether or not one was made.
 fn idle_stalls(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval> {
-    // An idle follower stays in the ISR. A write would have ended that within one and a half lag limits.
+    // Without writes, a stalled follower can stay in the ISR indefinitely. A write would have had it removed within
+    // this time, so a longer stall is no stop.
     let settings = facts.settings();
     let longest = (settings.replica_lag_time_max)
         .plus(settings.lag_check_period())
@@ -164,7 +165,7 @@ fn unmet_send(facts: Facts<'_>, gap: &Gap) -> UnmetSend {
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
     let status = facts.index.at(gap.period().until());
     let has_deposed_leader = status.replaced.iter().any(|id| status.leaders.contains(id));
-    // While the controller is down, that is the blocker, whatever is wrong with the leader.
+    // The leader's status is checked too, because a controller outage hides an unresponsive leader among the blockers.
     let first = facts.index.at(gap.period().start.plus(Millis(1)));
     let is_silent = |id| first.silent.contains(id) || first.frozen.contains(id);
     if has_deposed_leader

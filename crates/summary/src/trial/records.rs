@@ -31,8 +31,8 @@ impl RecordChange {
         }
         before.iter().map(|r| r.record).find_map(|record| {
             let (old, new) = (impacts[0].record(record)?, impacts[1].record(record)?);
-            let ack = other_wait(old.ack.as_ref(), new.ack.as_ref());
-            let hidden = other_wait(old.hidden.as_ref(), new.hidden.as_ref());
+            let ack = differing_waits(old.ack.as_ref(), new.ack.as_ref());
+            let hidden = differing_waits(old.hidden.as_ref(), new.hidden.as_ref());
             (ack.map(|times| RecordChange::Ack(record, times)))
                 .or(hidden.map(|times| RecordChange::Hidden(record, times)))
         })
@@ -54,7 +54,7 @@ fn outcome(record: &RecordVerdict) -> [bool; 9] {
 }
 
 /// The durations of two waits, if both ended and they differ noticeably.
-fn other_wait(before: Option<&Wait>, after: Option<&Wait>) -> Option<[Millis; 2]> {
+fn differing_waits(before: Option<&Wait>, after: Option<&Wait>) -> Option<[Millis; 2]> {
     let (before, after) = (before?.duration()?, after?.duration()?);
     let differs = PartChange::of_durations(before, after) != PartChange::Same;
     (differs && before.0.abs_diff(after.0) >= NOTICEABLE.0).then_some([before, after])
