@@ -23,13 +23,13 @@ pub fn outcome(text: &Text, outcome: Option<&Outcome>) -> String {
         None => say!(text, LadderChecking),
         Some(Outcome::Safe) => say!(text, RungSafe),
         Some(Outcome::Violated { .. }) => say!(text, RungLoses),
-        Some(Outcome::Unknown(events)) => say!(text, RungUnknown, n = *events),
+        Some(Outcome::Unknown(events)) => say!(text, RungUnknown, n = events),
         Some(Outcome::NothingAcknowledged) => say!(text, RungNoWrites),
         Some(Outcome::DependsOn(names)) => {
             let names = Vec::from_iter(names.iter().map(|name| kafka_names::name(text, name)));
             say!(text, RungDependsOn, names = names.join(", "))
         }
-        Some(Outcome::Unsupported(reason)) => say!(text, CheckerUnsupported, reason = *reason),
+        Some(Outcome::Unsupported(reason)) => say!(text, CheckerUnsupported, reason),
     }
 }
 

@@ -9,12 +9,12 @@ use highwater_core::scenario::file::{self, File};
 use highwater_core::scenario::trace::Trace;
 use highwater_core::scenario::{Script, time};
 use highwater_core::sim::{self, json as run_json, replay};
-use highwater_i18n::answer::{self, Answer};
+use highwater_i18n::answer;
 use highwater_i18n::transcript::{Detail, transcript, verdict_text};
 use highwater_i18n::warnings::{Severity, script_warnings, warnings};
 use highwater_i18n::{Locale, Text, other_clients, prevention, say};
-use highwater_summary::Summary;
 use highwater_summary::prevention::{Prevention, PreventionJson};
+use highwater_summary::{Answer, Summary};
 use serde_json::{Value, json};
 
 use crate::error::{Error, Result};

@@ -4,8 +4,8 @@ use highwater_checker::what_if::text::{self as words, Cell, RowText};
 use highwater_checker::what_if::{self, Advice, Lagging, Report, Row, Simulated, WhatIf};
 use highwater_checker::{InvalidParameter, Outcome, Query, text as ladder_words};
 use highwater_core::scenario::Script;
-use highwater_i18n::answer::{AnswerJson, Part};
 use highwater_i18n::{Text, say};
+use highwater_summary::{AnswerJson, Part};
 use serde_json::{Value, json};
 
 use crate::error::{Error, Result};

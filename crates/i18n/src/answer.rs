@@ -5,10 +5,10 @@ use highwater_summary::answer::{Availability, Data};
 pub use highwater_summary::{Answer, AnswerJson, Limit, Part, Severity};
 use highwater_summary::{ServiceStop, UnmetSend};
 
-use crate::arg::{Arg, broker_list};
+use crate::arg::{Arg, broker_list, record_range};
 use crate::headline::{clause, sentence};
 use crate::impact::{blocker, duration};
-use crate::{Text, say};
+use crate::{Key, Text, say};
 
 /// One part of the answer in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,7 +19,7 @@ pub struct PartText {
     pub value: String,
     /// A qualification, such as "1 send failed". May be empty.
     pub note: String,
-    /// How to colour the result.
+    /// The severity, which decides the result's colour.
     pub severity: Severity,
 }
 
@@ -34,12 +34,8 @@ impl PartText {
 
     /// The part on one line, such as "Writes: stopped for 10.1 s (1 send failed)".
     pub fn line(&self, text: &Text) -> String {
-        say!(
-            text,
-            AnswerLine,
-            name = self.name,
-            value = self.full_value(text)
-        )
+        let value = self.full_value(text);
+        say!(text, AnswerLine, name = self.name, value)
     }
 }
 
@@ -63,16 +59,15 @@ pub fn part(text: &Text, answer: &Answer, part: Part) -> PartText {
 }
 
 fn join_notes(text: &Text, notes: impl IntoIterator<Item = String>) -> String {
-    let joined = (notes.into_iter()).reduce(|a, b| say!(text, AnswerNotes, a, b));
-    joined.unwrap_or_default()
+    text.join(Key::AnswerNotes, &mut notes.into_iter())
 }
 
 fn failures(text: &Text, answer: &Answer) -> Option<String> {
     (answer.failed > 0).then(|| say!(text, AnswerFailed, n = answer.failed))
 }
 
-/// A part for a table of runs. A table has no time axis and no cause line, so Writes says what the producer got, and
-/// why, in place of when a stop began. Where a copy of a lost record remains is left to the run's story.
+/// Words a part for a table of runs. A table has no time axis and no cause line, so Writes says what the producer got,
+/// and why, instead of when a stop began. Data omits the brokers that still have a lost record.
 pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     let mut words = part(text, answer, of);
     let is_lost = matches!(answer.data, Data::Lost { .. });
@@ -101,14 +96,14 @@ pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
         }
         _ => {}
     }
-    // The column's heading speaks of all writes.
+    // The column's heading is just "Writes", so the cell must say that only `acks=all` is meant.
     if answer.only_acks_all {
         words.value = say!(text, AnswerLine, name = words.name, value = words.value);
     }
     words
 }
 
-/// A part in a few words, for a cell of the grid of all settings.
+/// Words a part briefly, for a cell of the grid of all settings.
 pub fn short_line(text: &Text, answer: &Answer, of: Part) -> String {
     let words = part(text, answer, of);
     match of {
@@ -139,9 +134,9 @@ pub fn lines(text: &Text, answer: &Answer) -> Vec<String> {
 }
 
 /// A result and its notes.
-type Words = (String, Vec<String>);
+type ValueAndNotes = (String, Vec<String>);
 
-fn data(text: &Text, answer: &Answer) -> Words {
+fn data(text: &Text, answer: &Answer) -> ValueAndNotes {
     let names = Arg::RecordList;
     let (value, note) = match &answer.data {
         Data::Lost {
@@ -183,7 +178,7 @@ fn data(text: &Text, answer: &Answer) -> Words {
         Data::Incomplete => (say!(text, AnswerIncomplete), Some(say!(text, AnswerCutOff))),
         Data::Duplicated(records, copies) => (
             say!(text, AnswerDuplicated, records = names(records)),
-            (*copies > 2).then(|| say!(text, AnswerTimes, n = *copies)),
+            (*copies > 2).then(|| say!(text, AnswerTimes, n = copies)),
         ),
         Data::Reordered(records) => (say!(text, AnswerReordered, records = names(records)), None),
         Data::Skipped(records) => (say!(text, AnswerSkipped, records = names(records)), None),
@@ -209,32 +204,28 @@ fn data(text: &Text, answer: &Answer) -> Words {
     (value, Vec::from_iter(note))
 }
 
-fn copies(text: &Text, answer: &Answer) -> Words {
+fn copies(text: &Text, answer: &Answer) -> ValueAndNotes {
     let Some(copies) = answer.copies else {
         return (say!(text, AnswerNoAck), Vec::new());
     };
-    let note = answer.acks_exception.map(|(record, acks)| {
-        let record = Arg::Records {
-            first: record,
-            count: 1,
-        };
-        say!(text, AnswerCopiesAcks, record, acks)
+    let note = (answer.acks_exception).map(|(record, acks)| {
+        say!(
+            text,
+            AnswerCopiesAcks,
+            record = record_range(record, 1),
+            acks
+        )
     });
-    let value = say!(
-        text,
-        AnswerCopiesOf,
-        n = copies.fewest,
-        total = copies.replicas
-    );
-    (value, Vec::from_iter(note))
+    let (n, total) = (copies.fewest, copies.replicas);
+    (say!(text, AnswerCopiesOf, n, total), Vec::from_iter(note))
 }
 
-/// Whether only failed sends make the Writes part amber.
+/// Whether sends failed although writes never stopped or waited. The failures then come first in the Writes part.
 fn leads_with_failure(answer: &Answer) -> bool {
     answer.failed > 0 && answer.writes.delay().0 == 0
 }
 
-fn writes(text: &Text, answer: &Answer) -> Words {
+fn writes(text: &Text, answer: &Answer) -> ValueAndNotes {
     let late = answer.writes.late().map(|wait| match wait.duration() {
         Some(time) => say!(text, AnswerAcksLate, time = duration(time)),
         None => say!(text, AnswerAcksPending),
@@ -249,7 +240,7 @@ fn writes(text: &Text, answer: &Answer) -> Words {
     }
 }
 
-fn reads(text: &Text, answer: &Answer) -> Words {
+fn reads(text: &Text, answer: &Answer) -> ValueAndNotes {
     let late = answer.reads.late().map(|wait| match wait.duration() {
         Some(time) => say!(text, AnswerReadsLate, time = duration(time)),
         None => say!(text, AnswerStillHidden),
@@ -257,7 +248,12 @@ fn reads(text: &Text, answer: &Answer) -> Words {
     availability(text, answer, answer.reads, late)
 }
 
-fn availability(text: &Text, answer: &Answer, of: Availability, late: Option<String>) -> Words {
+fn availability(
+    text: &Text,
+    answer: &Answer,
+    of: Availability,
+    late: Option<String>,
+) -> ValueAndNotes {
     let Some(stop) = of.stop else {
         let value = match late {
             Some(late) => late,

@@ -1,5 +1,7 @@
 //! Message arguments, with their formatting and plural counts.
 
+use std::ops::Range;
+
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::ids::{
     BrokerEpoch, BrokerId, BrokerSet, LeaderEpoch, MetadataOffset, Millis, Offset, PartitionEpoch,
@@ -7,7 +9,6 @@ use highwater_core::kafka::ids::{
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Acks;
 
-use super::keys::slot;
 use super::{Key, Text};
 use crate::say;
 
@@ -50,10 +51,12 @@ pub enum Arg<'a> {
     Unnamed(u64),
 }
 
+/// Converts each type, and a reference to it, so that a field bound by a pattern needs no `*`.
 macro_rules! arg_from {
-    ($($from:ty => |$x:ident| $make:expr;)*) => {
-        $(impl<'a> From<&'a $from> for Arg<'a> { fn from($x: &'a $from) -> Arg<'a> { $make } })*
-    };
+    ($($from:ty => |$x:ident| $make:expr;)*) => {$(
+        impl<'a> From<&'a $from> for Arg<'a> { fn from($x: &'a $from) -> Arg<'a> { $make } }
+        impl<'a> From<&&'a $from> for Arg<'a> { fn from(x: &&'a $from) -> Arg<'a> { Arg::from(*x) } }
+    )*};
 }
 arg_from! {
     u64 => |x| Arg::Number(*x);
@@ -67,7 +70,7 @@ arg_from! {
     MetadataOffset => |x| Arg::Number(x.0);
     Millis => |x| Arg::Millis(*x);
     BrokerSet => |x| Arg::Set(x);
-    &'a BrokerSet => |x| Arg::Set(x);
+    Range<Offset> => |x| Arg::Offsets { from: x.start, end: x.end };
     Vec<BrokerId> => |x| Arg::Brokers(x);
     Node => |x| Arg::Node(*x);
     KafkaError => |x| Arg::Text(x.name());
@@ -135,17 +138,8 @@ pub fn record_names(text: &Text, numbers: &[u64]) -> String {
         return list(text, pieces.into_iter().map(|(name, _)| name).collect());
     }
     let rest: u64 = pieces.iter().skip(2).map(|(_, count)| count).sum();
-    let mut front = pieces.into_iter().take(2).map(|(name, _)| name);
-    let (a, b) = (
-        front.next().unwrap_or_default(),
-        front.next().unwrap_or_default(),
-    );
-    say!(
-        text,
-        ListOthers,
-        list = say!(text, ListMore, a, b),
-        n = rest
-    )
+    let list = say!(text, ListMore, a = pieces[0].0, b = pieces[1].0);
+    say!(text, ListOthers, list, n = rest)
 }
 
 /// Converts a set so that a message lists it as `2 and 3` instead of `{2, 3}`.
@@ -155,24 +149,12 @@ pub fn broker_list(brokers: &BrokerSet) -> Vec<BrokerId> {
 
 /// Formats replicas in assignment order, as `4,5,1`.
 pub fn assignment(replicas: &[BrokerId]) -> String {
-    replicas
-        .iter()
-        .map(BrokerId::to_string)
-        .collect::<Vec<_>>()
-        .join(",")
+    Vec::from_iter(replicas.iter().map(BrokerId::to_string)).join(",")
 }
 
 /// Brokers as `{1, 2, 3}`.
 pub fn set(brokers: &BrokerSet) -> String {
-    let mut out = String::from("{");
-    for (place, broker) in brokers.iter().enumerate() {
-        if place > 0 {
-            out.push_str(", ");
-        }
-        out.push_str(&broker.to_string());
-    }
-    out.push('}');
-    out
+    broker_set(brokers.iter())
 }
 
 impl Arg<'_> {
@@ -187,14 +169,14 @@ impl Arg<'_> {
             Arg::RecordList(numbers) => record_names(text, numbers),
             Arg::Offsets { from, end } => range("", from.0, end.0.saturating_sub(1)),
             Arg::Node(node) => match node {
-                Node::Broker(broker) => say!(text, NodeBroker, broker = *broker),
+                Node::Broker(broker) => say!(text, NodeBroker, broker),
                 Node::Controller => say!(text, NodeController),
                 Node::Producer => say!(text, NodeProducer),
                 Node::Consumer => say!(text, NodeConsumer),
             },
             Arg::Text(words) => (*words).to_owned(),
             Arg::Said(key) => text.fill(*key, &[]),
-            Arg::SomeRecords(n) => say!(text, SomeRecords, n = *n),
+            Arg::SomeRecords(n) => say!(text, SomeRecords, n),
             Arg::Unnamed(number) => format!("#{number}"),
         }
     }
@@ -215,25 +197,18 @@ impl Arg<'_> {
 
 /// Joins items as `a, b and c`.
 pub fn list(text: &Text, items: Vec<String>) -> String {
-    joined(text, items, Key::ListLast)
+    with_conjunction(text, items, Key::ListLast)
 }
 
 /// Joins alternatives as `a, b or c`.
 pub fn either(text: &Text, items: Vec<String>) -> String {
-    joined(text, items, Key::ListEither)
+    with_conjunction(text, items, Key::ListEither)
 }
 
-fn joined(text: &Text, mut items: Vec<String>, end: Key) -> String {
-    let Some(last) = items.pop() else {
-        return String::new();
-    };
-    match items.into_iter().reduce(|a, b| say!(text, ListMore, a, b)) {
-        Some(front) => text.fill(
-            end,
-            &[(slot::a, Arg::from(&front)), (slot::b, Arg::from(&last))],
-        ),
-        None => last,
-    }
+fn with_conjunction(text: &Text, mut items: Vec<String>, conjunction: Key) -> String {
+    let last = items.pop();
+    let front = (!items.is_empty()).then(|| text.join(Key::ListMore, &mut items.into_iter()));
+    text.join(conjunction, &mut front.into_iter().chain(last))
 }
 
 /// Broker ids in braces, so that a single id does not read as a count.

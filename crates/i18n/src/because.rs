@@ -27,6 +27,7 @@ use std::cell::OnceCell;
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{MessageId, SendId};
 use highwater_core::kafka::message::{Body, Message};
+use highwater_core::kafka::settings::Settings;
 use highwater_core::sim::Run;
 
 use super::{Arg, Text};
@@ -48,14 +49,14 @@ pub fn because(text: &Text, run: &Run, event: &Event) -> Sentence {
 
 /// The record numbers that one produce call sends.
 #[derive(Clone, Copy, Debug)]
-struct Call {
+struct SentRecords {
     first: u64,
     count: u64,
 }
 
 /// Collects the records of each produce call in a run, indexed by [`SendId`].
-fn calls(run: &Run) -> Vec<Option<Call>> {
-    let mut calls: Vec<Option<Call>> = Vec::new();
+fn calls(run: &Run) -> Vec<Option<SentRecords>> {
+    let mut calls: Vec<Option<SentRecords>> = Vec::new();
     for event in &run.events {
         if let EventKind::ProduceCalled {
             send,
@@ -70,7 +71,7 @@ fn calls(run: &Run) -> Vec<Option<Call>> {
                 calls.resize(index + 1, None);
             }
             if let Some(slot) = calls.get_mut(index) {
-                *slot = Some(Call {
+                *slot = Some(SentRecords {
                     first: first_record,
                     count,
                 });
@@ -86,7 +87,7 @@ pub struct Narrator<'a> {
     text: &'a Text,
     run: &'a Run,
     /// Indexed by [`SendId`]. Built lazily, because it takes a pass over all events and most captions do not need it.
-    calls: OnceCell<Vec<Option<Call>>>,
+    calls: OnceCell<Vec<Option<SentRecords>>>,
 }
 
 impl<'a> Narrator<'a> {
@@ -101,14 +102,9 @@ impl<'a> Narrator<'a> {
         self.text
     }
 
-    /// Describes an event without explaining it.
-    pub fn caption(&self, event: &Event) -> String {
-        self.what(event)
-    }
-
     /// Describes an event and the rule that caused it.
     pub fn because(&self, event: &Event) -> Sentence {
-        let what = self.what(event);
+        let what = self.caption(event);
         let text = match self.why(event) {
             Some(why) => say!(self.text, Sentences, a = what, b = why),
             None => what,
@@ -117,6 +113,10 @@ impl<'a> Narrator<'a> {
             text,
             links: links::of(event),
         }
+    }
+
+    fn settings(&self) -> &'a Settings {
+        &self.run.scenario.settings
     }
 
     /// The records of a produce call.
@@ -130,16 +130,13 @@ impl<'a> Narrator<'a> {
         }
     }
 
-    fn call(&self, send: SendId) -> Option<Call> {
+    fn call(&self, send: SendId) -> Option<SentRecords> {
         let calls = self.calls.get_or_init(|| calls(self.run));
         calls.get(send.0 as usize).copied().flatten()
     }
 
     fn message(&self, id: MessageId) -> Option<&'a Message> {
-        self.run
-            .messages
-            .get(id.0 as usize)
-            .map(|record| record.message.as_ref())
+        Some(self.run.messages.get(id.0 as usize)?.message.as_ref())
     }
 
     fn body(&self, id: MessageId) -> Option<&'a Body> {

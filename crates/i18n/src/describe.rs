@@ -5,11 +5,10 @@ use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::{Impact, RecordVerdict};
 
-use super::Text;
 use super::arg::record_range;
 use super::because::value;
 pub use super::step::{outcome, step_of_run, step_words, steps};
-use crate::say;
+use crate::{Key, Text, say};
 
 /// Formats a config value. Booleans stay `true` and `false` in every language.
 pub fn config_value(text: &Text, of: &Value) -> String {
@@ -22,19 +21,9 @@ pub fn config_value(text: &Text, of: &Value) -> String {
 /// One record's facts in a line: `m3: sent at 522 ms, acknowledged at 524 ms, never committed, lost at 5.53 s`.
 pub fn record_line(text: &Text, record: &RecordVerdict, impact: &Impact) -> String {
     let facts = record_facts(text, record, impact);
-    let mut joined: Option<String> = None;
-    for fact in facts {
-        joined = Some(match joined {
-            None => fact,
-            Some(front) => say!(text, ListMore, a = front, b = fact),
-        });
-    }
-    say!(
-        text,
-        RecordLine,
-        records = record_range(record.record, 1),
-        facts = joined.unwrap_or_default(),
-    )
+    let facts = text.join(Key::ListMore, &mut facts.into_iter());
+    let records = record_range(record.record, 1);
+    say!(text, RecordLine, records, facts)
 }
 
 /// Short phrases for a record's history, from its send to its final state.

@@ -28,7 +28,7 @@ pub fn blocker(text: &Text, blocker: &Blocker) -> String {
         Blocker::Followers(_) if brokers.is_empty() => say!(text, BlockerHw),
         Blocker::Followers(_) => say!(text, BlockerFollowers, brokers),
         Blocker::OpenTransaction { transaction, .. } => {
-            say!(text, BlockerTransaction, n = *transaction)
+            say!(text, BlockerTransaction, n = transaction)
         }
         Blocker::FollowerHw(_) => say!(text, BlockerFollowerHw, broker = brokers),
         Blocker::FetchWait(_) => say!(text, BlockerFetchWait, broker = brokers),

@@ -38,7 +38,8 @@ pub fn name(text: &Text, name: &str) -> String {
     }
 }
 
-/// The label of a field that holds a script's value for a setting. ELR's is `on` or `off`, not its feature's version.
+/// The label of a form field for a setting. ELR keeps its short name, because the field takes `on` or `off` and not a
+/// feature version.
 pub fn label(text: &Text, script_name: &str) -> String {
     match script_name {
         ELR => "ELR".to_owned(),
@@ -59,7 +60,7 @@ pub fn setting(text: &Text, script_name: &str, value: &str) -> String {
         ("client", _) => Client::from_id(value)
             .map_or(value, |client| client.name())
             .to_owned(),
-        // Kafka's `broker.rack` is one name on each broker, and would take the script's list for a single rack.
+        // On Kafka, `broker.rack` is one name per broker, so the script's list must not look like a value to paste.
         ("broker.rack", _) => format!("{} {value}", say!(text, KafkaNameRacks)),
         ("replication.factor" | "replicas" | "brokers" | "voters", _) => format!("{name} {value}"),
         _ => format!("{name}={value}"),

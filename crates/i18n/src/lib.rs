@@ -35,6 +35,7 @@ pub use catalogue::{Catalogue, CatalogueError};
 pub use keys::Key;
 pub use locale::Locale;
 
+use keys::slot;
 use template::{Form, Piece};
 
 /// A language with its messages.
@@ -88,11 +89,7 @@ impl Text {
                     .find(|(slot, _)| keys::SLOTS.get(usize::from(*slot)) == Some(&name))
                 {
                     Some((_, arg)) => self.write_slot(&mut out, arg, form),
-                    None => {
-                        out.push('{');
-                        out.push_str(name);
-                        out.push('}');
-                    }
+                    None => out.extend(["{", name, "}"]),
                 },
             }
             rest = left;
@@ -105,8 +102,15 @@ impl Text {
 
     /// Joins sentences with the language's separator.
     pub fn sentences(&self, all: impl IntoIterator<Item = String>) -> String {
-        let both = |a: String, b| crate::say!(self, Sentences, a, b);
-        all.into_iter().reduce(both).unwrap_or_default()
+        self.join(Key::Sentences, &mut all.into_iter())
+    }
+
+    /// Joins items with a message that has the placeholders `a` and `b`. It is not generic, to keep the download small.
+    pub(crate) fn join(&self, pair: Key, items: &mut dyn Iterator<Item = String>) -> String {
+        let both = |a: String, b: String| {
+            self.fill(pair, &[(slot::a, Arg::Text(&a)), (slot::b, Arg::Text(&b))])
+        };
+        items.reduce(both).unwrap_or_default()
     }
 
     fn write_slot(&self, out: &mut String, arg: &Arg<'_>, form: Form<'_>) {

@@ -9,36 +9,16 @@ use crate::say;
 
 /// Describes a script error: its position, what was found, what was expected, and a suggested fix.
 pub fn mistake(text: &Text, error: &ScriptError) -> String {
+    let (line, column, found) = (error.line, error.column, quoted(&error.found));
     let expected = expected(text, &error.expected);
     let said = if let Some(setting) = error.expected.unmodelled(&error.found) {
-        let problem = say!(
-            text,
-            ScriptUnmodelled,
-            line = error.line,
-            column = error.column,
-            name = quoted(&error.found)
-        );
-        let lesson = setting
-            .lesson
-            .map(|slug| say!(text, ScriptSeeLesson, name = slug));
+        let problem = say!(text, ScriptUnmodelled, line, column, name = found);
+        let lesson = setting.lesson.map(|name| say!(text, ScriptSeeLesson, name));
         text.sentences(std::iter::once(problem).chain(lesson))
     } else if error.found.is_empty() {
-        say!(
-            text,
-            ScriptMissing,
-            line = error.line,
-            column = error.column,
-            expected
-        )
+        say!(text, ScriptMissing, line, column, expected)
     } else {
-        say!(
-            text,
-            ScriptMistake,
-            line = error.line,
-            column = error.column,
-            found = quoted(&error.found),
-            expected,
-        )
+        say!(text, ScriptMistake, line, column, found, expected)
     };
     let said = if error.path.is_empty() {
         said
@@ -68,35 +48,29 @@ pub fn expected(text: &Text, expected: &Expected) -> String {
         Expected::NameAndValue => say!(text, ExpectNameAndValue),
         Expected::OneOf(words) => alternatives(text, words),
         Expected::Words(words) => alternatives(text, words),
-        Expected::Argument(name) => say!(text, ExpectArgument, name = *name),
-        Expected::Number { min, max } => say!(text, ExpectNumber, min = *min, max = *max),
-        Expected::Time { min, max } => say!(text, ExpectTime, min = *min, max = *max),
+        Expected::Argument(name) => say!(text, ExpectArgument, name),
+        Expected::Number { min, max } => say!(text, ExpectNumber, min, max),
+        Expected::Time { min, max } => say!(text, ExpectTime, min, max),
         Expected::Name => say!(text, ExpectName),
         Expected::Title => say!(text, ExpectTitle),
         Expected::KafkaVersion => say!(text, ExpectKafkaVersion),
         Expected::EndOfLine => say!(text, ExpectEndOfLine),
         Expected::ClosingQuote => say!(text, ExpectClosingQuote),
         Expected::Utf8 => "UTF-8".to_owned(),
-        Expected::Json(kind) => say!(text, ExpectJson, kind = *kind),
-        Expected::JsonSyntax(words) => say!(text, ExpectJsonSyntax, words = words.clone()),
+        Expected::Json(kind) => say!(text, ExpectJson, kind),
+        Expected::JsonSyntax(words) => say!(text, ExpectJsonSyntax, words),
         Expected::AtMost { what, max } => match what {
-            Counted::Bytes => say!(text, ExpectBytes, n = *max),
-            Counted::Steps => say!(text, ExpectSteps, n = *max),
-            Counted::Records => say!(text, ExpectRecords, n = *max),
-            Counted::Characters => say!(text, ExpectCharacters, n = *max),
+            Counted::Bytes => say!(text, ExpectBytes, n = max),
+            Counted::Steps => say!(text, ExpectSteps, n = max),
+            Counted::Records => say!(text, ExpectRecords, n = max),
+            Counted::Characters => say!(text, ExpectCharacters, n = max),
             Counted::Duration => say!(text, ExpectDuration, wait = Millis(*max)),
         },
-        other => expected_broker(text, other).unwrap_or_else(|| expected_in_context(text, other)),
-    }
-}
-
-fn expected_broker(text: &Text, expected: &Expected) -> Option<String> {
-    Some(match expected {
         Expected::NumberWithoutComma => say!(text, ExpectNoComma),
         Expected::BrokerId => say!(text, ExpectBrokerId),
-        Expected::BrokerList { min, max } => say!(text, ExpectBrokerList, min = *min, max = *max),
+        Expected::BrokerList { min, max } => say!(text, ExpectBrokerList, min, max),
         Expected::Node => say!(text, ExpectNode),
-        Expected::BrokerOr(word) => say!(text, ExpectBrokerOr, word = *word),
+        Expected::BrokerOr(word) => say!(text, ExpectBrokerOr, word),
         Expected::Racks => say!(text, ExpectRacks),
         Expected::Rack => say!(text, ExpectRack),
         Expected::TwoNodes => say!(text, ExpectTwoNodes),
@@ -106,17 +80,11 @@ fn expected_broker(text: &Text, expected: &Expected) -> Option<String> {
         Expected::ReplicaOf(brokers) => {
             say!(text, ExpectReplicaOf, brokers = alternatives(text, brokers))
         }
-        Expected::AllReplicas(brokers) => say!(text, ExpectAllReplicas, brokers = brokers.clone()),
+        Expected::AllReplicas(brokers) => say!(text, ExpectAllReplicas, brokers),
         Expected::LeaderInIsr => say!(text, ExpectLeaderInIsr),
         Expected::NotInIsr => say!(text, ExpectNotInIsr),
         Expected::Down => say!(text, ExpectDown),
-        _ => return None,
-    })
-}
 
-/// Returns the phrase after "expected" in an error message, for errors that depend on earlier lines of the script.
-fn expected_in_context(text: &Text, expected: &Expected) -> String {
-    match expected {
         Expected::LogRanges => say!(text, ExpectLogRanges),
         Expected::EpochStarts => say!(text, ExpectEpochStarts),
         Expected::EarlierCall(names) if names.is_empty() => say!(text, ExpectNoCall),
@@ -124,14 +92,13 @@ fn expected_in_context(text: &Text, expected: &Expected) -> String {
             say!(text, ExpectEarlierCall, names = alternatives(text, names))
         }
         Expected::UnusedName => say!(text, ExpectUnusedName),
-        Expected::SameRecords(count) => say!(text, ExpectSameRecords, n = *count),
+        Expected::SameRecords(count) => say!(text, ExpectSameRecords, n = count),
         Expected::Once => say!(text, ExpectOnce),
         Expected::BeforeSteps => say!(text, ExpectBeforeSteps),
         Expected::AfterStart => say!(text, ExpectAfterStart),
-        Expected::NotBefore(instant) => say!(text, ExpectNotBefore, time = *instant),
-        Expected::OffsetUpTo(max) => say!(text, ExpectOffsetUpTo, offset = *max),
-        Expected::EpochUpTo(max) => say!(text, ExpectEpochUpTo, epoch = *max),
-        _ => String::new(),
+        Expected::NotBefore(instant) => say!(text, ExpectNotBefore, time = instant),
+        Expected::OffsetUpTo(max) => say!(text, ExpectOffsetUpTo, offset = max),
+        Expected::EpochUpTo(max) => say!(text, ExpectEpochUpTo, epoch = max),
     }
 }
 

@@ -1,4 +1,4 @@
-//! What a run cannot show about a client library other than the Java one. `docs/clients.md` names the sources.
+//! Notes on how a client library other than the Java one would act differently. `docs/clients.md` names the sources.
 
 use highwater_core::clients::{Client, UNLIMITED_RETRIES};
 use highwater_core::kafka::cause::Rule;

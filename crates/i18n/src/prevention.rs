@@ -5,7 +5,7 @@ use highwater_summary::answer::Data;
 use highwater_summary::prevention::{ChangeCost, Harm, Prevention, Remedy, Slowdown, Traffic};
 use highwater_summary::trial::RecordChange;
 
-use crate::arg::{Arg, list};
+use crate::arg::{Arg, list, record_range};
 use crate::impact::duration;
 use crate::{Key, Text, kafka_names, say};
 
@@ -22,7 +22,7 @@ pub fn setting(text: &Text, name: &str, value: &str) -> String {
     }
 }
 
-/// The settings that a remedy changes.
+/// Lists the settings that a remedy changes.
 pub fn change(text: &Text, remedy: &Remedy) -> String {
     let each = |(name, value)| match name {
         // Any number of retries allows idempotence, and "retries=1" would read as advice to lower them.
@@ -40,7 +40,7 @@ pub fn price(text: &Text, remedy: &Remedy) -> String {
     say!(text, AnswerWithNote, value = "", note)
 }
 
-/// Says that no change helps, or that the search ran out of work. `None` if the remedies are all there is to say.
+/// Says that no change helps, or that the search reached its limit. `None` if it found every remedy.
 pub fn shortfall(text: &Text, prevention: &Prevention) -> Option<String> {
     match (prevention.remedies.is_empty(), prevention.is_complete) {
         (true, true) => Some(say!(text, PreventionNone)),
@@ -98,25 +98,16 @@ pub fn prevented(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
 
 /// Says how a record fares differently although the answer is the same.
 pub fn record_change(text: &Text, change: RecordChange) -> String {
-    let name = |first| Arg::Records { first, count: 1 };
-    let compared = |times| instead_of(text, times);
     match change {
-        RecordChange::Outcome(record) => say!(text, RemarkOutcome, record = name(record)),
-        RecordChange::Ack(record, times) => {
-            say!(
-                text,
-                RemarkAck,
-                record = name(record),
-                time = compared(times)
-            )
+        RecordChange::Outcome(record) => {
+            say!(text, RemarkOutcome, record = record_range(record, 1))
         }
-        RecordChange::Hidden(record, times) => {
-            say!(
-                text,
-                RemarkHidden,
-                record = name(record),
-                time = compared(times)
-            )
+        RecordChange::Ack(record, times) | RecordChange::Hidden(record, times) => {
+            let (record, time) = (record_range(record, 1), instead_of(text, times));
+            match change {
+                RecordChange::Ack(..) => say!(text, RemarkAck, record, time),
+                _ => say!(text, RemarkHidden, record, time),
+            }
         }
     }
 }
@@ -141,15 +132,13 @@ fn cost(text: &Text, cost: &ChangeCost) -> String {
             records,
             initial: 0,
             ..
-        }) => {
-            say!(text, CostLost, records = names(records))
-        }
+        }) => say!(text, CostLost, records = names(records)),
         ChangeCost::Data(Data::MarkerLost { .. }) => say!(text, CostMarkerLost),
         ChangeCost::Data(_) => say!(text, CostLostCommitted),
         ChangeCost::Slower(traffic, how) => slowdown(text, *traffic, *how),
         ChangeCost::Risk => say!(text, CostRisk),
         ChangeCost::Hidden => say!(text, CostHidden),
-        ChangeCost::FailedSends(count) => say!(text, CostFailed, n = *count),
+        ChangeCost::FailedSends(count) => say!(text, CostFailed, n = count),
         ChangeCost::FewerCopies(copies) => say!(text, CostCopies, n = copies.fewest),
     }
 }

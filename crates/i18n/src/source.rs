@@ -2,7 +2,6 @@
 //! invalid entry fails the build with its key and file.
 
 use std::collections::BTreeSet;
-use std::fmt::Write as _;
 
 use super::template::{self, Form, Piece};
 
@@ -201,71 +200,49 @@ pub fn compare(english: &Source, other: &Source) -> Vec<String> {
 
 /// The catalogue that the app embeds: one English message per line, in key order, without the keys.
 pub fn messages(english: &Source) -> String {
-    let mut out = String::new();
-    for entry in &english.entries {
-        out.push_str(&entry.message);
-        out.push('\n');
-    }
-    out
+    let entries = english.entries.iter();
+    entries.flat_map(|entry| [&entry.message, "\n"]).collect()
 }
 
 /// Generates the `Key` enum, and for each key a struct with one field per placeholder. The structs let the compiler
 /// check `say!` calls.
 pub fn keys(english: &Source) -> String {
-    let mut out = String::new();
-    let _ = writeln!(
-        out,
-        "/// A message by name.\n#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]\npub enum Key {{"
-    );
-    for entry in &english.entries {
-        let _ = writeln!(out, "    /// {}\n    {},", doc(&entry.message), entry.key);
+    let [mut variants, mut all, mut structs, mut numbers] = [const { String::new() }; 4];
+    let mut names = BTreeSet::new();
+    for Entry { key, message, .. } in &english.entries {
+        let (doc, slots) = (doc(message), slots(message, false));
+        let fields = String::from_iter(slots.iter().map(|name| format!("pub {name}: (), ")));
+        variants += &format!("/// {doc}\n{key},\n");
+        all += &format!("Key::{key},\n");
+        structs += &format!("/// {doc}\npub struct {key} {{ {fields}}}\n");
+        names.extend(slots);
     }
-    let _ = writeln!(
-        out,
-        "}}\n\nimpl Key {{\n    /// Every key in the order of the files.\n    pub const ALL: &'static [Key] = &["
-    );
-    for entry in &english.entries {
-        let _ = writeln!(out, "        Key::{},", entry.key);
+    let names = Vec::from_iter(names);
+    for (number, name) in names.iter().enumerate() {
+        numbers += &format!("pub const {name}: u16 = {number};\n");
     }
-    let _ = writeln!(
-        out,
-        "    ];\n}}\n\n/// The slots of each message.\npub mod args {{"
-    );
-    for entry in &english.entries {
-        let _ = writeln!(
-            out,
-            "    /// {}\n    pub struct {} {{",
-            doc(&entry.message),
-            entry.key
-        );
-        for name in slots(&entry.message, false) {
-            let _ = writeln!(out, "        /// A slot.\n        pub {name}: (),");
-        }
-        let _ = writeln!(out, "    }}");
-    }
-    let _ = writeln!(out, "}}\n");
-    let names: BTreeSet<String> = english
-        .entries
-        .iter()
-        .flat_map(|e| slots(&e.message, false))
-        .collect();
-    let list: Vec<&String> = names.iter().collect();
-    let _ = writeln!(
-        out,
-        "/// The names of all slots; a number in [`slot`] is an index into this list.\npub const SLOTS: &[&str] = &{list:?};\n"
-    );
-    let _ = writeln!(
-        out,
-        "/// The numbers of the slots.\n#[allow(non_upper_case_globals, reason = \"they are named as in the messages\")]\npub mod slot {{"
-    );
-    for (place, name) in names.iter().enumerate() {
-        let _ = writeln!(
-            out,
-            "    /// `{name}`\n    pub const {name}: u16 = {place};"
-        );
-    }
-    let _ = writeln!(out, "}}\n");
-    out
+    format!(
+        r#"/// A message by name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Key {{ {variants} }}
+
+impl Key {{
+    /// Every key in the order of the files.
+    pub const ALL: &'static [Key] = &[{all}];
+}}
+
+/// The slots of each message.
+#[allow(missing_docs, reason = "each field is a slot of the message")]
+pub mod args {{ {structs} }}
+
+/// The names of all slots; a number in [`slot`] is an index into this list.
+pub const SLOTS: &[&str] = &{names:?};
+
+/// The numbers of the slots.
+#[allow(missing_docs, non_upper_case_globals, reason = "they are named as in the messages")]
+pub mod slot {{ {numbers} }}
+"#
+    )
 }
 
 fn doc(message: &str) -> String {
@@ -365,11 +342,11 @@ mod tests {
     fn the_table_has_the_keys_and_their_slots() {
         let table = keys(&english());
         for part in [
-            "    Moved,\n",
-            "    Gone,\n",
-            "        pub hw: (),",
-            "        pub names: (),",
-            "    pub const hw: u16 = 0;",
+            "\nMoved,\n",
+            "Key::Gone,",
+            "pub struct Moved { pub hw: (), }",
+            "pub names: (),",
+            "pub const hw: u16 = 0;",
         ] {
             assert!(table.contains(part), "{part} in {table}");
         }

@@ -55,60 +55,123 @@ fn new_records(step: &Step) -> u64 {
 pub fn step_words(text: &Text, action: &Action, records: Option<(u64, u64)>) -> String {
     match action {
         Action::Produce(call) => produce(text, call, records),
-        Action::Freeze(broker) => say!(text, StepFreeze, broker = *broker),
-        Action::Thaw(broker) => say!(text, StepThaw, broker = *broker),
-        Action::Wipe(broker) => say!(text, StepWipe, broker = *broker),
-        Action::Blackhole(broker) => say!(text, StepBlackhole, broker = *broker),
+        Action::Freeze(broker) => say!(text, StepFreeze, broker),
+        Action::Thaw(broker) => say!(text, StepThaw, broker),
+        Action::Wipe(broker) => say!(text, StepWipe, broker),
+        Action::Blackhole(broker) => say!(text, StepBlackhole, broker),
         Action::Reassign(target) => say!(text, StepReassign, replicas = assignment(target)),
         Action::CancelReassignment => say!(text, StepCancelReassignment),
-        Action::Retention(offset) => say!(text, StepRetention, offset = *offset),
-        Action::Fetch { .. }
-        | Action::PauseFetch(_)
-        | Action::ResumeFetch(_)
-        | Action::SlowFetch { .. }
-        | Action::LimitFetch { .. }
-        | Action::CatchUp(_) => fetching(text, action),
-        Action::Stop(_)
-        | Action::Kill(_)
-        | Action::PowerLoss { .. }
-        | Action::Start { .. }
-        | Action::Bounce { .. }
-        | Action::KillController
-        | Action::StartController => processes(text, action),
-        Action::Isolate(_)
-        | Action::Heal(_)
-        | Action::HealAll
-        | Action::CutController(_)
-        | Action::HealController(_)
-        | Action::Cut(..)
-        | Action::HealLink(..)
-        | Action::Slow { .. }
-        | Action::Hold { .. }
-        | Action::Release { .. }
-        | Action::LoseNext { .. } => links(text, action),
-        Action::HoldAlterPartition(_)
-        | Action::ReleaseAlterPartition(_)
-        | Action::LoseAlterPartitionResponse(_)
-        | Action::Fence(_)
-        | Action::Unfence(_)
-        | Action::HoldMetadata(_)
-        | Action::DeliverMetadata { .. }
-        | Action::Elect(_)
-        | Action::SetConfig(_)
-        | Action::ProposeIsr(_)
-        | Action::IsrCheck(_) => controller(text, action),
-        Action::Consume { .. }
-        | Action::ListOffset { .. }
-        | Action::EpochEnd { .. }
-        | Action::RestartConsumer { .. }
-        | Action::TransactionBegin
-        | Action::TransactionEnd { .. }
-        | Action::AwaitFenced(_)
-        | Action::AwaitUnfenced(_)
-        | Action::AwaitIsr(_)
-        | Action::AwaitAck(_)
-        | Action::Wait(_)
-        | Action::Check => clients(text, action),
+        Action::Retention(offset) => say!(text, StepRetention, offset),
+        Action::Fetch {
+            broker,
+            rounds,
+            lose_response: false,
+        } => say!(text, StepFetch, n = rounds, broker),
+        Action::Fetch { broker, rounds, .. } => say!(text, StepFetchLost, n = rounds, broker),
+        Action::PauseFetch(broker) => say!(text, StepPauseFetch, broker),
+        Action::ResumeFetch(broker) => say!(text, StepResumeFetch, broker),
+        Action::SlowFetch { broker, delay } => say!(text, StepSlowFetch, broker, delay),
+        Action::LimitFetch {
+            broker,
+            records: Some(n),
+        } => say!(text, StepLimitFetch, broker, n),
+        Action::LimitFetch { broker, .. } => say!(text, StepUnlimitFetch, broker),
+        Action::CatchUp(broker) => say!(text, StepCatchUp, broker),
+
+        Action::Stop(broker) => say!(text, StepStop, broker),
+        Action::Kill(broker) => say!(text, StepKill, broker),
+        Action::PowerLoss { broker, keep } => say!(text, StepPowerLoss, broker, keep),
+        Action::Start { broker, clean, .. } => match clean {
+            None => say!(text, StepStart, broker),
+            Some(true) => say!(text, StepStartClean, broker),
+            Some(false) => say!(text, StepStartUnclean, broker),
+        },
+        Action::Bounce { broker, keep } => match keep {
+            None => say!(text, StepBounce, broker),
+            Some(keep) => say!(text, StepBounceKeep, broker, keep),
+        },
+        Action::KillController => say!(text, StepKillController),
+        Action::StartController => say!(text, StepStartController),
+
+        Action::Isolate(broker) => say!(text, StepIsolate, broker),
+        Action::Heal(broker) => say!(text, StepHeal, broker),
+        Action::HealAll => say!(text, StepHealAll),
+        Action::CutController(broker) => say!(text, StepCutController, broker),
+        Action::HealController(broker) => say!(text, StepHealController, broker),
+        &Action::CONTROLLER_FAILOVER => say!(text, StepFailover),
+        &Action::CONTROLLER_RETURN => say!(text, StepControllerReturn),
+        Action::Cut(from, to) => say!(text, StepCut, from, to),
+        Action::HealLink(from, to) => say!(text, StepHealLink, from, to),
+        Action::Slow { from, to, latency } => say!(text, StepSlow, from, to, latency),
+        Action::Hold { from, to } => say!(text, StepHold, from, to),
+        Action::Release {
+            from,
+            to,
+            count: None,
+        } => say!(text, StepRelease, from, to),
+        Action::Release {
+            from,
+            to,
+            count: Some(n),
+        } => say!(text, StepReleaseSome, n, from, to),
+        Action::LoseNext { from, to } => say!(text, StepLoseNext, from, to),
+
+        Action::HoldAlterPartition(broker) => say!(text, StepHoldAlter, broker),
+        Action::ReleaseAlterPartition(broker) => say!(text, StepReleaseAlter, broker),
+        Action::LoseAlterPartitionResponse(broker) => say!(text, StepLoseAlter, broker),
+        Action::Fence(broker) => say!(text, StepFence, broker),
+        Action::Unfence(broker) => say!(text, StepUnfence, broker),
+        Action::HoldMetadata(broker) => say!(text, StepHoldMetadata, broker),
+        Action::DeliverMetadata {
+            broker,
+            count: None,
+        } => say!(text, StepDeliverMetadata, broker),
+        Action::DeliverMetadata {
+            broker,
+            count: Some(n),
+        } => say!(text, StepDeliverSome, broker, n),
+        Action::Elect(ElectionKind::Preferred) => say!(text, StepElectPreferred),
+        Action::Elect(ElectionKind::Unclean) => say!(text, StepElectUnclean),
+        Action::Elect(ElectionKind::Named(broker)) => say!(text, StepElectNamed, broker),
+        Action::SetConfig(ConfigChange::MinInsyncReplicas(n)) => {
+            say!(text, StepSetConfig, name = "min.insync.replicas", value = n)
+        }
+        Action::SetConfig(ConfigChange::UncleanLeaderElection(on)) => say!(
+            text,
+            StepSetConfig,
+            name = "unclean.leader.election.enable",
+            value = if *on { "true" } else { "false" },
+        ),
+        Action::ProposeIsr(isr) => say!(text, StepProposeIsr, isr),
+        Action::IsrCheck(broker) => say!(text, StepIsrCheck, broker),
+
+        Action::Consume {
+            offset, from: None, ..
+        } => say!(text, StepConsume, offset),
+        Action::Consume {
+            offset,
+            from: Some(broker),
+            ..
+        } => say!(text, StepConsumeFrom, offset, broker),
+        Action::ListOffset { .. } => say!(text, StepListOffset),
+        Action::EpochEnd { epoch, .. } => say!(text, StepEpochEnd, epoch),
+        Action::RestartConsumer {
+            offset,
+            epoch: None,
+        } => say!(text, StepRestartConsumer, offset),
+        Action::RestartConsumer {
+            offset,
+            epoch: Some(epoch),
+        } => say!(text, StepRestartConsumerEpoch, offset, epoch),
+        Action::TransactionBegin => say!(text, StepTransactionBegin),
+        Action::TransactionEnd { commit: true } => say!(text, StepCommit),
+        Action::TransactionEnd { commit: false } => say!(text, StepAbort),
+        Action::AwaitFenced(broker) => say!(text, StepAwaitFenced, broker),
+        Action::AwaitUnfenced(broker) => say!(text, StepAwaitUnfenced, broker),
+        Action::AwaitIsr(isr) => say!(text, StepAwaitIsr, isr),
+        Action::AwaitAck(name) => say!(text, StepAwaitAck, name),
+        Action::Wait(wait) => say!(text, StepWait, wait),
+        Action::Check => say!(text, StepCheck),
     }
 }
 
@@ -121,13 +184,11 @@ fn produce(text: &Text, call: &Produce, records: Option<(u64, u64)>) -> String {
         None => Arg::SomeRecords(call.records),
     };
     let mut words = match (&call.retry_of, call.to, call.acks) {
-        (Some(name), _, _) => say!(text, StepRetry, name = name.clone()),
+        (Some(name), _, _) => say!(text, StepRetry, name),
         (None, None, None) => say!(text, StepProduce, records),
         (None, Some(broker), None) => say!(text, StepProduceTo, records, broker),
         (None, None, Some(acks)) => say!(text, StepProduceAcks, records, acks),
-        (None, Some(broker), Some(acks)) => {
-            say!(text, StepProduceToAcks, records, broker, acks)
-        }
+        (None, Some(broker), Some(acks)) => say!(text, StepProduceToAcks, records, broker, acks),
     };
     if call.transactional {
         words = say!(text, StepTransactional, step = words);
@@ -141,166 +202,12 @@ fn produce(text: &Text, call: &Produce, records: Option<(u64, u64)>) -> String {
     words
 }
 
-fn fetching(text: &Text, action: &Action) -> String {
-    match action {
-        Action::Fetch {
-            broker,
-            rounds,
-            lose_response: false,
-        } => say!(text, StepFetch, n = *rounds, broker = *broker),
-        Action::Fetch { broker, rounds, .. } => {
-            say!(text, StepFetchLost, n = *rounds, broker = *broker)
-        }
-        Action::PauseFetch(broker) => say!(text, StepPauseFetch, broker = *broker),
-        Action::ResumeFetch(broker) => say!(text, StepResumeFetch, broker = *broker),
-        Action::SlowFetch { broker, delay } => {
-            say!(text, StepSlowFetch, broker = *broker, delay = *delay)
-        }
-        Action::LimitFetch {
-            broker,
-            records: Some(n),
-        } => say!(text, StepLimitFetch, broker = *broker, n = *n),
-        Action::LimitFetch { broker, .. } => say!(text, StepUnlimitFetch, broker = *broker),
-        Action::CatchUp(broker) => say!(text, StepCatchUp, broker = *broker),
-        _ => String::new(),
-    }
-}
-
-fn processes(text: &Text, action: &Action) -> String {
-    match action {
-        Action::Stop(broker) => say!(text, StepStop, broker = *broker),
-        Action::Kill(broker) => say!(text, StepKill, broker = *broker),
-        Action::PowerLoss { broker, keep } => {
-            say!(text, StepPowerLoss, broker = *broker, keep = *keep)
-        }
-        Action::Start { broker, clean, .. } => match clean {
-            None => say!(text, StepStart, broker = *broker),
-            Some(true) => say!(text, StepStartClean, broker = *broker),
-            Some(false) => say!(text, StepStartUnclean, broker = *broker),
-        },
-        Action::Bounce { broker, keep } => match keep {
-            None => say!(text, StepBounce, broker = *broker),
-            Some(keep) => say!(text, StepBounceKeep, broker = *broker, keep = *keep),
-        },
-        Action::KillController => say!(text, StepKillController),
-        Action::StartController => say!(text, StepStartController),
-        _ => String::new(),
-    }
-}
-
-fn links(text: &Text, action: &Action) -> String {
-    match action {
-        Action::Isolate(broker) => say!(text, StepIsolate, broker = *broker),
-        Action::Heal(broker) => say!(text, StepHeal, broker = *broker),
-        Action::HealAll => say!(text, StepHealAll),
-        Action::CutController(broker) => say!(text, StepCutController, broker = *broker),
-        Action::HealController(broker) => say!(text, StepHealController, broker = *broker),
-        &Action::CONTROLLER_FAILOVER => say!(text, StepFailover),
-        &Action::CONTROLLER_RETURN => say!(text, StepControllerReturn),
-        Action::Cut(from, to) => say!(text, StepCut, from = *from, to = *to),
-        Action::HealLink(from, to) => say!(text, StepHealLink, from = *from, to = *to),
-        Action::Slow { from, to, latency } => {
-            say!(text, StepSlow, from = *from, to = *to, latency = *latency)
-        }
-        Action::Hold { from, to } => say!(text, StepHold, from = *from, to = *to),
-        Action::Release {
-            from,
-            to,
-            count: None,
-        } => say!(text, StepRelease, from = *from, to = *to),
-        Action::Release {
-            from,
-            to,
-            count: Some(n),
-        } => say!(text, StepReleaseSome, n = *n, from = *from, to = *to),
-        Action::LoseNext { from, to } => say!(text, StepLoseNext, from = *from, to = *to),
-        _ => String::new(),
-    }
-}
-
-fn controller(text: &Text, action: &Action) -> String {
-    match action {
-        Action::HoldAlterPartition(broker) => say!(text, StepHoldAlter, broker = *broker),
-        Action::ReleaseAlterPartition(broker) => say!(text, StepReleaseAlter, broker = *broker),
-        Action::LoseAlterPartitionResponse(broker) => say!(text, StepLoseAlter, broker = *broker),
-        Action::Fence(broker) => say!(text, StepFence, broker = *broker),
-        Action::Unfence(broker) => say!(text, StepUnfence, broker = *broker),
-        Action::HoldMetadata(broker) => say!(text, StepHoldMetadata, broker = *broker),
-        Action::DeliverMetadata {
-            broker,
-            count: None,
-        } => say!(text, StepDeliverMetadata, broker = *broker),
-        Action::DeliverMetadata {
-            broker,
-            count: Some(n),
-        } => say!(text, StepDeliverSome, broker = *broker, n = *n),
-        Action::Elect(ElectionKind::Preferred) => say!(text, StepElectPreferred),
-        Action::Elect(ElectionKind::Unclean) => say!(text, StepElectUnclean),
-        Action::Elect(ElectionKind::Named(broker)) => say!(text, StepElectNamed, broker = *broker),
-        Action::SetConfig(ConfigChange::MinInsyncReplicas(n)) => {
-            say!(
-                text,
-                StepSetConfig,
-                name = "min.insync.replicas",
-                value = *n
-            )
-        }
-        Action::SetConfig(ConfigChange::UncleanLeaderElection(on)) => say!(
-            text,
-            StepSetConfig,
-            name = "unclean.leader.election.enable",
-            value = if *on { "true" } else { "false" },
-        ),
-        Action::ProposeIsr(isr) => say!(text, StepProposeIsr, isr),
-        Action::IsrCheck(broker) => say!(text, StepIsrCheck, broker = *broker),
-        _ => String::new(),
-    }
-}
-
-fn clients(text: &Text, action: &Action) -> String {
-    match action {
-        Action::Consume {
-            offset, from: None, ..
-        } => say!(text, StepConsume, offset = *offset),
-        Action::Consume {
-            offset,
-            from: Some(broker),
-            ..
-        } => say!(text, StepConsumeFrom, offset = *offset, broker = *broker),
-        Action::ListOffset { .. } => say!(text, StepListOffset),
-        Action::EpochEnd { epoch, .. } => say!(text, StepEpochEnd, epoch = *epoch),
-        Action::RestartConsumer {
-            offset,
-            epoch: None,
-        } => say!(text, StepRestartConsumer, offset = *offset),
-        Action::RestartConsumer {
-            offset,
-            epoch: Some(epoch),
-        } => say!(
-            text,
-            StepRestartConsumerEpoch,
-            offset = *offset,
-            epoch = *epoch
-        ),
-        Action::TransactionBegin => say!(text, StepTransactionBegin),
-        Action::TransactionEnd { commit: true } => say!(text, StepCommit),
-        Action::TransactionEnd { commit: false } => say!(text, StepAbort),
-        Action::AwaitFenced(broker) => say!(text, StepAwaitFenced, broker = *broker),
-        Action::AwaitUnfenced(broker) => say!(text, StepAwaitUnfenced, broker = *broker),
-        Action::AwaitIsr(isr) => say!(text, StepAwaitIsr, isr),
-        Action::AwaitAck(name) => say!(text, StepAwaitAck, name = name.clone()),
-        Action::Wait(wait) => say!(text, StepWait, wait = *wait),
-        Action::Check => say!(text, StepCheck),
-        _ => String::new(),
-    }
-}
-
 /// Says why a step failed. A step that stopped waiting, or that a later one interrupted, has not failed.
 pub fn outcome(text: &Text, outcome: &StepOutcome) -> Option<String> {
     match outcome {
         StepOutcome::Done | StepOutcome::NeverHappened => None,
         StepOutcome::Error(KafkaError::UnknownServerError) => Some(say!(text, OutcomeWithoutCode)),
-        StepOutcome::Error(error) => Some(say!(text, OutcomeError, error = *error)),
+        StepOutcome::Error(error) => Some(say!(text, OutcomeError, error)),
         StepOutcome::Impossible(reason) => Some(say!(
             text,
             OutcomeImpossible,

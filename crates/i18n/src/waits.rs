@@ -31,69 +31,36 @@ pub fn why_not(text: &Text, run: &Run, record: &RecordVerdict, instant: Instant)
 /// Explains why a record is not yet acknowledged, committed or visible, as selected by `fact`.
 pub fn sentence(text: &Text, record: u64, fact: Fact, wait: &Wait) -> String {
     let record = record_range(record, 1);
-    if let Wait::NotProduced(at) = wait {
-        return say!(text, WaitNotProduced, record, at = *at);
-    }
-    let why = producer_reason(text, wait)
-        .or_else(|| leader_reason(text, wait))
-        .unwrap_or_else(|| consumer_reason(text, wait));
-    match fact {
-        Fact::Acknowledged => say!(text, WaitAcknowledged, record, why),
-        Fact::Committed => say!(text, WaitCommitted, record, why),
-        Fact::Visible => say!(text, WaitVisible, record, why),
-    }
-}
-
-fn producer_reason(text: &Text, wait: &Wait) -> Option<String> {
-    Some(match wait {
+    let why = match wait {
+        Wait::NotProduced(at) => return say!(text, WaitNotProduced, record, at),
         Wait::NoPromise => say!(text, WaitNoPromise),
         Wait::NothingToAsk => say!(text, WaitNothingToAsk),
-        Wait::Backoff(at) => say!(text, WaitBackoff, at = *at),
-        Wait::RequestOnItsWay(broker) => say!(text, WaitRequestOnItsWay, broker = *broker),
+        Wait::Backoff(at) => say!(text, WaitBackoff, at),
+        Wait::RequestOnItsWay(broker) => say!(text, WaitRequestOnItsWay, broker),
         Wait::AnswerOnItsWay => say!(text, WaitAnswerOnItsWay),
-        Wait::Refused(error) => say!(text, WaitRefused, error = *error),
+        Wait::Refused(error) => say!(text, WaitRefused, error),
         Wait::NothingSent => say!(text, WaitNothingSent),
         Wait::NoAnswer => say!(text, WaitNoAnswer),
-        _ => return None,
-    })
-}
 
-fn leader_reason(text: &Text, wait: &Wait) -> Option<String> {
-    Some(match wait {
         Wait::InNoLog => say!(text, WaitInNoLog),
         Wait::NoLeader { isr, elr } if elr.is_empty() => say!(text, WaitNoLeaderNoElr, isr),
         Wait::NoLeader { isr, elr } => say!(text, WaitNoLeader, isr, elr),
-        Wait::LeaderDown(broker) => say!(text, WaitLeaderDown, broker = *broker),
-        Wait::LeaderNotReady(broker) => say!(text, WaitLeaderNotReady, broker = *broker),
+        Wait::LeaderDown(broker) => say!(text, WaitLeaderDown, broker),
+        Wait::LeaderNotReady(broker) => say!(text, WaitLeaderNotReady, broker),
         Wait::NotInLeadersLog { leader, has } if has.is_empty() => {
-            say!(text, WaitInNobodysLog, leader = *leader)
+            say!(text, WaitInNobodysLog, leader)
         }
         Wait::NotInLeadersLog { leader, has } => {
-            say!(
-                text,
-                WaitNotInLeadersLog,
-                leader = *leader,
-                has = broker_list(has)
-            )
+            say!(text, WaitNotInLeadersLog, leader, has = broker_list(has))
         }
-        Wait::BelowMinIsr { isr, min, hw } => {
-            say!(text, WaitBelowMinIsr, isr, min = *min, hw = *hw)
-        }
+        Wait::BelowMinIsr { isr, min, hw } => say!(text, WaitBelowMinIsr, isr, min, hw),
         Wait::BeforeEpochStart {
             isr,
             min,
             follower,
             epoch,
             start,
-        } => say!(
-            text,
-            WaitBeforeEpochStart,
-            isr,
-            min = *min,
-            follower = *follower,
-            epoch = *epoch,
-            start = *start
-        ),
+        } => say!(text, WaitBeforeEpochStart, isr, min, follower, epoch, start),
         Wait::PositionsUnknown {
             leader,
             epoch,
@@ -102,9 +69,9 @@ fn leader_reason(text: &Text, wait: &Wait) -> Option<String> {
         } => say!(
             text,
             WaitPositionsUnknown,
-            leader = *leader,
-            epoch = *epoch,
-            start = *start,
+            leader,
+            epoch,
+            start,
             brokers = broker_list(brokers)
         ),
         Wait::Lacking {
@@ -117,25 +84,22 @@ fn leader_reason(text: &Text, wait: &Wait) -> Option<String> {
             WaitLacking,
             brokers = broker_list(brokers),
             isr,
-            hw = *hw,
-            required = *required
+            hw,
+            required
         ),
         Wait::NotTold(brokers) => say!(text, WaitNotTold, brokers = broker_list(brokers)),
         Wait::NextLook => say!(text, WaitNextLook),
-        _ => return None,
-    })
-}
 
-fn consumer_reason(text: &Text, wait: &Wait) -> String {
-    match wait {
-        Wait::OpenTransaction { first, lso } => {
-            say!(text, WaitOpenTransaction, first = *first, lso = *lso)
-        }
+        Wait::OpenTransaction { first, lso } => say!(text, WaitOpenTransaction, first, lso),
         Wait::Aborted => say!(text, WaitAborted),
-        Wait::FollowersHw { broker, hw } => {
-            say!(text, WaitFollowersHw, broker = *broker, hw = *hw)
-        }
-        _ => say!(text, WaitNotCommitted),
+        Wait::FollowersHw { broker, hw } => say!(text, WaitFollowersHw, broker, hw),
+
+        Wait::NotCommitted => say!(text, WaitNotCommitted),
+    };
+    match fact {
+        Fact::Acknowledged => say!(text, WaitAcknowledged, record, why),
+        Fact::Committed => say!(text, WaitCommitted, record, why),
+        Fact::Visible => say!(text, WaitVisible, record, why),
     }
 }
 

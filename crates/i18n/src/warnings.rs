@@ -93,7 +93,7 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
         .collect()
 }
 
-/// Like [`warnings`], with those about the client and the voters of the script that ran.
+/// Returns the [`warnings`] of a run, and those about its script's client library and voters.
 pub fn script_warnings(text: &Text, script: &Script, run: &Run) -> Vec<Warning> {
     let with = |severity| move |text| Warning { severity, text };
     let mut all = warnings(text, run);

@@ -39,9 +39,7 @@ impl Narrator<'_> {
             EventKind::ClientDisconnected { broker, .. } => {
                 say!(text, ProducerDisconnected, broker)
             }
-            EventKind::ConsumerMoved { from, to } => {
-                say!(text, ConsumerMoved, from, to)
-            }
+            EventKind::ConsumerMoved { from, to } => say!(text, ConsumerMoved, from, to),
             EventKind::ConsumerStopped {
                 position,
                 truncated,
@@ -63,26 +61,5 @@ impl Narrator<'_> {
             } => say!(text, TransactionAbortFailed, transaction, error),
             _ => String::new(),
         }
-    }
-
-    pub(super) fn client_reason(&self, rule: Rule) -> Option<String> {
-        let text = self.text;
-        Some(match rule {
-            Rule::OneRequestAtATime => say!(text, WhyOneRequestAtATime),
-            Rule::ProducerDisconnect => say!(text, WhyProducerDisconnect),
-            Rule::AcksNoneDisconnect => say!(text, WhyAcksNoneDisconnect),
-            Rule::ProducerNewLeader => say!(text, WhyProducerNewLeader),
-            Rule::ProducerSequenceRestart => say!(text, WhyProducerSequenceRestart),
-            Rule::ProducerBatchExpiry => say!(text, WhyProducerBatchExpiry),
-            Rule::TransactionUnusable => say!(text, WhyTransactionUnusable),
-            Rule::TransactionSendFailed => say!(text, WhyTransactionSendFailed),
-            Rule::TransactionFenced => say!(text, WhyTransactionFenced),
-            Rule::TransactionEmpty => say!(text, WhyTransactionEmpty),
-            Rule::ConsumerValidation => say!(text, WhyConsumerValidation),
-            Rule::ConsumerCommittedOffset => say!(text, WhyConsumerCommittedOffset),
-            Rule::ConsumerNoReset => say!(text, WhyConsumerNoReset),
-            Rule::ConsumerRequestTimeout => say!(text, WhyConsumerRequestTimeout),
-            _ => return None,
-        })
     }
 }

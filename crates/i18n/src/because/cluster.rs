@@ -8,7 +8,6 @@ use highwater_core::kafka::partition::PartitionState;
 use highwater_core::kafka::record::Payload;
 
 use super::Narrator;
-use crate::Arg;
 use crate::say;
 
 impl Narrator<'_> {
@@ -25,32 +24,24 @@ impl Narrator<'_> {
             } => say!(
                 text,
                 BecameLeader,
-                broker = *broker,
-                epoch = *epoch,
-                start = *epoch_start,
-                hw = *hw,
+                broker,
+                epoch,
+                start = epoch_start,
+                hw,
                 isr,
             ),
-            EventKind::IsrLearned { leader, isr, .. } => {
-                say!(text, IsrLearned, leader = *leader, isr)
-            }
+            EventKind::IsrLearned { leader, isr, .. } => say!(text, IsrLearned, leader, isr),
             EventKind::BecameFollower {
                 broker,
                 leader: Some(leader),
                 epoch,
                 ..
-            } => say!(
-                text,
-                BecameFollower,
-                broker = *broker,
-                leader = *leader,
-                epoch = *epoch
-            ),
+            } => say!(text, BecameFollower, broker, leader, epoch),
             EventKind::BecameFollower { broker, epoch, .. } => {
-                say!(text, BecameLeaderless, broker = *broker, epoch = *epoch)
+                say!(text, BecameLeaderless, broker, epoch)
             }
             EventKind::MetadataApplied { broker, offset } => {
-                say!(text, MetadataApplied, broker = *broker, offset = *offset)
+                say!(text, MetadataApplied, broker, offset)
             }
             EventKind::Diverged {
                 broker,
@@ -58,38 +49,21 @@ impl Narrator<'_> {
                 end,
                 cut,
             } => match (epoch, end) {
-                (Some(epoch), Some(end)) => {
-                    say!(
-                        text,
-                        Diverged,
-                        broker = *broker,
-                        cut = *cut,
-                        epoch = *epoch,
-                        end = *end
-                    )
-                }
-                _ => say!(text, DivergedUnknown, broker = *broker, cut = *cut),
+                (Some(epoch), Some(end)) => say!(text, Diverged, broker, cut, epoch, end),
+                _ => say!(text, DivergedUnknown, broker, cut),
             },
             EventKind::FetchBackedOff {
                 broker,
                 error,
                 until,
             } => match error {
-                Some(error) => say!(
-                    text,
-                    BackedOffError,
-                    broker = *broker,
-                    error = *error,
-                    until = *until
-                ),
+                Some(error) => say!(text, BackedOffError, broker, error, until),
                 None if event.cause.rule == Rule::TruncationDelay => {
-                    say!(text, BackedOffAgain, broker = *broker, until = *until)
+                    say!(text, BackedOffAgain, broker, until)
                 }
-                None => say!(text, BackedOffBroken, broker = *broker, until = *until),
+                None => say!(text, BackedOffBroken, broker, until),
             },
-            EventKind::FetchFailed { broker, error } => {
-                say!(text, FetchFailed, broker = *broker, error = *error)
-            }
+            EventKind::FetchFailed { broker, error } => say!(text, FetchFailed, broker, error),
             _ => String::new(),
         }
     }
@@ -108,28 +82,26 @@ impl Narrator<'_> {
                 say!(text, ReasonAndText, text = change, reason)
             }
             EventKind::AlterPartitionRefused { broker, error } => {
-                say!(text, AlterRefused, broker = *broker, error = *error)
+                say!(text, AlterRefused, broker, error)
             }
             EventKind::BrokerRegistered {
                 broker,
                 epoch,
                 clean: true,
-            } => say!(text, RegisteredClean, broker = *broker, epoch = *epoch),
+            } => say!(text, RegisteredClean, broker, epoch),
             EventKind::BrokerRegistered { broker, epoch, .. } => {
-                say!(text, RegisteredUnclean, broker = *broker, epoch = *epoch)
+                say!(text, RegisteredUnclean, broker, epoch)
             }
             EventKind::RegistrationRefused { broker, error } => {
-                say!(text, RegistrationRefused, broker = *broker, error = *error)
+                say!(text, RegistrationRefused, broker, error)
             }
             EventKind::BrokerFenced {
                 broker,
                 session_expired: true,
-            } if event.cause.rule != Rule::Script => say!(text, FencedExpired, broker = *broker),
-            EventKind::BrokerFenced { broker, .. } => say!(text, Fenced, broker = *broker),
-            EventKind::BrokerUnfenced { broker } => say!(text, Unfenced, broker = *broker),
-            EventKind::ControlledShutdownBegan { broker } => {
-                say!(text, ShutdownBegan, broker = *broker)
-            }
+            } if event.cause.rule != Rule::Script => say!(text, FencedExpired, broker),
+            EventKind::BrokerFenced { broker, .. } => say!(text, Fenced, broker),
+            EventKind::BrokerUnfenced { broker } => say!(text, Unfenced, broker),
+            EventKind::ControlledShutdownBegan { broker } => say!(text, ShutdownBegan, broker),
             _ => String::new(),
         }
     }
@@ -203,7 +175,7 @@ impl Narrator<'_> {
                     .filter_map(|c| c.value(Quantity::Waited));
                 match found.next() {
                     Some(Value::Millis(Some(waited))) => {
-                        say!(text, ReasonSessionExpiredAfter, broker, waited = *waited)
+                        say!(text, ReasonSessionExpiredAfter, broker, waited)
                     }
                     _ => say!(text, ReasonSessionExpired, broker),
                 }
@@ -214,12 +186,8 @@ impl Narrator<'_> {
             ChangeReason::Registered {
                 broker,
                 clean: true,
-            } => {
-                say!(text, ReasonRegisteredClean, broker)
-            }
-            ChangeReason::Registered { broker, .. } => {
-                say!(text, ReasonRegisteredUnclean, broker)
-            }
+            } => say!(text, ReasonRegisteredClean, broker),
+            ChangeReason::Registered { broker, .. } => say!(text, ReasonRegisteredUnclean, broker),
             ChangeReason::Reassignment => say!(text, ReasonReassignment),
             ChangeReason::ReassignmentCancelled => say!(text, ReasonReassignmentCancelled),
             ChangeReason::Unfenced(broker) if self.uses_zookeeper() => {
@@ -227,9 +195,7 @@ impl Narrator<'_> {
             }
             ChangeReason::Unfenced(broker) => say!(text, ReasonUnfenced, broker),
             ChangeReason::Unregistered(broker) => say!(text, ReasonUnregistered, broker),
-            ChangeReason::AlterPartition(broker) => {
-                say!(text, ReasonAlterPartition, broker)
-            }
+            ChangeReason::AlterPartition(broker) => say!(text, ReasonAlterPartition, broker),
             ChangeReason::PreferredElection => say!(text, ReasonPreferred),
             ChangeReason::UncleanElection => say!(text, ReasonUnclean),
             ChangeReason::UncleanElectionTimer => say!(text, ReasonUncleanTimer),
@@ -248,37 +214,24 @@ impl Narrator<'_> {
                 broker,
                 skipped,
             } => {
-                let offsets = Arg::Offsets {
-                    from: *from,
-                    end: *to,
-                };
+                let offsets = *from..*to;
                 if *skipped == 0 {
-                    say!(text, Consumed, offsets, broker = *broker)
+                    say!(text, Consumed, offsets, broker)
                 } else {
-                    say!(
-                        text,
-                        ConsumedSkipping,
-                        offsets,
-                        broker = *broker,
-                        n = *skipped
-                    )
+                    say!(text, ConsumedSkipping, offsets, broker, n = skipped)
                 }
             }
             EventKind::ConsumerFailed { error, position } => {
-                say!(text, ConsumerFailed, error = *error, position = *position)
+                say!(text, ConsumerFailed, error, position)
             }
             EventKind::ConsumerSentTo { broker, by, .. } => {
-                say!(text, ConsumerSentTo, broker = *broker, leader = *by)
+                say!(text, ConsumerSentTo, broker, leader = by)
             }
             EventKind::QueryAnswered { answer, .. } => self.answer(answer),
             EventKind::TransactionChanged { transaction, state } => match state {
-                TransactionState::Began => say!(text, TransactionBegan, transaction = *transaction),
-                TransactionState::Committed => {
-                    say!(text, TransactionCommitted, transaction = *transaction)
-                }
-                TransactionState::Aborted => {
-                    say!(text, TransactionAborted, transaction = *transaction)
-                }
+                TransactionState::Began => say!(text, TransactionBegan, transaction),
+                TransactionState::Committed => say!(text, TransactionCommitted, transaction),
+                TransactionState::Aborted => say!(text, TransactionAborted, transaction),
             },
             _ => String::new(),
         }
@@ -293,7 +246,7 @@ impl Narrator<'_> {
             | QueryAnswer::EpochEnd {
                 error: Some(error), ..
             }
-            | QueryAnswer::Latest(Err(error)) => say!(text, QueryError, error = *error),
+            | QueryAnswer::Latest(Err(error)) => say!(text, QueryError, error),
             QueryAnswer::Fetch {
                 hw,
                 lso,
@@ -305,27 +258,20 @@ impl Narrator<'_> {
                     .iter()
                     .filter(|batch| !matches!(batch.payload, Payload::Marker { .. }))
                     .fold(0_u64, |sum, batch| sum.saturating_add(batch.count));
-                if !self.run.scenario.settings.rules.transactions {
-                    say!(text, QueryFetchNoLso, n, hw = *hw)
+                if !self.settings().rules.transactions {
+                    say!(text, QueryFetchNoLso, n, hw)
                 } else if *aborted == 0 {
-                    say!(text, QueryFetch, n, hw = *hw, lso = *lso)
+                    say!(text, QueryFetch, n, hw, lso)
                 } else {
-                    say!(
-                        text,
-                        QueryFetchAborted,
-                        n,
-                        hw = *hw,
-                        lso = *lso,
-                        aborted = *aborted
-                    )
+                    say!(text, QueryFetchAborted, n, hw, lso, aborted)
                 }
             }
-            QueryAnswer::Latest(Ok(offset)) => say!(text, QueryLatest, offset = *offset),
+            QueryAnswer::Latest(Ok(offset)) => say!(text, QueryLatest, offset),
             QueryAnswer::EpochEnd {
                 epoch: Some(epoch),
                 end: Some(end),
                 ..
-            } => say!(text, QueryEpoch, epoch = *epoch, end = *end),
+            } => say!(text, QueryEpoch, epoch, end),
             QueryAnswer::EpochEnd { .. } => say!(text, QueryEpochUnknown),
             QueryAnswer::NoLeader => say!(text, QueryNoLeader),
         }

@@ -19,9 +19,7 @@ impl Narrator<'_> {
             Incident::Reconnected => say!(text, IncidentReconnected, broker),
             Incident::DiskWiped => say!(text, IncidentDiskWiped, broker),
             Incident::ReplicaDeleted => say!(text, IncidentReplicaDeleted, broker),
-            Incident::LogStartMoved(offset) => {
-                say!(text, IncidentLogStart, broker, offset)
-            }
+            Incident::LogStartMoved(offset) => say!(text, IncidentLogStart, broker, offset),
         }
     }
 

@@ -4,7 +4,6 @@ use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind, IsrChange};
 
 use super::Narrator;
-use crate::Arg;
 use crate::say;
 
 impl Narrator<'_> {
@@ -18,9 +17,9 @@ impl Narrator<'_> {
             } => say!(
                 text,
                 AppendRefused,
-                broker = *broker,
+                broker,
                 records = self.records(*send),
-                error = *error,
+                error,
             ),
             EventKind::DuplicateRecognised {
                 broker,
@@ -28,14 +27,11 @@ impl Narrator<'_> {
                 base,
                 end,
             } => {
-                let offsets = Arg::Offsets {
-                    from: *base,
-                    end: *end,
-                };
+                let offsets = *base..*end;
                 say!(
                     text,
                     DuplicateRecognised,
-                    broker = *broker,
+                    broker,
                     records = self.records(*send),
                     offsets
                 )
@@ -49,9 +45,9 @@ impl Narrator<'_> {
                 text,
                 ProduceParked,
                 records = self.records(*send),
-                broker = *broker,
-                required = *required,
-                until = *until,
+                broker,
+                required,
+                until,
             ),
             EventKind::ProduceCompleted {
                 broker,
@@ -62,16 +58,10 @@ impl Narrator<'_> {
                 let records = self.records(*send);
                 match result {
                     Ok(_) if event.cause.rule == Rule::AcksNone => {
-                        say!(text, CompletedSilently, broker = *broker, records)
+                        say!(text, CompletedSilently, broker, records)
                     }
-                    Ok(_) => say!(text, CompletedOk, broker = *broker, records),
-                    Err(error) => say!(
-                        text,
-                        CompletedError,
-                        broker = *broker,
-                        error = *error,
-                        records
-                    ),
+                    Ok(_) => say!(text, CompletedOk, broker, records),
+                    Err(error) => say!(text, CompletedError, broker, error, records),
                 }
             }
             _ => String::new(),
@@ -86,14 +76,7 @@ impl Narrator<'_> {
                 by,
                 offset,
                 until,
-            } => say!(
-                text,
-                FetchParked,
-                by = *by,
-                offset = *offset,
-                broker = *broker,
-                until = *until
-            ),
+            } => say!(text, FetchParked, by, offset, broker, until),
             EventKind::FetchServed {
                 broker,
                 by,
@@ -104,44 +87,14 @@ impl Narrator<'_> {
                 diverging,
             } => {
                 if let Some(error) = error {
-                    say!(
-                        text,
-                        FetchError,
-                        broker = *broker,
-                        by = *by,
-                        offset = *offset,
-                        error = *error
-                    )
+                    say!(text, FetchError, broker, by, offset, error)
                 } else if *diverging {
-                    say!(
-                        text,
-                        FetchDiverging,
-                        broker = *broker,
-                        by = *by,
-                        offset = *offset
-                    )
+                    say!(text, FetchDiverging, broker, by, offset)
                 } else if end > offset {
-                    let offsets = Arg::Offsets {
-                        from: *offset,
-                        end: *end,
-                    };
-                    say!(
-                        text,
-                        FetchData,
-                        broker = *broker,
-                        by = *by,
-                        offsets,
-                        hw = *hw
-                    )
+                    let offsets = *offset..*end;
+                    say!(text, FetchData, broker, by, offsets, hw)
                 } else {
-                    say!(
-                        text,
-                        FetchEmpty,
-                        broker = *broker,
-                        by = *by,
-                        offset = *offset,
-                        hw = *hw
-                    )
+                    say!(text, FetchEmpty, broker, by, offset, hw)
                 }
             }
             EventKind::FollowerStateUpdated {
@@ -150,23 +103,8 @@ impl Narrator<'_> {
                 leo,
                 last_caught_up,
             } => match last_caught_up {
-                Some(at) => {
-                    say!(
-                        text,
-                        FollowerState,
-                        leader = *leader,
-                        follower = *follower,
-                        leo = *leo,
-                        caught_up = *at
-                    )
-                }
-                None => say!(
-                    text,
-                    FollowerStateNever,
-                    leader = *leader,
-                    follower = *follower,
-                    leo = *leo
-                ),
+                Some(at) => say!(text, FollowerState, leader, follower, leo, caught_up = at),
+                None => say!(text, FollowerStateNever, leader, follower, leo),
             },
             EventKind::IsrProposed {
                 leader,
@@ -176,17 +114,13 @@ impl Narrator<'_> {
             } => {
                 let members: Vec<_> = members.iter().collect();
                 match change {
-                    IsrChange::Shrink => {
-                        say!(text, IsrShrinkProposed, leader = *leader, isr, members)
-                    }
-                    IsrChange::Expand => {
-                        say!(text, IsrExpandProposed, leader = *leader, isr, members)
-                    }
+                    IsrChange::Shrink => say!(text, IsrShrinkProposed, leader, isr, members),
+                    IsrChange::Expand => say!(text, IsrExpandProposed, leader, isr, members),
                 }
             }
             EventKind::IsrAnswered { leader, result } => match result {
-                Ok(isr) => say!(text, IsrAccepted, leader = *leader, isr),
-                Err(error) => say!(text, IsrRefused, leader = *leader, error = *error),
+                Ok(isr) => say!(text, IsrAccepted, leader, isr),
+                Err(error) => say!(text, IsrRefused, leader, error),
             },
             _ => String::new(),
         }

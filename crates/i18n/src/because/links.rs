@@ -3,7 +3,7 @@
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind, Stop};
 
-/// A labelled link.
+/// A link to Kafka's source, its documentation or a KIP.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
     /// The link's text: a `Class.method` in Kafka's source, a config name or `KIP-n`.

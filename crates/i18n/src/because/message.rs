@@ -41,9 +41,7 @@ impl Narrator<'_> {
         match why {
             Loss::Dropped => say!(text, MessageDropped, from, to, what),
             Loss::LinkCut => say!(text, MessageLinkCut, from, to, what),
-            Loss::ReceiverDown => {
-                say!(text, MessageReceiverDown, from, to, what)
-            }
+            Loss::ReceiverDown => say!(text, MessageReceiverDown, from, to, what),
             Loss::ConnectionClosed => say!(text, MessageConnectionClosed, from, to, what),
         }
     }
@@ -51,7 +49,7 @@ impl Narrator<'_> {
     fn ignored(&self, message: Option<MessageId>, by: Node, why: Stale) -> String {
         let text = self.text;
         let what = match message.and_then(|id| self.body(id)) {
-            Some(body) => self.say_body(body),
+            Some(body) => self.describe_body(body),
             None => say!(text, BodySomething),
         };
         match why {
@@ -70,7 +68,7 @@ impl Narrator<'_> {
             Some(message) => (
                 Arg::Node(message.from),
                 Arg::Node(message.to),
-                self.say_body(&message.body),
+                self.describe_body(&message.body),
             ),
             None => {
                 let unknown = Arg::Said(Key::ValueUnknown);
@@ -80,7 +78,7 @@ impl Narrator<'_> {
     }
 
     /// Describes a message's content as a noun phrase.
-    pub fn say_body(&self, body: &Body) -> String {
+    pub fn describe_body(&self, body: &Body) -> String {
         let text = self.text;
         match body {
             Body::ProduceRequest(request) => {
@@ -104,9 +102,7 @@ impl Narrator<'_> {
                     response.answer.end_offset,
                 ) {
                     (Some(error), _, _) => say!(text, BodyFetchError, error),
-                    (None, Some(epoch), Some(end)) => {
-                        say!(text, BodyEpochAnswer, epoch, end)
-                    }
+                    (None, Some(epoch), Some(end)) => say!(text, BodyEpochAnswer, epoch, end),
                     _ => say!(text, BodyEpochUnknown),
                 }
             }

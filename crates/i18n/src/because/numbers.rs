@@ -35,7 +35,7 @@ impl Narrator<'_> {
             .numbers
             .iter()
             .filter(|number| {
-                self.run.scenario.settings.rules.elr_available
+                self.settings().rules.elr_available
                     || !matches!(number.quantity, Quantity::Elr | Quantity::LastKnownElr)
             })
             .map(|number| NumberLine {
@@ -95,13 +95,6 @@ pub fn label(text: &Text, quantity: Quantity) -> String {
         Quantity::Fenced(broker) => say!(text, NumberFenced, broker),
         Quantity::InControlledShutdown(broker) => say!(text, NumberShutdown, broker),
         Quantity::LastContact(broker) => say!(text, NumberLastContact, broker),
-        other => plain_label(text, other),
-    }
-}
-
-/// Names the quantities that are not specific to a broker.
-fn plain_label(text: &Text, quantity: Quantity) -> String {
-    match quantity {
         Quantity::MinIsr => "min.insync.replicas".to_owned(),
         Quantity::UncleanElection => "unclean.leader.election.enable".to_owned(),
         Quantity::Acks => "acks".to_owned(),
@@ -137,7 +130,5 @@ fn plain_label(text: &Text, quantity: Quantity) -> String {
         Quantity::KeepLeo => say!(text, NumberKeep),
         Quantity::FirstUnstable => say!(text, NumberUnstable),
         Quantity::Preferred => say!(text, NumberPreferred),
-        // `label` handles the per-broker quantities.
-        _ => String::new(),
     }
 }

@@ -7,13 +7,12 @@ use highwater_core::kafka::event::{Event, EventKind, HwHold, LinkState, Outcome,
 use super::Narrator;
 use super::clients::decided_by_client;
 use super::numbers::find;
-use crate::Arg;
 use crate::describe::{config_value, step_of_run};
 use crate::say;
 
 impl Narrator<'_> {
-    /// The event's caption.
-    pub(super) fn what(&self, event: &Event) -> String {
+    /// Describes an event without explaining it.
+    pub fn caption(&self, event: &Event) -> String {
         if let Some(caption) = self.zookeeper_caption(event) {
             return caption;
         }
@@ -22,22 +21,22 @@ impl Narrator<'_> {
         match kind {
             EventKind::Incident { broker, what } => self.incident(*broker, *what),
             EventKind::BrokerStopped { broker, .. } if self.is_wiped_next(*broker, event) => {
-                say!(text, StoppedForWipe, broker = *broker)
+                say!(text, StoppedForWipe, broker)
             }
             EventKind::Truncated { broker, from, .. } if rule == Rule::LogDeleted => {
-                say!(text, LogDeleted, broker = *broker, from = *from)
+                say!(text, LogDeleted, broker, from)
             }
             EventKind::Truncated {
                 broker, from, to, ..
-            } if to > from => say!(text, LogRestarted, broker = *broker, to = *to),
+            } if to > from => say!(text, LogRestarted, broker, to),
             EventKind::BrokerUnfenced { broker } if event.skips_new_disk().is_some() => {
-                say!(text, UnfencedNewDisk, broker = *broker)
+                say!(text, UnfencedNewDisk, broker)
             }
             EventKind::ControllerStarted if event.elects_controller() => {
                 say!(text, ControllerElected)
             }
             EventKind::Diverged { broker, .. } if event.removes_nothing() => {
-                say!(text, NothingToTruncate, broker = *broker)
+                say!(text, NothingToTruncate, broker)
             }
             EventKind::BrokerStopped { broker, .. }
                 if matches!(
@@ -45,12 +44,12 @@ impl Narrator<'_> {
                     Rule::RegistrationTimeout | Rule::DuplicateRegistration
                 ) =>
             {
-                say!(text, StartupFailed, broker = *broker)
+                say!(text, StartupFailed, broker)
             }
             EventKind::IsrAnswered {
                 leader,
                 result: Err(_),
-            } if rule == Rule::AlterPartitionAnswer => say!(text, IsrSuperseded, leader = *leader),
+            } if rule == Rule::AlterPartitionAnswer => say!(text, IsrSuperseded, leader),
 
             EventKind::Step { .. }
             | EventKind::BrokerStopped { .. }
@@ -127,11 +126,9 @@ impl Narrator<'_> {
                 leo,
                 checkpointed_hw: hw,
             } => match how {
-                Stop::Clean => say!(text, StoppedClean, broker = *broker, leo = *leo, hw = *hw),
-                Stop::Kill => say!(text, StoppedKill, broker = *broker, leo = *leo, hw = *hw),
-                Stop::PowerLoss(_) => {
-                    say!(text, StoppedPower, broker = *broker, leo = *leo, hw = *hw)
-                }
+                Stop::Clean => say!(text, StoppedClean, broker, leo, hw),
+                Stop::Kill => say!(text, StoppedKill, broker, leo, hw),
+                Stop::PowerLoss(_) => say!(text, StoppedPower, broker, leo, hw),
             },
             EventKind::BrokerStarted {
                 broker,
@@ -140,57 +137,37 @@ impl Narrator<'_> {
                 forgotten_epochs,
                 clean,
             } => match (*forgotten_epochs, clean) {
-                (0, true) => say!(text, StartedClean, broker = *broker, leo = *leo, hw = *hw),
-                (0, false) => say!(text, StartedUnclean, broker = *broker, leo = *leo, hw = *hw),
-                (n, _) => say!(
-                    text,
-                    StartedForgot,
-                    broker = *broker,
-                    leo = *leo,
-                    hw = *hw,
-                    n
-                ),
+                (0, true) => say!(text, StartedClean, broker, leo, hw),
+                (0, false) => say!(text, StartedUnclean, broker, leo, hw),
+                (n, _) => say!(text, StartedForgot, broker, leo, hw, n),
             },
             EventKind::BrokerExited {
                 broker,
                 leo,
                 leader_leo,
-            } => say!(
-                text,
-                Exited,
-                broker = *broker,
-                leo = *leo,
-                leader_leo = *leader_leo
-            ),
+            } => say!(text, Exited, broker, leo, leader_leo),
             EventKind::ControllerStopped => say!(text, ControllerStopped),
             EventKind::ControllerStarted => say!(text, ControllerStarted),
             EventKind::LinkChanged { from, to, state } => match state {
-                LinkState::Open => say!(text, LinkOpen, from = *from, to = *to),
-                LinkState::Cut => say!(text, LinkCut, from = *from, to = *to),
-                LinkState::Held => say!(text, LinkHeld, from = *from, to = *to),
-                LinkState::Slow(latency) => {
-                    say!(text, LinkSlow, from = *from, to = *to, latency = *latency)
-                }
-                LinkState::FetchPaused => say!(text, FetchPaused, from = *from),
-                LinkState::FetchResumed => say!(text, FetchResumed, from = *from),
+                LinkState::Open => say!(text, LinkOpen, from, to),
+                LinkState::Cut => say!(text, LinkCut, from, to),
+                LinkState::Held => say!(text, LinkHeld, from, to),
+                LinkState::Slow(latency) => say!(text, LinkSlow, from, to, latency),
+                LinkState::FetchPaused => say!(text, FetchPaused, from),
+                LinkState::FetchResumed => say!(text, FetchResumed, from),
             },
             EventKind::ConfigSet {
                 name,
                 value,
                 result,
             } => match result {
-                Ok(()) => say!(
-                    text,
-                    ConfigSet,
-                    name = *name,
-                    value = config_value(text, value)
-                ),
-                Err(error) => say!(text, ConfigRefused, name = *name, error = *error),
+                Ok(()) => say!(text, ConfigSet, name, value = config_value(text, value)),
+                Err(error) => say!(text, ConfigRefused, name, error),
             },
             EventKind::ElectionAnswered { result } => match result {
                 Ok(()) => say!(text, ElectionDone),
                 Err(KafkaError::UnknownServerError) => say!(text, ElectionWithoutWinner),
-                Err(error) => say!(text, ElectionRefused, error = *error),
+                Err(error) => say!(text, ElectionRefused, error),
             },
             _ => String::new(),
         }
@@ -200,36 +177,26 @@ impl Narrator<'_> {
         let text = self.text;
         match kind {
             EventKind::ProduceCalled { send, acks, .. } => {
-                say!(
-                    text,
-                    ProduceCalled,
-                    records = self.records(*send),
-                    acks = *acks
-                )
+                say!(text, ProduceCalled, records = self.records(*send), acks)
             }
             EventKind::ProduceSent { send, attempt, to } if *attempt > 1 => say!(
                 text,
                 ProduceSentAgain,
                 records = self.records(*send),
-                to = *to,
-                attempt = *attempt,
+                to,
+                attempt,
             ),
             EventKind::ProduceSent { send, to, .. } => {
-                say!(text, ProduceSent, records = self.records(*send), to = *to)
+                say!(text, ProduceSent, records = self.records(*send), to)
             }
             EventKind::ProduceAnswered { send, outcome, .. } => {
                 let records = self.records(*send);
                 match outcome {
                     Outcome::Ok(base) => {
-                        let offsets = Arg::Offsets {
-                            from: *base,
-                            end: base.plus(records.count()),
-                        };
+                        let offsets = *base..base.plus(records.count());
                         say!(text, AnsweredOk, records, offsets)
                     }
-                    Outcome::Refused(error) => {
-                        say!(text, AnsweredError, error = *error, records)
-                    }
+                    Outcome::Refused(error) => say!(text, AnsweredError, error, records),
                     Outcome::NoAnswer => say!(text, AnsweredNothing, records),
                     Outcome::ConnectionClosed => say!(text, AnsweredClosed, records),
                     Outcome::LeaderDown => say!(text, AnsweredLeaderDown, records),
@@ -255,30 +222,12 @@ impl Narrator<'_> {
                 leo,
             } => {
                 let records = self.payload(batch);
-                let offsets = Arg::Offsets {
-                    from: batch.base,
-                    end: batch.end(),
-                };
-                if send.is_some()
-                    || matches!(event.cause.rule, Rule::LeaderAppend | Rule::Transaction)
-                {
-                    say!(
-                        text,
-                        AppendedLeader,
-                        broker = *broker,
-                        records,
-                        offsets,
-                        leo = *leo
-                    )
+                let offsets = batch.base..batch.end();
+                let is_own = matches!(event.cause.rule, Rule::LeaderAppend | Rule::Transaction);
+                if send.is_some() || is_own {
+                    say!(text, AppendedLeader, broker, records, offsets, leo)
                 } else {
-                    say!(
-                        text,
-                        AppendedFollower,
-                        broker = *broker,
-                        records,
-                        offsets,
-                        leo = *leo
-                    )
+                    say!(text, AppendedFollower, broker, records, offsets, leo)
                 }
             }
             EventKind::Truncated {
@@ -286,71 +235,44 @@ impl Narrator<'_> {
                 from,
                 to,
                 hw,
-            } => {
-                say!(
-                    text,
-                    Truncated,
-                    broker = *broker,
-                    from = *from,
-                    to = *to,
-                    hw = *hw
-                )
-            }
+            } => say!(text, Truncated, broker, from, to, hw),
             EventKind::HwChanged {
                 broker,
                 from,
                 to,
                 leads,
             } => match (leads, to > from) {
-                (true, true) => say!(text, HwLeader, from = *from, to = *to),
-                (true, false) => say!(text, HwLeaderDown, broker = *broker, from = *from, to = *to),
-                (false, true) => say!(text, HwFollower, broker = *broker, from = *from, to = *to),
-                (false, false) => say!(
-                    text,
-                    HwFollowerDown,
-                    broker = *broker,
-                    from = *from,
-                    to = *to
-                ),
+                (true, true) => say!(text, HwLeader, from, to),
+                (true, false) => say!(text, HwLeaderDown, broker, from, to),
+                (false, true) => say!(text, HwFollower, broker, from, to),
+                (false, false) => say!(text, HwFollowerDown, broker, from, to),
             },
             EventKind::HwHeld { at, why, .. } => match why {
                 HwHold::BelowMinIsr { min, .. }
                     if min_isr_was_lowered(&self.run.events, event, *min) =>
                 {
-                    say!(text, HwHeldByOldMin, at = *at, min = *min)
+                    say!(text, HwHeldByOldMin, at, min)
                 }
                 HwHold::BelowMinIsr { isr, min } => {
                     let isr_quantity = |q: &Quantity| {
                         matches!(q, Quantity::CommittedIsr(_) | Quantity::MaximalIsr(_))
                     };
                     match find(&event.cause, isr_quantity) {
-                        Some(Value::Brokers(set)) => {
-                            say!(text, HwHeldBelowMinSet, at = *at, set, min = *min)
-                        }
-                        _ => say!(text, HwHeldBelowMin, at = *at, isr = *isr, min = *min),
+                        Some(Value::Brokers(set)) => say!(text, HwHeldBelowMinSet, at, set, min),
+                        _ => say!(text, HwHeldBelowMin, at, isr, min),
                     }
                 }
                 HwHold::Replicas(brokers) => {
                     let brokers: Vec<_> = brokers.iter().collect();
-                    say!(text, HwHeldReplicas, at = *at, brokers)
+                    say!(text, HwHeldReplicas, at, brokers)
                 }
             },
-            EventKind::LsoChanged { from, to, .. } => {
-                say!(text, LsoChanged, from = *from, to = *to)
-            }
+            EventKind::LsoChanged { from, to, .. } => say!(text, LsoChanged, from, to),
             EventKind::EpochAssigned {
                 broker,
                 epoch,
                 start,
-            } => {
-                say!(
-                    text,
-                    EpochAssigned,
-                    broker = *broker,
-                    epoch = *epoch,
-                    start = *start
-                )
-            }
+            } => say!(text, EpochAssigned, broker, epoch, start),
             _ => String::new(),
         }
     }

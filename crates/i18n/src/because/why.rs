@@ -24,7 +24,7 @@ impl Narrator<'_> {
                 send,
                 outcome: Outcome::Ok(_) | Outcome::Refused(_),
                 ..
-            } if !decided_by_client(event) => return self.broker_decided(event, send),
+            } if !decided_by_client(event) => return self.why_broker_responded(event, send),
             EventKind::PartitionChanged {
                 ref before,
                 ref after,
@@ -50,7 +50,7 @@ impl Narrator<'_> {
                 name: "min.insync.replicas",
                 result: Ok(()),
                 ..
-            } if self.run.scenario.settings.rules.hw_gated_by_min_isr => {
+            } if self.settings().rules.hw_gated_by_min_isr => {
                 return Some(say!(self.text, WhyMinIsrChanged));
             }
 
@@ -59,46 +59,34 @@ impl Narrator<'_> {
         if caption_gives_reason(event) || event.removes_nothing() {
             return None;
         }
-        let why = match event.cause.rule {
-            Rule::TargetElr if registered_without_proof(&event.kind) => {
-                return Some(say!(self.text, WhyElrUnproven));
+        Some(match event.cause.rule {
+            Rule::TargetElr if registered_after_crash(&event.kind) => {
+                say!(self.text, WhyElrUnproven)
             }
             Rule::Fence if is_clean_shutdown(&event.kind) => say!(self.text, WhyLeavesCleanly),
             Rule::LeaderHw => self.leader_hw(event),
             Rule::UnstableOffset => self.lso(&event.cause),
             Rule::FetchRead if !asked_by_a_broker(&event.kind) => return None,
-            rule @ (Rule::Script
-            | Rule::Start
-            | Rule::Link
-            | Rule::LinkBroken
-            | Rule::AcksNone
-            | Rule::AcksLeader
-            | Rule::AcksAll
-            | Rule::ProducerSend
-            | Rule::ProducerAnswer
-            | Rule::ProducerRetry
-            | Rule::ProducerRequestTimeout
-            | Rule::ProducerDeliveryTimeout) => self.why_producer(rule, &event.cause),
             rule => self
                 .why_zookeeper(rule)
+                .or_else(|| self.why_producer(rule, &event.cause))
                 .or_else(|| self.why_incident(rule))
                 .or_else(|| self.why_leader(rule, event))
                 .or_else(|| self.why_follower(rule, &event.cause))
                 .or_else(|| self.why_controller(rule, &event.cause))
                 .or_else(|| self.why_client(rule))?,
-        };
-        (!why.is_empty()).then_some(why)
+        })
     }
 
     /// Explains a produce response with the reason that the broker had for sending it.
-    fn broker_decided(&self, event: &Event, of: SendId) -> Option<String> {
+    fn why_broker_responded(&self, event: &Event, of: SendId) -> Option<String> {
         let before = self.run.events.get(..event.id.0 as usize)?;
         let decided = before.iter().rev().find(|event| {
             matches!(event.kind,
                 EventKind::ProduceCompleted { send, .. } | EventKind::AppendRefused { send, .. } if send == of)
         });
         let decided = decided?;
-        let settings = &self.run.scenario.settings;
+        let settings = self.settings();
         if decided.cause.rule == Rule::NotLeader
             && settings.producer_metadata == ProducerMetadata::Cached
             && self
@@ -127,15 +115,12 @@ impl Narrator<'_> {
         }
     }
 
-    fn why_producer(&self, rule: Rule, cause: &Cause) -> String {
+    fn why_producer(&self, rule: Rule, cause: &Cause) -> Option<String> {
         let text = self.text;
-        match rule {
+        Some(match rule {
             Rule::Script => say!(text, WhyScript),
             Rule::Start => say!(text, WhyStart),
-            Rule::Link => match millis(cause, Quantity::Waited) {
-                Some(wait) => say!(text, WhyLink, wait),
-                None => String::new(),
-            },
+            Rule::Link => say!(text, WhyLink, wait = millis(cause, Quantity::Waited)?),
             Rule::LinkBroken => say!(text, WhyLinkBroken),
             Rule::AcksNone => say!(text, WhyAcksNone),
             Rule::AcksLeader => say!(text, WhyAcksLeader),
@@ -148,22 +133,16 @@ impl Narrator<'_> {
             },
             Rule::ProducerRequestTimeout => {
                 let timeout = millis(cause, Quantity::RequestTimeout);
-                say!(
-                    text,
-                    WhyRequestTimeout,
-                    timeout = timeout.unwrap_or(self.run.scenario.settings.request_timeout)
-                )
+                let timeout = timeout.unwrap_or(self.settings().request_timeout);
+                say!(text, WhyRequestTimeout, timeout)
             }
             Rule::ProducerDeliveryTimeout => {
                 let timeout = millis(cause, Quantity::DeliveryTimeout);
-                say!(
-                    text,
-                    WhyDeliveryTimeout,
-                    timeout = timeout.unwrap_or(self.run.scenario.settings.delivery_timeout)
-                )
+                let timeout = timeout.unwrap_or(self.settings().delivery_timeout);
+                say!(text, WhyDeliveryTimeout, timeout)
             }
-            _ => String::new(),
-        }
+            _ => return None,
+        })
     }
 
     /// Explains why the leader's HW advanced. Names the ISR, and the follower that was the last to fetch the records.
@@ -174,7 +153,7 @@ impl Narrator<'_> {
         let Some(Value::Brokers(isr)) = isr else {
             return say!(text, WhyLeaderHwPlain);
         };
-        let others: Vec<BrokerId> = followers(cause)
+        let others: Vec<BrokerId> = followers_read(cause)
             .filter(|broker| !isr.contains(*broker))
             .collect();
         if !others.is_empty() {
@@ -183,7 +162,7 @@ impl Narrator<'_> {
         if isr.len() == 1 {
             return say!(text, WhyLeaderHwAlone);
         }
-        match last_to_move(cause, isr) {
+        match last_follower_to_fetch(cause, isr) {
             Some(last) => say!(text, WhyLeaderHwLast, isr, last),
             None => say!(text, WhyLeaderHw, isr),
         }
@@ -208,9 +187,7 @@ impl Narrator<'_> {
                 count(cause, Quantity::Sequence),
                 count(cause, Quantity::ExpectedSequence),
             ) {
-                (Some(sequence), Some(expected)) => {
-                    say!(text, WhySequence, sequence, expected)
-                }
+                (Some(sequence), Some(expected)) => say!(text, WhySequence, sequence, expected),
                 _ => say!(text, WhySequencePlain),
             },
             Rule::ProducerEpochCheck => say!(text, WhyProducerEpoch),
@@ -218,9 +195,7 @@ impl Narrator<'_> {
             Rule::DelayedProduceCheck => {
                 let hw = find(cause, |q| matches!(q, Quantity::Hw(_))).and_then(offset_of);
                 match (hw, offset(cause, Quantity::RequiredOffset)) {
-                    (Some(hw), Some(required)) => {
-                        say!(text, WhyHwReached, hw, required)
-                    }
+                    (Some(hw), Some(required)) => say!(text, WhyHwReached, hw, required),
                     _ => say!(text, WhyDelayedProduce),
                 }
             }
@@ -235,9 +210,7 @@ impl Narrator<'_> {
                 let own =
                     find(cause, |q| matches!(q, Quantity::BrokerLeaderEpoch(_))).and_then(epoch_of);
                 match (find_epoch(cause, Quantity::RequestEpoch), own) {
-                    (Some(request), Some(own)) => {
-                        say!(text, WhyFetchEpoch, request, own)
-                    }
+                    (Some(request), Some(own)) => say!(text, WhyFetchEpoch, request, own),
                     _ => say!(text, WhyFetchEpochDiffers),
                 }
             }
@@ -271,7 +244,7 @@ impl Narrator<'_> {
     }
 
     fn isr_shrink(&self, cause: &Cause) -> String {
-        let settings = &self.run.scenario.settings;
+        let settings = self.settings();
         let max = millis(cause, Quantity::LagTimeMax).unwrap_or(settings.replica_lag_time_max);
         let caught_up: Vec<Option<Millis>> = cause
             .numbers
@@ -283,7 +256,7 @@ impl Narrator<'_> {
             })
             .collect();
         match caught_up.as_slice() {
-            [Some(at)] => say!(self.text, WhyIsrShrinkSince, at = *at, max),
+            [Some(at)] => say!(self.text, WhyIsrShrinkSince, at, max),
             several => say!(self.text, WhyIsrShrink, n = several.len().max(1), max),
         }
     }
@@ -316,11 +289,8 @@ impl Narrator<'_> {
             Rule::FollowerOutOfRange => say!(text, WhyFollowerOutOfRange),
             Rule::FetchBackoff => {
                 let wait = millis(cause, Quantity::Backoff);
-                say!(
-                    text,
-                    WhyFetchBackoff,
-                    wait = wait.unwrap_or(self.run.scenario.settings.replica_fetch_backoff)
-                )
+                let wait = wait.unwrap_or(self.settings().replica_fetch_backoff);
+                say!(text, WhyFetchBackoff, wait)
             }
             Rule::TruncationDelay => {
                 let wait = millis(cause, Quantity::Backoff);
@@ -345,11 +315,8 @@ impl Narrator<'_> {
             Rule::ShutdownDetection => say!(text, WhyShutdownDetection),
             Rule::SessionExpired => {
                 let max = millis(cause, Quantity::SessionTimeout);
-                say!(
-                    text,
-                    WhySessionExpired,
-                    max = max.unwrap_or(self.run.scenario.settings.session_timeout)
-                )
+                let max = max.unwrap_or(self.settings().session_timeout);
+                say!(text, WhySessionExpired, max)
             }
             Rule::Fence => say!(text, WhyFence),
             Rule::Unfence => say!(text, WhyUnfence),
@@ -376,9 +343,7 @@ impl Narrator<'_> {
     fn why_client(&self, rule: Rule) -> Option<String> {
         let text = self.text;
         Some(match rule {
-            Rule::ConsumerRead | Rule::ConsumerLso
-                if !self.run.scenario.settings.rules.transactions =>
-            {
+            Rule::ConsumerRead | Rule::ConsumerLso if !self.settings().rules.transactions => {
                 say!(text, WhyConsumerHw)
             }
             Rule::ConsumerRead => say!(text, WhyConsumerRead),
@@ -387,14 +352,28 @@ impl Narrator<'_> {
             Rule::ConsumerReset => say!(text, WhyConsumerReset),
             Rule::PreferredReadReplica => say!(text, WhyPreferredReadReplica),
             Rule::ConsumerAsksLeader => say!(text, WhyConsumerAsksLeader),
-            Rule::ListOffsets if !self.run.scenario.settings.rules.offset_not_available => {
+            Rule::ListOffsets if !self.settings().rules.offset_not_available => {
                 say!(text, WhyStaleLatest)
             }
             Rule::ListOffsets => say!(text, WhyListOffsets),
             Rule::EpochEnd => say!(text, WhyEpochEnd),
             Rule::Transaction => say!(text, WhyTransaction),
             Rule::TransactionTimeout => say!(text, WhyTransactionTimeout),
-            _ => return self.client_reason(rule),
+            Rule::OneRequestAtATime => say!(text, WhyOneRequestAtATime),
+            Rule::ProducerDisconnect => say!(text, WhyProducerDisconnect),
+            Rule::AcksNoneDisconnect => say!(text, WhyAcksNoneDisconnect),
+            Rule::ProducerNewLeader => say!(text, WhyProducerNewLeader),
+            Rule::ProducerSequenceRestart => say!(text, WhyProducerSequenceRestart),
+            Rule::ProducerBatchExpiry => say!(text, WhyProducerBatchExpiry),
+            Rule::TransactionUnusable => say!(text, WhyTransactionUnusable),
+            Rule::TransactionSendFailed => say!(text, WhyTransactionSendFailed),
+            Rule::TransactionFenced => say!(text, WhyTransactionFenced),
+            Rule::TransactionEmpty => say!(text, WhyTransactionEmpty),
+            Rule::ConsumerValidation => say!(text, WhyConsumerValidation),
+            Rule::ConsumerCommittedOffset => say!(text, WhyConsumerCommittedOffset),
+            Rule::ConsumerNoReset => say!(text, WhyConsumerNoReset),
+            Rule::ConsumerRequestTimeout => say!(text, WhyConsumerRequestTimeout),
+            _ => return None,
         })
     }
 }
@@ -453,7 +432,7 @@ fn asked_by_a_broker(kind: &EventKind) -> bool {
 }
 
 /// The followers whose LEOs the replication rule in `cause` read.
-fn followers(cause: &Cause) -> impl Iterator<Item = BrokerId> + '_ {
+fn followers_read(cause: &Cause) -> impl Iterator<Item = BrokerId> + '_ {
     cause.numbers.iter().filter_map(|n| match n.quantity {
         Quantity::FollowerLeo { follower, .. } => Some(follower),
         _ => None,
@@ -461,7 +440,7 @@ fn followers(cause: &Cause) -> impl Iterator<Item = BrokerId> + '_ {
 }
 
 /// The ISR member whose fetch let the HW advance: its LEO is the most recently changed input of the rule.
-fn last_to_move(cause: &Cause, isr: &BrokerSet) -> Option<BrokerId> {
+fn last_follower_to_fetch(cause: &Cause, isr: &BrokerSet) -> Option<BrokerId> {
     let newest = cause
         .numbers
         .iter()
@@ -510,7 +489,7 @@ fn epoch_of(value: &Value) -> Option<LeaderEpoch> {
 }
 
 /// Whether a broker leaves the ELR because it registered after a crash, which may have shortened its log.
-fn registered_without_proof(kind: &EventKind) -> bool {
+fn registered_after_crash(kind: &EventKind) -> bool {
     matches!(
         kind,
         EventKind::PartitionChanged {

@@ -9,35 +9,33 @@ use crate::say;
 
 impl Narrator<'_> {
     pub(super) fn uses_zookeeper(&self) -> bool {
-        self.run.scenario.settings.rules.controller == ControllerKind::ZooKeeper
+        self.settings().rules.controller == ControllerKind::ZooKeeper
     }
 
     /// An event's caption on a ZooKeeper cluster, or `None` if the KRaft caption applies.
     pub(super) fn zookeeper_caption(&self, event: &Event) -> Option<String> {
         let text = self.text;
-        let direct = self.run.scenario.settings.rules.leader_writes_isr();
+        let direct = self.settings().rules.leader_writes_isr();
         Some(match &event.kind {
             _ if !self.uses_zookeeper() => return None,
-            EventKind::BrokerRegistered { broker, .. } => {
-                say!(text, ZooKeeperRegistered, broker = *broker)
-            }
+            EventKind::BrokerRegistered { broker, .. } => say!(text, ZooKeeperRegistered, broker),
             EventKind::RegistrationRefused { broker, error } => {
-                say!(text, ZooKeeperRefused, broker = *broker, error = *error)
+                say!(text, ZooKeeperRefused, broker, error)
             }
-            EventKind::BrokerFenced { broker, .. } => say!(text, ZooKeeperGone, broker = *broker),
-            EventKind::BrokerUnfenced { broker } => say!(text, ZooKeeperBack, broker = *broker),
+            EventKind::BrokerFenced { broker, .. } => say!(text, ZooKeeperGone, broker),
+            EventKind::BrokerUnfenced { broker } => say!(text, ZooKeeperBack, broker),
             EventKind::AlterPartitionRefused { broker, .. }
             | EventKind::IsrAnswered {
                 leader: broker,
                 result: Err(_),
-            } if direct => say!(text, ZooKeeperIsrConflict, broker = *broker),
+            } if direct => say!(text, ZooKeeperIsrConflict, broker),
             EventKind::PartitionChanged {
                 before,
                 after,
                 reason: ChangeReason::AlterPartition(leader),
                 ..
             } if direct && before.leader_epoch == after.leader_epoch => {
-                say!(text, ZooKeeperIsrStored, isr = after.isr, leader = *leader)
+                say!(text, ZooKeeperIsrStored, isr = after.isr, leader)
             }
             _ => return None,
         })
@@ -45,7 +43,7 @@ impl Narrator<'_> {
 
     /// Explains a replication rule for a ZooKeeper cluster. Returns `None` if the KRaft explanation applies.
     pub(super) fn why_zookeeper(&self, rule: Rule) -> Option<String> {
-        let (text, settings) = (self.text, &self.run.scenario.settings);
+        let (text, settings) = (self.text, self.settings());
         Some(match rule {
             _ if !self.uses_zookeeper() => return None,
             Rule::SessionExpired => say!(text, WhyZooKeeperExpired, max = settings.session_timeout),

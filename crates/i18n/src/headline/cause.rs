@@ -36,9 +36,7 @@ pub fn limit(text: &Text, limit: &Limit) -> String {
 
 fn condition(text: &Text, cause: &Cause) -> String {
     match cause {
-        &Cause::LeaderSession { broker, dead: true } => {
-            say!(text, CauseDeadLeader, broker)
-        }
+        &Cause::LeaderSession { broker, dead: true } => say!(text, CauseDeadLeader, broker),
         &Cause::LeaderSession { broker, .. } => say!(text, CauseSilentLeader, broker),
         &Cause::LeaderAway { broker, dead: true } => say!(text, CauseLeaderDown, broker),
         &Cause::LeaderAway { broker, .. } => say!(text, CauseLeaderSilent, broker),
@@ -56,22 +54,19 @@ fn condition(text: &Text, cause: &Cause) -> String {
             }
         }
         Cause::ControllerElection => say!(text, CauseControllerElection),
-        Cause::Connecting(broker) => say!(text, CauseConnecting, broker = *broker),
-        Cause::ConsumerConnecting(broker) => say!(text, CauseConsumerConnecting, broker = *broker),
+        Cause::Connecting(broker) => say!(text, CauseConnecting, broker),
+        Cause::ConsumerConnecting(broker) => say!(text, CauseConsumerConnecting, broker),
         Cause::NoReplicaUp => say!(text, CauseNoReplicaUp),
-        Cause::NewDisk(broker) => say!(text, CauseNewDisk, broker = *broker),
+        Cause::NewDisk(broker) => say!(text, CauseNewDisk, broker),
         Cause::UncleanTimer => say!(text, CauseUncleanTimer),
-        Cause::LateMetadata(broker) => say!(text, CauseLateMetadata, broker = *broker),
-        Cause::SmallIsr { missing, min } => say!(
-            text,
-            CauseSmallIsr,
-            brokers = broker_list(missing),
-            min = *min
-        ),
-        Cause::ImpossibleMinIsr { replicas, min } => {
-            say!(text, CauseImpossibleMin, n = *replicas, min = *min)
+        Cause::LateMetadata(broker) => say!(text, CauseLateMetadata, broker),
+        Cause::SmallIsr { missing, min } => {
+            say!(text, CauseSmallIsr, brokers = broker_list(missing), min)
         }
-        Cause::HwFrozen { min } => say!(text, CauseHwFrozen, min = *min),
+        Cause::ImpossibleMinIsr { replicas, min } => {
+            say!(text, CauseImpossibleMin, n = replicas, min)
+        }
+        Cause::HwFrozen { min } => say!(text, CauseHwFrozen, min),
         Cause::Followers {
             brokers,
             fault,
@@ -82,9 +77,7 @@ fn condition(text: &Text, cause: &Cause) -> String {
                 (FollowerFault::Slow, false) => say!(text, CauseSlowFollowers, brokers),
                 (FollowerFault::Slow, true) => say!(text, CauseRemoved, brokers),
                 (FollowerFault::Down, false) => say!(text, CauseFollowersDown, brokers),
-                (FollowerFault::Down, true) => {
-                    say!(text, CauseFollowersDownRemoved, brokers)
-                }
+                (FollowerFault::Down, true) => say!(text, CauseFollowersDownRemoved, brokers),
                 (FollowerFault::Unreachable, false) => {
                     say!(text, CauseFollowersUnreachable, brokers)
                 }
@@ -123,22 +116,20 @@ fn condition(text: &Text, cause: &Cause) -> String {
         &Cause::HangingTransaction { number, offset } => {
             say!(text, CauseHangingTransaction, n = number, lso = offset)
         }
-        Cause::FollowerHw(broker) => say!(text, CauseFollowerHw, broker = *broker),
+        Cause::FollowerHw(broker) => say!(text, CauseFollowerHw, broker),
         &Cause::WrongLeader {
             broker,
             timed_out: true,
         } => say!(text, CauseRequestTimeout, broker),
         &Cause::WrongLeader { broker, .. } => say!(text, CauseWrongLeader, broker),
-        Cause::Unreachable(broker) => say!(text, CauseUnreachable, broker = *broker),
-        Cause::ConsumerAtDeposed(broker) => say!(text, CauseConsumerAtDeposed, broker = *broker),
+        Cause::Unreachable(broker) => say!(text, CauseUnreachable, broker),
+        Cause::ConsumerAtDeposed(broker) => say!(text, CauseConsumerAtDeposed, broker),
         &Cause::ConsumerUnanswered {
             broker,
             timed_out: true,
         } => say!(text, CauseConsumerTimeout, broker),
-        &Cause::ConsumerUnanswered { broker, .. } => {
-            say!(text, CauseConsumerUnanswered, broker)
-        }
-        Cause::ConsumerCutOff(broker) => say!(text, CauseConsumerCutOff, broker = *broker),
+        &Cause::ConsumerUnanswered { broker, .. } => say!(text, CauseConsumerUnanswered, broker),
+        Cause::ConsumerCutOff(broker) => say!(text, CauseConsumerCutOff, broker),
         &Cause::ConsumerStopped {
             position,
             exception,

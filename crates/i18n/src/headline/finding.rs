@@ -7,7 +7,7 @@ use highwater_summary::{Finding, Part, UnmetSend};
 
 use super::cause::{self, clause};
 use crate::answer::unmet_send;
-use crate::arg::{Arg, assignment, broker_list, list};
+use crate::arg::{Arg, assignment, broker_list, list, record_range};
 use crate::impact::duration;
 use crate::{Text, say};
 
@@ -17,7 +17,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::Data(found) => data(text, found),
         Finding::Survived(1) => say!(text, SafeOne),
         Finding::Survived(2) => say!(text, SafeBoth),
-        Finding::Survived(n) => say!(text, Safe, n = *n),
+        Finding::Survived(n) => say!(text, Safe, n),
         Finding::NoAcknowledgedLoss => say!(text, VerdictNoneLost),
         Finding::UnconfirmedInLog => say!(text, NoPromiseAll),
         Finding::UnconfirmedMissing(records) => say!(
@@ -43,10 +43,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             records = names(records)
         ),
         Finding::LostInitial(ranges) => {
-            let ranges = ranges.iter().map(|range| Arg::Offsets {
-                from: range.start,
-                end: range.end,
-            });
+            let ranges = ranges.iter().map(Arg::from);
             let n: u64 = ranges.clone().map(|range| range.count()).sum();
             let offsets = list(text, ranges.map(|range| range.write(text)).collect());
             say!(text, LostInitial, n, offsets)
@@ -58,32 +55,26 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             crashed: true,
         } => say!(text, LossEarlyAckCrash, records = names(records)),
         Finding::EarlyAck { records, .. } => say!(text, EffectEarlyAck, records = names(records)),
-        Finding::DeposedLeaderAck { broker, records } => say!(
-            text,
-            LossDeposed,
-            broker = *broker,
-            records = names(records)
-        ),
-        Finding::UncleanLoss { broker, records } if records.is_empty() => {
-            say!(text, EffectUnclean, broker = *broker)
+        Finding::DeposedLeaderAck { broker, records } => {
+            say!(text, LossDeposed, broker, records = names(records))
         }
-        Finding::UncleanLoss { broker, records } => say!(
-            text,
-            EffectUncleanLoss,
-            broker = *broker,
-            records = names(records)
-        ),
-        Finding::PowerLoss(broker) => say!(text, LossPower, broker = *broker),
-        Finding::DiskWiped(broker) => say!(text, LossDisk, broker = *broker),
-        Finding::TruncatedToHw(broker) => say!(text, LossTruncation, broker = *broker),
+        Finding::UncleanLoss { broker, records } if records.is_empty() => {
+            say!(text, EffectUnclean, broker)
+        }
+        Finding::UncleanLoss { broker, records } => {
+            say!(text, EffectUncleanLoss, broker, records = names(records))
+        }
+        Finding::PowerLoss(broker) => say!(text, LossPower, broker),
+        Finding::DiskWiped(broker) => say!(text, LossDisk, broker),
+        Finding::TruncatedToHw(broker) => say!(text, LossTruncation, broker),
         Finding::NoElectableCopy => say!(text, LossNoElectableCopy),
         Finding::MistakenForRetry(records) => {
             say!(text, LossMistakenForRetry, records = names(records))
         }
-        Finding::LeaderLacked(broker) => say!(text, LossLeader, broker = *broker),
+        Finding::LeaderLacked(broker) => say!(text, LossLeader, broker),
         Finding::ForcedOrder => say!(text, NoteManualSteps),
-        Finding::ElectedFromElr(broker) => say!(text, EffectElr, broker = *broker),
-        Finding::ElectedUncleanly(broker) => say!(text, EffectUnclean, broker = *broker),
+        Finding::ElectedFromElr(broker) => say!(text, EffectElr, broker),
+        Finding::ElectedUncleanly(broker) => say!(text, EffectUnclean, broker),
 
         Finding::UnrecognizedRetry {
             idempotence_off: true,
@@ -97,7 +88,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::TimedOutAndRetried { copies, timeout } => say!(
             text,
             DuplicatedByTimeout,
-            n = *copies,
+            n = copies,
             time = duration(*timeout)
         ),
         Finding::AckedByAll => say!(text, AckedByAll),
@@ -108,14 +99,14 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         } => say!(
             text,
             AckedWithFewer,
-            record = format!("m{record}"),
-            n = *copies,
-            min = *min
+            record = record_range(*record, 1),
+            n = copies,
+            min
         ),
-        Finding::PositionPassed(n) => say!(text, VerdictSkippedWhy, n = *n),
+        Finding::PositionPassed(n) => say!(text, VerdictSkippedWhy, n),
         Finding::Deleted(records) => say!(text, VerdictDeleted, records = names(records)),
         Finding::Aborted(records) => say!(text, VerdictAborted, records = names(records)),
-        Finding::LatestOffsetFell { from, to } => say!(text, LatestFell, from = *from, to = *to),
+        Finding::LatestOffsetFell { from, to } => say!(text, LatestFell, from, to),
         Finding::StaleLatestOffset => say!(text, WhyStaleLatest),
 
         &Finding::Stopped {
@@ -138,7 +129,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         Finding::LeaderLostContact { broker, at, limit } => say!(
             text,
             LeaderLostContact,
-            broker = *broker,
+            broker,
             at = duration(*at),
             setting = cause::limit(text, limit)
         ),
@@ -151,10 +142,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             record,
             period,
         } => {
-            let record = Arg::Records {
-                first: record,
-                count: 1,
-            };
+            let record = record_range(record, 1);
             match (part, period.duration().map(duration)) {
                 (Part::Writes, Some(time)) => say!(text, StallAck, record, time),
                 (Part::Writes, None) => say!(text, StillPending, record),
@@ -205,10 +193,10 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             SendExpired,
             records = names(records),
             time = duration(*after),
-            setting = *setting
+            setting
         ),
-        Finding::OnlyRetried(error) => say!(text, SendOnlyRetried, error = *error),
-        Finding::StaleMetadata { retries } => say!(text, SendStaleMetadata, n = *retries),
+        Finding::OnlyRetried(error) => say!(text, SendOnlyRetried, error),
+        Finding::StaleMetadata { retries } => say!(text, SendStaleMetadata, n = retries),
 
         Finding::Reassigned(replicas) => say!(text, MoveCompleted, replicas = assignment(replicas)),
         Finding::ReassignmentCancelled(replicas) => {
@@ -216,20 +204,20 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         }
         Finding::NoOutage => say!(text, VerdictNoOutage),
         Finding::Handovers { count, time } => {
-            say!(text, CleanHandovers, n = *count, time = duration(*time))
+            say!(text, CleanHandovers, n = count, time = duration(*time))
         }
         Finding::Handover { broker, at, time } => say!(
             text,
             CleanHandover,
             at = duration(*at),
-            broker = *broker,
+            broker,
             time = duration(*time)
         ),
         Finding::AckedWithout { brokers, copies } => say!(
             text,
             AckedWithout,
             brokers = broker_list(brokers),
-            n = *copies
+            n = copies
         ),
         Finding::Latency { ack, hidden } => say!(
             text,
@@ -245,7 +233,7 @@ fn data(text: &Text, data: &Data) -> String {
     let names = Arg::RecordList;
     match data {
         Data::Lost { records, .. } => say!(text, Lost, n = records.len(), records = names(records)),
-        Data::MarkerLost { transaction, .. } => say!(text, VerdictMarkerLost, n = *transaction),
+        Data::MarkerLost { transaction, .. } => say!(text, VerdictMarkerLost, n = transaction),
         Data::Incomplete => say!(text, VerdictIncomplete),
         Data::Duplicated(records, _) => say!(
             text,
@@ -291,9 +279,7 @@ fn stop(text: &Text, part: Part, period: Period, unmet: Option<UnmetSend>) -> St
 
 fn failure(text: &Text, records: Arg<'_>, outcome: Outcome) -> String {
     match outcome {
-        Outcome::Refused(error) if error.excludes_append() => {
-            say!(text, Refused, records, error)
-        }
+        Outcome::Refused(error) if error.excludes_append() => say!(text, Refused, records, error),
         Outcome::Refused(error) => say!(text, SendFailed, records, error),
         Outcome::NoLeader | Outcome::LeaderDown => say!(text, SendNoLeader, records),
         _ => say!(text, SendDisconnected, records),

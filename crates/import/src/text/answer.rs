@@ -71,7 +71,7 @@ pub fn reason(text: &Text, report: &Report, reason: &Reason) -> String {
         some_names(text, findings.iter().map(|it| it.partition.name()))
     };
     match reason {
-        Reason::StopHarms(n) => say!(text, ImportStopHarms, n = *n),
+        Reason::StopHarms(n) => say!(text, ImportStopHarms, n),
         Reason::Quorum(trigger, majority) => {
             quorum::reason(text, &report.cluster.quorum, *trigger, *majority)
         }
@@ -80,7 +80,7 @@ pub fn reason(text: &Text, report: &Report, reason: &Reason) -> String {
                 text,
                 ImportHeadOffline,
                 names = names(Status::Offline),
-                n = *n,
+                n,
                 total
             )
         }
@@ -89,12 +89,12 @@ pub fn reason(text: &Text, report: &Report, reason: &Reason) -> String {
                 text,
                 ImportHeadBelow,
                 names = names(Status::BelowMinIsr),
-                n = *n,
+                n,
                 total
             )
         }
-        Reason::Partitions(_, n) => say!(text, ImportHeadAway, n = *n, total),
-        Reason::WeakTopics(n) => say!(text, ImportWeakTopics, n = *n),
+        Reason::Partitions(_, n) => say!(text, ImportHeadAway, n, total),
+        Reason::WeakTopics(n) => say!(text, ImportWeakTopics, n),
         Reason::LosesRecord => match weak_acks(report) {
             Some(value) => say!(text, ImportLosesRecordByAcks, value),
             None if has_unclean_election(report) => say!(text, ImportLosesRecordUnclean),
@@ -114,7 +114,7 @@ pub fn reason(text: &Text, report: &Report, reason: &Reason) -> String {
         Reason::OnlyLogs => say!(text, ImportOnlyLogs),
         Reason::AllIgnored => say!(text, ImportAllIgnored),
         Reason::UnknownSetting(name) => depends_on(text, name),
-        Reason::NotSimulated(name, n) => say!(text, ImportNotSimulated, name = *name, n = *n),
+        Reason::NotSimulated(name, n) => say!(text, ImportNotSimulated, name, n),
     }
 }
 

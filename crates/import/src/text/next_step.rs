@@ -50,8 +50,8 @@ pub fn next_steps(
 
 fn remedy(text: &Text, report: &Report, cause: &Cause) -> Option<String> {
     Some(match cause {
-        Cause::Down(broker, _) => say!(text, ImportNextStart, broker = *broker),
-        Cause::Behind(broker, _) => say!(text, ImportNextCatchUp, broker = *broker),
+        Cause::Down(broker, _) => say!(text, ImportNextStart, broker),
+        Cause::Behind(broker, _) => say!(text, ImportNextCatchUp, broker),
         Cause::ManyBehind(_) => say!(text, ImportNextCatchUpAll),
         Cause::SingleReplica(topics) | Cause::NoSpareReplica(topics) => {
             let findings = report.findings.iter();
@@ -73,7 +73,7 @@ pub fn next_step(text: &Text, report: &Report, reason: &Reason) -> Option<String
         Reason::Quorum(..) => quorum::next_step(text, &report.cluster.quorum),
         Reason::Hazard(Problem::EphemeralStorage) => say!(text, ImportNextStorage),
         Reason::Hazard(Problem::TooFewBrokers(_, n) | Problem::TooFewForInternal(_, _, n)) => {
-            say!(text, ImportNextBrokers, n = *n)
+            say!(text, ImportNextBrokers, n)
         }
         Reason::Hazard(Problem::SingleReplica(topic)) => {
             let change = format!("{topic}.{}=3", keys::REPLICATION_FACTOR);

@@ -50,34 +50,32 @@ pub fn problem(text: &Text, problem: &Problem) -> String {
             say!(
                 text,
                 CheckerInvalid,
-                name = *name,
-                found = *found,
+                name,
+                found,
                 expected = wanted.unwrap_or_default()
             )
         }
-        Problem::Conflict(name) => say!(text, ImportConflict, name = *name),
+        Problem::Conflict(name) => say!(text, ImportConflict, name),
         Problem::IdempotenceNeedsAcksAll => say!(text, ImportIdempotenceNeedsAcksAll),
-        Problem::InvalidField(name) => say!(text, ImportInvalidField, name = *name),
-        Problem::Inconsistent(name) => say!(text, ImportInconsistent, name = *name),
-        Problem::MissingPartitions(name, n, total) => {
-            say!(text, ImportMissing, name = *name, n = *n, total = *total)
-        }
-        Problem::InlineComment(name) => say!(text, ImportInlineComment, name = *name),
+        Problem::InvalidField(name) => say!(text, ImportInvalidField, name),
+        Problem::Inconsistent(name) => say!(text, ImportInconsistent, name),
+        Problem::MissingPartitions(name, n, total) => say!(text, ImportMissing, name, n, total),
+        Problem::InlineComment(name) => say!(text, ImportInlineComment, name),
         Problem::Unresolved(name) => say!(text, ImportUnresolved, name = real(name)),
         Problem::NotUnderstood(name) => say!(text, ImportNotUnderstood, name = real(name)),
         Problem::IgnoredKey(name) => say!(text, ImportIgnoredKey, name = real(name)),
-        Problem::TopicError(name) => say!(text, ImportTopicError, name = *name),
+        Problem::TopicError(name) => say!(text, ImportTopicError, name),
         Problem::InComment(name) => say!(text, ImportInComment, name = real(name)),
-        Problem::RepeatedPartition(name) => say!(text, ImportRepeatedPartition, name = *name),
-        Problem::UndescribedTopic(name) => say!(text, ImportUndescribedTopic, name = *name),
-        Problem::SingleReplica(name) => say!(text, ImportSingleReplica, name = *name),
+        Problem::RepeatedPartition(name) => say!(text, ImportRepeatedPartition, name),
+        Problem::UndescribedTopic(name) => say!(text, ImportUndescribedTopic, name),
+        Problem::SingleReplica(name) => say!(text, ImportSingleReplica, name),
         Problem::OtherBrokersAssumed(factor) => {
-            say!(text, ImportOtherBrokersAssumed, total = *factor)
+            say!(text, ImportOtherBrokersAssumed, total = factor)
         }
         Problem::ProducerWithoutAcks => say!(text, ImportProducerWithoutAcks),
         Problem::NoQuorumLeader => say!(text, ImportNoQuorumLeader),
         Problem::InvalidTopicName => say!(text, ImportInvalidTopicName),
-        Problem::ControllerOmits(name) => say!(text, ImportControllerOmits, name = *name),
+        Problem::ControllerOmits(name) => say!(text, ImportControllerOmits, name),
         Problem::UnreadPartition => say!(text, ImportUnreadPartition),
         Problem::MissingHeader => say!(text, ImportMissingHeader),
         Problem::Truncated => say!(text, ImportTruncated),
@@ -86,25 +84,15 @@ pub fn problem(text: &Text, problem: &Problem) -> String {
         Problem::InvalidSyntax => say!(text, ImportInvalidSyntax),
         Problem::EphemeralStorage => say!(text, ImportEphemeralStorage),
         Problem::NoControlledShutdown => say!(text, ImportNoControlledShutdown),
-        Problem::Disagreement(name, value) => {
-            say!(text, ImportDisagreement, name = *name, value = *value)
-        }
-        Problem::MissingTopics(n, total) => say!(text, ImportMissingTopics, n = *n, total = *total),
-        Problem::TooFewBrokers(n, factor) => {
-            say!(text, ImportTooFewBrokers, n = *n, total = *factor)
-        }
+        Problem::Disagreement(name, value) => say!(text, ImportDisagreement, name, value),
+        Problem::MissingTopics(n, total) => say!(text, ImportMissingTopics, n, total),
+        Problem::TooFewBrokers(n, factor) => say!(text, ImportTooFewBrokers, n, total = factor),
         Problem::TooFewForInternal(name, n, factor) => {
-            say!(
-                text,
-                ImportTooFewForInternal,
-                name = *name,
-                n = *n,
-                total = *factor
-            )
+            say!(text, ImportTooFewForInternal, name, n, total = factor)
         }
         Problem::MountedConfig => say!(text, ImportMountedConfig),
         Problem::UnreadForm(form) => unread_form(text, *form),
-        Problem::FragileQuorum(n) => say!(text, ImportFragileQuorum, n = *n),
+        Problem::FragileQuorum(n) => say!(text, ImportFragileQuorum, n),
         Problem::InvalidCheckpoint => say!(text, ImportInvalidCheckpoint),
         Problem::UnusedCheckpoint => say!(text, ImportUnusedCheckpoint),
     }

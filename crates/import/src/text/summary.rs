@@ -49,12 +49,12 @@ pub fn cause_label(text: &Text, answer: Answer) -> String {
 /// What the findings share.
 pub fn cause(text: &Text, cause: &Cause) -> String {
     match cause {
-        Cause::Down(broker, n) => say!(text, ImportCauseDown, broker = *broker, n = *n),
-        Cause::Behind(broker, n) => say!(text, ImportCauseBehind, broker = *broker, n = *n),
+        Cause::Down(broker, n) => say!(text, ImportCauseDown, broker, n),
+        Cause::Behind(broker, n) => say!(text, ImportCauseBehind, broker, n),
         Cause::ManyBehind(ids) => say!(text, ImportCauseManyBehind, names = some_ids(text, ids)),
         Cause::SingleReplica(names) => say!(text, ImportCauseSingle, names = topics(text, names)),
         Cause::NoSpareReplica(names) => say!(text, ImportCauseNoSpare, names = topics(text, names)),
-        Cause::StoppedTogether(n) => say!(text, ImportCauseTogether, n = *n),
+        Cause::StoppedTogether(n) => say!(text, ImportCauseTogether, n),
         Cause::AbruptStop => say!(text, ImportCauseAbrupt),
         Cause::UncleanElection => say!(text, ImportCauseUnclean),
         Cause::UncleanByDefault => say!(text, ImportCauseUncleanByDefault),

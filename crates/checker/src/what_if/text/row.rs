@@ -4,12 +4,12 @@ use highwater_core::clients::Client;
 use highwater_core::scenario::{Action, Script};
 use highwater_core::sim::QUORUM_FETCH_TIMEOUT;
 use highwater_core::sim::verdict::Unavailable;
-use highwater_i18n::answer::{self, Limit, Part, Severity};
+use highwater_i18n::answer;
 use highwater_i18n::impact::duration;
 use highwater_i18n::{Text, headline, other_clients, say};
-use highwater_summary::LONG_WAIT;
 use highwater_summary::answer::{Availability, Data};
 use highwater_summary::trial::PartChange;
+use highwater_summary::{LONG_WAIT, Limit, Part, Severity};
 
 use crate::ladder::LadderReport;
 use crate::search::Outcome;

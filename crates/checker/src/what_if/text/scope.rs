@@ -40,9 +40,7 @@ pub fn defaults(text: &Text, query: &Query, cluster: &Script) -> String {
     let others = match (cluster.settings().defaults, cluster.client()) {
         (Defaults::Lab, _) => say!(text, WhatIfLabDefaults),
         (_, None) => say!(text, WhatIfJavaDefaults, version),
-        (_, Some(client)) => {
-            say!(text, WhatIfClientDefaults, version, name = client.name())
-        }
+        (_, Some(client)) => say!(text, WhatIfClientDefaults, version, name = client.name()),
     };
     let own = overridden(query, cluster);
     let own = Vec::from_iter(own.pairs().map(|(name, value)| setting(text, name, value)));
