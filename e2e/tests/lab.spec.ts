@@ -45,6 +45,7 @@ test("the search finds scenarios and lessons, and suggests words when nothing ma
   await open(page, "?scenario=state-a&v=1");
   await title(page).getByRole("button").click();
   const list = (name: string) => page.getByRole("list", { name });
+  await expect(page.getByRole("searchbox")).toBeFocused();
   await page.getByRole("searchbox").fill("xylophone");
   await expect(page.getByText("Nothing matches.")).toBeInViewport();
   await button(page, "slow follower").click();

@@ -19,7 +19,7 @@ use crate::route::Route;
 
 /// One entry of a list.
 #[derive(Clone, PartialEq)]
-struct Item {
+struct PickerItem {
     kind: Kind,
     id: String,
     title: String,
@@ -54,7 +54,7 @@ pub fn PickerDialog() -> impl IntoView {
             let results = search.find(&query.read());
             (results.documents, results.exact)
         };
-        let items = documents.into_iter().map(|document| Item {
+        let items = documents.into_iter().map(|document| PickerItem {
             kind: document.kind,
             id: document.id.clone(),
             title: document.title.clone(),
@@ -81,6 +81,7 @@ pub fn PickerDialog() -> impl IntoView {
             <input
                 type="search"
                 class="field"
+                autofocus
                 aria-label=say!(text, PickerSearch)
                 placeholder=say!(text, PickerSearch)
                 bind:value=query
@@ -107,7 +108,7 @@ async fn load(locale: Locale) -> Result<Arc<Search>, FileError> {
 fn Featured() -> impl IntoView {
     let text = use_text();
     let entries = library::FEATURED.into_iter().filter_map(library::find);
-    let items = entries.map(|entry| Item {
+    let items = entries.map(|entry| PickerItem {
         kind: Kind::Scenario,
         id: entry.id.to_owned(),
         title: text.fill(entry.name, &[]),
@@ -129,7 +130,7 @@ fn Suggestions(query: RwSignal<String>) -> impl IntoView {
 
 /// A list for each kind. Recordings come last, because their titles are in English only.
 #[component]
-fn Results(items: Vec<Item>) -> impl IntoView {
+fn Results(items: Vec<PickerItem>) -> impl IntoView {
     let text = use_text();
     let mut groups = [
         (Kind::Scenario, Key::Scenarios),
@@ -154,7 +155,7 @@ fn Results(items: Vec<Item>) -> impl IntoView {
 }
 
 #[component]
-fn Choice(item: Item) -> impl IntoView {
+fn Choice(item: PickerItem) -> impl IntoView {
     let (page, text) = (use_page(), use_text());
     let content = view! { <b>{item.title}</b>" "<small>{item.about}</small> };
     let open_scenario = page.lab.peek(naming::library_entry);

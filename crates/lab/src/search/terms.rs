@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use highwater_core::scenario::nearest;
 
-use super::words::{Script, join, normalize, split};
+use super::words::{Script, join, normalize, split, split_camel_case};
 
 /// The rest of a longer query is ignored.
 const MAX_QUERY_CHARS: usize = 200;
@@ -52,7 +52,7 @@ impl Vocabulary {
         let mut chunks: Vec<Range<usize>> = Vec::new();
         for chunk in query.split_whitespace() {
             let start = words.len();
-            words.extend(split(chunk));
+            words.extend(self.words_of(chunk));
             chunks.resize(words.len(), start..words.len());
         }
 
@@ -97,6 +97,18 @@ impl Vocabulary {
                 .map(|phrase| self.term(phrase))
                 .collect(),
             understood,
+        }
+    }
+
+    /// Splits text that was typed without a space. An unknown Java name such as `NotEnoughReplicasAfterAppend` is
+    /// read word by word, and a known one such as `ZooKeeper` stays whole.
+    fn words_of(&self, chunk: &str) -> Vec<(Script, String)> {
+        let words = split(chunk);
+        let joined = join(&words);
+        if self.text.contains(&joined) || self.is_listed(&joined) {
+            words
+        } else {
+            split_camel_case(chunk)
         }
     }
 

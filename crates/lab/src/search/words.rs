@@ -40,6 +40,15 @@ pub fn split(text: &str) -> Vec<(Script, String)> {
     words
 }
 
+/// Like [`split`], but a capital after a lower-case letter also starts a word.
+pub fn split_camel_case(text: &str) -> Vec<(Script, String)> {
+    let chars = Vec::from_iter(text.chars());
+    let parts = chars.chunk_by(|a, b| !(a.is_lowercase() && b.is_uppercase()));
+    parts
+        .flat_map(|part| split(&String::from_iter(part)))
+        .collect()
+}
+
 /// Joins words with a space before and after each, so that a substring search matches whole words only.
 pub fn join(words: &[(Script, String)]) -> String {
     let spaced = words.iter().flat_map(|(_, word)| [word.as_str(), " "]);

@@ -57,6 +57,16 @@ fn everyday_words_find_the_same_topics_in_every_language() {
         ("piggyback", "lesson/the-fetch-is-the-ack"),
         ("split brain", "scenario/gc-pause"),
         ("NotEnoughReplicasException", "scenario/input-isr-one"),
+        (
+            "NotEnoughReplicasAfterAppend",
+            "lesson/refused-before-or-after",
+        ),
+        (
+            "NotEnoughReplicasAfterAppendException",
+            "lesson/refused-before-or-after",
+        ),
+        ("flapping", "lesson/what-an-operator-sees"),
+        ("ISR 抖动", "lesson/what-an-operator-sees"),
         ("messages arrive twice", "scenario/input-lost-response"),
         ("min.insync.replicas", "lesson/min-isr-is-a-threshold"),
         ("acks=1 data loss", "scenario/acknowledged-by-one"),
