@@ -171,11 +171,13 @@ impl Scenes {
     }
 }
 
-/// Whether an event changes the cluster view. A failed attempt that will be repeated does not.
+/// Whether an event changes the cluster view. A failed attempt that will be repeated does not, and neither does a
+/// proposed ISR: it can come long after the rest of its scene, and only the controller's decision shows.
 fn changes_picture(event: &Event) -> bool {
-    let is_repeated = matches!(
+    let is_attempt = matches!(
         event.kind,
         EventKind::MessageLost { .. }
+            | EventKind::IsrProposed { .. }
             | EventKind::FetchFailed { .. }
             | EventKind::RegistrationRefused { .. }
             | EventKind::Step { .. }
@@ -184,5 +186,5 @@ fn changes_picture(event: &Event) -> bool {
         event.kind,
         EventKind::BecameFollower { .. } | EventKind::IsrLearned { .. }
     );
-    is_role || (!is_repeated && Prominence::Change.includes(event))
+    is_role || (!is_attempt && Prominence::Change.includes(event))
 }

@@ -71,7 +71,7 @@ impl Session {
         }
         // During playback the action waits for the current scene, so it cannot undo an ack that the user has seen.
         let scene_end = self.result.scenes.at(self.playhead).end;
-        let now = if self.player.playing && self.plays_scenes() {
+        let now = if self.player.playing && (self.plays_scenes() || self.shows_story()) {
             scene_end.max(self.playhead)
         } else {
             self.playhead

@@ -1,5 +1,6 @@
 //! Playback and free play.
 
+use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::print_action;
@@ -371,4 +372,28 @@ fn a_paused_follower_of_an_idle_cluster_stays_in_the_isr() {
     click(&mut session, Node::Broker(BrokerId(3)), "Pause");
     finish(&mut session);
     assert_eq!(view(&session).partition.isr.len(), 3);
+}
+
+#[test]
+fn an_action_follows_the_chosen_scene_at_once_and_waits_for_one_that_plays() {
+    let paused =
+        "set client=java acks=1\nat 900ms pause-fetch 2\nat 1.8s pause-fetch 3\nat 2.7s produce\n";
+    let mut session = super::open(paused);
+    session.apply(Command::Seek(session.result().scenes.all()[1].end));
+    click(&mut session, LEADER, "Crash");
+    assert_eq!(session.result().times[3], Millis(2_703));
+
+    for is_scene_open in [false, true] {
+        let mut session = session.clone();
+        session.apply(Command::ShowHops(is_scene_open));
+        let election = &session.result().scenes.all()[3];
+        session.apply(Command::Seek(election.end));
+        click(&mut session, LEADER, "Restart");
+        click(&mut session, Node::Broker(BrokerId(3)), "Resume");
+        let result = session.result();
+        let mut events = result.run.events.iter();
+        let truncation = events.find(|event| matches!(event.kind, EventKind::Truncated { .. }));
+        let scene = result.scenes.at(result.run.after(truncation.unwrap().id));
+        assert_eq!(scene.steps, [4], "{}", session.text());
+    }
 }
