@@ -158,26 +158,6 @@ test("an invalid script keeps its text and the last run @phone", async ({ page }
   await expect(verdict(page)).toContainText("survived");
 });
 
-test("steps are edited in the list", async ({ page }) => {
-  await open(page, "?v=1");
-  await showTab(page, "Script");
-  const action = page.getByLabel("Action of step 6");
-  await action.fill("kil 1");
-  await action.press("Enter");
-  await expect(page.getByRole("alert")).toContainText("kil");
-  await action.press("Escape");
-  await expect(action).toHaveValue("kill 1");
-  await page.getByLabel("Time of step 6").fill("540ms");
-  await page.keyboard.press("Enter");
-  await expect(editor(page)).toHaveValue(/at 540ms kill 1/);
-  await expect(title(page)).toHaveText("Your scenario");
-  await button(page, "Remove step 6").click();
-  await expect(editor(page)).not.toHaveValue(/kill 1/);
-  await page.getByLabel("Step to add").selectOption("shut down broker 2");
-  await button(page, /^Add step/).click();
-  await expect(editor(page)).toHaveValue(/stop 2/);
-});
-
 test("records and events explain the run", async ({ page }) => {
   await open(page, "?v=1");
   await showDetails(page, "Records");

@@ -65,16 +65,7 @@ test("a row explains itself, and only its controls edit the script @phone", asyn
   await expectAccessible(page);
   await fits(page);
 
-  const time = timelines(page).getByRole("textbox");
-  await time.fill("soon");
-  await time.press("Enter");
-  await expect(timelines(page).getByRole("alert")).toContainText("soon");
-  await time.fill("31ms");
-  await time.press("Enter");
-  await expect(row(page, "31 ms")).toContainText("Broker 1 crashes");
-  await button(page, "Move or remove the step at 31 ms").click();
-  await button(timelines(page), "Remove").click();
-  await expect(timelines(page)).not.toContainText("crashes");
+  await button(timelines(page), "Close").click();
   await expect(timelines(page)).toBeFocused();
 
   for (const key of ["Home", "ArrowDown", "Enter"]) await page.keyboard.press(key);

@@ -5,7 +5,6 @@ mod explanation;
 mod row;
 mod run_choice;
 pub mod scroll;
-mod step_editor;
 mod steps;
 mod story;
 mod table;
@@ -23,7 +22,6 @@ use super::segmented::Segmented;
 use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
 use charts::ChartsView;
-pub use step_editor::StepEditor;
 use steps::StepsView;
 use story::{StoryLegend, StoryView, use_story};
 
@@ -48,9 +46,6 @@ pub fn Timelines(
     /// Which timelines to show, in the order of `Panel::ALL`.
     #[prop(into, default = Signal::stored([true; 3]))]
     panels: Signal<[bool; 3]>,
-    /// Lets the user move and remove script steps.
-    #[prop(optional)]
-    editor: Option<StepEditor>,
     /// Flattens the charts, and folds the scenes that do not fit.
     #[prop(optional, into)]
     compact: Signal<bool>,
@@ -82,8 +77,8 @@ pub fn Timelines(
                 {key}
             </div>
             {move || match style.get() {
-                Style::Story => view! { <StoryView story models options editor compact /> }.into_any(),
-                Style::Steps => view! { <StepsView models options editor /> }.into_any(),
+                Style::Story => view! { <StoryView story models options compact /> }.into_any(),
+                Style::Steps => view! { <StepsView models options /> }.into_any(),
                 Style::Charts => view! { <ChartsView models options compact /> }.into_any(),
             }}
         </div>

@@ -1,6 +1,5 @@
 //! The lab: one scenario with its settings, verdict, cluster and timelines.
 
-mod add_step;
 mod address;
 mod comparison;
 mod dialog;
@@ -17,7 +16,6 @@ mod script;
 mod settings;
 mod share;
 mod state;
-mod steps;
 mod toolbar;
 mod workspace;
 

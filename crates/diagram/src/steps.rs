@@ -60,8 +60,6 @@ pub struct Row {
     pub gap: Option<Gap>,
     /// The row's content for each run, in the order of the section's headings.
     pub sides: Vec<Side>,
-    /// The indexes of run A's script steps that begin at this row's time.
-    pub steps: Vec<usize>,
 }
 
 /// A long idle period between two table rows.

@@ -175,13 +175,8 @@ mod tests {
                 name: "acks".into(),
                 value: "0".into(),
             });
-            for step in 0..session.scenario().steps.len() {
-                session.apply(Command::EditStep {
-                    step,
-                    action: "check".into(),
-                });
-            }
-            session.apply(Command::RemoveStep(0));
+            session.apply(Command::Last);
+            session.apply(Command::Act(highwater_core::scenario::Action::Check));
             Session::from_link(&session.link(None)).scenario().clone()
         };
         let folder =

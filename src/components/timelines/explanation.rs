@@ -1,4 +1,4 @@
-//! The panel that opens under a row: why its changes happen, and the controls of its script steps.
+//! The panel that opens under a row: why its changes happen.
 
 use std::sync::Arc;
 
@@ -7,15 +7,11 @@ use highwater_i18n::say;
 use highwater_lab::session::describe;
 use leptos::prelude::*;
 
-use super::step_editor::StepEditor;
 use super::table::Table;
 use crate::i18n::use_text;
 
-/// A script can put thousands of steps in one millisecond. The Script tab lists them all.
-const MAX_STEPS: usize = 5;
-
 #[component]
-pub fn Explanation(table: Table, row: Arc<Row>, editor: Option<StepEditor>) -> impl IntoView {
+pub fn Explanation(table: Table, row: Arc<Row>) -> impl IntoView {
     let (text, at, sides) = (use_text(), row.at, row.sides.len());
     let sentences = move || {
         let models = table.models.get();
@@ -27,19 +23,11 @@ pub fn Explanation(table: Table, row: Arc<Row>, editor: Option<StepEditor>) -> i
             .map(|sentence| view! { <p>{sentence}</p> })
             .collect_view()
     };
-    let controls = editor.map(|editor| {
-        row.steps
-            .iter()
-            .take(MAX_STEPS)
-            .map(|step| editor.controls(table, *step))
-            .collect_view()
-    });
     view! {
         <div class="tl-explanation" role="row">
             <div role="cell">
                 <button type="button" class="btn plain" aria-label=say!(text, Close) on:click=move |_| table.close()>"✕"</button>
                 <div role="note" aria-label=say!(text, TimelineExplanation)>{sentences}</div>
-                {controls}
             </div>
         </div>
     }

@@ -11,12 +11,11 @@ use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 
 use super::explanation::Explanation;
-use super::step_editor::StepEditor;
 use super::table::Table;
 use crate::i18n::use_text;
 
 #[component]
-pub fn RowView(table: Table, row: Arc<Row>, editor: Option<StepEditor>) -> impl IntoView {
+pub fn RowView(table: Table, row: Arc<Row>) -> impl IntoView {
     let (at, time) = (row.at, row.time());
     let toggle = move |_| {
         if table.explained.get_untracked() == Some(at) {
@@ -25,11 +24,6 @@ pub fn RowView(table: Table, row: Arc<Row>, editor: Option<StepEditor>) -> impl 
             table.explain(at)
         }
     };
-    // The keyboard reaches the same controls with Enter on the row, which saves a tab stop for every step.
-    let edit_button = (editor.is_some() && !row.steps.is_empty()).then(|| {
-        let label = say!(use_text(), TimelineEditStep, at = at);
-        view! { <button type="button" class="tl-edit" tabindex="-1" title=label.clone() aria-label=label /> }
-    });
     let gap = row
         .gap
         .clone()
@@ -42,10 +36,10 @@ pub fn RowView(table: Table, row: Arc<Row>, editor: Option<StepEditor>) -> impl 
     view! {
         {gap}
         <div class="tl-row" class:tl-current=move || table.current.get() == Some(at) role="row" on:click=toggle>
-            <div class="tl-time" role="rowheader">{edit_button}{time}</div>
+            <div class="tl-time" role="rowheader">{time}</div>
             {sides}
         </div>
-        {move || (table.explained.get() == Some(at)).then(|| view! { <Explanation table row=row.clone() editor /> }.into_any())}
+        {move || (table.explained.get() == Some(at)).then(|| view! { <Explanation table row=row.clone() /> }.into_any())}
     }
 }
 

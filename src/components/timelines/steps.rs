@@ -8,18 +8,14 @@ use highwater_i18n::arg::millis;
 use highwater_i18n::say;
 use leptos::prelude::*;
 
+use super::Models;
 use super::row::RowView;
 use super::run_choice::RunChoice;
 use super::table::{ROW_HEIGHT, Table};
-use super::{Models, StepEditor};
 use crate::i18n::use_text;
 
 #[component]
-pub fn StepsView(
-    models: Models,
-    options: Memo<Options>,
-    editor: Option<StepEditor>,
-) -> impl IntoView {
+pub fn StepsView(models: Models, options: Memo<Options>) -> impl IntoView {
     let (text, table) = (use_text(), Table::new(models, options));
     table.follow_playhead();
     let announcement = RwSignal::new(String::new());
@@ -67,7 +63,7 @@ pub fn StepsView(
             on:scroll=move |_| { table.fill_viewport(); }
         >
             <p class="unseen">{say!(text, TimelineKeys)}</p>
-            <For each=sections key=|sides| *sides let:sides><SectionView table sides editor /></For>
+            <For each=sections key=|sides| *sides let:sides><SectionView table sides /></For>
             <Show when=move || models.read().iter().all(|model| model.sends.is_empty())>
                 <p class="tl-note">{say!(text, TimelineNoSends)}</p>
             </Show>
@@ -78,7 +74,7 @@ pub fn StepsView(
 
 /// The section with this number of sides.
 #[component]
-fn SectionView(table: Table, sides: usize, editor: Option<StepEditor>) -> impl IntoView {
+fn SectionView(table: Table, sides: usize) -> impl IntoView {
     let text = use_text();
     let is_own = move |section: &&Section| section.headings.len() == sides;
     let headings = Memo::new(move |_| {
@@ -118,7 +114,7 @@ fn SectionView(table: Table, sides: usize, editor: Option<StepEditor>) -> impl I
                 {move || headings.get().into_iter().map(|heading| view! { <Headings heading /> }).collect_view()}
             </div>
             <div class="tl-spacer" style:height=move || height(parts.read().0) />
-            <For each=move || parts.read().1.clone() key=Arc::clone let:row><RowView table row editor /></For>
+            <For each=move || parts.read().1.clone() key=Arc::clone let:row><RowView table row /></For>
             <div class="tl-spacer" style:height=move || height(parts.read().2) />
         </div>
     }

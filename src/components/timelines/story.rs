@@ -15,7 +15,7 @@ use highwater_lab::session::{Command, query};
 use leptos::html::Div;
 use leptos::prelude::*;
 
-use super::{Models, StepEditor, scroll};
+use super::{Models, scroll};
 use crate::components::Hidden;
 use crate::i18n::use_text;
 use crate::store::{Lab, shared_memo, use_lab};
@@ -29,7 +29,6 @@ struct Board {
     lab: Lab,
     models: Models,
     options: Memo<Options>,
-    editor: Option<StepEditor>,
     story: Memo<Arc<Story>>,
     panels: Memo<[bool; 3]>,
     /// The names that the brokers' cells repeat on a phone.
@@ -57,7 +56,6 @@ pub fn StoryView(
     story: Memo<Arc<Story>>,
     models: Models,
     options: Memo<Options>,
-    editor: Option<StepEditor>,
     /// Folds rows until the rest fits the height that CSS allows.
     compact: Signal<bool>,
 ) -> impl IntoView {
@@ -79,7 +77,6 @@ pub fn StoryView(
         lab,
         models,
         options,
-        editor,
         story,
         panels: Memo::new(move |_| options.read().panels),
         log_names: Memo::new(move |_| story.read().cell_names.clone()),

@@ -32,10 +32,9 @@ pub fn Notices() -> impl IntoView {
     let loading = lab.select(|session| session.wanted_recording().is_some());
     let command_error = lab.select(|session| session.error().cloned());
     let rejected = move || {
-        // The fields show their own errors.
+        // A field of the settings dialog shows its own error.
         let error = command_error.get().filter(|error| match error {
             CommandError::Setting { .. } => page.modal.get() != Some(Modal::Settings),
-            CommandError::Step { action, .. } => action.is_empty() || page.tab.get() != Tab::Script,
             _ => true,
         })?;
         Some(view! {

@@ -9,10 +9,8 @@ use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 
-use super::add_step::AddStep;
 use super::files::{OpenButton, SaveButton};
 use super::state::{Tab, use_page};
-use super::steps::StepList;
 use crate::browser::focus;
 use crate::components::copy_button::CopyButton;
 use crate::i18n::use_text;
@@ -26,32 +24,23 @@ pub fn ScriptView() -> impl IntoView {
     let script = Signal::derive(move || lab.script.get().to_string());
     let invalid = lab.select(|session| !session.errors().is_empty());
     view! {
-        <div class="lab-columns">
-            <div class="lab-editor">
-                <label class="strong" for=EDITOR_ID>{say!(text, ScriptAsText)}</label>
-                <textarea
-                    id=EDITOR_ID
-                    class="field"
-                    spellcheck="false"
-                    autocapitalize="off"
-                    autocomplete="off"
-                    aria-invalid=move || invalid.get().to_string()
-                    aria-describedby=move || invalid.get().then_some("script-errors")
-                    prop:value=script
-                    on:input=move |event| lab.dispatch(Command::EditText(event_target_value(&event)))
-                    on:change=move |_| lab.dispatch(Command::FinishTyping)
-                />
-                <ScriptErrors />
-                <div class="lab-row"><CopyButton content=script /><SaveButton /><OpenButton /></div>
-            </div>
-            <div>
-                <fieldset class="lab-steps" disabled=invalid>
-                    <legend class="strong">{say!(text, ScriptSteps)}</legend>
-                    <Show when=move || invalid.get()><p class="quiet">{say!(text, ScriptListLocked)}</p></Show>
-                    <AddStep />
-                    <StepList />
-                </fieldset>
-            </div>
+        <div class="lab-editor">
+            <textarea
+                id=EDITOR_ID
+                class="field"
+                aria-label=say!(text, ScriptAsText)
+                spellcheck="false"
+                autocapitalize="off"
+                autocomplete="off"
+                aria-invalid=move || invalid.get().to_string()
+                aria-describedby=move || invalid.get().then_some("script-errors")
+                prop:value=script
+                on:input=move |event| lab.dispatch(Command::EditText(event_target_value(&event)))
+                on:change=move |_| lab.dispatch(Command::FinishTyping)
+            />
+            <ScriptErrors />
+            <p class="quiet">{say!(text, ScriptHint)}</p>
+            <div class="lab-row"><CopyButton content=script /><SaveButton /><OpenButton /></div>
         </div>
     }
 }

@@ -11,14 +11,13 @@ use super::matrix::MatrixView;
 use super::recording::RecordingView;
 use super::script::ScriptView;
 use super::state::{Tab, use_page};
-use super::steps::action_id;
 use crate::browser::focus;
 use crate::components::cluster::ClusterView;
 use crate::components::inspector::Inspector;
 use crate::components::messages::MessagesView;
 use crate::components::records::RecordsTable;
 use crate::components::segmented::Segmented;
-use crate::components::timelines::{StepEditor, Timelines};
+use crate::components::timelines::Timelines;
 use crate::i18n::use_text;
 
 const TABS: [(Tab, Key); 7] = [
@@ -59,14 +58,9 @@ pub fn Workspace() -> impl IntoView {
 
 #[component]
 fn TabPanel(tab: Tab) -> impl IntoView {
-    let page = use_page();
-    let on_edit_step = Callback::new(move |step| {
-        page.show(Tab::Script);
-        focus::after_render(action_id(step));
-    });
     let content = match tab {
         Tab::Cluster => view! { <ClusterView controls=Controls::ALL /> }.into_any(),
-        Tab::Timelines => view! { <Timelines editor=StepEditor::new(on_edit_step) /> }.into_any(),
+        Tab::Timelines => view! { <Timelines /> }.into_any(),
         Tab::Messages => view! { <MessagesView /> }.into_any(),
         Tab::Details => view! { <Details /> }.into_any(),
         Tab::Script => view! { <ScriptView /> }.into_any(),

@@ -24,7 +24,6 @@ impl Steps {
                 at,
                 gap: None,
                 sides: Vec::new(),
-                steps: Vec::new(),
             })
             .collect();
         for source in sources {
@@ -38,16 +37,6 @@ impl Steps {
         }
         for (row, previous) in rows.iter_mut().skip(1).zip(&times) {
             row.gap = gaps::between(*previous, row.at, sources, options, text);
-        }
-        for (index, step) in sources
-            .iter()
-            .take(1)
-            .flat_map(|a| &a.run.steps)
-            .enumerate()
-        {
-            if let Some(row) = step.began.and_then(|at| times.binary_search(&at).ok()) {
-                rows[row].steps.push(index);
-            }
         }
 
         let common = rows

@@ -30,14 +30,13 @@ impl Session {
             Command::ChangeSettings(change) => self.change_settings(&change),
             Command::SetClient(client) => self.set_client(client),
             Command::EditText(text) => self.edit_text(&text),
-            Command::AddStep(action) => self.add_step(action),
             Command::New => self.new_cluster(),
+            Command::Act(_) | Command::ActOnZone(_) if !self.errors.is_empty() => {
+                self.error = Some(CommandError::InvalidScript);
+            }
             Command::Act(action) => self.act(action),
             Command::ActOnZone(action) => self.act_on_zone(action),
-            Command::MoveStep { step, at } => self.move_step(step, at),
             Command::FinishTyping => self.history.close_group(),
-            Command::EditStep { step, action } => self.edit_step(step, action),
-            Command::RemoveStep(step) => self.remove_step(step),
             Command::Undo => {
                 let now = self.undo_point();
                 if let Some(before) = self.history.undo(now) {
@@ -204,7 +203,6 @@ impl Session {
         self.history.record(before, group);
         self.remark = None;
         self.error = None;
-        self.touched = None;
     }
 
     pub(super) fn take_text(&mut self, text: Arc<str>) {
@@ -229,7 +227,6 @@ impl Session {
     fn restore(&mut self, point: UndoPoint) {
         self.remark = None;
         self.error = None;
-        self.touched = None;
         self.origin = point.origin;
         let (script, errors) = match Script::parse(&point.text) {
             Ok(script) => (script, Vec::new()),

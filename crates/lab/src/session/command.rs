@@ -43,32 +43,14 @@ pub enum Command {
     SetClient(Client),
     /// Replaces the script. The last valid run is kept while the text is invalid.
     EditText(String),
-    /// Adds a script step at the current playback position.
-    AddStep(Action),
     /// Opens a healthy, empty cluster.
     New,
     /// Adds a script step after the playhead, and plays the run from there.
     Act(Action),
     /// Like [`Command::Act`], for an action on a zone, such as `kill zone:a`.
     ActOnZone(String),
-    /// Moves a step to another time.
-    MoveStep {
-        /// The step's index.
-        step: usize,
-        /// The new time.
-        at: Millis,
-    },
     /// Ends a sequence of keystrokes, so that the next edit is undone separately.
     FinishTyping,
-    /// Replaces a step's action.
-    EditStep {
-        /// The step's index.
-        step: usize,
-        /// The action in script syntax, such as `kill 1`.
-        action: String,
-    },
-    /// Removes a step.
-    RemoveStep(usize),
     /// Undoes the last edit.
     Undo,
     /// Redoes the last undone edit.

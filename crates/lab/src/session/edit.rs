@@ -1,18 +1,16 @@
-//! Edits the settings, the steps and the text of a session's script.
+//! Edits the settings and the text of a session's script.
 
 use std::sync::Arc;
 
 use highwater_core::clients::Client;
-use highwater_core::kafka::ids::Millis;
-use highwater_core::scenario::{Action, Scenario, Script, names, parse, print_action};
+use highwater_core::scenario::{Script, names, parse};
 use highwater_core::sim::Instant;
 use highwater_summary::trial::SettingsChange;
 
 use super::history::Group;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
-use super::statements::Edit;
-use super::{lines, naming, rewrite, script};
+use super::{lines, naming, rewrite};
 use crate::explain::{prevented, same_answer};
 use crate::toggle::Toggle;
 
@@ -124,101 +122,5 @@ impl Session {
         }
         self.begin_edit(Some(Group::Text));
         self.take_text(Arc::from(text));
-    }
-
-    pub(super) fn add_step(&mut self, action: Action) {
-        let at = self.playhead.at;
-        if self.edits_statements() {
-            return self.edit_statements(Edit::Add(print_action(&action), at));
-        }
-        self.edit_steps(|scenario, times| Some(script::add(scenario, times, action, at)));
-    }
-
-    pub(super) fn move_step(&mut self, step: usize, at: Millis) {
-        if self.result.times.get(step) == Some(&at) {
-            return;
-        }
-        if self.edits_statements() {
-            return self.edit_statements(Edit::Move(step, at));
-        }
-        self.edit_steps(|scenario, times| script::move_to(scenario, times, step, at));
-    }
-
-    pub(super) fn remove_step(&mut self, step: usize) {
-        if self.edits_statements() {
-            return self.edit_statements(Edit::Remove(step));
-        }
-        self.edit_steps(|scenario, times| script::remove(scenario, times, step).then_some(step));
-    }
-
-    pub(super) fn edit_step(&mut self, step: usize, action: String) {
-        if !self.errors.is_empty() {
-            self.error = Some(CommandError::InvalidScript);
-            return;
-        }
-        if self.edits_statements() {
-            return self.edit_statements(Edit::Replace(step, action));
-        }
-        let isolated = rewrite::isolate_step(&self.text, step);
-        let when = self.scenario.steps.get(step).map(|step| step.when);
-        let (Some((text, line)), Some(when)) = (isolated, when) else {
-            return;
-        };
-        let Some(text) = lines::with_action(&text, line, when, &action) else {
-            return;
-        };
-        match Script::parse(&text) {
-            Ok(script) if self.result.is_of(&script) => self.error = None,
-            Ok(script) => {
-                self.begin_edit(None);
-                self.touched = Some(step);
-                self.take_script(script, text.into());
-            }
-            Err(errors) => {
-                self.error = errors.into_iter().next().map(|error| CommandError::Step {
-                    step,
-                    action,
-                    error,
-                });
-            }
-        }
-    }
-
-    pub(super) fn edit_steps(
-        &mut self,
-        change: impl FnOnce(&mut Scenario, &[Millis]) -> Option<usize>,
-    ) {
-        if !self.errors.is_empty() {
-            self.error = Some(CommandError::InvalidScript);
-            return;
-        }
-        let mut scenario = Scenario::clone(&self.scenario);
-        let Some(place) = change(&mut scenario, &self.result.times) else {
-            return;
-        };
-        let text = rewrite::with_steps(&self.text, &scenario.steps);
-        self.take_edited_steps(text, place);
-    }
-
-    /// Takes a script whose steps were edited at the index `place`, unless that made it invalid.
-    pub(super) fn take_edited_steps(&mut self, mut text: String, place: usize) {
-        if naming::title_source(self).is_some() {
-            text = lines::without_title(&text);
-        }
-        // An edit can make the script invalid, for example by moving a retry before its first attempt.
-        match Script::parse(&text) {
-            Ok(script) => {
-                self.begin_edit(None);
-                self.touched = Some(place);
-                self.take_script(script, text.into());
-            }
-            Err(errors) => {
-                self.error = errors.into_iter().next().map(|error| CommandError::Step {
-                    step: place,
-                    action: String::new(),
-                    error,
-                });
-            }
-        }
     }
 }

@@ -1,14 +1,10 @@
 //! Free play: the user acts on the cluster view, such as by crashing a broker, and each action becomes a script step.
 
-use std::sync::Arc;
-
 use highwater_core::kafka::ids::Millis;
-use highwater_core::scenario::{Action, print_action};
+use highwater_core::scenario::{Action, Scenario, Script, print_action};
 
-use super::run_result::RunResult;
-use super::script;
-use super::state::Session;
-use super::statements::Edit;
+use super::state::{CommandError, Session};
+use super::{lines, naming, rewrite, script, statements};
 
 impl Session {
     /// Opens a healthy, empty cluster with the default settings and Kafka's own producer, which retries.
@@ -20,41 +16,51 @@ impl Session {
     /// Adds a script step after the playhead, and plays the run from there.
     pub(super) fn act(&mut self, action: Action) {
         let at = self.action_time(matches!(action, Action::Produce(_)));
-        let before = self.result.clone();
-        if self.edits_statements() {
-            self.edit_statements(Edit::Add(print_action(&action), at));
-            return self.play_new_step(&before);
+        if self.result.script.depends_on_placement() {
+            return self.add_statement(print_action(&action), at);
         }
-        self.edit_steps(|scenario, times| {
-            let index = script::add(scenario, times, action, at);
-            // If the previous step is still waiting for a broker to start, turn its wait off. Otherwise the new step
-            // would interrupt the wait, which would be reported as a timeout.
-            if let Some(previous) = index.checked_sub(1)
-                && before.run.steps[previous]
-                    .done
-                    .is_none_or(|done| done >= at)
-                && let Action::Start { wait, .. } = &mut scenario.steps[previous].action
-            {
-                *wait = false;
-            }
-            Some(index)
-        });
-        self.play_new_step(&before);
+        let mut scenario = Scenario::clone(&self.scenario);
+        let index = script::add(&mut scenario, &self.result.times, action, at);
+        // If the previous step is still waiting for a broker to start, turn its wait off. Otherwise the new step
+        // would interrupt the wait, which would be reported as a timeout.
+        if let Some(previous) = index.checked_sub(1)
+            && (self.result.run.steps[previous].done).is_none_or(|done| done >= at)
+            && let Action::Start { wait, .. } = &mut scenario.steps[previous].action
+        {
+            *wait = false;
+        }
+        let text = rewrite::with_steps(&self.text, &scenario.steps);
+        self.play_new_step(text, |_| index);
     }
 
     /// Like [`Session::act`], for an action such as `kill zone:a`.
     pub(super) fn act_on_zone(&mut self, action: String) {
-        let before = self.result.clone();
-        self.edit_statements(Edit::Add(action, self.action_time(false)));
-        self.play_new_step(&before);
+        self.add_statement(action, self.action_time(false));
     }
 
-    fn play_new_step(&mut self, before: &Arc<RunResult>) {
-        if Arc::ptr_eq(before, &self.result) {
-            return;
+    fn add_statement(&mut self, action: String, at: Millis) {
+        let (text, index) =
+            statements::add(&self.text, &self.script(), &self.result.times, action, at);
+        self.play_new_step(text, |script| script.statements()[index].steps.start);
+    }
+
+    /// Runs `text`, unless it is invalid, and plays it from the step that `new_step` finds.
+    fn play_new_step(&mut self, mut text: String, new_step: impl FnOnce(&Script) -> usize) {
+        if naming::title_source(self).is_some() {
+            text = lines::without_title(&text);
         }
+        let script = match Script::parse(&text) {
+            Ok(script) => script,
+            Err(errors) => {
+                self.error = errors.into_iter().next().map(CommandError::Step);
+                return;
+            }
+        };
+        let index = new_step(&script);
+        self.begin_edit(None);
+        self.take_script(script, text.into());
         let run = &self.result.run;
-        if let Some(step) = self.touched.and_then(|index| run.steps.get(index)?.event) {
+        if let Some(step) = run.steps.get(index).and_then(|step| step.event) {
             let instant = run.after(step);
             let (past, _) = self.result.hops.split(instant);
             let is_hop = past.last().is_some_and(|hop| hop.instant == instant);

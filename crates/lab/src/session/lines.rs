@@ -1,7 +1,6 @@
 //! Edits single lines of a script.
 
-use highwater_core::scenario::value::When;
-use highwater_core::scenario::{names, parse, time};
+use highwater_core::scenario::{names, parse};
 
 use super::script::exceeds_step_limit;
 
@@ -144,38 +143,9 @@ fn replace_word(line: &str, wanted: impl Fn(&str) -> bool, by: &str) -> String {
     out
 }
 
-/// Replaces the action on line `line` (counted from 1), keeping its time and comment. Returns `None` if there is no
-/// such line.
-pub fn with_action(text: &str, line: u32, when: When, action: &str) -> Option<String> {
-    let place = usize::try_from(line.checked_sub(1)?).ok()?;
-    let old = text.split_inclusive('\n').nth(place)?;
-    let start = old.as_ptr() as usize - text.as_ptr() as usize;
-    let end = start + old.trim_end_matches(['\n', '\r']).len();
-    let old = text.get(start..end)?;
-    let when = match when {
-        When::At(at) => format!("at {}", time::print(at)),
-        When::After(delay) => format!("after {}", time::print(delay)),
-        When::Settled => "then".to_owned(),
-    };
-    let indent = old.strip_suffix(old.trim_start())?;
-    // A line break in the action would add a second step.
-    let action = action.replace(['\n', '\r'], " ");
-    let mut changed = format!("{indent}{when} {}", action.trim());
-    if let Some(comment) = comment(old) {
-        changed.push(' ');
-        changed.push_str(comment);
-    }
-    let mut out = String::with_capacity(text.len() + changed.len());
-    out.push_str(text.get(..start)?);
-    out.push_str(&changed);
-    out.push_str(text.get(end..)?);
-    Some(out)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use highwater_core::kafka::ids::Millis;
 
     #[test]
     fn a_setting_is_written_where_it_stands_or_before_the_first_step() {
@@ -199,20 +169,5 @@ mod tests {
             with_setting("set min.isr=3\n", "min.insync.replicas", "2"),
             "set min.insync.replicas=2\n"
         );
-    }
-
-    #[test]
-    fn a_step_keeps_its_time_and_its_comment() {
-        let text = "title A\n  at 5ms   kill 1  # why\nthen check\n";
-        assert_eq!(
-            with_action(text, 2, When::At(Millis(5)), " kill\n2 ").as_deref(),
-            Some("title A\n  at 5ms kill 2 # why\nthen check\n")
-        );
-        assert_eq!(
-            with_action(text, 3, When::Settled, "kill 3").as_deref(),
-            Some("title A\n  at 5ms   kill 1  # why\nthen kill 3\n")
-        );
-        assert_eq!(with_action(text, 9, When::Settled, "kill 3"), None);
-        assert_eq!(with_action(text, 0, When::Settled, "kill 3"), None);
     }
 }

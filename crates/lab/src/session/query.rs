@@ -136,10 +136,3 @@ pub fn message_layout(session: &Session, width: u32, hide: &[String]) -> Layout 
         parts: Parts::ALL.without(hide),
     }
 }
-
-/// The index of the last step that began at or before the playhead.
-pub fn step_at(session: &Session) -> Option<usize> {
-    let at = session.playhead().at;
-    let count = session.result().times.partition_point(|time| *time <= at);
-    count.checked_sub(1)
-}

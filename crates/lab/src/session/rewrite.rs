@@ -5,7 +5,7 @@
 
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{
-    Parsed, Scenario, Script, Step, names, parse, parse_with_lines, print, print_step,
+    Parsed, Script, Step, names, parse, parse_with_lines, print, print_step,
 };
 
 use super::lines;
@@ -94,14 +94,13 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
             target.extend([line, "\n"]);
             continue;
         }
-        // Find this line's steps in the new list. Their index has shifted by `growth` if steps were inserted or removed
-        // before them, or by 1 if another step was moved past them.
+        // Find this line's steps in the new list. Their index has shifted by `growth` if a step was inserted before them.
         let expected_shift = if read + count <= common_prefix {
             0
         } else {
             growth
         };
-        let position = [expected_shift, 0, 1, -1]
+        let position = [expected_shift, 0]
             .into_iter()
             .filter_map(|shift| read.checked_add_signed(shift))
             .find(|&at| {
@@ -119,32 +118,6 @@ pub fn with_steps(text: &str, steps: &[Step]) -> String {
     }
     push_steps(&mut out, &steps[written..]);
     out + &pending
-}
-
-/// Gives the step at `index` its own line, splitting a `repeat` if necessary. Returns the new script and that line's
-/// number.
-pub fn isolate_step(text: &str, index: usize) -> Option<(String, u32)> {
-    let Parsed {
-        scenario: Scenario { steps, .. },
-        step_lines,
-    } = parse_with_lines(text).ok()?;
-    let target = *step_lines.get(index)?;
-    let first = step_lines.partition_point(|line| *line < target);
-    let end = step_lines.partition_point(|line| *line <= target);
-    if end - first == 1 {
-        return Some((text.to_owned(), target));
-    }
-    let mut rest = text.split_inclusive('\n');
-    let mut out: String = rest.by_ref().take(target as usize - 1).collect();
-    if let Some(comment) = lines::comment(rest.next()?) {
-        out.extend([comment, "\n"]);
-    }
-    push_steps(&mut out, &steps[first..index]);
-    push_steps(&mut out, &steps[index..=index]);
-    let number = u32::try_from(out.lines().count()).ok()?;
-    push_steps(&mut out, &steps[index + 1..end]);
-    out.extend(rest);
-    Some((out, number))
 }
 
 /// Splits a script before its first step.

@@ -40,17 +40,10 @@ pub enum CommandError {
         /// The reason for the rejection.
         error: SettingError,
     },
-    /// An edit would make a step invalid.
-    #[error("invalid step at index {step}")]
-    Step {
-        /// The step's index.
-        step: usize,
-        /// The action that the user typed. Empty for other edits.
-        action: String,
-        /// The reason for the rejection.
-        error: ScriptError,
-    },
-    /// Steps cannot be edited while the script is invalid.
+    /// An added step would make the script invalid.
+    #[error("invalid step")]
+    Step(ScriptError),
+    /// The command cannot be applied while the script is invalid.
     #[error("the script is invalid")]
     InvalidScript,
     /// A recorded trace could not be read.
@@ -73,8 +66,8 @@ impl CommandError {
                 );
                 with_instead(text, message, error.instead.as_deref())
             }
-            CommandError::Step { error, .. } => mistake(text, error),
-            CommandError::InvalidScript => say!(text, ScriptListLocked),
+            CommandError::Step(error) => mistake(text, error),
+            CommandError::InvalidScript => say!(text, ScriptLocked),
             CommandError::Recording(reason) => say!(text, MenuFailed, reason = *reason),
         }
     }
@@ -100,7 +93,6 @@ pub struct Session {
     pub(super) selected: Option<u64>,
     pub(super) unfolded: Set<Millis>,
     pub(super) clock: Arc<Clock>,
-    pub(super) touched: Option<usize>,
     pub(super) opened: Option<Arc<Opened>>,
     pub(super) window: Window,
     pub(super) question: Option<Prompt>,
@@ -166,7 +158,6 @@ impl Session {
             playhead: Instant::default(),
             selected: None,
             unfolded,
-            touched: None,
             opened: None,
             window: Window::default(),
             question: None,
@@ -265,11 +256,6 @@ impl Session {
     /// The playback slider's time scale.
     pub fn clock(&self) -> &Arc<Clock> {
         &self.clock
-    }
-
-    /// The index of the step that the last edit added or changed.
-    pub fn touched(&self) -> Option<usize> {
-        self.touched
     }
 
     /// A counter that advances with each undoable edit, undo and redo.

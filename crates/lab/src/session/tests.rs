@@ -12,7 +12,7 @@ mod zones;
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Acks;
-use highwater_core::scenario::value::{Action, Scenario, When};
+use highwater_core::scenario::value::{Action, Scenario};
 use highwater_core::scenario::{parse, print};
 use highwater_core::sim::Instant;
 
@@ -150,13 +150,8 @@ fn wrong_text_stays_as_typed_and_the_last_good_run_goes_on() {
         (error.line, error.column, error.instead.as_deref()),
         (2, 8, Some("produce"))
     );
-    // The list is locked; nothing that was typed is overwritten.
-    session.apply(Command::AddStep(Action::Kill(BrokerId(1))));
-    session.apply(Command::RemoveStep(0));
-    session.apply(Command::MoveStep {
-        step: 0,
-        at: Millis(7),
-    });
+    // An action is rejected, so that it cannot overwrite the typed text.
+    session.apply(Command::Act(Action::Kill(BrokerId(1))));
     assert_eq!(session.error(), Some(&CommandError::InvalidScript));
     assert_eq!(&**session.text(), wrong);
     // A toggle still applies, both to the text and to the run.
@@ -197,82 +192,11 @@ fn absurd_text_is_kept_and_answered() {
 }
 
 #[test]
-fn a_step_is_added_at_the_playhead_moved_edited_and_removed() {
-    let mut session = open("at 5ms produce\nat 90ms check\n");
-    session.apply(Command::Seek(at(30)));
-    session.apply(Command::AddStep(Action::Kill(BrokerId(1))));
-    assert_eq!(
-        &**session.text(),
-        "at 5ms produce\nat 30ms kill 1\nat 90ms check\n"
-    );
-    assert_eq!(session.touched(), Some(1));
-    session.apply(Command::MoveStep {
-        step: 1,
-        at: Millis(2),
-    });
-    assert_eq!(session.touched(), Some(0));
-    assert_eq!(
-        &**session.text(),
-        "at 2ms kill 1\nat 5ms produce\nat 90ms check\n"
-    );
-    session.apply(Command::EditStep {
-        step: 0,
-        action: "kill 2".into(),
-    });
-    assert_eq!(
-        &**session.text(),
-        "at 2ms kill 2\nat 5ms produce\nat 90ms check\n"
-    );
-    session.apply(Command::EditStep {
-        step: 0,
-        action: "kil 2".into(),
-    });
-    assert!(matches!(
-        session.error(),
-        Some(CommandError::Step { step: 0, .. })
-    ));
-    session.apply(Command::RemoveStep(1));
-    assert_eq!(&**session.text(), "at 2ms kill 2\nat 90ms check\n");
-    assert_eq!(session.error(), None);
-}
-
-#[test]
-fn a_tied_step_becomes_a_time_when_it_is_moved() {
-    let mut session = open("at 5ms produce\nafter 20ms kill 1\n");
-    session.apply(Command::MoveStep {
-        step: 1,
-        at: Millis(40),
-    });
-    assert_eq!(session.scenario().steps[1].when, When::At(Millis(40)));
-}
-
-#[test]
-fn each_move_is_undone_separately() {
+fn an_action_that_would_make_the_script_invalid_is_rejected() {
     let mut session = open("at 5ms produce\n");
     let before = session.undo_point();
-    for ms in [8, 50] {
-        session.apply(Command::MoveStep {
-            step: 0,
-            at: Millis(ms),
-        });
-    }
-    session.apply(Command::Undo);
-    assert_eq!(&**session.text(), "at 8ms produce\n");
-    session.apply(Command::Undo);
-    assert_eq!(session.undo_point(), before);
-}
-
-#[test]
-fn an_edit_that_cannot_be_written_is_not_done() {
-    let mut session = open("at 5ms produce id=p1\nat 50ms produce retry-of=p1\n");
-    let before = session.undo_point();
-    session.apply(Command::RemoveStep(0));
-    assert!(session.error().is_some());
-    session.apply(Command::MoveStep {
-        step: 1,
-        at: Millis(1),
-    });
-    assert!(session.error().is_some());
+    session.apply(Command::Act(Action::Kill(BrokerId(9))));
+    assert!(matches!(session.error(), Some(CommandError::Step(_))));
     assert_eq!(session.undo_point(), before);
 }
 
@@ -382,28 +306,19 @@ fn playing_goes_to_the_end_stops_there_and_starts_over() {
 #[test]
 fn undo_and_redo_are_inverse() {
     let edits: &[fn(u64) -> Command] = &[
-        |n| Command::AddStep(Action::Kill(BrokerId(1 + (n % 3) as u32))),
+        |n| Command::Act(Action::Kill(BrokerId(1 + (n % 3) as u32))),
         |n| {
-            Command::AddStep(Action::Produce(highwater_core::scenario::value::Produce {
+            Command::Act(Action::Produce(highwater_core::scenario::value::Produce {
                 records: 1 + n % 4,
                 ..Default::default()
             }))
         },
-        |n| Command::MoveStep {
-            step: (n % 7) as usize,
-            at: Millis(n % 900),
-        },
         |_| Command::FinishTyping,
-        |n| Command::RemoveStep((n % 6) as usize),
         |n| set("acks", ["0", "1", "all"][(n % 3) as usize]),
         |n| set("min.insync.replicas", ["1", "2", "3"][(n % 3) as usize]),
         |n| set("replication.factor", ["3", "5"][(n % 2) as usize]),
         |n| Command::EditText(format!("title T{n}\n# c\nat {}ms produce\n", n % 50)),
         |n| Command::EditText(format!("title T{n}\nat {}ms prodcue\n", n % 50)),
-        |n| Command::EditStep {
-            step: (n % 4) as usize,
-            action: "check".into(),
-        },
         |n| Command::LoadScenario(library::entries().nth((n % 9) as usize).unwrap().id.into()),
         |n| Command::Seek(at(n % 700)),
     ];

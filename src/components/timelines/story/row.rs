@@ -120,7 +120,7 @@ fn SceneSteps(board: Board, row: Memo<Arc<Row>>) -> impl IntoView {
     });
     view! {
         <div class="st-steps" role="row">
-            <div role="cell"><StepsView models=board.models options editor=board.editor /></div>
+            <div role="cell"><StepsView models=board.models options /></div>
         </div>
     }
 }

@@ -13,39 +13,12 @@ const SCRIPT: &str = "# mine\nset client=sarama\nrepeat 10 after 100ms produce\n
     at 2s restart 3 # upgrade\nat 3s   kill 2,3\nrepeat 2 after 1s produce\n# end\n";
 
 #[test]
-fn an_edit_inside_a_repeat_splits_only_that_line() {
-    let (kill, action) = (Action::Kill(BrokerId(1)), "produce 2".to_owned());
-    for (command, middle) in [
-        (
-            Command::AddStep(kill),
-            "at 450ms kill 1\nat 500ms produce\nrepeat 5",
-        ),
-        (Command::RemoveStep(4), "at 600ms produce\nrepeat 4"),
-        (
-            Command::MoveStep {
-                step: 4,
-                at: Millis(410),
-            },
-            "at 410ms produce\nrepeat 5",
-        ),
-        (
-            Command::EditStep { step: 4, action },
-            "after 100ms produce 2\nrepeat 5",
-        ),
-    ] {
-        let mut session = open(SCRIPT);
-        session.apply(Command::Seek(at(450)));
-        session.apply(command);
-        let split = format!("repeat 4 after 100ms produce\n{middle} after 100ms produce\n");
-        assert_eq!(**session.text(), SCRIPT.replace(TRAFFIC, &split));
-    }
-}
-
-#[test]
-fn removing_one_step_of_a_line_keeps_the_other_and_the_comment() {
-    let mut session = open("at 1s kill 2,3 # both");
-    session.apply(Command::RemoveStep(0));
-    assert_eq!(&**session.text(), "# both\nat 1s kill 3\n");
+fn an_action_inside_a_repeat_splits_only_that_line() {
+    let mut session = open(SCRIPT);
+    session.apply(Command::Seek(at(450)));
+    session.apply(Command::Act(Action::Kill(BrokerId(1))));
+    let split = "repeat 4 after 100ms produce\nat 451ms kill 1\nat 500ms produce\nrepeat 5 after 100ms produce\n";
+    assert_eq!(**session.text(), SCRIPT.replace(TRAFFIC, split));
 }
 
 #[test]
@@ -85,16 +58,11 @@ fn a_rewritten_script_has_the_edited_steps_and_all_its_comments() {
         rng_seed: RngSeed::Fixed(1),
         ..Config::with_cases(200)
     };
-    proptest::proptest!(config, |(kind in 0..3, index in 0..times.len(), ms in 0..6_000_u64)| {
+    proptest::proptest!(config, |(ms in 0..6_000_u64)| {
         let mut scenario = parse(&text).unwrap();
-        match kind {
-            0 => _ = script::add(&mut scenario, times, Action::Check, Millis(ms)),
-            1 => _ = script::move_to(&mut scenario, times, index, Millis(ms)),
-            _ => _ = script::remove(&mut scenario, times, index),
-        }
+        script::add(&mut scenario, times, Action::Check, Millis(ms));
         let edited = rewrite::with_steps(&text, &scenario.steps);
         assert_eq!(edited.matches('#').count(), 4, "{edited}");
-        // Delaying a step can push the steps that follow it past a later `at`.
         let expected = parse(&highwater_core::scenario::print(&scenario)).ok();
         assert_eq!(parse(&edited).ok(), expected, "{edited}");
     });

@@ -227,7 +227,7 @@ fn editing_the_steps_drops_a_built_in_title() {
     session.apply(set("acks", "1"));
     assert_eq!(name(&session), original);
     for edit in [
-        Command::RemoveStep(0),
+        Command::Act(highwater_core::scenario::Action::Check),
         Command::EditText(format!("{}then start 1\n", session.text())),
     ] {
         session.apply(edit);
@@ -237,7 +237,7 @@ fn editing_the_steps_drops_a_built_in_title() {
         assert_eq!(name(&session), original);
     }
     let mut own = open("title Mine\nat 0ms produce\n");
-    own.apply(Command::RemoveStep(0));
+    own.apply(Command::Act(highwater_core::scenario::Action::Check));
     assert_eq!(name(&own), "Mine");
 }
 

@@ -69,23 +69,15 @@ fn a_changed_setting_keeps_the_zone_steps() {
 }
 
 #[test]
-fn an_edit_applies_to_the_whole_statement() {
+fn an_action_keeps_the_statements_around_it() {
     let header = "set broker.rack=1:a,2:a,3:b voters=1,2,3\n";
     let mut session = open(&format!(
         "{header}repeat 4 after 1s produce\n# outage\nafter 1s kill zone:a\n"
     ));
-    session.apply(Command::MoveStep {
-        step: 5,
-        at: Millis(3_500),
-    });
-    assert_eq!(
-        **session.text(),
-        format!(
-            "{header}repeat 3 after 1s produce\nat 3.5s kill zone:a\nat 4s produce\n# outage\n"
-        )
-    );
-    session.apply(Command::RemoveStep(5));
-    assert!(!session.text().contains("kill") && session.scenario().steps.len() == 4);
+    session.apply(Command::Seek(super::at(3_500)));
+    session.apply(Command::ActOnZone("isolate zone:b".to_owned()));
+    let steps = "repeat 3 after 1s produce\nat 3.501s isolate zone:b\nat 4s produce\n# outage\nafter 1s kill zone:a\n";
+    assert_eq!(**session.text(), format!("{header}{steps}"));
 }
 
 #[test]
