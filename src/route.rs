@@ -1,7 +1,7 @@
 //! The pages of the site and their URLs. Every URL is a file, and links are relative, so any host path works.
 
 use highwater_i18n::Locale;
-use highwater_lab::link::FRONT_SCENARIO;
+use highwater_lab::link::NEW_CLUSTER;
 
 /// Makes the lab play its run once when it opens. It is not kept in the address.
 pub const PLAY_FRAGMENT: &str = "#autoplay";
@@ -76,9 +76,9 @@ impl Route {
         }
     }
 
-    /// The lab's URL relative to the site root. The path of [`Route::Lab`] itself is the front page.
+    /// The URL of the lab with a healthy cluster, relative to the site root. The path of [`Route::Lab`] itself is the front page.
     pub fn lab_path(locale: Locale) -> String {
-        format!("?scenario={FRONT_SCENARIO}&lang={}&v=1", locale.folder())
+        format!("{NEW_CLUSTER}&lang={}&v=1", locale.folder())
     }
 
     /// The site root relative to this page.

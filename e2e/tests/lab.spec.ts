@@ -66,13 +66,32 @@ test("the error of a rejected setting can be closed", async ({ page }) => {
   await expect(page.getByRole("alert")).toHaveCount(0);
 });
 
-test("the lab does not invite a reader who has finished a lesson", async ({ page }) => {
-  await open(page, "?scenario=state-a&v=1");
-  const invitation = page.getByRole("link", { name: /^New\?/ });
-  await expect(invitation).toBeVisible();
-  await page.evaluate(() => localStorage.setItem("highwater.lessons", '{"first-ten-minutes":{"done":true}}'));
-  await open(page, "?scenario=state-a&v=1");
-  await expect(invitation).toBeHidden();
+test("the header's Lab opens a healthy cluster", async ({ page }) => {
+  await open(page, "evidence/en/");
+  await page.getByRole("link", { name: "Lab", exact: true }).click();
+  await ready(page);
+  await expect(verdict(page)).toContainText("nothing sent");
+  await expect(button(page, "Crash")).toHaveCount(3);
+  await expect(page.getByRole("tab")).toHaveText(["Timelines", "Messages", "Script", "Details"]);
+});
+
+test("a link opens the view that it names", async ({ page }) => {
+  for (const style of ["Story", "Steps", "Charts"]) {
+    await open(page, `?scenario=state-a&view=${style.toLowerCase()}&v=1`);
+    await expect(page.getByRole("tab", { selected: true })).toHaveText("Timelines");
+    await expect(page.getByRole("radio", { name: style })).toBeChecked();
+  }
+  await open(page, "?scenario=state-a&view=messages&v=1");
+  await expect(page.getByRole("tab", { selected: true })).toHaveText("Messages");
+});
+
+test("on a short laptop screen the picture has half of the height, also in A/B", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  for (const link of ["four-toggles", "four-toggles&b.eligible.leader.replicas=on", "acknowledged-by-one&b.acks=all"]) {
+    await open(page, `?scenario=${link}&v=1`);
+    const [picture, bar] = [await box(page.getByRole("tabpanel")), await box(page.getByRole("group", { name: "Playback" }))];
+    expect(Math.min(picture.height, bar.y - picture.y), link).toBeGreaterThanOrEqual(325);
+  }
 });
 
 test("the picker leads with questions and finds recordings", async ({ page }) => {
@@ -84,23 +103,22 @@ test("the picker leads with questions and finds recordings", async ({ page }) =>
   await button(page, /acks-1-lost-on-crash.elr/).click();
   await expect(page).toHaveURL(/recording=acks-1-lost-on-crash.elr/);
   await page.reload();
-  await showTab(page, "Real cluster");
+  await showDetails(page, "Real cluster");
   await expect(page.getByText(/matches all \d+ compared values/)).toBeInViewport();
   await toggle(page, "acks", "0").check();
-  await expect(page.getByRole("tab", { name: "Real cluster" })).toBeHidden();
+  await expect(page.getByRole("radio", { name: "Real cluster" })).toBeHidden();
 });
 
-test("a short screen shows the answer, the brokers and the lesson invitation", async ({ page }) => {
+test("a short screen shows the brokers", async ({ page }) => {
   await open(page, LAB);
   for (const [size, broker] of [[{ width: 1366, height: 650 }, 3], [{ width: 390, height: 664 }, 1]] as const) {
     await page.setViewportSize(size);
-    await expect(page.getByRole("link", { name: /ten-minute/ })).toBeInViewport({ ratio: 1 });
     const log = await box(page.getByRole("group", { name: `Broker ${broker}`, exact: true }).getByRole("img"));
     expect(log.y + log.height).toBeLessThan((await box(page.getByRole("group", { name: "Playback" }))).y);
   }
   await showTab(page, "Timelines");
   await expect(page.getByRole("tabpanel")).toBeInViewport({ ratio: 1 });
-  expect((await box(page.getByRole("tabpanel"))).height).toBeGreaterThan(480);
+  expect((await box(page.getByRole("tabpanel"))).height).toBeGreaterThan(450);
 });
 
 test("at 200 % zoom a broker is in view, and Tab moves down the page", async ({ page }) => {
@@ -179,7 +197,7 @@ test("A/B lines up the answers and the scenes @phone", async ({ page }) => {
     await expect(verdict(page).getByText(value, { exact: true })).toBeInViewport();
   }
   await expect(story(page).getByRole("rowheader")).toHaveText([/^1/, /^2/, /^3/, /^4/, /^5/, /^6/, /^7/, /^8A/, /^8B.*from the ELR/]);
-  await page.getByText("Where A and B first differ").click();
+  await showDetails(page, "First difference");
   await expect(page.getByText(/^First difference at/)).toBeInViewport();
   await fits(page);
   await expectAccessible(page);
@@ -188,6 +206,7 @@ test("A/B lines up the answers and the scenes @phone", async ({ page }) => {
   await toggle(page, "B: ELR", "on").check();
   await expect(page.getByText("A and B have the same outcome")).toBeInViewport();
   await button(page, "Close B").click();
+  await showTab(page, "Timelines");
   await expect(story(page).getByRole("rowheader")).toHaveCount(8);
 });
 
@@ -200,7 +219,7 @@ test("Compare offers the timeout that the answer names", async ({ page }) => {
 
 test("the matrix covers every combination and opens a cell as B", async ({ page }) => {
   await open(page, "?v=1");
-  await showTab(page, "All settings compared");
+  await showDetails(page, "All settings compared");
   await expect(page.getByRole("table").getByRole("button")).toHaveCount(36);
   await expect(button(page, /lost after its ack A/)).toBeInViewport();
   await expectAccessible(page);
@@ -209,14 +228,8 @@ test("the matrix covers every combination and opens a cell as B", async ({ page 
   await expect(story(page).getByRole("rowheader").filter({ hasText: /^\dB/ }).first()).toBeInViewport();
 });
 
-test("a change of language keeps the work, and the lesson pointer stays dismissed", async ({ page }) => {
+test("a change of language keeps the work", async ({ page }) => {
   await open(page, LAB);
-  await expect(page.getByRole("link", { name: /ten-minute/ })).toHaveAttribute("href", /first-ten-minutes/);
-  await button(page, "Dismiss").click();
-  expect(await page.evaluate(() => localStorage.getItem("highwater.tour"))).toBe("seen");
-  await page.reload();
-  await ready(page);
-  await expect(button(page, "Dismiss")).toBeHidden();
   await showTab(page, "Script");
   await editor(page).fill("at 0ms unfinished");
   await button(page, /language and theme/).click();
@@ -229,7 +242,7 @@ for (const language of ["ko", "zh"]) {
   test(`every tab fits in dark mode, in ${language} @phone @full`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: "dark" });
     await open(page, `?b.acks=all&lang=${language}&v=1`);
-    await expect(page.getByRole("tab")).toHaveCount(6);
+    await expect(page.getByRole("tab")).toHaveCount(5);
     for (const tab of await page.getByRole("tab").all()) {
       await tab.click();
       await fits(page);

@@ -49,7 +49,8 @@ test("links to a lesson, an unknown recording or a newer version say what to do"
   await expect(page.getByRole("alert")).toContainText("newer Highwater");
   await paste(page, "?recording=acks-1-lost-on-crash.el&v=1");
   await button(page, "Open “acks-1-lost-on-crash.elr”").click();
-  await expect(page.getByRole("tab", { name: "Real cluster" })).toBeInViewport();
+  await page.getByRole("tab", { name: "Details" }).click();
+  await expect(page.getByRole("radio", { name: "Real cluster" })).toBeChecked();
 });
 
 test("a script too long for a link is saved and reopened as a file", async ({ page }) => {

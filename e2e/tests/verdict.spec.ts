@@ -1,5 +1,5 @@
 import { expectAccessible } from "../helpers/axe";
-import { button, playhead, showTab, verdict } from "../helpers/lab";
+import { button, playhead, showDetails, verdict } from "../helpers/lab";
 import { expect, open, test } from "../helpers/page";
 
 test("the answer gives the application's durations, and the full verdict unfolds @phone", async ({ page }) => {
@@ -22,6 +22,6 @@ test("a comparison marks the parts that differ, and names no winner", async ({ p
   await expect(verdict(page).getByRole("term")).toHaveText([/alike/, /differs/, /differs/, /alike/]);
   await expect(verdict(page).getByText("1 of 3")).toBeInViewport();
   await expect(verdict(page)).not.toContainText(/better|worse/i);
-  await showTab(page, "All settings compared");
+  await showDetails(page, "All settings compared");
   await expect(button(page, /^nothing lost B/)).toContainText("Copies: 1 of 3");
 });

@@ -24,13 +24,6 @@
   root.toggleAttribute("data-embed", embedded);
   const theme = embedded ? query.get("theme") : ((page === "lab" && query.get("theme")) || stored("theme"));
   if (theme === "light" || theme === "dark") root.dataset.theme = theme;
-  /** Hides the invitation to the first lesson once it was dismissed or any lesson is finished. */
-  function updateTour() {
-    if (stored("tour") === "seen" || stored("lessons")?.includes('"done":true')) root.dataset.tour = "seen";
-  }
-  updateTour();
-  // The back button can restore the page without running this script again.
-  addEventListener("pageshow", updateTour);
   if (page === "embed" && query.get("load") === "touch") root.dataset.app = "waiting";
 
   // The other pages have one file per language.

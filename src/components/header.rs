@@ -60,7 +60,6 @@ fn Navigation() -> impl IntoView {
             </svg>
             "Highwater"
         </a>
-        <p class="tagline">{say!(text, SiteTagline)}</p>
         <button class="btn plain nav-button" popovertarget="site-nav">{say!(text, NavMenu)}</button>
         <nav id="site-nav" popover="auto" aria-label=say!(text, NavMain)>{links}</nav>
     }
@@ -121,7 +120,7 @@ fn ThemePicker() -> impl IntoView {
     ]
     .map(|(theme, label)| {
         view! {
-            <label>
+            <label data-theme-choice=theme>
                 <input type="radio" name="theme" value=theme />
                 {label}
             </label>

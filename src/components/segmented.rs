@@ -24,14 +24,14 @@ pub fn Segmented<T: Clone + std::hash::Hash + Eq + Send + Sync + 'static>(
     let group = NEXT_GROUP.replace(NEXT_GROUP.get() + 1);
     let option = move |(option, label): (T, String)| {
         let chosen = option.clone();
-        let initially_checked = value.get_untracked() == option;
+        let is_chosen = Memo::new(move |_| value.get() == option);
         view! {
-            <label>
+            <label class:seg-chosen=is_chosen>
                 <input
                     type="radio"
                     name=format!("segmented-{group}")
-                    checked=initially_checked
-                    prop:checked=move || value.get() == option
+                    checked=is_chosen.get_untracked()
+                    prop:checked=move || is_chosen.get()
                     on:change=move |_| on_change.run(chosen.clone())
                 />
                 {label}

@@ -56,12 +56,6 @@ pub fn Timelines(
     let (lab, text, models) = (use_lab(), use_text(), use_models());
     let options = lab.select(move |session| query::options(session, panels.get()));
     let style = lab.select(query::style);
-    let styles = Signal::stored(vec![
-        (Style::Story, say!(text, StoryName)),
-        (Style::Steps, say!(text, TimelineSteps)),
-        (Style::Charts, say!(text, TimelineCharts)),
-    ]);
-    let choose = Callback::new(move |style| lab.dispatch(Command::SetStyle(style)));
     let story = use_story(models, options);
     let key = move || match style.get() {
         Style::Story => view! { <StoryLegend story panels /> }.into_any(),
@@ -71,9 +65,7 @@ pub fn Timelines(
     view! {
         <div class="timelines" class:tl-plain=move || !has_switch.get()>
             <div class="timelines-bar">
-                <Show when=move || has_switch.get()>
-                    <Segmented label=say!(text, TimelineStyle) options=styles value=style.into() on_change=choose />
-                </Show>
+                <Show when=move || has_switch.get()><StyleSwitch /></Show>
                 {key}
             </div>
             {move || match style.get() {
@@ -95,4 +87,18 @@ fn StepsKey(panels: Signal<[bool; 3]>) -> impl IntoView {
             <li>{say!(text, TimelineNotToScale)}</li>
         </ul>
     }
+}
+
+/// The choice between Story, Steps and Charts.
+#[component]
+pub fn StyleSwitch() -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let style = lab.select(query::style);
+    let styles = Signal::stored(vec![
+        (Style::Story, say!(text, StoryName)),
+        (Style::Steps, say!(text, TimelineSteps)),
+        (Style::Charts, say!(text, TimelineCharts)),
+    ]);
+    let choose = Callback::new(move |style| lab.dispatch(Command::SetStyle(style)));
+    view! { <Segmented label=say!(text, TimelineStyle) options=styles value=style.into() on_change=choose /> }
 }

@@ -93,7 +93,7 @@ fn CauseLine(is_b: bool, is_comparing: Memo<bool>) -> impl IntoView {
     let cause = move |is_b| answer::cause(text, lab.result(is_b).answer());
     let is_shared = Memo::new(move |_| !is_comparing.get() || cause(false) == cause(true));
     view! {
-        <p class="verdict-cause" hidden=move || is_b && is_shared.get()>
+        <p class="verdict-cause" class:verdict-own-line=move || !is_b && !is_shared.get() hidden=move || is_b && is_shared.get()>
             {move || (!is_shared.get()).then(|| view! { <b class="run-letter">{if is_b { "B" } else { "A" }}</b>" " })}
             {move || cause(is_b)}" "
         </p>

@@ -2,10 +2,10 @@
 
 mod address;
 mod comparison;
+mod details;
 mod dialog;
 mod events;
 mod files;
-mod first_visit;
 mod front;
 mod keyboard;
 mod matrix;
@@ -30,14 +30,14 @@ use crate::components::prevention::PreventedBy;
 use crate::components::verdict::Verdict;
 use crate::i18n::{Localized, use_language};
 use crate::store::Lab;
-use comparison::{CompareDialog, Difference};
+use comparison::CompareDialog;
 use front::FrontPage;
 use notices::Notices;
 use picker::PickerDialog;
 use settings::SettingsDialog;
 use share::Share;
 use state::{Modal, Page, use_page};
-use toolbar::{Setup, Toolbar};
+use toolbar::Toolbar;
 use workspace::Workspace;
 
 /// The front page at the bare address, and otherwise the lab. The state outlives a change of language. Static rendering
@@ -79,11 +79,9 @@ fn LabLayout() -> impl IntoView {
     view! {
         <main id="main" class="lab" tabindex="-1">
             <Toolbar />
-            <Setup />
             <Notices />
             <Verdict />
             <PreventedBy />
-            <Difference />
             <Workspace />
             <div class="lab-playback"><Playback space_key=true /></div>
             <Modals />

@@ -28,6 +28,9 @@ pub const CORRECTIONS: &str = include_str!("link/changes.txt");
 /// The built-in scenario of the front page.
 pub const FRONT_SCENARIO: &str = "four-toggles";
 
+/// The start of the query that opens a healthy, empty cluster, as the lab's New button does.
+pub const NEW_CLUSTER: &str = "?script=set_client=java";
+
 /// Whether a query has nothing but `lang`, `theme` and tracking parameters, and so opens the front page.
 pub fn is_bare(query: &str) -> bool {
     let is_neutral = |name: &str| {

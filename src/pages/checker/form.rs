@@ -4,6 +4,7 @@ use highwater_checker::{Query, layout};
 use highwater_core::check::{Bounds, Fault, Property};
 use highwater_core::kafka::rules::Version;
 use highwater_i18n::{kafka_names, say};
+use highwater_lab::toggle::{Toggle, value_label};
 use leptos::prelude::*;
 
 use super::placement::{self, PlacementControls};
@@ -36,15 +37,19 @@ pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
     let text = use_text();
     let controls = SETTINGS.map(|(name, term, values)| {
         let (value, on_change) = bind(query, name);
-        let label = match term {
-            "elr" => "ELR".to_owned(),
-            _ => kafka_names::name(text, name),
+        let label = match Toggle::from_name(name) {
+            Some(toggle) => toggle.label(text),
+            None => kafka_names::name(text, name),
         };
+        let choices = values
+            .iter()
+            .map(|value| (value.to_string(), value_label(text, value)));
+        let choices = Signal::stored(Vec::from_iter(choices));
         let heading = label.clone();
         view! {
             <div class="checker-setting">
-                <Term id=term><code>{heading}</code></Term>
-                <Segmented label options=including(value, options(values).into()) value on_change />
+                <Term id=term>{heading}</Term>
+                <Segmented label options=including(value, choices) value on_change />
             </div>
         }
     });

@@ -86,12 +86,17 @@ fn TimeoutRows() -> impl IntoView {
 
 #[component]
 fn CommandButton(command: Command, label: Key) -> impl IntoView {
-    let (lab, text) = (use_page().lab, use_text());
+    let (page, text) = (use_page(), use_text());
     let click = move |_| {
-        if command == Command::CloseB {
-            focus::after_render(Modal::Compare.button_id());
+        match command {
+            Command::CloseB => focus::after_render(Modal::Compare.button_id()),
+            Command::FirstDifference | Command::NextDifference => {
+                page.show(Tab::Timelines);
+                focus::after_render(Tab::Timelines.id());
+            }
+            _ => {}
         }
-        lab.dispatch(command.clone());
+        page.lab.dispatch(command.clone());
     };
     view! { <button type="button" class="btn" on:click=click>{text.fill(label, &[])}</button> }
 }
@@ -100,44 +105,29 @@ fn CommandButton(command: Command, label: Key) -> impl IntoView {
 pub fn ComparisonActions() -> impl IntoView {
     view! {
         <div class="lab-actions lab-actions-b">
-            <CommandButton command=Command::CopyToB label=Key::CopyToB />
-            <CommandButton command=Command::CopyToA label=Key::CopyToA />
             <CommandButton command=Command::Swap label=Key::Swap />
             <CommandButton command=Command::CloseB label=Key::CloseB />
         </div>
     }
 }
 
+/// Says where the two runs first differ, and why.
 #[component]
 pub fn Difference() -> impl IntoView {
-    let (page, text) = (use_page(), use_text());
-    let lab = page.lab;
-    let is_open = RwSignal::new(false);
-    let details = move || {
-        let summary = summarize(
-            text,
-            &lab.run.read(),
-            &*lab.run_b.get().filter(|_| is_open.get())?,
-        );
+    let (lab, text) = (use_page().lab, use_text());
+    move || {
+        let summary = summarize(text, &lab.run.read(), &*lab.run_b.get()?);
         let first = (summary.count > 0).then(
             || view! { <CommandButton command=Command::FirstDifference label=Key::GoToIt /> },
         );
         let next = (summary.count > 1)
             .then(|| view! { <CommandButton command=Command::NextDifference label=Key::NextDifference /> });
         Some(view! {
-            <p><b>{summary.title}</b>" "{summary.sentence}</p>
-            {summary.reasons.into_iter().map(|reason| view! { <p class="quiet">{reason}</p> }).collect_view()}
-            <div class="lab-row">{first}{next}</div>
+            <section class="lab-card lab-difference">
+                <p><b>{summary.title}</b>" "{summary.sentence}</p>
+                {summary.reasons.into_iter().map(|reason| view! { <p class="quiet">{reason}</p> }).collect_view()}
+                <div class="lab-row">{first}{next}</div>
+            </section>
         })
-    };
-    let on_toggle =
-        move |event| is_open.set(event_target::<web_sys::HtmlDetailsElement>(&event).open());
-    view! {
-        <Show when=move || page.comparing.get()>
-            <details class="lab-difference" on:toggle=on_toggle>
-                <summary>{say!(text, CompareWhere)}</summary>
-                {details}
-            </details>
-        </Show>
     }
 }

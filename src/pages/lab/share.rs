@@ -8,7 +8,7 @@ use leptos::prelude::*;
 
 use super::address;
 use super::files::SaveButton;
-use super::state::{Tab, use_page};
+use super::state::{DetailView, Tab, use_page};
 use crate::components::share::ShareDialog;
 use crate::i18n::use_text;
 
@@ -17,7 +17,7 @@ pub fn Share() -> impl IntoView {
     let (page, text) = (use_page(), use_text());
     let session = page.lab.peek(Session::clone);
     let kind = match page.tab.get_untracked() {
-        Tab::Matrix => Kind::Table,
+        Tab::Details if page.detail.get_untracked() == Some(DetailView::Matrix) => Kind::Table,
         Tab::Cluster => Kind::Cluster,
         _ => Kind::of(&session),
     };

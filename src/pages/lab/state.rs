@@ -16,10 +16,26 @@ pub enum Tab {
     Cluster,
     Timelines,
     Messages,
-    Details,
     Script,
-    Matrix,
+    Details,
+}
+
+impl Tab {
+    /// The id of the tab's button.
+    pub fn id(self) -> String {
+        format!("tab-{self:?}")
+    }
+}
+
+/// A view inside the Details tab.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub enum DetailView {
+    Difference,
     Recording,
+    Records,
+    Events,
+    Inspector,
+    Matrix,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -48,6 +64,8 @@ pub struct Page {
     language: Language,
     chosen_tab: RwSignal<Tab>,
     pub tab: Memo<Tab>,
+    /// The user's choice in the Details tab. Without one, or if the run lacks it, the first view is shown.
+    pub detail: RwSignal<Option<DetailView>>,
     /// Whether run B is open. The views then need the full width, so the cluster becomes a tab.
     pub comparing: Memo<bool>,
     /// Whether the page was opened at the bare address.
@@ -81,12 +99,12 @@ impl Page {
         });
         let chosen_tab = RwSignal::new(Tab::Timelines);
         // The messages view is part of a link, so the session decides whether it is open.
-        let flags = lab.select(|session| (session.messages, session.recording().is_some()));
-        let tab = Memo::new(move |_| match (chosen_tab.get(), flags.get()) {
-            (_, (true, _)) => Tab::Messages,
-            (Tab::Messages, _) | (Tab::Recording, (_, false)) => Tab::Timelines,
-            (Tab::Cluster, _) if !comparing.get() => Tab::Timelines,
-            (tab, _) => tab,
+        let messages = lab.select(|session| session.messages);
+        let tab = Memo::new(move |_| match chosen_tab.get() {
+            _ if messages.get() => Tab::Messages,
+            Tab::Messages => Tab::Timelines,
+            Tab::Cluster if !comparing.get() => Tab::Timelines,
+            tab => tab,
         });
         let (modal, error) = (RwSignal::new(None::<Modal>), RwSignal::new(None));
         Effect::watch(
@@ -103,6 +121,7 @@ impl Page {
             language,
             chosen_tab,
             tab,
+            detail: RwSignal::new(None),
             comparing,
             wants_front,
             is_front,

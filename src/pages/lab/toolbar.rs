@@ -5,7 +5,6 @@ use highwater_lab::session::{Command, naming};
 use leptos::prelude::*;
 
 use super::comparison::ComparisonActions;
-use super::first_visit::FirstVisit;
 use super::state::{Modal, Tab, use_page};
 use crate::components::toggles::Toggles;
 use crate::i18n::use_text;
@@ -15,14 +14,18 @@ pub fn Toolbar() -> impl IntoView {
     let (page, text) = (use_page(), use_text());
     let lab = page.lab;
     let comparing = move || page.comparing.get();
+    let name = Memo::new(move |_| match naming::older_release(&lab.settings.read()) {
+        Some(release) => format!("{release} · {}", page.name.get()),
+        None => page.name.get(),
+    });
     let new = move |_| {
         lab.dispatch(Command::New);
         page.select(Tab::Timelines);
     };
     view! {
         <div class="lab-toolbar">
-            <h1 title=page.name>
-                <ModalButton modal=Modal::Picker><span>{page.name}</span></ModalButton>
+            <h1 title=name>
+                <ModalButton modal=Modal::Picker><span>{name}</span></ModalButton>
             </h1>
             <div class="lab-toggles">
                 <Show when=comparing><b class="run-letter">"A"</b></Show>
@@ -40,24 +43,6 @@ pub fn Toolbar() -> impl IntoView {
             </Show>
         </div>
     }
-}
-
-/// The scenario's set-up in one line, with its release if that is not the newest.
-#[component]
-pub fn Setup() -> impl IntoView {
-    let (lab, text) = (use_page().lab, use_text());
-    let words = Memo::new(move |_| {
-        let about = lab
-            .with_content(naming::library_entry)
-            .map(|entry| text.fill(entry.about, &[]));
-        let release = naming::older_release(&lab.settings.read());
-        release
-            .into_iter()
-            .chain(about)
-            .collect::<Vec<_>>()
-            .join(" · ")
-    });
-    view! { <div class="lab-setup"><p>{words}</p><FirstVisit /></div> }
 }
 
 #[component]

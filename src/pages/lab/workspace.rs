@@ -6,33 +6,22 @@ use highwater_lab::session::{Command, Session};
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 
-use super::events::{EventsView, WhyNot};
-use super::matrix::MatrixView;
-use super::recording::RecordingView;
+use super::details::Details;
 use super::script::ScriptView;
 use super::state::{Tab, use_page};
 use crate::browser::focus;
 use crate::components::cluster::ClusterView;
-use crate::components::inspector::Inspector;
 use crate::components::messages::MessagesView;
-use crate::components::records::RecordsTable;
-use crate::components::segmented::Segmented;
-use crate::components::timelines::Timelines;
+use crate::components::timelines::{StyleSwitch, Timelines};
 use crate::i18n::use_text;
 
-const TABS: [(Tab, Key); 7] = [
+const TABS: [(Tab, Key); 5] = [
     (Tab::Cluster, Key::LabTabCluster),
     (Tab::Timelines, Key::TabTimelines),
-    (Tab::Recording, Key::LabTabRecording),
     (Tab::Messages, Key::TabMessages),
     (Tab::Script, Key::Script),
-    (Tab::Matrix, Key::LabTabMatrix),
     (Tab::Details, Key::LabTabDetails),
 ];
-
-fn tab_id(tab: Tab) -> String {
-    format!("tab-{tab:?}")
-}
 
 #[component]
 pub fn Workspace() -> impl IntoView {
@@ -49,7 +38,11 @@ pub fn Workspace() -> impl IntoView {
                 <div class="lab-cluster"><ClusterView controls=Controls::ALL /></div>
             </Show>
             <div class="lab-views">
-                <div class="lab-tabbar"><Tabs /><UndoButtons /></div>
+                <div class="lab-tabbar">
+                    <Tabs />
+                    <Show when=move || page.tab.get() == Tab::Timelines><StyleSwitch /></Show>
+                    <UndoButtons />
+                </div>
                 <For each=move || [page.tab.get()] key=|tab| *tab let:tab><TabPanel tab /></For>
             </div>
         </div>
@@ -60,57 +53,20 @@ pub fn Workspace() -> impl IntoView {
 fn TabPanel(tab: Tab) -> impl IntoView {
     let content = match tab {
         Tab::Cluster => view! { <ClusterView controls=Controls::ALL /> }.into_any(),
-        Tab::Timelines => view! { <Timelines /> }.into_any(),
+        Tab::Timelines => view! { <Timelines has_switch=false /> }.into_any(),
         Tab::Messages => view! { <MessagesView /> }.into_any(),
         Tab::Details => view! { <Details /> }.into_any(),
         Tab::Script => view! { <ScriptView /> }.into_any(),
-        Tab::Matrix => view! { <MatrixView /> }.into_any(),
-        Tab::Recording => view! { <RecordingView /> }.into_any(),
     };
-    view! { <div class="lab-panel" role="tabpanel" aria-labelledby=tab_id(tab)>{content}</div> }
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-enum Detail {
-    Records,
-    Events,
-    Inspector,
-}
-
-/// The tables for readers who want every value.
-#[component]
-fn Details() -> impl IntoView {
-    let (text, detail) = (use_text(), RwSignal::new(Detail::Records));
-    let options = Signal::stored(vec![
-        (Detail::Records, say!(text, LabTabRecords)),
-        (Detail::Events, say!(text, LabTabEvents)),
-        (Detail::Inspector, say!(text, LabTabInspector)),
-    ]);
-    let on_change = Callback::new(move |chosen| detail.set(chosen));
-    let content = move || match detail.get() {
-        Detail::Records => view! { <WhyNot /><RecordsTable /> }.into_any(),
-        Detail::Events => view! { <EventsView /> }.into_any(),
-        Detail::Inspector => view! { <Inspector /> }.into_any(),
-    };
-    view! {
-        <div class="lab-details">
-            <Segmented label=say!(text, LabTabDetails) options value=detail.into() on_change />
-            <div>{content}</div>
-        </div>
-    }
+    view! { <div class="lab-panel" role="tabpanel" aria-labelledby=tab.id()>{content}</div> }
 }
 
 #[component]
 fn Tabs() -> impl IntoView {
     let (page, text) = (use_page(), use_text());
-    let recorded = page.lab.select(|session| session.recording().is_some());
     let tabs = move || {
-        let available = TABS.into_iter().filter(|(tab, _)| match tab {
-            Tab::Cluster => page.comparing.get(),
-            Tab::Recording => recorded.get(),
-            _ => true,
-        });
-        available.collect::<Vec<_>>()
+        let is_available = |(tab, _): &(Tab, Key)| *tab != Tab::Cluster || page.comparing.get();
+        Vec::from_iter(TABS.into_iter().filter(is_available))
     };
     let keydown = move |event: KeyboardEvent| {
         let tabs = tabs();
@@ -129,7 +85,7 @@ fn Tabs() -> impl IntoView {
         event.prevent_default();
         let (tab, _) = tabs[next % tabs.len()];
         page.show(tab);
-        focus::after_render(tab_id(tab));
+        focus::after_render(tab.id());
     };
     let button = move |(tab, label)| {
         let selected = move || page.tab.get() == tab;
@@ -137,7 +93,7 @@ fn Tabs() -> impl IntoView {
             <button
                 type="button"
                 role="tab"
-                id=tab_id(tab)
+                id=tab.id()
                 aria-selected=move || selected().to_string()
                 tabindex=move || if selected() { 0 } else { -1 }
                 on:click=move |_| page.show(tab)

@@ -50,8 +50,6 @@ impl Session {
                 }
             }
             Command::Compare(_)
-            | Command::CopyToB
-            | Command::CopyToA
             | Command::Swap
             | Command::CloseB
             | Command::FirstDifference

@@ -59,10 +59,6 @@ pub enum Command {
     // Comparison
     /// Changes settings of run B, which starts as a copy of A.
     Compare(Vec<(String, String)>),
-    /// Gives run B the settings of run A.
-    CopyToB,
-    /// Gives run A the settings of run B.
-    CopyToA,
     /// Swaps the settings of the two runs.
     Swap,
     /// Ends the comparison.

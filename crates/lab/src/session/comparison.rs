@@ -148,13 +148,7 @@ impl Session {
         let overrides = self.compared.as_ref().map(|b| b.overrides.clone());
         match command {
             Command::Compare(changes) => self.compare_with(changes, overrides),
-            Command::CopyToB => {
-                self.begin_edit(None);
-                let copied = values(&self.result.script, TOGGLES.iter());
-                self.set_compared(Some(Arc::new(copied)));
-            }
-            Command::CopyToA => self.adopt_overrides(overrides, false),
-            Command::Swap => self.adopt_overrides(overrides, true),
+            Command::Swap => self.swap(overrides),
             Command::CloseB if overrides.is_some() => {
                 self.begin_edit(None);
                 self.set_compared(None);
@@ -201,8 +195,8 @@ impl Session {
         }
     }
 
-    /// Applies B's overrides to A. With `swap`, B gets A's previous values.
-    fn adopt_overrides(&mut self, overrides: Option<Arc<Overrides>>, swap: bool) {
+    /// Applies B's overrides to A. B gets A's previous values.
+    fn swap(&mut self, overrides: Option<Arc<Overrides>>) {
         let Some(overrides) = overrides.filter(|_| self.errors.is_empty()) else {
             self.error = Some(CommandError::InvalidScript);
             return;
@@ -218,9 +212,7 @@ impl Session {
             text = lines::with_setting(&text, name, voters);
         }
         self.take_script(script, text.into());
-        if swap {
-            self.set_compared(Some(Arc::new(before)));
-        }
+        self.set_compared(Some(Arc::new(before)));
     }
 
     /// The instant just after a difference appears, in whichever run shows it first.

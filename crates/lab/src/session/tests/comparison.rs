@@ -68,7 +68,7 @@ fn b_keeps_its_toggles_and_follows_a_in_everything_else() {
 }
 
 #[test]
-fn copying_swapping_and_closing_can_be_undone_and_done_again() {
+fn changing_swapping_and_closing_can_be_undone_and_done_again() {
     let mut session = open("# mine\ntitle A\nset acks=1\nat 5ms produce\n");
     session.apply(with("acks", "0"));
     let first = session.undo_point();
@@ -79,7 +79,7 @@ fn copying_swapping_and_closing_can_be_undone_and_done_again() {
         &**session.text(),
         "# mine\ntitle A\nset acks=0\nat 5ms produce\n"
     );
-    session.apply(Command::CopyToB);
+    session.apply(with("acks", "0"));
     assert_eq!(acks_of_b(&session), Acks::None);
     assert!(
         session
@@ -90,7 +90,7 @@ fn copying_swapping_and_closing_can_be_undone_and_done_again() {
             .is_empty()
     );
     session.apply(with("acks", "all"));
-    session.apply(Command::CopyToA);
+    session.apply(Command::Swap);
     assert_eq!(session.scenario().settings.acks, Acks::All);
     session.apply(Command::CloseB);
     assert!(session.compared().is_none());
@@ -113,12 +113,7 @@ fn what_cannot_be_is_refused_and_changes_nothing() {
     session.apply(with("acks", "7"));
     assert!(matches!(session.error(), Some(CommandError::Setting { name, .. }) if name == "acks"));
     assert!(session.compared().is_none() && !session.can_undo());
-    for command in [
-        Command::Swap,
-        Command::CopyToA,
-        Command::CloseB,
-        Command::NextDifference,
-    ] {
+    for command in [Command::Swap, Command::CloseB, Command::NextDifference] {
         session.apply(command);
     }
     assert!(session.compared().is_none() && !session.can_undo());
@@ -168,7 +163,8 @@ fn a_link_carries_b_and_says_which_of_its_settings_cannot_be() {
         session.compared().unwrap().overrides
     );
     assert!(!opened.can_undo());
-    session.apply(Command::CopyToB);
+    session.apply(Command::CloseB);
+    session.apply(Command::Compare(Vec::new()));
     let opened = Session::from_link(&session.link(None));
     assert!(opened.compared().unwrap().comparison.differences.is_empty());
     session.apply(Command::CloseB);

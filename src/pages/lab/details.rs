@@ -1,0 +1,57 @@
+//! The Details tab: the views that only some readers need.
+
+use highwater_i18n::{Key, say};
+use leptos::prelude::*;
+
+use super::comparison::Difference;
+use super::events::{EventsView, WhyNot};
+use super::matrix::MatrixView;
+use super::recording::RecordingView;
+use super::state::{DetailView, use_page};
+use crate::components::inspector::Inspector;
+use crate::components::records::RecordsTable;
+use crate::components::segmented::Segmented;
+use crate::i18n::use_text;
+
+const VIEWS: [(DetailView, Key); 6] = [
+    (DetailView::Difference, Key::CompareWhere),
+    (DetailView::Recording, Key::LabTabRecording),
+    (DetailView::Records, Key::LabTabRecords),
+    (DetailView::Events, Key::LabTabEvents),
+    (DetailView::Inspector, Key::LabTabInspector),
+    (DetailView::Matrix, Key::LabTabMatrix),
+];
+
+#[component]
+pub fn Details() -> impl IntoView {
+    let (page, text) = (use_page(), use_text());
+    let is_recorded = page.lab.select(|session| session.recording().is_some());
+    let options = Memo::new(move |_| {
+        let available = VIEWS.into_iter().filter(|(view, _)| match view {
+            DetailView::Difference => page.comparing.get(),
+            DetailView::Recording => is_recorded.get(),
+            _ => true,
+        });
+        Vec::from_iter(available.map(|(view, label)| (view, text.fill(label, &[]))))
+    });
+    let shown = Memo::new(move |_| {
+        let (options, chosen) = (options.read(), page.detail.get());
+        let index = options.iter().position(|(view, _)| Some(*view) == chosen);
+        options[index.unwrap_or(0)].0
+    });
+    let on_change = Callback::new(move |view| page.detail.set(Some(view)));
+    let content = move || match shown.get() {
+        DetailView::Difference => view! { <Difference /> }.into_any(),
+        DetailView::Recording => view! { <RecordingView /> }.into_any(),
+        DetailView::Records => view! { <WhyNot /><RecordsTable /> }.into_any(),
+        DetailView::Events => view! { <EventsView /> }.into_any(),
+        DetailView::Inspector => view! { <Inspector /> }.into_any(),
+        DetailView::Matrix => view! { <MatrixView /> }.into_any(),
+    };
+    view! {
+        <div class="lab-details">
+            <Segmented label=say!(text, LabTabDetails) options=options.into() value=shown.into() on_change />
+            <div>{content}</div>
+        </div>
+    }
+}
