@@ -1,58 +1,9 @@
-// The front page, the Story view and playback by scene.
+// The Story view.
 import { expectAccessible, expectContrast } from "../helpers/axe";
-import { button, LAB, story, timelines, toggle, verdict } from "../helpers/lab";
-import { expect, fits, open, ready, test } from "../helpers/page";
+import { button, LAB, story, timelines, toggle } from "../helpers/lab";
+import { expect, open, test } from "../helpers/page";
 
 const scene = (page, title: string) => story(page).getByRole("row").filter({ has: page.getByRole("rowheader").filter({ hasText: title }) });
-
-test("the front page is short, and has the answer on the first screen @phone", async ({ page, isMobile }) => {
-  await page.setViewportSize(isMobile ? { width: 390, height: 664 } : { width: 1366, height: 650 });
-  await open(page, "?utm_source=chat&theme=dark");
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Can Kafka lose a record with acks=all?");
-  for (const words of ["m2 lost after its ack", "2 of 3", /^Unclean election made broker 2/]) {
-    await expect(verdict(page).getByText(words).first()).toBeInViewport({ ratio: 0.99 });
-  }
-  const controls = page.locator("a, button, input, select").filter({ visible: true });
-  expect((await controls.count()) - (await story(page).getByRole("button").count())).toBeLessThanOrEqual(30);
-  expect((await page.locator("body").innerText()).match(/[A-Za-z]{2,}\S*/g)?.length).toBeLessThan(300);
-  await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
-  await fits(page);
-  await expectAccessible(page);
-});
-
-test("a toggle that saves m2 says so with its cost, in the same rows, and writes a link", async ({ page }) => {
-  await open(page);
-  const row = await scene(page, "declares broker 1 dead").elementHandle();
-  await toggle(page, "Unclean election", "off").check();
-  await expect(verdict(page).getByText("m2 is no longer lost. The cost: writes and reads stay stopped")).toBeVisible();
-  expect(await row?.evaluate((element) => element.isConnected && element.textContent)).toContain("No replica can be elected");
-  await expect(page).toHaveURL(/scenario=four-toggles&unclean.leader.election.enable=false/);
-  await page.getByRole("link", { name: /^Break it yourself/ }).click();
-  await ready(page);
-  await expect(button(page, "Compare")).toBeVisible();
-  await expect(toggle(page, "Unclean election", "off")).toBeChecked();
-});
-
-test("Play brings in the cluster, goes by scene and holds the answer until the end @phone", async ({ page }) => {
-  await open(page);
-  const [player, loss] = [page.getByRole("group", { name: "Playback" }), verdict(page).getByText("m2 lost after its ack")];
-  await button(page, "Play it").click();
-  await expect(page.getByRole("group", { name: "Cluster", exact: true })).toBeInViewport();
-  await expect(loss).toBeHidden();
-  await button(player, "Pause").click();
-  await player.getByRole("slider").press("Home");
-  for (const title of ["Send m1", "Broker 2 shuts down", "Send m2"]) {
-    await button(player, "Step forward").click();
-    await expect(player).toContainText(title);
-  }
-  await expect(scene(page, "Send m3").getByText("m3 rejected")).toBeHidden();
-  await expectAccessible(page);
-  await player.getByLabel("Speed").selectOption("8");
-  await button(player, "Play").click();
-  await expect(button(player, "Play")).toBeVisible({ timeout: 30_000 });
-  await expect(loss).toBeVisible();
-  await expect(player).toContainText("The controller declares broker 1 dead");
-});
 
 test("a scene opens to its Steps from the keyboard", async ({ page }) => {
   await open(page, LAB);

@@ -19,6 +19,9 @@ pub fn Toggles(
     /// Controls run B instead of run A.
     #[prop(optional)]
     b: bool,
+    /// Spells out ELR, for readers who meet it here first.
+    #[prop(optional)]
+    in_full: bool,
 ) -> impl IntoView {
     let is_shown = |toggle: &Toggle| {
         which.as_ref().is_none_or(|names| {
@@ -30,12 +33,12 @@ pub fn Toggles(
     let controls = Toggle::ALL
         .into_iter()
         .filter(is_shown)
-        .map(|toggle| view! { <ToggleControl toggle b /> });
+        .map(|toggle| view! { <ToggleControl toggle b in_full /> });
     view! { <div class="toggles">{controls.collect_view()}</div> }
 }
 
 #[component]
-fn ToggleControl(toggle: Toggle, b: bool) -> impl IntoView {
+fn ToggleControl(toggle: Toggle, b: bool, in_full: bool) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let value = Signal::from(Memo::new(move |_| {
         toggle.value(&lab.result(b).run.scenario.settings)
@@ -62,7 +65,10 @@ fn ToggleControl(toggle: Toggle, b: bool) -> impl IntoView {
         Toggle::Unclean => "unclean-election",
         Toggle::Elr => "elr",
     };
-    let name = toggle.label(text);
+    let name = match toggle {
+        Toggle::Elr if in_full => say!(text, SettingElrInFull),
+        _ => toggle.label(text),
+    };
     let label = if b {
         say!(text, InRun, run = "B", text = name)
     } else {

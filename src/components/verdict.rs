@@ -19,7 +19,7 @@ pub fn Verdict() -> impl IntoView {
     let is_comparing = Memo::new(move |_| lab.run_b.read().is_some());
     let content = move || {
         view! {
-            <dl class="answer">{Part::ALL.map(|part| view! { <Tile part /> })}</dl>
+            <dl class="answer">{Part::ALL.map(|part| view! { <AnswerTile part /> })}</dl>
             <div class="verdict-words">
                 <small class="verdict-label" hidden=move || progress.get() != Progress::Midway>{say!(text, EndResult)}</small>
                 <CauseLine is_b=false is_comparing />
@@ -55,7 +55,10 @@ pub fn tone_class(severity: Severity) -> &'static str {
 
 /// One part of the answer. During a comparison it has a value for each run, unless they are equal.
 #[component]
-fn Tile(part: Part) -> impl IntoView {
+pub fn AnswerTile(
+    /// The part to show.
+    part: Part,
+) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let a = Memo::new(move |_| answer::part(text, lab.run.read().answer(), part));
     let b = Memo::new(move |_| {

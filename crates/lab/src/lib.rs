@@ -10,6 +10,7 @@ pub mod link;
 pub mod message_fields;
 pub mod messages;
 pub mod open_file;
+pub mod puzzle;
 pub mod question;
 pub mod record_table;
 pub mod recording;

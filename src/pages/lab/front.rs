@@ -1,87 +1,109 @@
-//! The front page: one question, four toggles, the answer and its story.
+//! The front page: a puzzle with four toggles, its answer and its story.
 
-use highwater_i18n::{Key, say};
-use highwater_lab::session::Command;
+use highwater_diagram::cluster::Parts;
+use highwater_i18n::answer::Part;
+use highwater_i18n::{Locale, say};
+use highwater_lab::puzzle::{Puzzle, PuzzleState};
+use highwater_lab::session::playback::Progress;
+use highwater_lab::session::{Command, Session};
 use leptos::prelude::*;
 
 use super::notices::Notices;
-use super::state::use_page;
 use crate::browser::focus;
 use crate::components::cluster::ClusterView;
-use crate::components::playback::PLAY_ICON;
-use crate::components::playback::{PLAY_BUTTON_ID, Playback};
+use crate::components::playback::{PLAY_BUTTON_ID, PLAY_ICON, Playback};
 use crate::components::timelines::Timelines;
 use crate::components::toggles::Toggles;
-use crate::components::verdict::Verdict;
+use crate::components::verdict::AnswerTile;
 use crate::i18n::use_text;
 use crate::route::Route;
+use crate::store::use_lab;
+
+/// The puzzle needs neither log end offsets nor epochs.
+const CLUSTER_PARTS: Parts = Parts {
+    leo: false,
+    epochs: false,
+    ..Parts::ALL
+};
 
 #[component]
 pub fn FrontPage() -> impl IntoView {
-    let (lab, text) = (use_page().lab, use_text());
-    // The cluster appears with the first playback, and stays.
-    let is_watching = Memo::new(move |was: Option<&bool>| was == Some(&true) || lab.playing.get());
+    let (lab, text) = (use_lab(), use_text());
+    let is_finished = lab.select(|session| session.progress() == Progress::Finished);
+    let revision = lab.select(Session::revision);
+    // The cluster takes the answer's place during playback, and keeps it until a setting changes.
+    let watched_revision = Memo::new(move |watched: Option<&Option<u64>>| {
+        let now = Some(revision.get());
+        now.filter(|_| !is_finished.get() || watched == Some(&now))
+    });
+    let is_watching = Memo::new(move |_| watched_revision.get().is_some());
+    let has_watched = Signal::derive(move || is_watching.get() && is_finished.get());
     let play = move |_| {
         lab.dispatch(Command::First);
         lab.dispatch(Command::PlayPause);
         request_animation_frame(|| focus::without_scrolling(PLAY_BUTTON_ID));
-        focus::scroll_down_to(".front-cluster .cl-boards");
+        focus::scroll_down_to(".front-side");
     };
     view! {
         <main id="main" class="front" class:front-watching=is_watching tabindex="-1">
             <h1>{say!(text, FrontQuestion)}</h1>
             <p class="front-setup">{say!(text, FrontSetup)}</p>
             <div class="front-controls">
-                <Toggles />
-                <button type="button" class="btn main" hidden=is_watching on:click=play>
+                <Toggles in_full=true />
+                <button type="button" class="btn main" on:click=play>
                     <svg viewBox="0 0 14 14" aria-hidden="true"><path d=PLAY_ICON /></svg>
                     {say!(text, FrontPlay)}
                 </button>
             </div>
             <Notices />
-            <Verdict />
+            <PuzzleStatus has_watched />
             <div class="front-stage">
-                <Show when=move || is_watching.get()><div class="front-cluster"><ClusterView /></div></Show>
+                <div class="front-side">
+                    <Show when=move || is_watching.get() fallback=FrontAnswer><ClusterView parts=CLUSTER_PARTS /></Show>
+                </div>
                 <Timelines has_switch=false />
+                <NextSteps />
             </div>
             <Show when=move || is_watching.get()><div class="lab-playback"><Playback space_key=true /></div></Show>
-            <WaysOn />
         </main>
     }
 }
 
+/// The answer without its cause, which would name the setting to change.
 #[component]
-fn WaysOn() -> impl IntoView {
-    let (lab, text) = (use_page().lab, use_text());
-    let locale = text.locale();
-    let page = |target: Route| Signal::stored(Route::Lab.href(&target, locale));
-    // Rendering the link with each toggle would delay its paint.
-    let own_run = RwSignal::new(Route::lab_path(locale));
-    let refresh = move || {
-        own_run.set(format!(
-            "./{}",
-            lab.peek(|session| session.link(Some(locale.tag())))
-        ))
-    };
-    let ways = [
-        (
-            page(Route::Lesson("first-ten-minutes".to_owned())),
-            Key::FrontLearn,
-            Key::FrontLearnAbout,
-        ),
-        (own_run.into(), Key::FrontLab, Key::FrontLabAbout),
-        (
-            page(Route::Checker),
-            Key::FrontWhatIf,
-            Key::FrontWhatIfAbout,
-        ),
-    ];
-    let link = |(href, title, about): (Signal<String>, Key, Key)| {
-        view! { <a href=href><b>{text.fill(title, &[])}</b>" "<span>{text.fill(about, &[])}</span></a> }
-    };
+fn FrontAnswer() -> impl IntoView {
+    let tiles = [Part::Data, Part::Writes, Part::Reads].map(|part| view! { <AnswerTile part /> });
+    view! { <div role="status" aria-label=say!(use_text(), VerdictLabel)><dl class="answer">{tiles}</dl></div> }
+}
+
+/// The task, or the result of the reader's attempt. Solving the puzzle or watching the run adds a link to the course.
+#[component]
+fn PuzzleStatus(has_watched: Signal<bool>) -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let puzzle = StoredValue::new(Puzzle::default());
+    let state = Memo::new(move |_| puzzle.read_value().judge(&lab.run.read()));
+    let is_solved = move || *state.read() == PuzzleState::Solved;
     view! {
-        <nav class="front-ways" aria-label=say!(text, FrontWays) on:pointerdown=move |_| refresh() on:focusin=move |_| refresh()>
-            {ways.map(link)}
+        <div class="front-puzzle" class:front-solved=is_solved>
+            <p role="status">{move || puzzle.read_value().message(text, &state.read())}</p>
+            <a href=first_lesson(text.locale()) hidden=move || !is_solved() && !has_watched.get()>{say!(text, FrontLearn)}</a>
+        </div>
+    }
+}
+
+fn first_lesson(locale: Locale) -> String {
+    Route::Lab.href(&Route::Lesson("first-ten-minutes".to_owned()), locale)
+}
+
+#[component]
+fn NextSteps() -> impl IntoView {
+    let text = use_text();
+    let locale = text.locale();
+    view! {
+        <nav class="front-next" aria-label=say!(text, FrontWays)>
+            <a href=first_lesson(locale)>{say!(text, FrontLearn)}</a>
+            <a href=Route::lab_path(locale)>{say!(text, FrontLab)}</a>
+            <a href=Route::Lab.href(&Route::Checker, locale)>{say!(text, FrontWhatIf)}</a>
         </nav>
     }
 }

@@ -1,6 +1,6 @@
 //! Scripts with zones and voters.
 
-use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Parts, Row};

@@ -1,0 +1,130 @@
+//! The front page's puzzle: save the lost record without making anything else worse.
+
+use std::sync::Arc;
+
+use highwater_i18n::arg::Arg;
+use highwater_i18n::{Text, prevention, say};
+use highwater_summary::prevention::{ChangeCost, Harm};
+
+use crate::link;
+use crate::session::{RunResult, Session};
+
+/// The run that the reader starts from, and its loss.
+#[derive(Clone, Debug)]
+pub struct Puzzle {
+    start: Arc<RunResult>,
+    loss: Harm,
+}
+
+/// The result of the reader's settings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum PuzzleState {
+    /// No setting has changed.
+    Untouched,
+    /// The record is still lost.
+    StillLost,
+    /// The record is no longer lost, at these costs.
+    Costly(Vec<ChangeCost>),
+    /// The record is saved, and nothing is worse.
+    Solved,
+}
+
+impl Default for Puzzle {
+    fn default() -> Puzzle {
+        let start = Session::new(link::FRONT_SCENARIO).result().clone();
+        let loss = Harm::Loss(start.answer().data.lost().to_vec());
+        Puzzle { start, loss }
+    }
+}
+
+impl Puzzle {
+    /// Judges a run of the same script with other settings.
+    pub fn judge(&self, attempt: &RunResult) -> PuzzleState {
+        let both = [&*self.start, attempt];
+        let settings = both.map(|result| result.script.settings());
+        if settings[0] == settings[1] {
+            return PuzzleState::Untouched;
+        }
+        let lost = attempt.answer().data.lost();
+        if self
+            .loss
+            .records()
+            .iter()
+            .any(|record| lost.contains(record))
+        {
+            return PuzzleState::StillLost;
+        }
+        let verdicts = both.map(|result| &result.verdict);
+        match self
+            .loss
+            .costs(settings, both.map(RunResult::answer), verdicts)
+        {
+            costs if costs.is_empty() => PuzzleState::Solved,
+            costs => PuzzleState::Costly(costs),
+        }
+    }
+
+    /// Tells the reader where the puzzle stands, without naming a setting.
+    pub fn message(&self, text: &Text, state: &PuzzleState) -> String {
+        let records = Arg::RecordList(self.loss.records());
+        match state {
+            PuzzleState::Untouched => say!(text, PuzzleTask, records),
+            PuzzleState::StillLost => say!(text, PuzzleStillLost, records),
+            PuzzleState::Costly(costs) => text.sentences([
+                prevention::prevented(text, &self.loss, costs),
+                say!(text, PuzzleAgain, records),
+            ]),
+            PuzzleState::Solved => say!(text, PuzzleSolved, records),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use highwater_core::sim::matrix::combinations;
+
+    use super::*;
+    use crate::session::comparison::{TOGGLES, toggle_values};
+
+    #[test]
+    fn it_is_solved_exactly_when_m2_is_kept_and_service_resumes() {
+        let (puzzle, text) = (Puzzle::default(), Text::english());
+        let mut solutions = Vec::new();
+        for toggles in combinations(puzzle.start.script.settings()) {
+            let (mut script, values) = (puzzle.start.script.clone(), toggle_values(toggles));
+            for (name, value) in TOGGLES.iter().zip(&values) {
+                script.set(name, value).unwrap();
+            }
+            let run = RunResult::of_script(script);
+            let (state, answer) = (puzzle.judge(&run), run.answer());
+            let message = puzzle.message(&text, &state);
+            let m2 = &run.verdict.records[1];
+            let is_lost = run.verdict.lost().any(|record| record.record == 2);
+            let is_stopped = answer.writes.endless || answer.reads.endless;
+            let is_harmless = run.verdict.lost().next().is_none() && !is_stopped;
+            let place = format!("{values:?}: {message}");
+            assert_eq!(
+                state == PuzzleState::Solved,
+                m2.acknowledged.is_some() && is_harmless,
+                "{place}"
+            );
+            assert_eq!(
+                matches!(state, PuzzleState::Untouched | PuzzleState::StillLost),
+                is_lost,
+                "{place}"
+            );
+            assert_eq!(message.contains("refused"), m2.is_refused(), "{place}");
+            assert_eq!(
+                message.contains("stay stopped"),
+                is_stopped && !is_lost,
+                "{place}"
+            );
+            assert!(!message.contains("ELR"), "{place}");
+            solutions.extend((state == PuzzleState::Solved).then(|| values.join(" ")));
+        }
+        solutions.sort();
+        assert_eq!(solutions, ["all 2 false on", "all 2 true on"]);
+        let opened = Session::from_link(&link::or_front(""));
+        assert_eq!(puzzle.judge(opened.result()), PuzzleState::Untouched);
+    }
+}
