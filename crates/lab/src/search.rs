@@ -27,7 +27,7 @@ pub fn path(locale: Locale) -> String {
     format!("search/{}.json", locale.folder())
 }
 
-/// What a document opens.
+/// The kind of page that a document opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Kind {
     /// A built-in scenario.
@@ -38,16 +38,16 @@ pub enum Kind {
     Recording,
 }
 
-/// Something that can be found.
+/// A scenario, lesson or recording in the index.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Document {
-    /// What it opens.
+    /// The kind of page that it opens.
     pub kind: Kind,
-    /// Its id in links.
+    /// The id that links use.
     pub id: String,
-    /// Its name.
+    /// The name in the picker.
     pub title: String,
-    /// One line about it.
+    /// A one-line description.
     pub about: String,
     /// Hidden words that count as much as the title.
     pub keywords: String,
@@ -69,7 +69,7 @@ pub struct Index {
 /// The documents that fit a query.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Results<'a> {
-    /// The best first.
+    /// The matches, best first.
     pub documents: Vec<&'a Document>,
     /// Whether a document has every term. Otherwise a word was corrected or left out.
     pub exact: bool,

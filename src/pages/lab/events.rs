@@ -124,7 +124,7 @@ fn Transcript(current: Memo<Option<EventId>>) -> impl IntoView {
     }
 }
 
-/// What the selected record is waiting for at the playhead.
+/// Explains why the selected record is still waiting at the playhead.
 #[component]
 pub fn WhyNot() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

@@ -148,7 +148,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_setting_is_written_where_it_stands_or_before_the_first_step() {
+    fn a_setting_is_written_in_its_line_or_before_the_first_step() {
         assert_eq!(
             with_setting(
                 "title A\nset retries=3  acks=all # x\nat 1ms boom\n",
