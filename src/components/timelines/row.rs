@@ -5,14 +5,12 @@ use std::sync::Arc;
 use highwater_core::kafka::ids::Millis;
 use highwater_diagram::steps::{Cell, Fill, Gap, Label, Line, Row, Side, Tone};
 use highwater_diagram::view::Panel;
-use highwater_i18n::say;
 use highwater_lab::session::Command;
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 
 use super::explanation::Explanation;
 use super::table::Table;
-use crate::i18n::use_text;
 
 #[component]
 pub fn RowView(table: Table, row: Arc<Row>) -> impl IntoView {
