@@ -39,7 +39,7 @@ pub struct Address {
     pub step: usize,
     /// Whether the rest of the lesson is hidden.
     pub only: bool,
-    /// Where the reader came from to retry this step's question.
+    /// The page that sent the reader to retry this step's question.
     pub retry: Option<Retry>,
     /// The message about a parameter that was ignored.
     pub error: Option<String>,

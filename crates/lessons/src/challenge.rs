@@ -169,7 +169,7 @@ impl Rules {
         goal.is_some_and(|goal| query::holds(result, at, goal) == Ok(true))
     }
 
-    /// Which goals a run meets. A goal about a record that was never sent is not met, and a cut-off run meets none.
+    /// Checks each goal against a run. A goal about a record that was never sent is not met, and a cut-off run meets none.
     pub fn grade(&self, result: &RunResult) -> Vec<bool> {
         let met = |goal: &String| {
             !result.run.cut_off && query::holds(result, present(result), goal) == Ok(true)

@@ -1,6 +1,6 @@
 //! The reader's progress, stored as `{slug: {seen: [1], done: true, picks: {"3": ["0"] | "shown"}}}`.
 //!
-//! It stays untyped JSON so that one damaged or unknown field never costs the reader the rest.
+//! The data stays untyped JSON so that one damaged or unknown field never costs the reader the rest.
 
 use highwater_lab::question::{Question, Response};
 use serde_json::{Map, Value};
@@ -10,12 +10,12 @@ use crate::content::{Entry, Solution};
 /// The key in `localStorage`.
 pub const STORAGE_KEY: &str = "highwater.lessons";
 
-/// How the reader did on a question.
+/// The reader's result on a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Grade {
     /// The latest answer is correct.
     Right,
-    /// It is wrong, or the reader asked for the solution.
+    /// The latest answer is wrong, or the reader asked for the solution.
     Missed,
     /// There is no answer.
     Open,
@@ -132,7 +132,7 @@ impl Progress {
         };
     }
 
-    /// Where "continue" leads: the current lesson, another started one, the core path, then the rest.
+    /// Chooses the lesson and step to continue with: the current lesson, another started one, the core path, then the rest.
     pub fn resume<'a>(&self, entries: &'a [Entry]) -> Option<(&'a Entry, usize)> {
         let unfinished = entries.iter().filter(|entry| !self.is_done(&entry.slug));
         let entry = unfinished.min_by_key(|entry| {

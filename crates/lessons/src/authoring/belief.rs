@@ -11,13 +11,13 @@ use toml::Spanned;
 use super::diagnostic::{Diagnostics, Source};
 use super::lesson::Lesson;
 use super::narration;
-use super::outline::Row;
+use super::outline::OutlineRow;
 use super::question::Pick;
 use crate::query::{Mismatch, anchor};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct File {
+struct BeliefsFile {
     #[serde(default)]
     belief: Vec<Belief>,
 }
@@ -42,12 +42,12 @@ struct Prediction {
 /// Checks the beliefs against the loaded lessons.
 pub fn check(
     root: &Path,
-    rows: &[Row],
+    rows: &[OutlineRow],
     lessons: &[Lesson],
     only: Option<&str>,
 ) -> Result<(), Diagnostics> {
     let mut source = Source::open(root, "lessons/beliefs.toml")?;
-    for belief in source.toml::<File>()?.belief {
+    for belief in source.toml::<BeliefsFile>()?.belief {
         if belief.prediction.is_empty() {
             source.error_at(&belief.says, "no prediction contradicts this belief");
         }

@@ -15,10 +15,10 @@ use super::{Attempt, Rules, present};
 use crate::query::eval::{self, outcome_word};
 use crate::query::{Condition, Value, anchor, response_label};
 
-/// Why a goal is not met.
+/// The reason that a goal is not met.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shortfall {
-    /// What happened instead. It may have `code` in backticks.
+    /// A sentence on the actual result, which may have `code` in backticks.
     pub reason: String,
     /// Whether the learner has to undo a move or change a setting, rather than continue.
     pub failed: bool,

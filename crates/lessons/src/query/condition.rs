@@ -15,7 +15,7 @@ use super::value::Value;
 pub struct Condition<'a> {
     /// The query on the left.
     pub query: &'a str,
-    /// How its value must compare with the target.
+    /// The required relation between the value and the target.
     pub ordering: Ordering,
     /// A literal or a second query.
     pub target: &'a str,

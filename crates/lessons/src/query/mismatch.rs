@@ -6,7 +6,7 @@
 pub struct Mismatch {
     /// The input.
     pub found: String,
-    /// What would be valid.
+    /// A description of valid input.
     pub expected: String,
 }
 

@@ -14,7 +14,7 @@ use highwater_lab::session::RunResult;
 use super::message::{Message, members, word};
 use crate::query::{Value, value};
 
-/// Why the response for a record is not `pick`.
+/// Explains why the response for a record is not `pick`.
 pub fn answer(
     result: &RunResult,
     record: &RecordVerdict,
@@ -116,7 +116,7 @@ fn isr(result: &RunResult, at: Instant, maximal: bool) -> Option<(BrokerSet, u32
     Some((isr, broker.effective_min_isr(&context)))
 }
 
-/// Why the write did not time out.
+/// Explains why the write did not time out.
 fn in_time(result: &RunResult, record: &RecordVerdict, answered: EventId) -> Option<Message> {
     let past = result.run.events.get(..answered.0 as usize)?;
     let parked = past.iter().rev().find_map(|event| match event.kind {
@@ -147,7 +147,7 @@ fn in_time(result: &RunResult, record: &RecordVerdict, answered: EventId) -> Opt
     ))
 }
 
-/// Why the response to a `consume` step is not `pick`.
+/// Explains why the response to a `consume` step is not `pick`.
 pub fn reply(result: &RunResult, answered: &Event, pick: &str) -> Option<Message> {
     let EventKind::QueryAnswered { step, answer } = &answered.kind else {
         return None;

@@ -30,7 +30,7 @@ fn change(
     })
 }
 
-/// Why `picked` is not the leader. `None` is the choice "no leader".
+/// Explains why `picked` is not the leader. `None` is the choice "no leader".
 pub fn leader(result: &RunResult, at: Instant, picked: Option<BrokerId>) -> Option<Message> {
     let state = result.run.at(at);
     let partition = &state.cluster().controller.partition;
@@ -68,7 +68,7 @@ pub fn leader(result: &RunResult, at: Instant, picked: Option<BrokerId>) -> Opti
     })
 }
 
-/// Why a broker is, or is not, in the ISR or the ELR.
+/// Explains why a broker is, or is not, in the ISR or the ELR.
 pub fn member(result: &RunResult, at: Instant, what: &str, of: BrokerId) -> Option<Message> {
     let state = result.run.at(at);
     let partition = &state.cluster().controller.partition;
@@ -161,7 +161,7 @@ fn eligible(
     ))
 }
 
-/// Why an epoch or a count is not that number.
+/// Explains why an epoch or a count is not that number.
 pub fn number(
     result: &RunResult,
     at: Instant,

@@ -24,7 +24,7 @@ pub enum Reason {
     TooEarly { event: EventId, after: EventId },
     /// The facts of a record.
     Record(u64),
-    /// Why a record is not yet acknowledged, committed or visible at an instant.
+    /// Explains why a record is not yet acknowledged, committed or visible at an instant.
     Wait {
         record: u64,
         fact: Fact,
@@ -75,7 +75,7 @@ fn record_at(result: &RunResult, offset: Offset, at: Instant) -> Option<&RecordV
     })
 }
 
-/// Why an HW, LEO or consumer's end is not where it was guessed.
+/// Explains why an HW, LEO or consumer's end is not where it was guessed.
 pub fn offset(result: &RunResult, at: Instant, what: &str, guess: u64, key: u64) -> Vec<Reason> {
     let (name, broker) = match what.split_once(" of ") {
         Some((name, of)) => (name, of.trim().parse().ok().map(BrokerId)),
@@ -174,7 +174,7 @@ fn leo(result: &RunResult, at: Instant, of: BrokerId, guess: Offset, key: Offset
             matches!(k, EventKind::FetchParked { by: Node::Broker(by), offset, until, .. }
                 if *by == of && *offset == key && *until > at.at)
         }),
-        // Its latest append, or a later change to its link.
+        // The follower's latest append, or a later change to its link.
         last(result, at, |k| {
             appended(k)
                 || matches!(k, EventKind::LinkChanged { from: Node::Broker(from), .. } if *from == of)
@@ -263,7 +263,7 @@ fn hw(result: &RunResult, at: Instant, of: BrokerId, guess: Offset, key: Offset)
     reasons
 }
 
-/// Why a record does not have a fact.
+/// Explains why a record does not have a fact.
 pub fn fact(result: &RunResult, record: &RecordVerdict, fact: &str, at: Instant) -> Vec<Reason> {
     if let Some(message) = records::lacks(record, fact) {
         return vec![Reason::Message(message), Reason::Record(record.record)];
@@ -296,7 +296,7 @@ pub fn event_of_fact(record: &RecordVerdict, fact: &str) -> Option<EventId> {
     since.map(|s| s.event)
 }
 
-/// Why the response for a record is not `pick`.
+/// Explains why the response for a record is not `pick`.
 pub fn answer(
     result: &RunResult,
     record: &RecordVerdict,
@@ -339,7 +339,7 @@ pub fn answer(
     reasons
 }
 
-/// Why the response to a fetch is not `pick`.
+/// Explains why the response to a fetch is not `pick`.
 pub fn reply(result: &RunResult, answered: &Event, pick: &str) -> Vec<Reason> {
     let own = answers::reply(result, answered, pick);
     let own = own.map(Reason::Message).into_iter();
@@ -354,7 +354,7 @@ pub fn led_since(result: &RunResult, record: &RecordVerdict) -> Option<Reason> {
     (led.id > appended).then_some(Reason::Event(led.id))
 }
 
-/// Why the picked broker is not the leader, and how the leader was elected.
+/// Explains why the picked broker is not the leader, and how the leader was elected.
 pub fn leader(
     result: &RunResult,
     at: Instant,
@@ -365,7 +365,7 @@ pub fn leader(
     if let Some(picked) = picked {
         let state = result.run.at(at);
         let down = state.cluster().broker(picked).is_some_and(|b| !b.is_up());
-        // It is down, or it left the ISR before.
+        // The broker is down, or it left the ISR before.
         reasons.extend(if down {
             first_of([last(
                 result,
@@ -400,7 +400,7 @@ fn eligible(partition: &PartitionState, broker: BrokerId) -> bool {
     partition.isr.contains(broker) || partition.elr.contains(broker)
 }
 
-/// Why a duration is not `guess`.
+/// Explains why a duration is not `guess`.
 pub fn duration(guess: Millis, actual: Millis) -> Reason {
     let key = if guess < actual {
         Key::FeedbackTooShort
@@ -414,7 +414,7 @@ pub fn duration(guess: Millis, actual: Millis) -> Reason {
     Reason::Message(Message::new(key, slots))
 }
 
-/// Why an epoch or a metric is not `guess`.
+/// Explains why an epoch or a metric is not `guess`.
 pub fn number(result: &RunResult, at: Instant, what: &str, guess: u64, key: u64) -> Vec<Reason> {
     let own = brokers::number(result, at, what, guess, key).map(Reason::Message);
     let changed = last(result, at, |k| {
@@ -430,7 +430,7 @@ pub fn number(result: &RunResult, at: Instant, what: &str, guess: u64, key: u64)
     own.into_iter().chain(events).collect()
 }
 
-/// Why a broker is, or is not, in the ISR or ELR.
+/// Explains why a broker is, or is not, in the ISR or ELR.
 pub fn member(result: &RunResult, at: Instant, what: &str, of: BrokerId) -> Vec<Reason> {
     let own = brokers::member(result, at, what, of).map(Reason::Message);
     // A rule explains the leader and the ELR; a follower in the ISR also needs its history.
@@ -453,7 +453,7 @@ fn joined(result: &RunResult, at: Instant, what: &str, of: BrokerId) -> Vec<Reas
         }
     };
     first_of([
-        // It joined or left.
+        // The broker joined or left the set.
         last(result, at, |k| {
             matches!(k, EventKind::PartitionChanged { before, after, .. }
                 if set(before).contains(of) != set(after).contains(of))

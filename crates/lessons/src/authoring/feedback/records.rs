@@ -11,7 +11,7 @@ fn name(record: &RecordVerdict) -> (u16, Value) {
     (slot::record, Value::Records(vec![record.record]))
 }
 
-/// Why the record is kept or lost: the leader has it or lacks it.
+/// Explains why the record is kept or lost: the leader has it or lacks it.
 pub fn fate(result: &RunResult, record: &RecordVerdict) -> Option<Message> {
     let (key, at) = match record.lost {
         Some(since) => (Key::FeedbackNotKept, result.run.after(since.event)),
@@ -24,7 +24,7 @@ pub fn fate(result: &RunResult, record: &RecordVerdict) -> Option<Message> {
     ))
 }
 
-/// Why "none of them" is wrong: this record has the fact.
+/// Explains why "none of them" is wrong: this record has the fact.
 pub fn has(record: &RecordVerdict, fact: &str) -> Message {
     let key = match fact {
         "visible" => Key::FeedbackOneVisible,
@@ -34,7 +34,7 @@ pub fn has(record: &RecordVerdict, fact: &str) -> Message {
     Message::new(key, [name(record)])
 }
 
-/// Why the record lacks a fact, if the number of its appends explains it.
+/// Explains why the record lacks a fact, if the number of its appends explains it.
 pub fn lacks(record: &RecordVerdict, fact: &str) -> Option<Message> {
     let key = match (record.appended.len(), fact) {
         (_, "refused" | "unknown") => return None,
