@@ -12,5 +12,4 @@ pub mod raster;
 pub mod root;
 pub mod scroll;
 pub mod storage;
-pub mod visibility;
 pub mod worker;

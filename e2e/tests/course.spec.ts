@@ -15,13 +15,22 @@ const status = (page: Page) => page.locator(".question").getByRole("status");
 
 const next = (page: Page) => page.getByRole("link", { name: "Next", exact: true });
 
-/** Expects the options and the pager without scrolling, and the picture beside them after scrolling. */
-async function expectQuestionWithPicture(page: Page): Promise<void> {
-  for (const part of [".question fieldset", ".lesson-pager"]) {
-    await expect.soft(page.locator(part), page.url()).toBeInViewport({ ratio: 0.99 });
+const more = (page: Page) => page.getByText("More", { exact: true }).click();
+const broker = (page: Page, id: number) => page.getByRole("group", { name: `Broker ${id}`, exact: true });
+
+/** Expects the question to overlap no part of the picture, as the step opens and with the picture scrolled to the top. */
+async function expectQuestionClearOfPicture(page: Page): Promise<void> {
+  for (const scrolled of [false, true]) {
+    if (scrolled) await cluster(page).evaluate((element) => element.scrollIntoView({ block: "start" }));
+    const covered = await cluster(page)
+      .getByRole("group")
+      .evaluateAll((nodes) => {
+        const covers = [...document.querySelectorAll(".question, .lesson-pager")].map((cover) => cover.getBoundingClientRect());
+        const overlaps = (a: DOMRect, b: DOMRect) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+        return nodes.filter((node) => covers.some((cover) => overlaps(cover, node.getBoundingClientRect()))).map((node) => node.ariaLabel);
+      });
+    expect.soft(covered, page.url()).toEqual([]);
   }
-  await cluster(page).evaluate((element) => element.scrollIntoView({ block: "start" }));
-  await expectBesidePicture(page, page.locator(".question-actions:visible"));
 }
 
 async function expectBesidePicture(page: Page, element: Locator): Promise<void> {
@@ -38,31 +47,59 @@ for (const viewport of [
   { width: 390, height: 664 },
   { width: 1366, height: 650 },
 ]) {
+  test(`no question of the core path covers a broker on a ${viewport.width}×${viewport.height} screen`, async ({ page }) => {
+    test.slow();
+    await page.setViewportSize(viewport);
+    await open(page, "lessons/en/");
+    const paths = await page.locator(".course-core li a").evaluateAll((links) => links.map((a) => a.getAttribute("href")));
+    let questions = 0;
+    for (const path of paths) {
+      await open(page, `lessons/en/${path}`);
+      for (const link of await page.getByRole("list", { name: "Steps" }).getByRole("link").all()) {
+        await link.click();
+        await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
+        await expect.soft(page.locator(".btn.main:visible"), page.url()).toHaveCount(1);
+        if (!(await button(page, "Show me").count())) continue;
+        await expect(broker(page, 1)).toBeVisible();
+        await expectQuestionClearOfPicture(page);
+        questions++;
+      }
+    }
+    expect(questions).toBe(14);
+  });
+
   test(`answers and moves show their result on a ${viewport.width}×${viewport.height} screen`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await open(page, "lessons/en/first-ten-minutes/?step=6");
-    await expectQuestionWithPicture(page);
     await page.getByRole("checkbox", { name: "broker 1" }).check();
-    await button(page, "Check and play").click();
+    await button(page, "Send m2").click();
+    await expect(cluster(page)).toBeInViewport({ ratio: 0.99 });
+    await button(page, "Skip to the result").click();
     await expect(status(page)).toContainText(/Not quite.*Broker 2/);
     await expectBesidePicture(page, status(page));
     await expect(next(page)).toBeInViewport({ ratio: 0.99 });
 
     await open(page, "lessons/en/rolling-restart/");
-    await expect(button(page, /^restart broker 1/i)).toBeDisabled();
-    await button(page, /^crash broker 1/i).click();
+    await expect(button(page, "Restart")).toHaveCount(0);
+    await broker(page, 1).getByRole("button", { name: "Crash" }).click();
+    await expect(button(page, "Restart")).toBeFocused();
+    await button(page, "Skip to the result").click();
     const reason = page.locator(".challenge-report");
     await expect(reason).toContainText(/Failed: “Every write is acknowledged”\..*Broker 1 crashed.*before move 1/);
-    await expectBesidePicture(page, reason);
-    await expectBesidePicture(page, page.getByRole("list", { name: "Goals" }));
+    await expect(reason).toBeInViewport({ ratio: 0.99 });
     await button(page, "Undo").click();
     await expect(reason).not.toContainText("Failed");
+
+    await open(page, "lessons/en/hide-a-record/?do=pause-fetch+3&do=produce");
+    await radio(page, "1").check();
+    await expect(page.locator(".challenge-explanation")).toBeInViewport({ ratio: 0.99 });
   });
 }
 
 test("nothing gives the answer away until the reader has answered", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await open(page, HW);
+  await more(page);
   await page.getByText("Timelines", { exact: true }).click();
   await expect(page.getByText("It opens once you answer.")).toBeVisible();
   expect(await page.locator(".lesson-stage").ariaSnapshot()).not.toContain("HW 4");
@@ -77,26 +114,49 @@ test("the reader causes the event, and the explanation arrives with its outcome 
   await page.clock.install();
   await open(page, "lessons/en/acks-on-one-script/?step=2");
   await page.clock.pauseAt(Date.now() + 60_000);
-  const leader = page.getByRole("group", { name: "Broker 1", exact: true });
+  const leader = broker(page, 1);
   await expect(leader).not.toContainText(/down|crashed/i);
-  await button(page, "Crash").click();
+  await button(page, "Crash broker 1").click();
   await expect(status(page)).toHaveText("Choose an answer first.");
   await radio(page, "lost").check();
-  await button(page, "Crash").click();
+  await button(page, "Crash broker 1").click();
   await expect(status(page)).toHaveText("Watch what happens…");
   await expect(page.getByText("Only the crashed leader had m3.")).toHaveCount(0);
-  await page.clock.runFor(3_000);
+  await expect(next(page)).toHaveCount(0);
+  await page.clock.runFor(12_000);
   await expect(status(page)).toContainText("Correct.");
   await expect(page.getByText("Only the crashed leader had m3.")).toBeVisible();
   await expect(leader).toContainText(/down|crashed/i);
 
   await button(page, "Ask me again").click();
-  await next(page).click();
+  await button(page, "Crash broker 1").click();
   await expect(status(page)).toHaveText("Watch what happens…");
   await leader.click({ position: { x: 20, y: 8 } });
   await expect(status(page)).toContainText("Correct.");
   await next(page).click();
-  await expect(page.getByRole("row", { name: /^Data differs.*lost/ })).toBeVisible();
+  await expect(page.getByRole("group", { name: "Over the whole run" })).toContainText(/A.*m3 lost.*B/);
+  await next(page).click();
+  await expect(cluster(page).getByRole("group", { name: "C", exact: true })).toContainText("acks=0");
+});
+
+test("a step without a question waits for its button, and explains afterwards @phone", async ({ page }) => {
+  await page.clock.install();
+  await open(page, "lessons/en/first-ten-minutes/");
+  await page.clock.runFor(3_000);
+  await expect(broker(page, 1)).not.toContainText("m1");
+  await expect(page.getByText("m1 got offset 0")).toHaveCount(0);
+  await button(page, "Watch it happen").click();
+  await page.clock.runFor(5_000);
+  await expect(broker(page, 1)).toContainText("m2");
+  await expect(page.getByRole("status").filter({ hasText: "m1 got offset 0" })).toBeFocused();
+  await expect(next(page)).toBeInViewport();
+});
+
+test("an optional question can be skipped and is not scored", async ({ page }) => {
+  await open(page, "lessons/en/min-isr-is-a-threshold/?step=5");
+  await expect(page.getByText("Optional, not scored")).toBeVisible();
+  await next(page).click();
+  await expect(page.getByRole("heading", { name: "Your score: 0 of 2" })).toBeVisible();
 });
 
 test("a lesson and the core path end with a score, and a missed question can be retried @phone", async ({ page }) => {
@@ -136,22 +196,21 @@ test("a challenge ticks a goal when the picture shows it", async ({ page }) => {
   await page.clock.install();
   await open(page, "lessons/en/shrink-the-isr/?do=pause-fetch+2&do=pause-fetch+3");
   await page.clock.pauseAt(Date.now() + 60_000);
-  await button(page, /m2$/).click();
+  await button(page, "Send a record").click();
   await expect(status(page)).toHaveText("Watch what happens…");
   await expect(page.getByRole("img", { name: "Not met" })).toBeVisible();
-  await page.clock.runFor(3_000);
+  await page.clock.runFor(12_000);
   await expect(status(page)).toHaveText("Solved!");
 });
 
 test("a step opens on its question, waits, then plays the outcome @phone", async ({ page }) => {
   await open(page, `${HW}?step=2`);
-  await expectQuestionWithPicture(page);
-  await expect(page.getByText("Paused until you answer.")).toBeVisible();
   await expect(cluster(page)).not.toContainText("HW 5");
   await button(page, "Check and play").click();
   await expect(status(page)).toHaveText("Choose an answer first.");
   await radio(page, "HW 6").check();
   await page.keyboard.press("Enter");
+  await button(page, "Skip to the result").click();
   await expect(status(page)).toContainText(/Not quite\. Answer: HW 5\..*m2/);
   await expect(status(page)).toBeFocused();
   await expect(status(page)).toBeInViewport();
@@ -179,7 +238,8 @@ test("a newcomer starts the course, leaves and continues", async ({ page }) => {
   await page.getByRole("link", { name: /^Step 6 / }).click();
   await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
   for (const name of ["broker 1", "broker 2"]) await page.getByRole("checkbox", { name }).check();
-  await button(page, "Check and play").click();
+  await button(page, "Send m2").click();
+  await button(page, "Skip to the result").click();
   await expect(status(page)).toContainText("Correct.");
   await next(page).click();
   await page.goBack();
@@ -209,7 +269,9 @@ test("released progress is restored, and events can be ordered by keyboard", asy
 });
 
 test("try it yourself can be reset and does not affect grading", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
   await open(page, `${HW}?step=2`);
+  await more(page);
   await button(page, "Try it yourself").click();
   await radio(page, "3").check();
   await button(page, /^Crash/).first().click();
@@ -228,8 +290,8 @@ test("try it yourself can be reset and does not affect grading", async ({ page }
 test("a challenge is solved after a near miss, and its link replays the solution @phone", async ({ page }) => {
   await open(page, "lessons/en/hide-a-record/?do=kill+1");
   await expect(page.getByRole("alert")).toContainText("found “kill 1”");
-  await button(page, /^pause/).click();
-  await button(page, /m2$/).click();
+  await broker(page, 3).getByRole("button", { name: "Pause" }).click();
+  await button(page, "Send a record").click();
   await expect(status(page)).toHaveText("Goals met: 0 of 1");
   await page.getByText("Hint", { exact: true }).click();
   await expect(page.getByText("Another hint")).toBeVisible();
@@ -267,6 +329,7 @@ test("nothing moves or is forgotten when the app arrives @phone", async ({ page 
 test("the embed code of a step works on another origin", async ({ page, site }) => {
   await open(page, `${HW}?step=99`);
   await expect(page.getByRole("alert")).toContainText("steps 1 to 4");
+  await more(page);
   await page.getByRole("button", { name: "Share or embed this step" }).click();
   await page.getByRole("radio", { name: "Its question" }).check();
   await page.goto(site.put("/post", post(await page.getByLabel("Snippet").inputValue())));
@@ -295,6 +358,13 @@ test("a sandboxed question works when the app cannot load", async ({ page, site,
 
 test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
+
+  test("a step that plays shows its result and its explanation", async ({ page }) => {
+    await page.goto("./lessons/en/first-ten-minutes/");
+    const step = page.getByRole("region", { name: "Kafka keeps a log" });
+    await expect(step.getByRole("group", { name: "Broker 1" })).toContainText("m2");
+    await expect(step.getByText("m1 got offset 0")).toBeVisible();
+  });
 
   test("a lesson is read and answered", async ({ page }) => {
     await page.goto(`./${FETCH}`);
@@ -326,7 +396,7 @@ for (const language of ["en", "ko", "zh"]) {
         await link.click();
         await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
         await fits(page);
-        if (await page.locator(".question").count()) await expectQuestionWithPicture(page);
+        if (await page.locator(".question").count()) await expectQuestionClearOfPicture(page);
       }
     }
   });

@@ -14,6 +14,7 @@ const more = (dialog: Locator) => dialog.getByText("More", { exact: true }).clic
 
 async function openShare(page: Page, path = STATE_E): Promise<Locator> {
   await open(page, path);
+  if (path === LESSON) await page.getByText("More", { exact: true }).click();
   await page.getByRole("button", { name: /^Share/ }).click();
   return page.getByRole("dialog", { name: "Share" });
 }

@@ -31,15 +31,15 @@ use crate::store::use_lab;
 /// Cells per log when two runs, or the followers of a tree, share the width.
 const HALF_COLUMNS: u64 = 5;
 
-/// What a lesson adds to the cluster views below it. Provide it as context.
+/// The additions of a lesson to the cluster views below it. Provide it as context.
 #[derive(Clone, Default)]
 pub struct Additions {
-    /// Replaces the headings of runs A and B.
-    pub run_names: Option<[String; 2]>,
+    /// Replaces the letters and names of the two runs.
+    pub runs: Option<[(char, String); 2]>,
     /// Replaces the producer's name.
     pub producer_name: Option<String>,
-    /// A button on one node.
-    pub button: Option<(Node, ViewFn)>,
+    /// Buttons on nodes.
+    pub buttons: Vec<(Node, ViewFn)>,
 }
 
 /// The producer, the brokers' logs, the consumer and the controller. During a comparison it shows A beside B.
@@ -108,9 +108,9 @@ fn setting_label(text: &Text, name: &str, value: &str) -> String {
 #[component]
 fn Nodes(board: Board, is_b: bool) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
-    let letter = if is_b { "B" } else { "A" };
-    let names = use_context::<Additions>().and_then(|additions| additions.run_names);
-    let name = names.map(|[a, b]| if is_b { b } else { a });
+    let runs = use_context::<Additions>().and_then(|additions| additions.runs);
+    let (letter, name) = runs.map(|[a, b]| if is_b { b } else { a }).unzip();
+    let letter = letter.unwrap_or(if is_b { 'B' } else { 'A' });
     let heading = move || {
         let compared = lab.run_b.get()?;
         let changed = compared.changed(&lab.run.read().script);

@@ -66,8 +66,12 @@ pub fn Playback(
     }
 }
 
+/// The playback controls alone.
 #[component]
-fn Transport(space_key: bool) -> impl IntoView {
+pub fn Transport(
+    /// Whether the Play button names the Space key.
+    space_key: bool,
+) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let speed = lab.select(Session::speed);
     let set_speed = move |event| {
@@ -157,8 +161,9 @@ fn Scrubber() -> impl IntoView {
     }
 }
 
+/// The words of the caption alone.
 #[component]
-fn CaptionView() -> impl IntoView {
+pub fn CaptionView() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let caption = lab.select(Session::caption);
     let sentence = move || {

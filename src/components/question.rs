@@ -20,7 +20,7 @@ pub struct Outcome {
 }
 
 #[derive(Clone, Copy)]
-struct Form {
+struct QuestionForm {
     question: StoredValue<model::Question>,
     picks: RwSignal<Vec<usize>>,
     response: RwSignal<Option<Response>>,
@@ -30,7 +30,7 @@ struct Form {
     outcome: Option<Outcome>,
 }
 
-impl Form {
+impl QuestionForm {
     fn answered(self) -> bool {
         self.response.read().is_some()
     }
@@ -91,9 +91,9 @@ pub fn Question(
     /// Holds the feedback back while the outcome plays.
     #[prop(optional)]
     outcome: Option<Outcome>,
-    /// Submits the current selection, for a parent that has its own button.
-    #[prop(optional)]
-    submit: Option<Trigger>,
+    /// Replaces the label of the button that submits the answer.
+    #[prop(optional_no_strip)]
+    action: Option<String>,
     /// More feedback, shown with the solution.
     #[prop(optional)]
     children: Option<ChildrenFn>,
@@ -104,7 +104,7 @@ pub fn Question(
     if let Some(Response::Picked(saved)) = response.get_untracked() {
         picks.set(saved);
     }
-    let form = Form {
+    let form = QuestionForm {
         question: StoredValue::new(question),
         picks,
         response,
@@ -112,9 +112,6 @@ pub fn Question(
         status: NodeRef::new(),
         outcome,
     };
-    if let Some(submit) = submit {
-        Effect::watch(move || submit.track(), move |_, _, _| form.submit(), false);
-    }
     let graded = Memo::new(move |_| form.graded());
     let reveal = move |graded: &bool, _: Option<&bool>, _| {
         if *graded {
@@ -138,14 +135,14 @@ pub fn Question(
         view! {
             <Status form />
             {move || graded.get().then(&explanation)}
-            <Actions form fieldset />
+            <Actions form fieldset action />
         }
         .into_any()
     } else {
         view! { <StaticFeedback form>{explanation()}</StaticFeedback> }.into_any()
     };
     view! {
-        <div class="question" class:question-graded=graded id=id>
+        <div class="question" class:question-graded=graded class:question-scriptless=!LIVE id=id>
             <fieldset node_ref=fieldset tabindex="-1" disabled=move || form.answered()>
                 <legend>{prompt.run()}</legend>
                 <p class="quiet question-hint">{hint}</p>
@@ -157,7 +154,7 @@ pub fn Question(
 }
 
 #[component]
-fn Choices(form: Form, name: String) -> impl IntoView {
+fn Choices(form: QuestionForm, name: String) -> impl IntoView {
     let model::Question {
         mode,
         choices,
@@ -175,14 +172,16 @@ fn Choices(form: Form, name: String) -> impl IntoView {
             picks.retain(|pick| mode == Mode::Many && *pick != index);
             picks.extend(event_target_checked(&event).then_some(index));
         };
+        let is_correct = solution.contains(&index);
+        let is_picked = move || form.picks.read().contains(&index);
         view! {
-            <label>
+            <label class:question-picked=is_picked class:question-solution=move || is_correct && form.graded()>
                 <input
                     type=if mode == Mode::Many { "checkbox" } else { "radio" }
                     name=name.clone()
                     value=index
-                    data-correct=solution.contains(&index)
-                    prop:checked=move || form.picks.read().contains(&index)
+                    data-correct=is_correct
+                    prop:checked=is_picked
                     on:change=choose
                     on:keydown=submit_on_enter
                 />
@@ -195,7 +194,7 @@ fn Choices(form: Form, name: String) -> impl IntoView {
 }
 
 #[component]
-fn SortableChoices(form: Form) -> impl IntoView {
+fn SortableChoices(form: QuestionForm) -> impl IntoView {
     let text = use_text();
     let announcement = RwSignal::new(String::new());
     let label = move |index: usize| form.question.read_value().choices[index].label.clone();
@@ -242,7 +241,7 @@ fn SortableChoices(form: Form) -> impl IntoView {
 
 /// An order without scripts: the reader gives each event its position.
 #[component]
-fn NumberedChoices(form: Form) -> impl IntoView {
+fn NumberedChoices(form: QuestionForm) -> impl IntoView {
     let model::Question {
         choices, solution, ..
     } = form.question.get_value();
@@ -261,8 +260,13 @@ fn NumberedChoices(form: Form) -> impl IntoView {
 }
 
 #[component]
-fn Actions(form: Form, fieldset: NodeRef<html::Fieldset>) -> impl IntoView {
+fn Actions(
+    form: QuestionForm,
+    fieldset: NodeRef<html::Fieldset>,
+    action: Option<String>,
+) -> impl IntoView {
     let text = use_text();
+    let check = action.unwrap_or_else(|| say!(text, QuestionCheck));
     let retry = move |_| {
         form.response.set(None);
         if let Some(fieldset) = fieldset.get() {
@@ -277,7 +281,7 @@ fn Actions(form: Form, fieldset: NodeRef<html::Fieldset>) -> impl IntoView {
     };
     view! {
         <div class="question-actions" hidden=move || form.answered()>
-            <button class="btn main" on:click=move |_| form.submit()>{say!(text, QuestionCheck)}</button>
+            <button class="btn main" on:click=move |_| form.submit()>{check}</button>
             <button class="btn plain" on:click=move |_| form.respond(Response::Revealed)>
                 {say!(text, QuestionReveal)}
             </button>
@@ -286,13 +290,13 @@ fn Actions(form: Form, fieldset: NodeRef<html::Fieldset>) -> impl IntoView {
             <button class="btn" on:click=skip>{say!(text, QuestionSkip)}</button>
         </div>
         <div class="question-actions" hidden=move || !form.graded()>
-            <button class="btn" on:click=retry>{say!(text, QuestionRetry)}</button>
+            <button class="btn plain" on:click=retry>{say!(text, QuestionRetry)}</button>
         </div>
     }
 }
 
 #[component]
-fn Status(form: Form) -> impl IntoView {
+fn Status(form: QuestionForm) -> impl IntoView {
     let text = use_text();
     let content = move || match form.response.get() {
         None => form
@@ -320,7 +324,7 @@ fn Status(form: Form) -> impl IntoView {
 }
 
 #[component]
-fn StaticFeedback(form: Form, children: Children) -> impl IntoView {
+fn StaticFeedback(form: QuestionForm, children: Children) -> impl IntoView {
     view! {
         <details class="question-static">
             <summary class="btn main">{say!(use_text(), QuestionCheckStatic)}</summary>
@@ -346,7 +350,7 @@ fn Grade(correct: bool) -> impl IntoView {
 }
 
 #[component]
-fn Solution(form: Form) -> impl IntoView {
+fn Solution(form: QuestionForm) -> impl IntoView {
     let text = use_text();
     let labels = form.question.read_value().solution_labels();
     if form.question.read_value().mode == Mode::Order {

@@ -16,7 +16,6 @@ mod narration;
 mod numbers;
 mod offset_choices;
 mod outline;
-mod pacing;
 mod picture;
 mod press;
 pub mod preview;

@@ -46,7 +46,7 @@ pub struct Entry {
     pub steps: usize,
     /// Whether it is on the core path.
     pub core: bool,
-    /// Its questions.
+    /// Its scored questions.
     pub questions: Vec<Solution>,
 }
 
@@ -90,8 +90,8 @@ pub struct Lesson {
     pub chapter: String,
     /// Its steps; at least one.
     pub steps: Vec<Step>,
-    /// Where to go next, the recommended page first.
-    pub next: Vec<Link>,
+    /// The page to read next.
+    pub next: Link,
     /// Prerequisite lessons, and recordings of real clusters that show the same.
     pub related: Vec<Link>,
     /// The glossary terms in its prose: id and wording.
@@ -105,11 +105,15 @@ pub struct Step {
     pub heading: String,
     /// Its text.
     pub body_html: String,
-    /// What it plays.
+    /// The text that appears after playback, in a step without a question.
+    pub after_html: String,
+    /// The label of the button that starts playback. `None` for a still picture, and for a question with the usual label.
+    pub action: Option<String>,
+    /// The part of a run that it plays.
     pub scene: Scene,
     /// The settings of a single run that differ from the lab's, as a sentence.
     pub settings: Option<String>,
-    /// The answers of its runs, if it shows two.
+    /// The labels of its runs, if it shows two.
     pub comparison: Option<Comparison>,
     /// The events behind the text.
     pub trace: Vec<TraceLine>,
@@ -117,24 +121,13 @@ pub struct Step {
     pub prediction: Option<Prediction>,
 }
 
-/// The answers of runs A and B, lined up part by part.
+/// The labels of two runs that are shown side by side.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Comparison {
+    /// The letter of each run, which is the same throughout its lesson.
+    pub letters: [char; 2],
     /// The name of each run.
     pub names: [String; 2],
-    /// Data, copies, writes and reads. Empty if the step stops before the end of the runs.
-    pub parts: Vec<ComparedPart>,
-}
-
-/// One part of two answers.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct ComparedPart {
-    /// Its heading.
-    pub name: String,
-    /// The result in each run.
-    pub values: [String; 2],
-    /// Whether the results differ by more than the phase of a timer.
-    pub differs: bool,
 }
 
 /// The question of a step.
@@ -146,21 +139,12 @@ pub struct Prediction {
     pub question: Question,
     /// If it asks for the leader's HW, the offset of each choice, so that dragging the marker can choose.
     pub hw_choices: Vec<u64>,
-    /// The button that causes the event in question.
-    pub press: Option<Press>,
+    /// Whether it is left out of the score.
+    pub optional: bool,
     /// The author's explanation.
     pub feedback_html: String,
     /// The events behind the solution, and why each other choice is wrong.
     pub trace: Vec<TraceLine>,
-}
-
-/// A button in the cluster view.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Press {
-    /// The broker that has it, or `None` for the producer.
-    pub broker: Option<u32>,
-    /// Its text.
-    pub label: String,
 }
 
 /// A sentence about the run.
@@ -168,7 +152,7 @@ pub struct Press {
 pub struct TraceLine {
     /// The run, choice or time that it is about. May be empty.
     pub label: String,
-    /// What happened and why.
+    /// The event and its cause.
     pub text: String,
     /// The rule in Kafka's source or in a KIP.
     pub sources: Vec<Link>,
@@ -191,8 +175,8 @@ pub struct Challenge {
     pub parts: Vec<String>,
     /// The reference solution, as a query string.
     pub solution: String,
-    /// Where to go next.
-    pub next: Vec<Link>,
+    /// The page to read next.
+    pub next: Link,
 }
 
 /// The lessons that a recap covers.
@@ -228,14 +212,14 @@ impl Scope {
 /// The end of the core path or of the course.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Recap {
-    /// What it covers.
+    /// The lessons that it covers.
     pub scope: Scope,
     /// Each lesson with its takeaway.
     pub lessons: Vec<(Entry, String)>,
     /// The recommended settings.
     pub card: Option<Card>,
-    /// Where to go next.
-    pub next: Vec<Link>,
+    /// The page to read next.
+    pub next: Link,
 }
 
 /// The printable card of recommended settings.

@@ -8,6 +8,7 @@ pub mod address;
 pub mod authoring;
 pub mod challenge;
 pub mod content;
+pub mod difference;
 pub mod progress;
 pub mod query;
 pub mod scene;

@@ -51,11 +51,11 @@ impl From<Cue> for Instant {
 pub struct Scene {
     /// One script, or two to compare.
     pub scripts: Vec<String>,
-    /// Where the cluster view starts to play when the step opens, or where the timelines begin.
+    /// Where the timelines begin, if they are the main view.
     pub from: Option<Cue>,
-    /// Where it waits for the answer. Without a question, this and the next two are the same.
+    /// Where it waits for the reader. In a still picture, this and the next two are the same.
     pub pause: Cue,
-    /// The instant that the question is about. Playback stops here after the answer.
+    /// The instant that the step is about, where playback stops.
     pub outcome: Cue,
     /// How far the reader can play after the answer.
     pub end: Cue,
@@ -85,33 +85,16 @@ impl Scene {
         self.views.first() == Some(&View::Cluster)
     }
 
-    /// Plays up to the moment that the step describes, if the author asked for a lead-in.
-    pub fn play_opening(&self, session: &mut Session) {
-        if let Some(from) = self.from.filter(|_| self.is_animated()) {
-            self.play(session, from.into(), self.pause);
-        }
-    }
-
     /// Uncovers the rest of the run and plays from the question to its outcome.
     pub fn play_outcome(&self, session: &mut Session) {
         session.set_until(Some(self.end.into()));
-        self.play(session, self.pause.into(), self.outcome);
+        session.apply(Command::Play {
+            from: Some(self.pause.into()),
+            to: Some(self.outcome.into()),
+        });
         if !self.hops {
             session.hurry(OUTCOME_TIME);
         }
-    }
-
-    /// Plays from the start of the run, up to the question or to its outcome.
-    pub fn replay(&self, session: &mut Session, answered: bool) {
-        let to = if answered { self.outcome } else { self.pause };
-        self.play(session, Instant::default(), to);
-    }
-
-    fn play(&self, session: &mut Session, from: Instant, to: Cue) {
-        session.apply(Command::Play {
-            from: Some(from),
-            to: Some(to.into()),
-        });
     }
 
     /// The authored run, stopped at the question or at its outcome.

@@ -38,10 +38,10 @@ pub fn Actions(
             </button>
         }
     };
-    let added = use_context::<Additions>().and_then(|additions| additions.button);
+    let added = use_context::<Additions>().unwrap_or_default().buttons;
     view! {
         <div class="cl-actions">
-            {added.filter(|(owner, _)| Some(*owner) == node).map(|(_, button)| button.run())}
+            {added.iter().find(|(owner, _)| Some(*owner) == node).map(|(_, buttons)| buttons.run())}
             <For each=move || (0..offer.read().buttons.len()).rev() key=|slot| *slot children=button />
             <Show when=move || !offer.read().menu.is_empty()><ActionMenu offer name /></Show>
         </div>

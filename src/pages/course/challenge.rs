@@ -1,5 +1,6 @@
 //! A challenge: goals, a limited set of controls, and hints.
 
+mod actions;
 mod controls;
 mod goals;
 mod state;
@@ -7,15 +8,17 @@ mod state;
 use highwater_i18n::say;
 use highwater_lessons::content::Challenge;
 use highwater_lessons::scene::cluster_parts;
+use leptos::context::Provider;
 use leptos::prelude::*;
 
-use super::prose::{Fold, NextLinks, Prose, Title, inline};
-use crate::components::cluster::ClusterView;
+use super::more::{More, SceneCaption};
+use super::prose::{Fold, NextLink, Prose, Title, inline};
+use crate::components::cluster::{Additions, ClusterView};
 use crate::components::copy_button::CopyButton;
-use crate::components::playback::Playback;
 use crate::components::timelines::Timelines;
 use crate::i18n::use_text;
-use controls::{Controls, Moves};
+use actions::{ActionButtons, AllowedMove};
+use controls::{History, Settings};
 use goals::{Goals, Report};
 use state::Game;
 
@@ -33,6 +36,19 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
     } = challenge;
     let (heading, task) = sections.remove(0);
     let explanation = sections.pop().unwrap_or_default();
+    let parts = cluster_parts(&parts, &[]);
+    let mut moves = AllowedMove::by_node(game, parts);
+    let elsewhere = moves.remove(&None).map(|moves| {
+        view! { <div class="lesson-buttons"><ActionButtons game moves /></div> }
+    });
+    let buttons = moves.into_iter().filter_map(|(node, moves)| {
+        let buttons = move || view! { <ActionButtons game moves=moves.clone() /> };
+        Some((node?, ViewFn::from(buttons)))
+    });
+    let additions = Additions {
+        buttons: buttons.collect(),
+        ..Additions::default()
+    };
     let solved = Signal::derive(move || game.solved());
     let prompt = Signal::derive(move || match (game.shows_present(), game.solved()) {
         (false, _) => None,
@@ -59,26 +75,26 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
                     <div class="lesson-text">
                         <h2>{inline(&heading)}</h2>
                         <Prose html=task />
-                        <p class="lesson-error challenge-needs-app">{say!(text, ChallengeNeedsApp)}</p>
+                        <p class="lesson-error lesson-without-app">{say!(text, ChallengeNeedsApp)}</p>
                     </div>
-                    <div class="question challenge-panel">
+                    <div class="question" class:challenge-solved=solved>
                         <Goals game />
-                        <Controls game />
-                        <Report game />
-                        <Moves game />
-                        <Show when=move || solved.get()><Explanation game section=explanation.clone() /></Show>
+                        <Report game>
+                            <Show when=move || solved.get()><Explanation game section=explanation.clone() /></Show>
+                        </Report>
                     </div>
-                    <Hints game hints=sections />
-                    <NextLinks links=next recommend=solved />
+                    <div class="challenge-hints" hidden=move || solved.get()><Hints game hints=sections /></div>
+                    <NextLink link=next recommend=solved />
                 </div>
                 <div class="lesson-column lesson-stage">
-                    <div class="lesson-figure">
-                        <div class="lesson-picture" on:click=move |_| game.skip()><ClusterView parts=cluster_parts(&parts, &[]) /></div>
-                        <div class="lesson-player lesson-live" inert=!cfg!(target_arch = "wasm32")><Playback note=prompt /></div>
+                    <Settings game />
+                    <div class="lesson-picture">
+                        <Provider value=additions><ClusterView parts /></Provider>
+                        <SceneCaption note=prompt />
                     </div>
-                    <div class="lesson-extras">
-                        <Fold label=say!(text, LessonViewTimelines) needs_app=true><Timelines /></Fold>
-                    </div>
+                    {elsewhere}
+                    <History game />
+                    <More><Fold label=say!(text, LessonViewTimelines) needs_app=true><Timelines /></Fold></More>
                 </div>
             </div>
         </main>
@@ -102,8 +118,7 @@ fn Explanation(game: Game, section: (String, String)) -> impl IntoView {
 fn Hints(game: Game, hints: Vec<(String, String)>) -> impl IntoView {
     let label = say!(use_text(), ChallengeShowSolution);
     let solution = view! { <button class="btn lesson-live" on:click=move |_| game.show_solution()>{label}</button> };
-    let nested = hints.into_iter().rfold(solution.into_any(), |rest, (heading, html)| {
+    hints.into_iter().rfold(solution.into_any(), |rest, (heading, html)| {
         view! { <details class="lesson-fold"><summary>{inline(&heading)}</summary><Prose html />{rest}</details> }.into_any()
-    });
-    view! { <div class="lesson-extras">{nested}</div> }
+    })
 }

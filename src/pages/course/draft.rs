@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 
 /// The state of one static question.
-pub struct Answer {
+pub struct DraftAnswer {
     id: String,
     pub picks: Vec<usize>,
     pub submitted: bool,
@@ -13,7 +13,7 @@ pub struct Answer {
 
 /// The state of all static questions.
 #[derive(Default)]
-pub struct Draft(Vec<Answer>);
+pub struct Draft(Vec<DraftAnswer>);
 
 impl Draft {
     pub(super) fn from_document() -> Draft {
@@ -22,19 +22,19 @@ impl Draft {
     }
 
     /// Removes and returns the state of a question.
-    pub(super) fn take(&mut self, id: &str) -> Option<Answer> {
+    pub(super) fn take(&mut self, id: &str) -> Option<DraftAnswer> {
         let index = self.0.iter().position(|answer| answer.id == id)?;
         Some(self.0.swap_remove(index))
     }
 }
 
-fn answer(question: &Element) -> Answer {
+fn answer(question: &Element) -> DraftAnswer {
     let positions: Vec<HtmlSelectElement> = select(question, "select");
     let inputs: Vec<HtmlInputElement> = select(question, "input");
     let mut picks: Vec<usize> = (0..positions.len()).collect();
     picks.sort_by_key(|index| positions[*index].selected_index());
     picks.extend((0..inputs.len()).filter(|index| inputs[*index].checked()));
-    Answer {
+    DraftAnswer {
         id: question.id(),
         picks,
         submitted: !select::<Element>(question, ":scope > [open]").is_empty(),

@@ -1,16 +1,18 @@
 //! A lesson. The static page has all its steps; the app mounts only the current one.
 
 mod answer;
-mod comparison;
+mod difference;
 mod ending;
-mod footer;
 mod metrics;
 mod navigation;
 mod pager;
 mod player;
+mod reference;
+mod share;
 mod stage;
 mod step;
 mod views;
+mod watch;
 
 use highwater_i18n::say;
 use highwater_lessons::content::Lesson;
@@ -18,8 +20,8 @@ use leptos::prelude::*;
 
 use super::prose::{Title, inline};
 use crate::i18n::use_text;
-use footer::{Reference, Share};
 use navigation::Navigator;
+use reference::Reference;
 use step::Step;
 
 #[component]
@@ -47,10 +49,7 @@ pub fn LessonPage(lesson: Lesson) -> impl IntoView {
             <a class="lesson-whole" href=move || format!("./?step={}", navigator.step()) target="_blank">
                 {inline(&whole)}
             </a>
-            <footer class="lesson-footer">
-                <Reference navigator />
-                {live.then(|| view! { <Share navigator /> })}
-            </footer>
+            {(!live).then(|| view! { <footer class="lesson-footer lesson-without-app"><Reference navigator /></footer> })}
         </main>
     }
 }

@@ -30,8 +30,8 @@ pub fn Prose(html: String) -> impl IntoView {
 pub fn Title(chapter: String, title: String) -> impl IntoView {
     view! {
         <header class="lesson-title">
-            <a href="../">{chapter}</a>
             <h1>{inline(&title)}</h1>
+            <a href="../">{chapter}</a>
         </header>
     }
 }
@@ -43,21 +43,14 @@ pub fn link_target() -> Option<&'static str> {
     embedded.then_some("_blank")
 }
 
-/// The button to the recommended page, and plain links to the others.
+/// The button to the page to read next.
 #[component]
-pub fn NextLinks(links: Vec<Link>, #[prop(into)] recommend: Signal<bool>) -> impl IntoView {
-    let mut links = links.into_iter();
-    let first = links.next().map(|link| {
-        view! { <a class="btn" class:main=recommend href=link.href target=link_target()><span>{inline(&link.label)}</span></a> }
-    });
-    view! { <div class="lesson-onward">{first}<OtherLinks links=links.collect() /></div> }
-}
-
-/// Links that do not compete with the button to the recommended page.
-#[component]
-pub fn OtherLinks(links: Vec<Link>) -> impl IntoView {
-    let link = |link: Link| view! { <li><a href=link.href target=link_target()>{inline(&link.label)}</a></li> };
-    view! { <ul class="lesson-others">{links.into_iter().map(link).collect_view()}</ul> }
+pub fn NextLink(link: Link, #[prop(into)] recommend: Signal<bool>) -> impl IntoView {
+    view! {
+        <div class="lesson-onward">
+            <a class="btn" class:main=recommend href=link.href target=link_target()><span>{inline(&link.label)}</span></a>
+        </div>
+    }
 }
 
 /// Events and their sources, folded away.

@@ -7,7 +7,7 @@ use leptos::prelude::*;
 
 use super::index::Done;
 use super::progress::use_progress;
-use super::prose::{NextLinks, Prose, inline};
+use super::prose::{NextLink, Prose, inline};
 use crate::i18n::use_text;
 
 #[component]
@@ -19,13 +19,14 @@ pub fn RecapPage(recap: Recap) -> impl IntoView {
         card,
         next,
     } = recap;
+    let has_card = card.is_some();
     let entries: Vec<Entry> = lessons.iter().map(|(entry, _)| entry.clone()).collect();
     let takeaways = lessons.into_iter().map(|(entry, takeaway)| {
         let href = format!("../{}/", entry.slug);
         view! { <li><a href=href>{inline(&entry.title)}</a>" "<Done entry /><p>{inline(&takeaway)}</p></li> }
     });
     view! {
-        <main id="main" class="course recap">
+        <main id="main" class="course recap" class:recap-printable=has_card>
             <header>
                 <h1>{scope.title(text)}</h1>
                 <p class="course-intro">{say!(text, RecapIntro)}</p>
@@ -36,7 +37,7 @@ pub fn RecapPage(recap: Recap) -> impl IntoView {
                 <ol class="recap-takeaways">{takeaways.collect_view()}</ol>
             </section>
             {card.map(|card| view! { <SettingsCard card /> })}
-            <NextLinks links=next recommend=true />
+            <NextLink link=next recommend=true />
         </main>
     }
 }

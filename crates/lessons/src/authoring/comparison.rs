@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use highwater_core::scenario::names;
 use highwater_core::sim::compare::compare;
-use highwater_i18n::answer::{self, Part};
 use highwater_i18n::{Locale, Text, say};
 use highwater_lab::session::RunResult;
 
@@ -13,14 +12,11 @@ use super::diagnostic::Source;
 use super::narration;
 use super::numbers::{self, Allowed};
 use super::spec::{self, Translated};
-use crate::content::{ComparedPart, TraceLine};
+use crate::content::TraceLine;
 use crate::query::anchor;
 
 /// The author's names for the runs.
 pub type Titles = BTreeMap<String, Translated>;
-
-/// The labels of the two runs on the page, whatever their names in `lesson.toml`.
-pub const SIDES: [&str; 2] = ["A", "B"];
 
 const VERSION: &str = "kafka.version";
 
@@ -55,9 +51,9 @@ fn changed_settings(runs: [&RunResult; 2]) -> Vec<(&'static str, [String; 2])> {
         .collect()
 }
 
-/// A setting in Kafka's terms, as code if it can be typed into a config.
+/// A setting in a few words, as code if it can be typed into a config.
 pub fn setting_markdown(text: &Text, name: &str, value: &str) -> String {
-    let words = highwater_i18n::kafka_names::setting(text, name, value);
+    let words = highwater_i18n::prevention::setting(text, name, value);
     match words.contains('=') && !words.contains(' ') {
         true => format!("`{words}`"),
         false => words,
@@ -78,27 +74,6 @@ pub fn names(titles: &Titles, show: &[String], runs: [&RunResult; 2], text: &Tex
                 .join(", ")
         }
     })
-}
-
-/// Lines up the answers of two runs.
-pub fn parts(runs: [&RunResult; 2], text: &Text) -> Vec<ComparedPart> {
-    let [a, b] = runs.map(|result| result.answer());
-    let compared = Part::ALL.map(|part| {
-        let words = [a, b].map(|each| answer::part(text, each, part));
-        ComparedPart {
-            name: words[0].name.clone(),
-            values: words.each_ref().map(|side| {
-                // Only one run's stop may be limited to acks=all writes.
-                if side.name == words[0].name {
-                    side.full_value(text)
-                } else {
-                    side.line(text)
-                }
-            }),
-            differs: a.differs(b, part),
-        }
-    });
-    compared.into()
 }
 
 /// Checks that the lesson compares two runs, and that a reader can tell them apart.
@@ -137,7 +112,12 @@ pub fn check(spec: &spec::Lesson, runs: &Runs, allowed: &Allowed, source: &mut S
 }
 
 /// The first difference in outcome, or else the differences in timing of one record.
-pub fn differences(runs: [&RunResult; 2], selected: Option<u64>, text: &Text) -> Vec<TraceLine> {
+pub fn differences(
+    runs: [&RunResult; 2],
+    letters: [char; 2],
+    selected: Option<u64>,
+    text: &Text,
+) -> Vec<TraceLine> {
     let [a, b] = runs;
     let line = |text| TraceLine {
         text,
@@ -149,7 +129,7 @@ pub fn differences(runs: [&RunResult; 2], selected: Option<u64>, text: &Text) ->
             .into_iter()
             .chain(a.verdict.records.iter().map(|record| record.record));
         let delays = records
-            .map(|record| delays(runs, record, text))
+            .map(|record| delays(runs, letters, record, text))
             .find(|lines| !lines.is_empty());
         return [say!(text, TraceSame)]
             .into_iter()
@@ -163,7 +143,7 @@ pub fn differences(runs: [&RunResult; 2], selected: Option<u64>, text: &Text) ->
         .filter_map(|(side, moment)| {
             let event = narration::event(text, runs[side], moment.as_ref()?.event?);
             Some(TraceLine {
-                label: format!("{} · {}", SIDES[side], event.label),
+                label: format!("{} · {}", letters[side], event.label),
                 ..event
             })
         });
@@ -173,7 +153,8 @@ pub fn differences(runs: [&RunResult; 2], selected: Option<u64>, text: &Text) ->
         .collect()
 }
 
-fn delays(runs: [&RunResult; 2], record: u64, text: &Text) -> Vec<String> {
+fn delays(runs: [&RunResult; 2], letters: [char; 2], record: u64, text: &Text) -> Vec<String> {
+    let [left, right] = letters.map(String::from);
     let record = format!("m{record}");
     let differing = |fact: &str| {
         let [a, b] = runs.map(|result| {
@@ -184,10 +165,10 @@ fn delays(runs: [&RunResult; 2], record: u64, text: &Text) -> Vec<String> {
     };
     let lines = [
         differing("acknowledged")
-            .map(|(a, b)| say!(text, TraceAcknowledged, record = record, a = a, b = b)),
+            .map(|(a, b)| say!(text, TraceAcknowledged, record = record, a, b, left, right)),
         differing("committed")
-            .map(|(a, b)| say!(text, TraceCommitted, record = record, a = a, b = b)),
-        differing("read").map(|(a, b)| say!(text, TraceRead, record = record, a = a, b = b)),
+            .map(|(a, b)| say!(text, TraceCommitted, record = record, a, b, left, right)),
+        differing("read").map(|(a, b)| say!(text, TraceRead, record = record, a, b, left, right)),
     ];
     lines.into_iter().flatten().collect()
 }

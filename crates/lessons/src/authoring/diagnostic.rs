@@ -6,14 +6,14 @@ use std::path::Path;
 use serde::de::DeserializeOwned;
 use toml::Spanned;
 
-/// One error or warning in a file of the course.
+/// One error in a file of the course.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Diagnostic {
     /// The path from the repository root.
     pub file: String,
     /// The line, from 1; `None` for the whole file.
     pub line: Option<usize>,
-    /// What is wrong.
+    /// The description of the mistake.
     pub message: String,
 }
 
@@ -36,7 +36,6 @@ pub struct Source {
     file: String,
     pub text: String,
     errors: Vec<Diagnostic>,
-    pub warnings: Vec<Diagnostic>,
 }
 
 impl Source {
@@ -45,7 +44,6 @@ impl Source {
             file: file.to_owned(),
             text: String::new(),
             errors: Vec::new(),
-            warnings: Vec::new(),
         };
         match std::fs::read_to_string(root.join(file)) {
             Ok(text) => source.text = text.trim_start_matches('\u{feff}').to_owned(),
@@ -74,14 +72,6 @@ impl Source {
 
     pub fn error_at<T>(&mut self, at: &Spanned<T>, message: impl Display) {
         self.error_on_line(self.line_of(at.span().start), message);
-    }
-
-    pub fn warn_at<T>(&mut self, at: &Spanned<T>, message: impl Display) {
-        self.warnings.push(Diagnostic {
-            file: self.file.clone(),
-            line: Some(self.line_of(at.span().start)),
-            message: message.to_string(),
-        });
     }
 
     /// Returns the value, or records the error at a position.

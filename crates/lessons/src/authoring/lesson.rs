@@ -10,20 +10,18 @@ use highwater_lab::session::RunResult;
 
 use super::claim::{self, Runs};
 use super::comparison::{self, Titles};
-use super::diagnostic::{Diagnostic, Diagnostics, Source};
+use super::diagnostic::{Diagnostics, Source};
+use super::narration;
 use super::numbers::Allowed;
 use super::prose::{self, Context, Facts, Prose, Section};
 use super::spec::{self, Expression};
 use super::step::Step;
-use super::{narration, pacing};
 use crate::query::Mismatch;
 
 /// A lesson whose claims hold.
 pub struct Lesson {
     /// The name of its folder.
     pub slug: String,
-    /// The faults that do not fail the check.
-    pub warnings: Vec<Diagnostic>,
     pub(super) runs: Runs,
     pub(super) titles: Titles,
     pub(super) steps: Vec<Step>,
@@ -50,9 +48,6 @@ impl Lesson {
         let mut steps = Vec::new();
         for written in &spec.steps {
             let step = Step::resolve(written, &spec, &runs, source);
-            if let Some((step, from)) = step.as_ref().zip(written.from.as_ref()) {
-                pacing::check(context.root, &step.scene, from, source);
-            }
             if let (Some(ask), Some(question)) = (
                 &written.ask,
                 step.as_ref().and_then(|step| step.question.as_ref()),
@@ -78,7 +73,6 @@ impl Lesson {
         source.check()?;
         Ok(Lesson {
             slug: slug.to_owned(),
-            warnings: std::mem::take(&mut source.warnings),
             runs,
             titles: spec.title,
             steps,
@@ -102,6 +96,24 @@ impl Lesson {
             format!("{title}\n{body}")
         });
         scripts.collect()
+    }
+
+    /// The letters of the runs that a step compares. Each run gets the next free letter in its first comparison and
+    /// keeps it.
+    pub(super) fn letters(&self, step: &Step) -> Option<[char; 2]> {
+        let mut compared: Vec<&String> = Vec::new();
+        let comparisons = self.steps.iter().filter(|step| step.show.len() == 2);
+        for name in comparisons.flat_map(|step| &step.show) {
+            if !compared.contains(&name) {
+                compared.push(name);
+            }
+        }
+        let letter = |name| {
+            ('A'..='Z')
+                .cycle()
+                .nth(compared.iter().position(|run| *run == name)?)
+        };
+        Some([letter(step.show.first()?)?, letter(step.show.get(1)?)?])
     }
 
     /// The number of steps.

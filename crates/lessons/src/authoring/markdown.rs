@@ -50,11 +50,13 @@ impl Terms {
         while let Some((start, wording, id)) = self.find(text, marked) {
             events.extend([
                 Event::Text(text[..start].to_owned().into()),
+                // Browsers may break the line on either side of a <button>, even before a comma or inside `acks=all`.
                 Event::InlineHtml(
-                    format!(r#"<button type="button" class="term" data-term="{id}">"#).into(),
+                    format!(r#"<span role="button" tabindex="0" class="term" data-term="{id}">"#)
+                        .into(),
                 ),
                 Event::Text(wording.to_owned().into()),
-                Event::InlineHtml("</button>".into()),
+                Event::InlineHtml("</span>".into()),
             ]);
             marked.insert(id.to_owned(), wording.to_owned());
             text = &text[start + wording.len()..];

@@ -13,7 +13,7 @@ use highwater_lab::session::RunResult;
 
 use super::feedback::offsets::offset_name;
 use super::feedback::reason::Reason;
-use super::question::{AnswerKey, Kind, Pick};
+use super::question::{AnswerKey, Pick, QuestionKind};
 use crate::content::{Link, TraceLine};
 use crate::query::{Mismatch, Value, response_label};
 
@@ -117,7 +117,7 @@ fn reason(text: &Text, result: &RunResult, reason: &Reason) -> TraceLine {
         Reason::Message(message) => Some(message.localized(text)),
         Reason::TooEarly { event, after } => {
             let [event, after] = [event, after].map(|id| {
-                let caption = label(text, result, &Kind::Order, &Pick::Event(*id));
+                let caption = label(text, result, &QuestionKind::Order, &Pick::Event(*id));
                 caption.trim_end_matches(['.', '。']).to_owned()
             });
             Some(say!(text, FeedbackTooEarly, a = event, b = after))
@@ -137,10 +137,10 @@ fn reason(text: &Text, result: &RunResult, reason: &Reason) -> TraceLine {
     }
 }
 
-fn label(text: &Text, result: &RunResult, kind: &Kind, pick: &Pick) -> String {
+fn label(text: &Text, result: &RunResult, kind: &QuestionKind, pick: &Pick) -> String {
     match pick {
         Pick::Offset(offset) => match kind {
-            Kind::Offset(query) => format!("{} {offset}", offset_name(query)),
+            QuestionKind::Offset(query) => format!("{} {offset}", offset_name(query)),
             _ => offset.to_string(),
         },
         Pick::Record(Some(record)) => format!("m{record}"),

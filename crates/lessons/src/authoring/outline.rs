@@ -17,7 +17,7 @@ pub struct Outline {
     #[serde(default, rename = "chapter")]
     pub chapters: Vec<Chapter>,
     #[serde(rename = "row")]
-    pub rows: Vec<Row>,
+    pub rows: Vec<OutlineRow>,
 }
 
 #[derive(Deserialize)]
@@ -30,7 +30,7 @@ pub struct Chapter {
 /// A lesson or challenge.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Row {
+pub struct OutlineRow {
     /// Its id in `needs` and in `beliefs.toml`. Readers never see it.
     pub number: u32,
     pub slug: Spanned<String>,
@@ -45,7 +45,7 @@ pub struct Row {
     _title: IgnoredAny,
 }
 
-impl Row {
+impl OutlineRow {
     /// The index of its chapter. The default is the last one.
     pub fn chapter(&self, chapters: &[Chapter]) -> usize {
         let id = self.chapter.as_ref().map(Spanned::get_ref);

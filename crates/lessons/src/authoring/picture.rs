@@ -21,7 +21,11 @@ const WIDTH: u32 = 880;
 pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> String {
     let step = &lesson.steps[index];
     let result = &lesson.runs[&step.show[0]];
-    let until = Some(Instant::from(step.scene.pause)).filter(|pause| *pause < result.end());
+    let shown = match step.question {
+        Some(_) => step.scene.pause,
+        None => step.scene.outcome,
+    };
+    let until = Some(Instant::from(shown)).filter(|shown| *shown < result.end());
     let timeline = Timeline::new(
         &result.run,
         &result.verdict,

@@ -1,12 +1,13 @@
-//! The script step that the reader triggers with a button in the picture.
+//! The script step that the reader triggers with the main button of a lesson step.
 
 use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::value::Action;
 use highwater_core::sim::Instant;
-use highwater_i18n::{Key, Text, say};
+use highwater_i18n::step::step_words;
+use highwater_i18n::{Text, say};
 use highwater_lab::session::RunResult;
 
-use crate::content;
 use crate::query::{Mismatch, anchor};
 
 pub struct Press {
@@ -16,12 +17,14 @@ pub struct Press {
 }
 
 enum Button {
-    /// On the producer, with the number of the record.
+    /// Sends the record with this number.
     Send(u64),
-    /// On a broker, with its label.
-    Broker(u32, Key),
-    /// On a broker of the zone that fails.
-    Zone(u32, String),
+    FailZone(String),
+    CutPower(BrokerId),
+    CutAllPower,
+    Unplug(BrokerId),
+    /// An action whose usual words fit a button.
+    Other(Action),
 }
 
 impl Press {
@@ -56,24 +59,22 @@ impl Press {
             .and_then(|(_, first)| result.event(first))
             .unwrap_or(event);
         let button = match run.scenario.steps[index].action {
-            Action::Kill(id) if let Some((zone, _)) = failed_zone => {
-                Button::Zone(id.0, zone.to_owned())
+            Action::Kill(_) if let Some((zone, _)) = failed_zone => {
+                Button::FailZone(zone.to_owned())
             }
             Action::Produce(_) => {
                 let mut records = result.verdict.records.iter();
                 let record = records.find(|record| record.sent.event > event.id);
                 Button::Send(record.ok_or_else(wrong)?.record)
             }
-            Action::Kill(id) => Button::Broker(id.0, Key::ControlCrash),
-            Action::Stop(id) => Button::Broker(id.0, Key::ControlStop),
-            Action::Start { broker, .. } => Button::Broker(broker.0, Key::ControlRestart),
-            Action::PowerLoss { broker, .. } if all_lose_power => {
-                Button::Broker(broker.0, Key::LessonPressPowerAll)
-            }
-            Action::PowerLoss { broker, .. } => Button::Broker(broker.0, Key::LessonPressPower),
-            Action::Blackhole(id) => Button::Broker(id.0, Key::LessonPressUnplug),
-            Action::PauseFetch(id) => Button::Broker(id.0, Key::ControlPause),
-            Action::ResumeFetch(id) => Button::Broker(id.0, Key::ControlResume),
+            Action::PowerLoss { .. } if all_lose_power => Button::CutAllPower,
+            Action::PowerLoss { broker, .. } => Button::CutPower(broker),
+            Action::Blackhole(broker) => Button::Unplug(broker),
+            ref action @ (Action::Kill(_)
+            | Action::Stop(_)
+            | Action::Start { .. }
+            | Action::PauseFetch(_)
+            | Action::ResumeFetch(_)) => Button::Other(action.clone()),
             _ => return Err(wrong()),
         };
         let before = Instant {
@@ -83,23 +84,16 @@ impl Press {
         Ok(Press { before, button })
     }
 
-    /// The part of the cluster view that has the button.
-    pub fn part(&self) -> &'static str {
-        match self.button {
-            Button::Send(_) => "producer",
-            Button::Broker(..) | Button::Zone(..) => "followers",
+    pub fn label(&self, text: &Text) -> String {
+        match &self.button {
+            Button::Send(number) => say!(text, LessonPressSend, record = format!("m{number}")),
+            Button::FailZone(zone) => say!(text, LessonPressZone, name = *zone),
+            Button::CutPower(broker) => say!(text, LessonPressPower, broker = *broker),
+            Button::CutAllPower => say!(text, LessonPressPowerAll),
+            Button::Unplug(broker) => say!(text, LessonPressUnplug, broker = *broker),
+            Button::Other(action) => {
+                say!(text, LessonPress, action = step_words(text, action, None))
+            }
         }
-    }
-
-    pub fn content(&self, text: &Text) -> content::Press {
-        let (broker, label) = match self.button {
-            Button::Send(number) => (
-                None,
-                say!(text, LessonPressSend, record = format!("m{number}")),
-            ),
-            Button::Broker(id, key) => (Some(id), text.fill(key, &[])),
-            Button::Zone(id, ref zone) => (Some(id), say!(text, LessonPressZone, name = *zone)),
-        };
-        content::Press { broker, label }
     }
 }

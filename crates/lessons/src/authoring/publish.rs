@@ -2,21 +2,19 @@
 
 use highwater_core::kafka::ids::EventId;
 use highwater_core::scenario::names;
-use highwater_core::sim::Instant;
 use highwater_i18n::{Text, say};
 use highwater_lab::link::{self, Content};
 use highwater_lab::question::Mode;
 use highwater_lab::session::RunResult;
 
 use super::challenge::Challenge;
-use super::comparison::{self, SIDES};
 use super::course::Course;
 use super::lesson::Lesson;
-use super::outline::Row;
+use super::outline::OutlineRow;
 use super::prose::Section;
-use super::question::{AnswerKey, Kind, Pick};
+use super::question::{AnswerKey, Pick, QuestionKind};
 use super::step::Step;
-use super::{narration, recap};
+use super::{comparison, narration, recap};
 use crate::content::{self, Chapter, Entry, Link, Page, Prediction, Scope, Solution, TraceLine};
 use crate::scene::Scene;
 
@@ -41,7 +39,7 @@ const SIMULATOR_SETTINGS: [&str; 14] = [
 impl Course {
     /// All pages of a language: the index, each lesson and challenge in reading order, then the recaps.
     pub fn pages(&self, text: &Text) -> Vec<Page> {
-        let entries: Vec<(&Row, Entry)> = self
+        let entries: Vec<(&OutlineRow, Entry)> = self
             .outline
             .rows
             .iter()
@@ -59,7 +57,7 @@ impl Course {
                     entries: vec![entry.clone()],
                 }),
             }
-            let next = next_links(entry, &listed[index + 1..], text);
+            let next = next_link(entry, &listed[index + 1..], text);
             if let Some(lesson) = self.lesson(&entry.slug) {
                 let prose = &lesson.prose[&text.locale()];
                 let needed = entries
@@ -121,7 +119,7 @@ impl Course {
             .find(|challenge| challenge.slug == slug)
     }
 
-    fn entry(&self, row: &Row, text: &Text) -> Option<Entry> {
+    fn entry(&self, row: &OutlineRow, text: &Text) -> Option<Entry> {
         let slug = row.slug.get_ref();
         let (prose, steps) = match self.lesson(slug) {
             Some(lesson) => (&lesson.prose, &lesson.steps[..]),
@@ -132,7 +130,7 @@ impl Course {
             (1..)
                 .zip(steps.iter().zip(&prose.sections))
                 .filter_map(|(number, (step, section))| {
-                    let key = step.question.as_ref()?;
+                    let key = step.question.as_ref().filter(|_| !step.optional)?;
                     Some(Solution {
                         step: number,
                         heading: section.heading.clone(),
@@ -152,7 +150,7 @@ impl Course {
         })
     }
 
-    fn chapter_title(&self, row: &Row, text: &Text) -> String {
+    fn chapter_title(&self, row: &OutlineRow, text: &Text) -> String {
         let index = row.chapter(&self.outline.chapters);
         match self.outline.chapters.get(index) {
             Some(chapter) => say!(
@@ -166,37 +164,24 @@ impl Course {
     }
 }
 
-pub fn link_to(entry: &Entry, label: String) -> Link {
+fn link_to(entry: &Entry, label: String) -> Link {
     Link {
         label,
         href: format!("../{}/", entry.slug),
     }
 }
 
-pub fn index_link(text: &Text) -> Link {
-    Link {
-        label: say!(text, LessonAll),
-        href: "../".to_owned(),
-    }
+pub fn up_next(entry: &Entry, text: &Text) -> Link {
+    link_to(entry, say!(text, LessonNextUp, name = entry.title))
 }
 
-fn next_links(current: &Entry, later: &[Entry], text: &Text) -> Vec<Link> {
+/// A core lesson leads along the core path, and any other page to the following one.
+fn next_link(current: &Entry, later: &[Entry], text: &Text) -> Link {
     let core = later.iter().find(|entry| current.core && entry.core);
-    let core = core.map(|entry| link_to(entry, say!(text, LessonNextCore, name = entry.title)));
-    let next = later
-        .first()
-        .map(|entry| link_to(entry, say!(text, LessonNextUp, name = entry.title)));
-    let [core_recap, course_recap] =
-        Scope::ALL.map(|scope| recap::link(scope, current, later, text));
-    let links = [
-        core.or(core_recap),
-        next,
-        course_recap,
-        Some(index_link(text)),
-    ];
-    let mut links: Vec<Link> = links.into_iter().flatten().collect();
-    links.dedup_by(|a, b| a.href == b.href);
-    links
+    core.map(|entry| link_to(entry, say!(text, LessonNextCore, name = entry.title)))
+        .or_else(|| current.core.then(|| recap::link(Scope::Core, text)))
+        .or_else(|| Some(up_next(later.first()?, text)))
+        .unwrap_or_else(|| recap::link(Scope::Course, text))
 }
 
 fn recording_links(lesson: &Lesson, text: &Text) -> impl Iterator<Item = Link> {
@@ -216,24 +201,24 @@ fn recording_links(lesson: &Lesson, text: &Text) -> impl Iterator<Item = Link> {
 fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) -> content::Step {
     let result: &RunResult = &lesson.runs[&step.show[0]];
     let mut trace = events(lesson, step, &step.because, text);
-    let comparison = step.show.get(1).map(|second| {
-        let runs = [result, &lesson.runs[second]];
-        trace.extend(comparison::differences(runs, step.scene.record, text));
+    let comparison = lesson.letters(step).map(|letters| {
+        let runs = [result, &lesson.runs[&step.show[1]]];
+        trace.extend(comparison::differences(
+            runs,
+            letters,
+            step.scene.record,
+            text,
+        ));
         content::Comparison {
+            letters,
             names: comparison::names(&lesson.titles, &step.show, runs, text),
-            // The answer is about a whole run, so it would describe what an earlier moment does not show.
-            parts: if Instant::from(step.scene.pause) >= result.end() {
-                comparison::parts(runs, text)
-            } else {
-                Vec::new()
-            },
         }
     });
     let prediction = step.question.as_ref().map(|key| Prediction {
         prompt: section.prompt.clone().unwrap_or_default(),
         question: narration::question(text, result, key),
         hw_choices: hw_choices(step, key, result),
-        press: step.press.as_ref().map(|press| press.content(text)),
+        optional: step.optional,
         feedback_html: section.feedback.clone(),
         trace: [
             // The step's own trace may lead to the answer.
@@ -243,9 +228,21 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         ]
         .concat(),
     });
+    let plays = prediction.is_none() && step.scene.pause != step.scene.outcome;
+    let (body, after) = (section.body.split_once("<hr />"))
+        .filter(|_| plays)
+        .unwrap_or((&section.body, ""));
+    let press = step
+        .press
+        .as_ref()
+        .filter(|_| plays || prediction.is_some());
     content::Step {
         heading: section.heading.clone(),
-        body_html: section.body.clone(),
+        body_html: body.to_owned(),
+        after_html: after.to_owned(),
+        action: press
+            .map(|press| press.label(text))
+            .or_else(|| plays.then(|| say!(text, LessonWatch))),
         scene: Scene {
             scripts: lesson.scripts(step, text.locale()),
             ..step.scene.clone()
@@ -266,12 +263,13 @@ fn events(
 ) -> Vec<TraceLine> {
     let lines = events.iter().map(|(run, id)| {
         let line = narration::event(text, &lesson.runs[run], *id);
-        match step.show.iter().position(|shown| shown == run) {
-            Some(side) if step.show.len() == 2 => TraceLine {
-                label: format!("{} · {}", SIDES[side], line.label),
+        let side = step.show.iter().position(|shown| shown == run);
+        match side.zip(lesson.letters(step)) {
+            Some((side, letters)) => TraceLine {
+                label: format!("{} · {}", letters[side], line.label),
                 ..line
             },
-            _ => line,
+            None => line,
         }
     });
     lines.collect()
@@ -297,7 +295,7 @@ fn hw_choices(step: &Step, key: &AnswerKey, result: &RunResult) -> Vec<u64> {
         .partition
         .leader;
     let draggable = step.scene.spoilers.is_empty()
-        && leader.is_some_and(|id| key.kind == Kind::Offset(format!("hw of {id}")));
+        && leader.is_some_and(|id| key.kind == QuestionKind::Offset(format!("hw of {id}")));
     let offsets = key.choices.iter().filter_map(|choice| match choice.pick {
         Pick::Offset(offset) if draggable => Some(offset),
         _ => None,

@@ -19,9 +19,9 @@ use super::spec::{Ask, Expression};
 use crate::query::eval::{self, OUTCOMES, has_fact, outcome_word};
 use crate::query::{Mismatch, Value, anchor, fetch, value};
 
-/// What a question asks for.
+/// The subject of a question.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum QuestionKind {
     /// The offset that this query returns.
     Offset(String),
     Record,
@@ -60,11 +60,11 @@ pub struct Candidate {
 
 /// A question's choices and solution, in no particular language.
 pub struct AnswerKey {
-    pub kind: Kind,
+    pub kind: QuestionKind,
     pub run: String,
     /// The instant that the question is about.
     pub at: Instant,
-    /// How much of the run is shown after the answer.
+    /// The last instant that the reader can see after the answer.
     pub reveal: Instant,
     pub because: Vec<(String, EventId)>,
     pub choices: Vec<Candidate>,
@@ -75,8 +75,8 @@ pub struct AnswerKey {
 impl AnswerKey {
     pub fn mode(&self) -> Mode {
         match self.kind {
-            Kind::Order => Mode::Order,
-            Kind::Brokers => Mode::Many,
+            QuestionKind::Order => Mode::Order,
+            QuestionKind::Brokers => Mode::Many,
             _ => Mode::One,
         }
     }
@@ -188,7 +188,7 @@ fn printed_in(
 }
 
 /// The kind, the choices, and the instant at which the run shows the answer.
-type Built = (Kind, Vec<Candidate>, Instant);
+type Built = (QuestionKind, Vec<Candidate>, Instant);
 
 struct Builder<'a> {
     result: &'a RunResult,
@@ -248,7 +248,11 @@ impl Builder<'_> {
                 reasons.unwrap_or_default(),
             )
         });
-        Ok((Kind::Offset(query.to_owned()), choices.collect(), self.at))
+        Ok((
+            QuestionKind::Offset(query.to_owned()),
+            choices.collect(),
+            self.at,
+        ))
     }
 
     fn record(&self, fact: &str) -> Result<Built, Mismatch> {
@@ -278,7 +282,11 @@ impl Builder<'_> {
         let reasons = counterexample.into_iter().chain(proof.clone()).collect();
         let none = candidate(Pick::Record(None), actual.is_none(), reasons);
         let decided = event.map_or(self.at, |event| self.result.run.after(event));
-        Ok((Kind::Record, choices.chain([none]).collect(), decided))
+        Ok((
+            QuestionKind::Record,
+            choices.chain([none]).collect(),
+            decided,
+        ))
     }
 
     fn fate(&self, name: &str) -> Result<Built, Mismatch> {
@@ -309,7 +317,7 @@ impl Builder<'_> {
             candidate(Pick::Kept, !lost, reasons.clone()),
             candidate(Pick::Lost, lost, reasons),
         ];
-        Ok((Kind::Fate, choices, decided))
+        Ok((QuestionKind::Fate, choices, decided))
     }
 
     fn answer(&self, name: &str) -> Result<Built, Mismatch> {
@@ -324,7 +332,11 @@ impl Builder<'_> {
             check_response(word, &OUTCOMES)?;
             Ok(reason::answer(self.result, record, since.event, word))
         })?;
-        Ok((Kind::Answer, choices, self.result.run.after(since.event)))
+        Ok((
+            QuestionKind::Answer,
+            choices,
+            self.result.run.after(since.event),
+        ))
     }
 
     fn reply(&self, step: &str) -> Result<Built, Mismatch> {
@@ -335,7 +347,11 @@ impl Builder<'_> {
             check_response(word, &[value::RECORDS, value::NO_RECORDS, "no leader"])?;
             Ok(reason::reply(self.result, event, word))
         })?;
-        Ok((Kind::Reply, choices, self.result.run.after(event.id)))
+        Ok((
+            QuestionKind::Reply,
+            choices,
+            self.result.run.after(event.id),
+        ))
     }
 
     fn number(&self, query: &str) -> Result<Built, Mismatch> {
@@ -346,7 +362,7 @@ impl Builder<'_> {
             let guess = word.parse().map_err(|_| Mismatch::new(word, "a number"))?;
             Ok(reason::number(self.result, self.at, query, guess, actual))
         })?;
-        Ok((Kind::Value, choices, self.at))
+        Ok((QuestionKind::Value, choices, self.at))
     }
 
     /// The choice that is nearest to the duration is correct.
@@ -371,7 +387,7 @@ impl Builder<'_> {
                 vec![reason::duration(*guess, actual)],
             )
         });
-        Ok((Kind::Duration, choices.collect(), self.at))
+        Ok((QuestionKind::Duration, choices.collect(), self.at))
     }
 
     /// The choices listed in `among`.
@@ -432,7 +448,7 @@ impl Builder<'_> {
         });
         // The second event reveals which one came first.
         Ok((
-            Kind::Order,
+            QuestionKind::Order,
             choices.collect(),
             self.result.run.after(sorted[1]),
         ))
@@ -465,7 +481,7 @@ impl Builder<'_> {
                 reason::leader(self.result, self.at, pick, actual),
             )
         });
-        Ok((Kind::Broker, choices.collect(), self.at))
+        Ok((QuestionKind::Broker, choices.collect(), self.at))
     }
 
     fn brokers(&self, query: &str) -> Result<Built, Mismatch> {
@@ -479,7 +495,7 @@ impl Builder<'_> {
                 reason::member(self.result, self.at, query, *id),
             )
         });
-        Ok((Kind::Brokers, choices.collect(), self.at))
+        Ok((QuestionKind::Brokers, choices.collect(), self.at))
     }
 }
 

@@ -46,7 +46,9 @@ fn lesson(page: &Page) -> Option<Document> {
             let parts = lesson.steps.iter().flat_map(|step| {
                 let question = step.prediction.iter();
                 let question = question.flat_map(|one| [&one.prompt, &one.feedback_html]);
-                [&step.heading, &step.body_html].into_iter().chain(question)
+                [&step.heading, &step.body_html, &step.after_html]
+                    .into_iter()
+                    .chain(question)
             });
             (&lesson.entry, parts.collect())
         }

@@ -87,5 +87,6 @@ pub struct Ask {
     pub at: Option<Expression>,
     pub reveal: Option<Expression>,
     pub hide: Option<Expression>,
+    pub optional: bool,
     pub because: Vec<Expression>,
 }

@@ -19,6 +19,8 @@ pub struct Step {
     /// The events of the trace, each with its run.
     pub because: Vec<(String, EventId)>,
     pub question: Option<AnswerKey>,
+    /// Whether the question is left out of the score.
+    pub optional: bool,
     pub press: Option<Press>,
 }
 
@@ -41,14 +43,18 @@ impl Step {
             None => Some(None),
         });
         let press = match &spec.press {
-            Some(event) if spec.until.is_some() || spec.ask.is_none() => {
+            Some(event) if spec.until.is_some() && spec.ask.is_some() => {
                 source.error_at(event, "`press` replaces `until` in a step with a question");
                 return None;
             }
             Some(event) => Some(source.take(event, Press::resolve(result, event.get_ref()))?),
             None => None,
         };
-        let (from, until) = (from?, until?.or(press.as_ref().map(|press| press.before)));
+        let before_press = press.as_ref().map(|press| press.before);
+        let (from, until) = match spec.ask {
+            Some(_) => (from?, until?.or(before_press)),
+            None => (before_press.or(from?), until?),
+        };
         let record = spec
             .select
             .as_ref()
@@ -62,8 +68,9 @@ impl Step {
             show = vec![question.run.clone()];
         }
 
-        let pause = until.or(show.iter().map(|name| runs[name].end()).max())?;
-        if let Some(late) = spec.from.as_ref().filter(|_| from > Some(pause)) {
+        let moment = until.or(show.iter().map(|name| runs[name].end()).max())?;
+        let start = spec.press.as_ref().or(spec.from.as_ref());
+        if let Some(late) = start.filter(|_| from > Some(moment)) {
             source.error_at(
                 late,
                 Mismatch::new(late.get_ref(), "an instant before `until`"),
@@ -75,7 +82,7 @@ impl Step {
             .and_then(|names| source.take(names, panels(names.get_ref())));
         for metric in &spec.metrics {
             let query = format!("metric {}", metric.get_ref());
-            source.take(metric, eval::value(result, pause, &query));
+            source.take(metric, eval::value(result, moment, &query));
         }
         let shown_parts = parts(spec.parts.as_ref().or(lesson.parts.as_ref()), source);
         let hide = spec
@@ -85,12 +92,18 @@ impl Step {
         let mut spoilers = parts(hide, source);
         let printed = question.iter().flat_map(|question| question.printed_in);
         spoilers.extend(printed.map(|part| (*part).to_owned()));
-        if let Some((event, part)) = spec.press.as_ref().zip(press.as_ref().map(Press::part)) {
-            let lists = |parts: &[String]| parts.iter().any(|name| name == part);
-            if lists(&spoilers) || !(shown_parts.is_empty() || lists(&shown_parts)) {
-                source.error_at(event, format!("the button needs the part `{part}`"));
+        let views = views(spec, show.len() == 2, source);
+        let (pause, outcome, end) = match &question {
+            Some(key) => (
+                moment,
+                key.at.min(key.reveal).min(runs[&key.run].end()),
+                key.reveal,
+            ),
+            None => {
+                let start = from.filter(|_| views.first() == Some(&View::Cluster));
+                (start.unwrap_or(moment), moment, moment)
             }
-        }
+        };
         let scene = Scene {
             scripts: show
                 .iter()
@@ -98,21 +111,10 @@ impl Step {
                 .collect(),
             from: from.map(Into::into),
             pause: pause.into(),
-            outcome: question
-                .as_ref()
-                .map_or(pause, |question| {
-                    question
-                        .at
-                        .min(question.reveal)
-                        .min(runs[&question.run].end())
-                })
-                .into(),
-            end: question
-                .as_ref()
-                .map_or(pause, |question| question.reveal)
-                .into(),
+            outcome: outcome.into(),
+            end: end.into(),
             record: record.map(|record| record.record),
-            views: views(spec, source),
+            views,
             panels: panels.unwrap_or([true; 3]),
             parts: shown_parts,
             spoilers,
@@ -130,6 +132,7 @@ impl Step {
             scene,
             because,
             question,
+            optional: spec.ask.as_ref().is_some_and(|ask| ask.get_ref().optional),
             press,
         })
     }
@@ -159,25 +162,30 @@ fn panels(names: &str) -> Result<[bool; 3], Mismatch> {
     Ok(shown)
 }
 
-fn views(spec: &spec::Step, source: &mut Source) -> Vec<View> {
-    let Some(views) = &spec.views else {
-        let whole_run = spec.from.is_none() && spec.until.is_none() && spec.ask.is_none();
-        return if whole_run {
-            vec![View::Timelines, View::Cluster]
-        } else {
-            vec![View::Cluster, View::Timelines]
-        };
+fn views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<View> {
+    let whole_run = spec.from.is_none() && spec.until.is_none() && spec.ask.is_none();
+    let mut views = match &spec.views {
+        Some(views) => {
+            if !matches!(
+                views.get_ref().first(),
+                Some(View::Cluster | View::Timelines)
+            ) {
+                source.error_at(
+                    views,
+                    "the first view must be \"cluster\" or \"timelines\", which have static pictures",
+                );
+            }
+            views.get_ref().clone()
+        }
+        None if whole_run && spec.panel.is_some() => vec![View::Timelines, View::Cluster],
+        None => vec![View::Cluster, View::Timelines],
     };
-    if !matches!(
-        views.get_ref().first(),
-        Some(View::Cluster | View::Timelines)
-    ) {
-        source.error_at(
-            views,
-            "the first view must be \"cluster\" or \"timelines\", which have static pictures",
-        );
+    // The timelines interleave two runs, which a newcomer reads as one.
+    if compares {
+        views.retain(|view| !matches!(view, View::Cluster | View::Timelines));
+        views.insert(0, View::Cluster);
     }
-    views.get_ref().clone()
+    views
 }
 
 /// Checks a list of parts of the cluster view, such as `followers leo hw`.

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use highwater_i18n::Text;
 use highwater_lessons::authoring::Course;
+use highwater_lessons::scene::View;
 
 use super::{lessons, root};
 
@@ -40,9 +41,9 @@ lesson.toml | select = | choose = | lesson.toml:22: unknown field
 lesson.toml | select = | parts = | lesson.toml:22: unknown part `m1`
 lesson.toml | select = "m1" | views = [] | lesson.toml:22: the first view
 lesson.toml | select = "m1" | from = "end" | before `until`
-lesson.toml | select = "m1" | press = "m1.sent" | lesson.toml:22: `press` replaces `until`
+lesson.toml | until = "m2.committed" | until = "m2.committed"\npress = "m2.sent" | `press` replaces `until`
+lesson.toml | select = "m1" | press = "m2.sent" | lesson.toml:22: found `m2.sent`, expected an instant before
 lesson.toml | select = "m1" | metrics = ["Nothing of 1"] | lesson.toml:22: found `metric Nothing of 1`
-lesson.toml | until = "m2.committed" | press = "m2.sent"\nparts = "followers" | needs the part `producer`
 lesson.toml | [claims] | [title]\nA.en = "a"\nA.ko = "a"\n[claims] | missing field `zh`
 scenario.hw | at 600ms | at 60Oms | scenario.hw: line 4
 en.md | after {wait} | after 504 ms | en.md:21: the number `504` is unchecked
@@ -145,32 +146,20 @@ fn a_released_folder_loads_and_its_prose_has_no_length_limit() {
 }
 
 #[test]
-fn a_slow_opening_is_an_error_in_the_repository_and_a_warning_outside_it() {
-    let repository = repository("slow");
-    let (path, marker) = (
-        repository.join(format!("lessons/{LESSON}/lesson.toml")),
-        repository.join("crates/lessons"),
-    );
-    let original = fs::read_to_string(&path).unwrap();
-    let script = repository.join(format!("lessons/{LESSON}/scenario.hw"));
-    let more = "\nat 2s stop 3\nthen start 3\nthen stop 2\nthen start 2";
-    fs::write(&script, fs::read_to_string(&script).unwrap() + more).unwrap();
-    let load = |fields: &str| {
-        fs::write(&path, format!("{original}\n{fields}")).unwrap();
-        Course::load(&repository, Some(LESSON))
-    };
-    fs::create_dir_all(&marker).unwrap();
-    let error = load("from = 'start'").err().unwrap().to_string();
-    assert!(error.contains("expected at most 3 s"), "{error}");
-    assert_eq!(
-        load("from = 'start'\nhops = true").unwrap().lessons[0].warnings,
-        []
-    );
-    fs::remove_dir(marker).unwrap();
-    assert_eq!(
-        load("from = 'start'").unwrap().lessons[0].warnings[0].to_string(),
-        error
-    );
+fn a_comparison_that_asks_for_timelines_gets_two_clusters() {
+    let repository = repository("interleaved");
+    let path = repository.join(format!("lessons/{LESSON}/lesson.toml"));
+    let fields = "\"A B\"\nviews = ['timelines', 'messages']\npanel = 'acks'\nfrom = 'step 2'";
+    let changed = fs::read_to_string(&path)
+        .unwrap()
+        .replace("\"A B\"", fields);
+    fs::write(&path, changed).unwrap();
+    let pages = Course::load(&repository, None)
+        .unwrap()
+        .pages(&Text::english());
+    let step = &lessons(&pages).next().unwrap().steps[3];
+    assert_eq!(step.scene.views, [View::Cluster, View::Messages]);
+    assert_eq!(step.action.as_deref(), Some("Watch it happen"));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use highwater_i18n::Text;
 use highwater_lab::question::Response;
 use highwater_lessons::address::{Address, Retry, with_step};
-use highwater_lessons::content::{Page, Recap, Scope};
+use highwater_lessons::content::{Challenge, Lesson, Page, Recap, Scope};
 use highwater_lessons::progress::{Grade, Progress};
 
 use super::{PAGES, lesson, lessons};
@@ -25,6 +25,7 @@ fn the_score_agrees_with_the_grade_that_the_question_showed() {
                 .steps
                 .iter()
                 .flat_map(|step| &step.prediction)
+                .filter(|prediction| !prediction.optional)
                 .count()
         );
         for solution in &lesson.entry.questions {
@@ -67,6 +68,17 @@ fn wrong_revealed_and_skipped_questions_are_offered_again() {
 }
 
 #[test]
+fn an_optional_question_is_neither_scored_nor_offered_again() {
+    let Lesson { entry, steps, .. } = lesson("min-isr-is-a-threshold");
+    assert!(steps[4].prediction.as_ref().unwrap().optional);
+    let mut progress = Progress::default();
+    progress.respond(&entry.slug, 5, Some(&Response::Picked(vec![0])));
+    assert_eq!(progress.score(entry), 0);
+    progress.respond(&entry.slug, 5, Some(&Response::Revealed));
+    assert!(progress.to_retry(entry).is_empty());
+}
+
+#[test]
 fn a_retry_link_remembers_where_it_came_from() {
     for retry in [None, Some(Retry::Lesson), Some(Retry::Recap(Scope::Core))] {
         let query = with_step("?retry=course-recap", 2, retry);
@@ -79,9 +91,14 @@ fn a_retry_link_remembers_where_it_came_from() {
 fn the_core_path_and_the_course_lead_to_their_recaps() {
     for scope in Scope::ALL {
         let Recap { lessons, card, .. } = recap(scope);
-        let (last, _) = lessons.last().unwrap();
-        let href = format!("../{}/", scope.slug());
-        assert!(lesson(&last.slug).next.iter().any(|link| link.href == href));
+        let last = PAGES.iter().rev().find_map(|page| match page {
+            Page::Lesson(Lesson { entry, next, .. })
+            | Page::Challenge(Challenge { entry, next, .. }) => {
+                (entry.core || scope == Scope::Course).then_some(next)
+            }
+            _ => None,
+        });
+        assert_eq!(last.unwrap().href, format!("../{}/", scope.slug()));
         assert!(lessons.iter().all(|(_, takeaway)| takeaway.len() > 40));
         let sections = &card.as_ref().unwrap().sections;
         let (_, acks) = sections

@@ -3,6 +3,7 @@
 
 mod broken;
 mod challenges;
+mod comparisons;
 mod compatibility;
 mod ending;
 mod pacing;
@@ -16,7 +17,7 @@ use highwater_core::clients::Client;
 use highwater_i18n::Text;
 use highwater_i18n::warnings::{Severity, warnings};
 use highwater_lessons::authoring::Course;
-use highwater_lessons::content::{Chapter, Comparison, Lesson, Page};
+use highwater_lessons::content::{Chapter, Lesson, Page};
 
 static COURSE: LazyLock<Course> =
     LazyLock::new(|| Course::load(&root(), None).unwrap_or_else(|errors| panic!("\n{errors}")));
@@ -83,7 +84,7 @@ fn the_core_path_takes_about_half_an_hour() {
     assert!((25..=35).contains(&core.iter().map(|entry| entry.minutes).sum::<usize>()));
     for pair in core.windows(2) {
         assert_eq!(
-            lesson(&pair[0].slug).next[0].href,
+            lesson(&pair[0].slug).next.href,
             format!("../{}/", pair[1].slug)
         );
     }
@@ -99,42 +100,6 @@ fn the_opening_lesson_introduces_one_term_at_a_time() {
             .unwrap()
     });
     assert_eq!(first_uses, [0, 1, 2, 3, 4, 5, 6]);
-}
-
-#[test]
-fn two_kafka_versions_are_named_by_the_version_alone() {
-    let comparison = lesson("refused-before-or-after").steps[2]
-        .comparison
-        .as_ref();
-    let name = &comparison.unwrap().names[1];
-    assert!(
-        name.starts_with("Kafka 3.6") && !name.contains('`'),
-        "{name}"
-    );
-}
-
-#[test]
-fn two_runs_are_named_and_their_answers_lined_up() {
-    for step in lessons(&PAGES).flat_map(|lesson| &lesson.steps) {
-        assert_eq!(step.comparison.is_some(), step.scene.scripts.len() == 2);
-        if let Some(Comparison { names: [a, b], .. }) = &step.comparison {
-            assert!(a != b && !a.is_empty() && !a.contains("rule."), "{a}");
-        }
-    }
-    let differing = |slug: &str, step: usize| -> Vec<&str> {
-        let parts = &lesson(slug).steps[step - 1]
-            .comparison
-            .as_ref()
-            .unwrap()
-            .parts;
-        parts
-            .iter()
-            .filter(|part| part.differs)
-            .map(|part| part.name.as_str())
-            .collect()
-    };
-    assert_eq!(differing("unknown-outcome", 3), ["Data"]);
-    assert_eq!(differing("dead-machine", 4), ["Writes"]);
 }
 
 #[test]

@@ -1,50 +1,35 @@
-//! The settings and actions that a challenge allows.
+//! The settings that a challenge allows, and the moves made so far.
 
-use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot};
 use highwater_i18n::say;
-use highwater_i18n::step::step_words;
-use highwater_lessons::challenge::{Attempt, is_pointless, present};
+use highwater_lab::toggle::{Toggle, value_label};
+use highwater_lessons::challenge::Attempt;
 use leptos::prelude::*;
 
 use super::state::Game;
 use crate::components::segmented::Segmented;
 use crate::i18n::use_text;
 
+const LIVE: bool = cfg!(target_arch = "wasm32");
+
 #[component]
-pub fn Controls(game: Game) -> impl IntoView {
-    let rules = game.challenge.read_value().rules.clone();
-    let settings = rules
-        .settings
+pub fn Settings(game: Game) -> impl IntoView {
+    let settings = game.challenge.read_value().rules.settings.clone();
+    let is_empty = settings.is_empty();
+    let settings = settings
         .into_iter()
         .map(|(name, values)| view! { <Setting game name values /> });
-    let reset = move |_| game.change(|attempt| *attempt = Attempt::default());
-    let undo = move |_| game.change(|attempt| drop(attempt.moves.pop()));
-    let (text, has_actions) = (use_text(), !rules.actions.is_empty());
-    let no_moves = move || game.attempt.read().moves.is_empty().to_string();
-    view! {
-        <fieldset class="challenge-controls" disabled=!cfg!(target_arch = "wasm32")>
-            <div class="challenge-settings">{settings.collect_view()}</div>
-            {has_actions.then(|| view! { <Actions game /> })}
-            <div class="lesson-buttons">
-                <button class="btn plain" hidden=!has_actions aria-disabled=no_moves on:click=undo>
-                    {say!(text, ChallengeUndo)}
-                </button>
-                <button class="btn plain" on:click=reset>{say!(text, LessonReset)}</button>
-                <button class="btn plain" hidden=move || !game.watching.get() on:click=move |_| game.skip()>
-                    {say!(text, QuestionSkip)}
-                </button>
-            </div>
-        </fieldset>
-    }
+    view! { <fieldset class="challenge-settings" hidden=is_empty disabled=!LIVE>{settings.collect_view()}</fieldset> }
 }
 
 #[component]
 fn Setting(game: Game, name: String, values: Vec<String>) -> impl IntoView {
+    let text = use_text();
+    let label = Toggle::from_name(&name).map_or_else(|| name.clone(), |toggle| toggle.label(text));
     let name = StoredValue::new(name);
     let options = Signal::stored(
         values
             .into_iter()
-            .map(|value| (value.clone(), value))
+            .map(|value| (value.clone(), value_label(text, &value)))
             .collect::<Vec<_>>(),
     );
     let value = Signal::derive(move || {
@@ -58,44 +43,34 @@ fn Setting(game: Game, name: String, values: Vec<String>) -> impl IntoView {
     let on_change = Callback::new(move |value: String| {
         game.change(|attempt| attempt.set(&name.read_value(), &value))
     });
-    view! { <div><code>{name.get_value()}</code><Segmented label=name.get_value() options value on_change /></div> }
+    view! { <div><span class="quiet">{label.clone()}</span><Segmented label options value on_change /></div> }
 }
 
+/// The moves so far, with Undo and Reset.
 #[component]
-fn Actions(game: Game) -> impl IntoView {
-    let (text, rules) = (use_text(), game.challenge.read_value().rules.clone());
-    let max = rules.max_moves;
+pub fn History(game: Game) -> impl IntoView {
+    let (text, rules) = (use_text(), &game.challenge.read_value().rules);
+    let (max, has_actions) = (rules.max_moves, !rules.actions.is_empty());
     let used = move || game.attempt.read().moves.len();
-    let cluster = Memo::new(move |_| {
-        let result = game.lab.run.get();
-        ClusterSnapshot::new(&result.run, present(&result), COLUMNS)
-    });
-    let buttons = rules.actions.iter().cloned().filter_map(|script| {
-        let action = rules.action(&script)?;
-        let disabled = Signal::derive({
-            let action = action.clone();
-            move || used() >= max || is_pointless(&action, &cluster.read())
-        });
-        let label = move || {
-            let next = game.lab.run.read().verdict.records.len() as u64 + 1;
-            step_words(text, &action, Some((next, next)))
-        };
-        let act = move |_| {
-            if !disabled.get() {
-                game.act(script.clone());
-            }
-        };
-        // Not `disabled`: the button that was just pressed would lose the focus.
-        Some(view! { <button class="btn" aria-disabled=move || disabled.get().to_string() on:click=act>{label}</button> })
-    });
+    let reset = move |_| game.change(|attempt| *attempt = Attempt::default());
+    let undo = move |_| game.change(|attempt| drop(attempt.moves.pop()));
     view! {
-        <p class="quiet">{move || say!(text, ChallengeActions, n = used(), max = max)}</p>
-        <div class="lesson-buttons">{buttons.collect_view()}</div>
+        <fieldset class="lesson-buttons" disabled=!LIVE>
+            <span class="quiet" hidden=!has_actions>{move || say!(text, ChallengeActions, n = used(), max)}</span>
+            <button class="btn plain" hidden=!has_actions aria-disabled=move || (used() == 0).to_string() on:click=undo>
+                {say!(text, ChallengeUndo)}
+            </button>
+            <button class="btn plain" on:click=reset>{say!(text, LessonReset)}</button>
+            <button class="btn plain" hidden=move || !game.watching.get() on:click=move |_| game.skip()>
+                {say!(text, QuestionSkip)}
+            </button>
+        </fieldset>
+        <Moves game />
     }
 }
 
 #[component]
-pub fn Moves(game: Game) -> impl IntoView {
+fn Moves(game: Game) -> impl IntoView {
     let text = use_text();
     let moves = move || {
         let steps = highwater_i18n::step::steps(text, &game.lab.run.read().run.scenario);

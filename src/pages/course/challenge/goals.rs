@@ -33,9 +33,9 @@ pub fn Goals(game: Game) -> impl IntoView {
     }
 }
 
-/// Says which goals are missed and why. It is below the controls, so that they do not move when it changes.
+/// Says which goals are missed and why. Its children explain the solution.
 #[component]
-pub fn Report(game: Game) -> impl IntoView {
+pub fn Report(game: Game, children: Children) -> impl IntoView {
     let (text, element) = (use_text(), NodeRef::new());
     let status = move || {
         let goals = game.goals.get();
@@ -63,18 +63,25 @@ pub fn Report(game: Game) -> impl IntoView {
         items.collect_view()
     };
     let out_of_moves = move || {
-        let used = game.attempt.read().moves.len() >= game.challenge.read_value().rules.max_moves;
-        (used && !game.watching.get() && !game.solved()).then(|| say!(text, ChallengeNoMoves))
+        (game.is_out_of_moves() && !game.watching.get() && !game.solved())
+            .then(|| say!(text, ChallengeNoMoves))
     };
-    Effect::watch(
-        move || game.attempt.track(),
-        move |_, _, _| scroll::reveal(element),
-        false,
-    );
+    // The picture stays in view while a move plays.
+    let settled = move || {
+        game.attempt.track();
+        !game.watching.get()
+    };
+    let reveal = move |settled: &bool, _: Option<&bool>, _| {
+        if *settled {
+            scroll::reveal(element);
+        }
+    };
+    Effect::watch(settled, reveal, false);
     view! {
         <div class="challenge-report" node_ref=element>
-            <p class="strong" class:question-right=move || game.solved() role="status">{status}</p>
+            <p class="strong" role="status">{status}</p>
             <div aria-live="polite">{reasons}{out_of_moves}</div>
+            {children()}
         </div>
     }
 }

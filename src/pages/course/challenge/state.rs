@@ -20,7 +20,7 @@ pub struct Game {
     pub challenge: StoredValue<Challenge>,
     pub attempt: RwSignal<Attempt>,
     pub lab: Lab,
-    /// Why each goal is missed, or `None` if it is met. While a move plays, a goal changes when the picture shows it.
+    /// The reason that each goal is missed, or `None` if it is met. While a move plays, a goal changes when the picture shows it.
     pub goals: Memo<Vec<Option<Shortfall>>>,
     /// Whether playback has yet to reach the result of the latest move.
     pub watching: RwSignal<bool>,
@@ -82,6 +82,10 @@ impl Game {
 
     pub fn solved(self) -> bool {
         self.goals.read().iter().all(Option::is_none)
+    }
+
+    pub fn is_out_of_moves(self) -> bool {
+        self.attempt.read().moves.len() >= self.challenge.read_value().rules.max_moves
     }
 
     /// Whether the picture has reached the end of the latest move.

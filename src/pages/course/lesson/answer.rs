@@ -8,18 +8,14 @@ use crate::pages::course::draft::Draft;
 use crate::pages::course::progress::use_progress;
 
 #[derive(Clone, Copy)]
-pub struct Answer {
+pub struct StepAnswer {
     pub picks: RwSignal<Vec<usize>>,
     pub response: RwSignal<Option<Response>>,
-    /// Submits the picks from outside the question.
-    pub submit: Trigger,
-    /// Whether the reader has changed the picks.
-    pub chosen: Memo<bool>,
 }
 
-impl Answer {
+impl StepAnswer {
     /// Starts from the static page or the saved progress, and saves every response.
-    pub fn restore(slug: String, step: usize, question: &Question) -> Answer {
+    pub fn restore(slug: String, step: usize, question: &Question) -> StepAnswer {
         let progress = use_progress();
         let draft = expect_context::<StoredValue<Draft>>()
             .write_value()
@@ -34,22 +30,10 @@ impl Answer {
         Effect::new(move || {
             progress.update(|progress| progress.respond(&slug, step, response.get().as_ref()))
         });
-        let initial = question.initial_picks();
-        let picks = RwSignal::new(draft.map_or_else(|| initial.clone(), |draft| draft.picks));
-        Answer {
-            picks,
+        let picks = draft.map_or_else(|| question.initial_picks(), |draft| draft.picks);
+        StepAnswer {
+            picks: RwSignal::new(picks),
             response,
-            submit: Trigger::new(),
-            chosen: Memo::new(move |_| *picks.read() != initial),
-        }
-    }
-
-    /// Submits the picks, or shows the solution if the reader has chosen nothing.
-    pub fn settle(self) {
-        if self.chosen.get_untracked() {
-            self.submit.notify();
-        } else {
-            self.response.set(Some(Response::Revealed));
         }
     }
 

@@ -1,4 +1,4 @@
-//! The end of a lesson: the score, the questions to retry, and other places to go.
+//! The end of a lesson: the score and the questions to retry.
 
 use highwater_i18n::say;
 use highwater_lessons::address::Retry;
@@ -9,7 +9,7 @@ use leptos::prelude::*;
 use super::navigation::Navigator;
 use crate::i18n::use_text;
 use crate::pages::course::progress::use_progress;
-use crate::pages::course::prose::{OtherLinks, inline};
+use crate::pages::course::prose::inline;
 
 #[component]
 pub fn Ending(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
@@ -20,20 +20,17 @@ pub fn Ending(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
         say!(text, LessonScore, n = n, all = entry.questions.len())
     };
     let questions = lesson.read_value().entry.questions.clone().into_iter();
-    let rows = questions.map(|solution| view! { <Row navigator solution /> });
+    let rows = questions.map(|solution| view! { <ResultRow navigator solution /> });
     view! {
-        <div class="lesson-ending">
-            <div class="lesson-score lesson-live" hidden=move || !finished.get()>
-                <h3>{score}</h3>
-                <ul class="lesson-results">{rows.collect_view()}</ul>
-            </div>
-            <OtherLinks links=lesson.read_value().next[1..].to_vec() />
+        <div class="lesson-ending lesson-score lesson-live" hidden=move || !finished.get()>
+            <h3>{score}</h3>
+            <ul class="lesson-results">{rows.collect_view()}</ul>
         </div>
     }
 }
 
 #[component]
-fn Row(navigator: Navigator, solution: Solution) -> impl IntoView {
+fn ResultRow(navigator: Navigator, solution: Solution) -> impl IntoView {
     let (text, progress, lesson) = (use_text(), use_progress(), navigator.lesson);
     let Solution {
         step,

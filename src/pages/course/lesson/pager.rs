@@ -6,22 +6,21 @@ use highwater_lessons::content::Link;
 use leptos::ev;
 use leptos::prelude::*;
 
-use super::answer::Answer;
 use super::navigation::Navigator;
-use super::player::Player;
 use crate::i18n::use_text;
 use crate::pages::course::prose::{inline, link_target};
 
-/// Next first finishes the step: it presses the picture's button, then skips to the outcome.
+/// Next appears once the step is finished, so that there is one thing to press at a time.
 #[component]
 pub fn Pager(
     navigator: Navigator,
     current: usize,
     /// Whether the step has nothing more to show.
     finished: Signal<bool>,
-    player: Player,
-    /// The answer that the picture's button submits, if there is one.
-    pressed: Option<Answer>,
+    /// Whether Next is offered before that.
+    can_skip: bool,
+    /// The step's own button.
+    children: Children,
 ) -> impl IntoView {
     let (text, lesson) = (use_text(), navigator.lesson.read_value());
     let last = lesson.steps.len();
@@ -34,30 +33,25 @@ pub fn Pager(
             let (label, href) = (say!(text, RecapBack), format!("../{}/", scope.slug()));
             (Link { label, href }, None)
         }
-        _ if current == last => (lesson.next[0].clone(), None),
+        _ if current == last => (lesson.next.clone(), None),
         Some(Retry::Lesson) => to_step(last, say!(text, LessonBackToScore)),
         None => to_step(current + 1, say!(text, LessonNext)),
     };
     let advance = move |event: ev::MouseEvent| {
-        if let Some(answer) = pressed.filter(|answer| answer.response.read_untracked().is_none()) {
-            event.prevent_default();
-            answer.settle();
-        } else if player.playing_outcome.get_untracked() {
-            event.prevent_default();
-            player.skip();
-        } else if let Some(step) = next_step {
+        if let Some(step) = next_step {
             navigator.follow(step, None, &event);
         }
     };
     let back = (current > 1).then(|| {
         let follow = move |event| navigator.follow(current - 1, None, &event);
-        view! { <a class="btn" href=format!("#step-{}", current - 1) on:click=follow>{say!(text, LessonBack)}</a> }
+        view! { <a class="btn plain" href=format!("#step-{}", current - 1) on:click=follow>{say!(text, LessonBack)}</a> }
     });
     let target = link_target().filter(|_| next_step.is_none());
     view! {
         <div class="lesson-pager">
             {back}
-            <a class="btn" class:main=finished href=next.href target=target on:click=advance>
+            {children()}
+            <a class="btn" class:main=finished hidden=move || !can_skip && !finished.get() href=next.href target=target on:click=advance>
                 <span>{inline(&next.label)}</span>
             </a>
         </div>

@@ -1,4 +1,4 @@
-//! Plays the authored run of a step: its opening, and the outcome after an answer.
+//! Plays the authored run of a step, once the reader has answered or asked for it.
 
 use highwater_core::sim::Instant;
 use highwater_lab::session::Command;
@@ -9,20 +9,23 @@ use crate::browser::root::prefers_reduced_motion;
 use crate::store::Lab;
 
 #[derive(Clone, Copy)]
-pub struct Player {
+pub struct StepPlayer {
     pub lab: Lab,
-    /// Whether the question is answered and the picture has yet to reach its outcome.
+    /// Whether the picture waits for an answer or for the step's button.
+    pub waiting: Signal<bool>,
+    /// Whether the picture is on its way to the outcome.
     pub playing_outcome: Signal<bool>,
-    scene: StoredValue<Scene>,
-    waiting: Signal<bool>,
+    /// Whether it has reached the outcome.
+    pub finished: Signal<bool>,
+    outcome: Instant,
 }
 
-impl Player {
-    pub fn new(scene: StoredValue<Scene>, waiting: Signal<bool>) -> Player {
+impl StepPlayer {
+    pub fn new(scene: StoredValue<Scene>, waiting: Signal<bool>) -> StepPlayer {
         let answered = !waiting.get_untracked();
         let lab = Lab::new(scene.read_value().session(answered));
         let outcome = Instant::from(scene.read_value().outcome);
-        // It stays set when the reader goes back in time, so that the feedback stays.
+        // The outcome stays reached when the reader rewinds, so that the explanation does not disappear.
         let reached = Memo::new(move |before: Option<&bool>| {
             !waiting.get() && (before == Some(&true) || lab.playhead.get() >= outcome)
         });
@@ -40,38 +43,19 @@ impl Player {
             });
         };
         Effect::watch(move || waiting.get(), on_change, false);
-        Player {
+        StepPlayer {
             lab,
             playing_outcome: playing_outcome.into(),
-            scene,
             waiting,
+            finished: reached.into(),
+            outcome,
         }
     }
 
-    /// Plays the lead-in, unless the reader is past it or has moved the playhead.
-    pub fn open(self) {
-        let scene = self.scene.read_value();
-        let untouched = self
-            .lab
-            .peek(|session| !session.playing() && session.playhead() == scene.pause.into());
-        if untouched && !prefers_reduced_motion() {
-            self.lab.update(|session| scene.play_opening(session));
-        }
-    }
-
-    pub fn replay(self) {
-        let (scene, answered) = (self.scene.read_value(), !self.waiting.get_untracked());
-        self.lab.update(|session| scene.replay(session, answered));
-    }
-
-    /// Jumps to the question, or to its outcome once it is answered.
+    /// Jumps to the outcome, if playback is on its way there.
     pub fn skip(self) {
-        let scene = self.scene.read_value();
-        let target = if self.waiting.get_untracked() {
-            scene.pause
-        } else {
-            scene.outcome
-        };
-        self.lab.dispatch(Command::Seek(target.into()));
+        if self.playing_outcome.get_untracked() {
+            self.lab.dispatch(Command::Seek(self.outcome));
+        }
     }
 }

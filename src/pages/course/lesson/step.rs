@@ -1,19 +1,19 @@
 //! One step: its text and question beside its stage.
 
-use highwater_core::kafka::ids::BrokerId;
-use highwater_core::kafka::message::Node;
 use highwater_i18n::say;
-use highwater_lab::question::Mode;
-use highwater_lessons::content::{self, Prediction, Press};
+use highwater_lessons::content::{self, Prediction};
 use leptos::prelude::*;
 
-use super::answer::Answer;
+use super::answer::StepAnswer;
 use super::ending::Ending;
 use super::navigation::{Navigator, StepList};
 use super::pager::Pager;
-use super::player::Player;
+use super::player::StepPlayer;
+use super::reference::Reference;
+use super::share::Share;
 use super::stage::Stage;
-use super::views::Figure;
+use super::views::StepFigure;
+use super::watch::{Afterword, WatchButton};
 use crate::components::cluster::Additions;
 use crate::components::question::{Outcome, Question};
 use crate::i18n::use_text;
@@ -27,46 +27,54 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     let content::Step {
         heading,
         body_html,
+        after_html,
+        action,
         scene,
         settings,
         comparison,
         trace,
         prediction,
     } = lesson.steps[number - 1].clone();
-    let answer = prediction
-        .as_ref()
-        .map(|prediction| Answer::restore(lesson.entry.slug.clone(), number, &prediction.question));
-    let waiting: Signal<bool> =
-        Memo::new(move |_| answer.is_some_and(|answer| answer.response.read().is_none())).into();
-    let asked = prediction.zip(answer);
-    let hw_guess = asked
-        .as_ref()
-        .and_then(|(prediction, answer)| answer.hw_guess(prediction.hw_choices.clone()));
-    let press = asked
-        .as_ref()
-        .and_then(|(prediction, answer)| Some((prediction.press.clone()?, *answer)));
-    let pressed_by_next = press.as_ref().map(|(_, answer)| *answer);
+    let asked = prediction.map(|prediction| {
+        let answer = StepAnswer::restore(lesson.entry.slug.clone(), number, &prediction.question);
+        (prediction, answer)
+    });
+    let answer = asked.as_ref().map(|(_, answer)| *answer);
+    let unanswered =
+        Memo::new(move |_| answer.is_some_and(|answer| answer.response.read().is_none()));
+    let watch_label = action.clone().filter(|_| asked.is_none());
+    let watches = watch_label.is_some();
+    let started = RwSignal::new(!watches);
     let additions = Additions {
-        run_names: comparison
-            .as_ref()
-            .map(|runs| runs.names.each_ref().map(|name| name.replace('`', ""))),
+        runs: comparison
+            .map(|runs| [0, 1].map(|side| (runs.letters[side], runs.names[side].replace('`', "")))),
         producer_name: scene.group.then(|| say!(use_text(), LessonGroup)),
-        button: press.map(|(press, answer)| press_button(press, answer, waiting)),
+        ..Additions::default()
     };
     let scene = StoredValue::new(scene);
-    let figure = Figure {
+    let figure = StepFigure {
         scene,
         number,
-        waiting,
-        hw_guess,
+        waiting: unanswered.into(),
+        hw_guess: asked
+            .as_ref()
+            .and_then(|(prediction, answer)| answer.hw_guess(prediction.hw_choices.clone())),
     };
-    let player = Player::new(scene, waiting);
-    let finished = Signal::derive(move || !waiting.get() && !player.playing_outcome.get());
+    let player = StepPlayer::new(
+        scene,
+        Memo::new(move |_| unanswered.get() || !started.get()).into(),
+    );
+    let finished = player.finished;
+    let can_skip = !LIVE
+        || asked
+            .as_ref()
+            .is_some_and(|(prediction, _)| prediction.optional);
     let ending = (number == lesson.steps.len()).then(|| view! { <Ending navigator finished /> });
     view! {
         <section
             class="lesson-step"
-            class:lesson-pressable=LIVE && pressed_by_next.is_some()
+            class:lesson-asking=move || answer.is_some() && !finished.get()
+            class:lesson-watch=watches
             id=format!("step-{number}")
             aria-labelledby=format!("heading-{number}")
         >
@@ -75,77 +83,60 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
                     <StepList navigator current=number />
                     <h2 id=format!("heading-{number}") tabindex="-1">{inline(&heading)}</h2>
                     <Prose html=body_html />
-                    <Trace lines=trace />
                 </div>
-                {asked.map(|(prediction, answer)| view! { <Ask prediction answer player number /> })}
+                {asked.map(|(prediction, answer)| view! { <Ask prediction answer action player number /> })}
+                {watches.then(|| view! { <Afterword html=after_html player /> })}
                 {ending}
-                <Pager navigator current=number finished player pressed=pressed_by_next />
+                <Pager navigator current=number finished can_skip>
+                    {watch_label.map(|label| view! { <WatchButton label started player /> })}
+                </Pager>
             </div>
-            <Stage figure player additions settings comparison />
+            <Stage figure player additions>
+                {LIVE.then(|| view! { " "<Share navigator /> })}
+                {settings.as_deref().map(|settings| view! { <p class="quiet">{inline(settings)}</p> })}
+                {LIVE.then(|| view! { <Reference navigator /> })}
+                <Trace lines=trace.clone() />
+            </Stage>
         </section>
     }
 }
 
-/// The button in the picture that submits the prediction and causes the event.
-fn press_button(press: Press, answer: Answer, waiting: Signal<bool>) -> (Node, ViewFn) {
-    let node = press
-        .broker
-        .map_or(Node::Producer, |id| Node::Broker(BrokerId(id)));
-    let button = move || {
-        let submit = move |_| {
-            if waiting.get_untracked() {
-                answer.submit.notify();
-            }
-        };
-        view! {
-            <button
-                class="btn lesson-press lesson-live"
-                class:lesson-ready=move || waiting.get() && answer.chosen.get()
-                disabled=move || !LIVE || !waiting.get()
-                on:click=submit
-            >
-                {press.label.clone()}
-            </button>
-        }
-    };
-    (node, button.into())
-}
-
 #[component]
-fn Ask(prediction: Prediction, answer: Answer, player: Player, number: usize) -> impl IntoView {
+fn Ask(
+    prediction: Prediction,
+    answer: StepAnswer,
+    action: Option<String>,
+    player: StepPlayer,
+    number: usize,
+) -> impl IntoView {
     let text = use_text();
     let Prediction {
         prompt,
         question,
         hw_choices,
-        press,
+        optional,
         feedback_html,
         trace,
     } = prediction;
-    let hint = match press {
-        _ if !LIVE => None,
-        Some(press) => Some(text.sentences([
-            match question.mode {
-                Mode::One => say!(text, QuestionHintOne),
-                Mode::Many => say!(text, QuestionHintMany),
-                Mode::Order => say!(text, QuestionHintOrder),
-            },
-            say!(text, LessonPressHint, name = press.label),
-        ])),
-        None => (!hw_choices.is_empty()).then(|| say!(text, LessonDragHint)),
-    };
+    let hint = (LIVE && !hw_choices.is_empty()).then(|| say!(text, LessonDragHint));
     let outcome = Outcome {
         playing: player.playing_outcome,
         skip: Callback::new(move |()| player.skip()),
+    };
+    let prompt = move || {
+        let tag = optional.then(
+            || view! { <small class="lesson-optional">{say!(text, LessonOptional)}</small>" " },
+        );
+        view! { {tag}{inline(&prompt)} }
     };
     view! {
         <Question
             id=format!("question-{number}")
             question
-            prompt=move || inline(&prompt)
+            prompt
             response=answer.response
             picks=answer.picks
-            submit=answer.submit
+            action
             hint
             outcome
         >

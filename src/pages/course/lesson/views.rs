@@ -16,7 +16,7 @@ const LIVE: bool = cfg!(target_arch = "wasm32");
 
 /// The scene of a step and the state of its question.
 #[derive(Clone, Copy)]
-pub struct Figure {
+pub struct StepFigure {
     pub scene: StoredValue<Scene>,
     /// The number of the step.
     pub number: usize,
@@ -27,7 +27,7 @@ pub struct Figure {
 
 /// One view of the store in context.
 #[component]
-pub fn SceneView(figure: Figure, kind: View) -> impl IntoView {
+pub fn SceneView(figure: StepFigure, kind: View) -> impl IntoView {
     let scene = figure.scene.read_value();
     match kind {
         View::Cluster => view! { <Cluster figure /> }.into_any(),
@@ -49,10 +49,11 @@ pub fn SceneView(figure: Figure, kind: View) -> impl IntoView {
 }
 
 #[component]
-fn Cluster(figure: Figure) -> impl IntoView {
+fn Cluster(figure: StepFigure) -> impl IntoView {
     move || {
         let (scene, waiting) = (figure.scene.read_value(), figure.waiting.get());
-        let parts = cluster_parts(&scene.parts, if waiting { &scene.spoilers } else { &[] });
+        let mut parts = cluster_parts(&scene.parts, if waiting { &scene.spoilers } else { &[] });
+        parts.messages &= scene.scripts.len() == 1;
         match figure.hw_guess.filter(|_| LIVE && waiting) {
             Some(hw_guess) => view! { <ClusterView parts hw_guess /> }.into_any(),
             None => view! { <ClusterView parts /> }.into_any(),
@@ -62,7 +63,7 @@ fn Cluster(figure: Figure) -> impl IntoView {
 
 /// A secondary view, folded away.
 #[component]
-pub fn FoldedView(figure: Figure, kind: View) -> impl IntoView {
+pub fn FoldedView(figure: StepFigure, kind: View) -> impl IntoView {
     let text = use_text();
     let label = match kind {
         View::Cluster => say!(text, LessonViewCluster),

@@ -1,6 +1,6 @@
-//! Reference material and sharing, under every step.
+//! Shares or embeds a step.
 
-use highwater_i18n::{glossary, say};
+use highwater_i18n::say;
 use highwater_lab::snippet::{EmbedForm, Kind, LessonStep};
 use leptos::prelude::*;
 
@@ -8,27 +8,7 @@ use super::navigation::Navigator;
 use crate::browser::focus;
 use crate::components::share::{ShareDialog, site_url};
 use crate::i18n::use_text;
-use crate::pages::course::prose::inline;
 use crate::route::Route;
-
-/// The lesson's terms, prerequisites and recordings. It also serves readers who get no tooltips.
-#[component]
-pub fn Reference(navigator: Navigator) -> impl IntoView {
-    let (text, lesson) = (use_text(), navigator.lesson.read_value());
-    let terms = lesson.terms.iter().map(
-        |(id, name)| view! { <li><b>{name.clone()}</b>" · "{glossary::definition(text, id)}</li> },
-    );
-    let links = lesson
-        .related
-        .iter()
-        .map(|link| view! { <li><a href=link.href.clone()>{inline(&link.label)}</a></li> });
-    view! {
-        <details class="lesson-fold">
-            <summary>{say!(text, LessonReference)}</summary>
-            <ul class="lesson-list">{terms.collect_view()}{links.collect_view()}</ul>
-        </details>
-    }
-}
 
 /// Opens the Share dialog for the current step.
 #[component]

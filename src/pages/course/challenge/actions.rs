@@ -1,0 +1,113 @@
+//! The buttons for the moves of a challenge. They are on the nodes that they act on, as in the lab.
+
+use std::collections::BTreeMap;
+
+use highwater_core::kafka::message::Node;
+use highwater_core::scenario::{Action, Produce};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Parts};
+use highwater_i18n::step::step_words;
+use highwater_i18n::{Key, say};
+use highwater_lessons::challenge::{is_pointless, present};
+use leptos::prelude::*;
+
+use super::state::Game;
+use crate::i18n::use_text;
+
+/// An action that the challenge allows.
+#[derive(Clone, PartialEq)]
+pub struct AllowedMove {
+    script: String,
+    action: Action,
+    label: String,
+}
+
+impl AllowedMove {
+    /// Groups the moves by the node that has their button. Those without one in the picture are under `None`.
+    pub fn by_node(game: Game, parts: Parts) -> BTreeMap<Option<Node>, Vec<AllowedMove>> {
+        let (text, challenge) = (use_text(), game.challenge.read_value());
+        let mut moves: BTreeMap<_, Vec<AllowedMove>> = BTreeMap::new();
+        for script in &challenge.rules.actions {
+            let Some(action) = challenge.rules.action(script) else {
+                continue;
+            };
+            let button = lab_button(&action).filter(|(node, _)| match node {
+                Node::Producer => parts.producer,
+                _ => parts.followers,
+            });
+            let label = match button {
+                Some((_, key)) => text.fill(key, &[]),
+                None => say!(text, LessonPress, action = step_words(text, &action, None)),
+            };
+            moves
+                .entry(button.map(|(node, _)| node))
+                .or_default()
+                .push(AllowedMove {
+                    script: script.clone(),
+                    action,
+                    label,
+                });
+        }
+        moves
+    }
+}
+
+/// The node and the label that the lab has for an action.
+fn lab_button(action: &Action) -> Option<(Node, Key)> {
+    let is_send = |lose_request, lose_response| {
+        *action
+            == Action::Produce(Produce {
+                records: 1,
+                lose_request,
+                lose_response,
+                ..Produce::default()
+            })
+    };
+    Some(match *action {
+        Action::Kill(broker) => (Node::Broker(broker), Key::ControlCrash),
+        Action::Stop(broker) => (Node::Broker(broker), Key::ControlStop),
+        Action::Start {
+            broker,
+            clean: None,
+            ..
+        } => (Node::Broker(broker), Key::ControlRestart),
+        Action::PauseFetch(broker) => (Node::Broker(broker), Key::ControlPause),
+        Action::ResumeFetch(broker) => (Node::Broker(broker), Key::ControlResume),
+        _ if is_send(false, false) => (Node::Producer, Key::ControlSend),
+        _ if is_send(true, false) => (Node::Producer, Key::ControlLoseRequest),
+        _ if is_send(false, true) => (Node::Producer, Key::ControlLoseResponse),
+        _ => return None,
+    })
+}
+
+/// A button for each of the moves that would change something.
+#[component]
+pub fn ActionButtons(game: Game, moves: Vec<AllowedMove>) -> impl IntoView {
+    let offered = Memo::new(move |_| {
+        let result = game.lab.run.get();
+        let cluster = ClusterSnapshot::new(&result.run, present(&result), COLUMNS);
+        let useful = moves
+            .iter()
+            .filter(|each| !is_pointless(&each.action, &cluster));
+        useful.cloned().collect::<Vec<_>>()
+    });
+    // Buttons are keyed from the right, so that Crash keeps the focus when it turns into Restart.
+    let button = move |slot: usize| {
+        let current = move || offered.read().iter().nth_back(slot).cloned();
+        let act = move |_| {
+            if let Some(current) = current().filter(|_| !game.is_out_of_moves()) {
+                game.act(current.script);
+            }
+        };
+        view! {
+            <button
+                class="btn"
+                disabled=!cfg!(target_arch = "wasm32")
+                aria-disabled=move || game.is_out_of_moves().to_string()
+                on:click=act
+            >
+                {move || current().map(|current| current.label)}
+            </button>
+        }
+    };
+    view! { <For each=move || (0..offered.read().len()).rev() key=|slot| *slot children=button /> }
+}

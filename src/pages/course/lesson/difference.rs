@@ -1,0 +1,35 @@
+//! The part of the answer in which two runs differ.
+
+use highwater_i18n::{answer, say};
+use highwater_lessons::difference::telling_parts;
+use leptos::prelude::*;
+
+use crate::components::verdict::tone_class;
+use crate::i18n::use_text;
+use crate::store::use_lab;
+
+#[component]
+pub fn Difference(letters: [char; 2]) -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let runs = untrack(|| [lab.result(false), lab.result(true)]);
+    let parts = telling_parts(runs[0].answer(), runs[1].answer());
+    let result = |side: usize| {
+        let lines = parts.iter().map(|part| {
+            let words = answer::part(text, runs[side].answer(), *part);
+            let line = say!(text, AnswerLine, name = words.name, value = words.value);
+            view! { <dd class=tone_class(words.severity)><strong>{line}</strong>" "<small>{words.note}</small></dd> }
+        });
+        view! { <dl><dt>{letters[side]}</dt>{lines.collect_view()}</dl> }
+    };
+    // The picture may show an earlier moment than the end.
+    let heading = say!(text, LessonWholeRuns);
+    (!parts.is_empty()).then(|| {
+        view! {
+            <div class="lesson-difference" role="group" aria-label=heading.clone()>
+                <p class="quiet" aria-hidden="true">{heading.clone()}</p>
+                {result(0)}
+                {result(1)}
+            </div>
+        }
+    })
+}

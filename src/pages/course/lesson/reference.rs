@@ -1,0 +1,27 @@
+//! The reference material of a lesson.
+
+use highwater_i18n::{glossary, say};
+use leptos::prelude::*;
+
+use super::navigation::Navigator;
+use crate::i18n::use_text;
+use crate::pages::course::prose::inline;
+
+/// The lesson's terms, prerequisites and recordings. It also serves readers who get no tooltips.
+#[component]
+pub fn Reference(navigator: Navigator) -> impl IntoView {
+    let (text, lesson) = (use_text(), navigator.lesson.read_value());
+    let terms = lesson.terms.iter().map(
+        |(id, name)| view! { <li><b>{name.clone()}</b>" · "{glossary::definition(text, id)}</li> },
+    );
+    let links = lesson
+        .related
+        .iter()
+        .map(|link| view! { <li><a href=link.href.clone()>{inline(&link.label)}</a></li> });
+    view! {
+        <details class="lesson-fold">
+            <summary>{say!(text, LessonReference)}</summary>
+            <ul class="lesson-list">{terms.collect_view()}{links.collect_view()}</ul>
+        </details>
+    }
+}

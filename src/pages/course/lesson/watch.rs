@@ -1,0 +1,58 @@
+//! A step that plays without asking a question: its button, and the explanation that follows.
+
+use highwater_i18n::say;
+use leptos::prelude::*;
+
+use super::player::StepPlayer;
+use crate::browser::{focus, scroll};
+use crate::i18n::use_text;
+use crate::pages::course::prose::Prose;
+
+const LIVE: bool = cfg!(target_arch = "wasm32");
+
+/// Starts playback, and then skips it.
+#[component]
+pub fn WatchButton(label: String, started: RwSignal<bool>, player: StepPlayer) -> impl IntoView {
+    let text = use_text();
+    let press = move |_| match started.get_untracked() {
+        true => player.skip(),
+        false => started.set(true),
+    };
+    let label = move || match started.get() {
+        true => say!(text, QuestionSkip),
+        false => label.clone(),
+    };
+    view! {
+        <button
+            class="btn lesson-live"
+            class:main=move || !started.get()
+            hidden=move || player.finished.get()
+            disabled=!LIVE
+            on:click=press
+        >
+            {label}
+        </button>
+    }
+}
+
+/// Appears when playback ends, and takes the focus from the button, which disappears.
+#[component]
+pub fn Afterword(html: String, player: StepPlayer) -> impl IntoView {
+    const ID: &str = "afterword";
+    if !LIVE {
+        return view! { <div class="lesson-afterword lesson-without-app"><Prose html /></div> }
+            .into_any();
+    }
+    let element = NodeRef::new();
+    let reveal = move |_: &bool, _: Option<&bool>, _| {
+        focus::without_scrolling(ID);
+        scroll::reveal(element);
+    };
+    Effect::watch(move || player.finished.get(), reveal, false);
+    view! {
+        <div class="lesson-afterword" id=ID role="status" tabindex="-1" node_ref=element>
+            {move || player.finished.get().then(|| view! { <Prose html=html.clone() /> })}
+        </div>
+    }
+    .into_any()
+}

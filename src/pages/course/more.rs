@@ -1,0 +1,41 @@
+//! The caption under a picture, and the one control that holds all secondary ones.
+
+use highwater_i18n::say;
+use leptos::prelude::*;
+
+use crate::components::playback::{CaptionView, Transport, use_frame_loop};
+use crate::i18n::use_text;
+use crate::store::use_lab;
+
+/// Describes the scene at the playhead.
+#[component]
+pub fn SceneCaption(
+    /// Replaces the description while it is set.
+    #[prop(optional, into)]
+    note: MaybeProp<String>,
+) -> impl IntoView {
+    let lab = use_lab();
+    // Announcing every scene of a running playback would queue up faster than it can be spoken.
+    let live = move || if lab.playing.get() { "off" } else { "polite" };
+    view! {
+        <p class="player-caption lesson-caption lesson-live" aria-live=live aria-atomic="true">
+            <Show when=move || note.read().is_some() fallback=CaptionView>{move || note.get()}</Show>
+        </p>
+    }
+}
+
+/// Folds away the playback controls and its children. It drives playback, also while it is closed.
+#[component]
+pub fn More(#[prop(optional)] open: bool, children: Children) -> impl IntoView {
+    let text = use_text();
+    use_frame_loop();
+    view! {
+        <details class="lesson-fold lesson-more" open=open>
+            <summary>{say!(text, LessonMore)}</summary>
+            {cfg!(target_arch = "wasm32").then(|| view! {
+                <div class="player" role="group" aria-label=say!(text, PlayerName)><Transport space_key=false /></div>
+            })}
+            {children()}
+        </details>
+    }
+}
