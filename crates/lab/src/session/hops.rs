@@ -14,6 +14,8 @@ use highwater_diagram::cluster::Flight;
 use highwater_summary::Prominence;
 use highwater_summary::scenes::has_traffic;
 
+use super::pace::is_turning_point;
+
 /// The importance of an event, which decides how long playback stops at it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Weight {
@@ -137,6 +139,7 @@ fn departure(run: &Run, event: &Event) -> Option<Hop> {
 fn weight(run: &Run, event: &Event) -> Option<Weight> {
     Some(match &event.kind {
         _ if event.idle || event.removes_nothing() => return None,
+        _ if is_turning_point(event) => Weight::Major,
         EventKind::Step { step } => return step_weight(run, *step as usize),
         // Skip the initial leader's election at 0 ms, because every run has it.
         EventKind::BecameLeader { .. } if event.at.0 == 0 => return None,

@@ -1,35 +1,71 @@
-//! Measures playback, and speeds it up to fit a time limit.
+//! The real time that playback gives to the events and the waits that decide a run.
 
-use super::state::Session;
+use std::ops::Range;
 
-/// The length of an animation frame, in real ms.
-const FRAME: f64 = 16.0;
+use highwater_core::kafka::cause::{Quantity, Rule, Value};
+use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::ids::Millis;
+use highwater_core::sim::Run;
 
-impl Session {
-    /// The real time in ms until playback stops by itself.
-    pub fn remaining_playback(&self) -> f64 {
-        let (mut copy, mut total) = (self.clone(), 0.0);
-        while copy.playing() {
-            copy.advance(FRAME);
-            total += FRAME;
-        }
-        total
-    }
+/// The real time in ms for which playback rests on a turning point.
+const PAUSE: f64 = 900.0;
+/// The real time in ms that a timeout takes to run down, however long it is.
+const WAIT: f64 = 2_400.0;
 
-    /// Speeds the current playback up, if necessary, so that it stops within `limit` ms of real time.
-    pub fn hurry(&mut self, limit: f64) {
-        self.player.haste *= (self.remaining_playback() / limit).max(1.0);
-    }
+/// The parts of a run that playback never hurries.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Pace {
+    turning_points: Vec<Millis>,
+    waits: Vec<Range<Millis>>,
+}
 
-    /// Advances playback. A tick never passes a stop, so hurried playback takes several in one frame.
-    pub(super) fn advance(&mut self, elapsed: f64) {
-        if self.player.haste <= 1.0 || !elapsed.is_finite() {
-            return self.tick(elapsed);
-        }
-        let mut left = elapsed * self.player.haste;
-        while left > 0.0 && self.playing() {
-            self.tick(left.min(FRAME));
-            left -= FRAME;
+impl Pace {
+    /// Finds the turning points of a run, and the timeouts that expire in it.
+    pub fn new(run: &Run) -> Pace {
+        let turning_points = run.events.iter().filter(|event| is_turning_point(event));
+        Pace {
+            turning_points: turning_points.map(|event| event.at).collect(),
+            waits: run.events.iter().filter_map(expired_wait).collect(),
         }
     }
+
+    /// The least real time in ms that playback takes from `from` to `to`.
+    pub fn minimum(&self, from: Millis, to: Millis) -> f64 {
+        let is_pause = from < to && self.turning_points.binary_search(&from).is_ok();
+        let share = |wait: &Range<Millis>| {
+            let overlap = to.min(wait.end).since(from.max(wait.start));
+            WAIT * overlap.0 as f64 / wait.end.since(wait.start).0.max(1) as f64
+        };
+        let pause = if is_pause { PAUSE } else { 0.0 };
+        self.waits.iter().map(share).fold(pause, f64::max)
+    }
+}
+
+/// Whether an event stops a broker, changes the leader, shrinks the ISR or truncates a log.
+pub(super) fn is_turning_point(event: &Event) -> bool {
+    match &event.kind {
+        EventKind::BrokerStopped { .. } => true,
+        EventKind::Truncated { from, to, .. } => to < from,
+        // Every run begins with an election at 0 ms.
+        _ if event.at.0 == 0 => false,
+        EventKind::BecameLeader { .. } => true,
+        EventKind::PartitionChanged { before, after, .. } => {
+            before.leader != after.leader || after.isr.len() < before.isr.len()
+        }
+        _ => false,
+    }
+}
+
+/// The time from a broker's last sign of life to `event`, if that is the expiry of its session or of its lag limit.
+fn expired_wait(event: &Event) -> Option<Range<Millis>> {
+    if !matches!(event.cause.rule, Rule::SessionExpired | Rule::IsrShrink) {
+        return None;
+    }
+    let mut numbers = event.cause.numbers.iter();
+    numbers.find_map(|number| match (&number.quantity, &number.value) {
+        (Quantity::LastContact(_) | Quantity::LastCaughtUp { .. }, Value::Millis(since)) => {
+            Some((*since)?..event.at)
+        }
+        _ => None,
+    })
 }

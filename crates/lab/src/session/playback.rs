@@ -87,6 +87,11 @@ impl Session {
         })
     }
 
+    /// Whether the cluster shows the messages in transit: during playback, and between the hops of a run.
+    pub fn shows_messages(&self) -> bool {
+        self.player.progress.is_some() || !(self.plays_scenes() || self.is_finished())
+    }
+
     /// Where the Next button moves the playhead.
     pub fn next_stop(&self) -> Instant {
         if self.plays_scenes() {
@@ -121,7 +126,9 @@ impl Session {
 
     /// The next instant that playback shows.
     fn next_frame(&self) -> Instant {
-        self.next_hop().min(self.next_stop())
+        self.next_hop()
+            .min(self.next_stop())
+            .min(self.playback_end())
     }
 
     pub(super) fn next_hop(&self) -> Instant {
@@ -152,7 +159,7 @@ impl Session {
     }
 
     /// The instant after all events at time `at`, in both runs.
-    fn settled(&self, at: Millis) -> Instant {
+    pub fn settled(&self, at: Millis) -> Instant {
         self.runs()
             .map(|run| run.settle(at))
             .max()
@@ -242,40 +249,73 @@ impl Session {
         }
     }
 
-    /// Advances playback by `elapsed` ms of real time, but never past the next stop, however large `elapsed` is.
-    pub(super) fn tick(&mut self, elapsed: f64) {
-        if !self.player.playing || !elapsed.is_finite() || elapsed <= 0.0 {
+    /// Advances playback by `elapsed` ms of real time. Unless it is hurried, it never passes the next stop.
+    pub(super) fn advance(&mut self, elapsed: f64) {
+        if !elapsed.is_finite() {
             return;
         }
-        let end = self
-            .player
-            .stop_at
-            .map_or(self.last(), |stop| stop.min(self.last()));
         let (stop, mut left) = (self.next_stop(), elapsed * self.player.speed);
-        loop {
-            let next = self.next_frame().min(end);
-            let duration = self.duration(next);
-            let progress = self.player.progress.unwrap_or(0.0) + left / duration;
-            if progress < 1.0 && self.playhead < end {
-                return self.player.progress = Some(progress);
+        while self.player.playing && left > 0.0 {
+            let duration = self.routine_time().max(self.emphasized_time());
+            let progress = self.player.progress.unwrap_or(0.0);
+            if progress + left / duration < 1.0 && self.playhead < self.playback_end() {
+                return self.player.progress = Some(progress + left / duration);
             }
-            let is_last = next >= end.min(self.settled(end.at));
-            (self.playhead, self.player.progress) = (self.playhead.max(next), Some(0.0));
-            if is_last || (self.plays_scenes() && self.is_finished()) {
-                return self.seek(end.max(self.playhead));
-            }
-            if next >= stop {
+            left -= (1.0 - progress) * duration;
+            self.show_next_frame();
+            if self.playhead >= stop && self.player.haste <= 1.0 {
                 return;
             }
-            left = (progress - 1.0) * duration;
         }
     }
 
-    /// How long playback takes from the playhead to `next` at normal speed, in real ms.
-    fn duration(&self, next: Instant) -> f64 {
-        if self.plays_scenes() {
-            return self.duration_in_scene();
+    /// The real time in ms until playback stops by itself, without the pauses for failures, timeouts and elections.
+    pub fn remaining_playback(&self) -> f64 {
+        let (mut copy, mut total) = (self.clone(), 0.0);
+        while copy.player.playing && copy.playhead < copy.playback_end() {
+            total += copy.routine_time() * (1.0 - copy.player.progress.unwrap_or(0.0));
+            copy.show_next_frame();
         }
+        total / self.player.speed
+    }
+
+    /// Speeds the current playback up, if necessary, so that [`Session::remaining_playback`] is at most `limit`.
+    pub fn hurry(&mut self, limit: f64) {
+        self.player.haste *= (self.remaining_playback() / limit).max(1.0);
+    }
+
+    fn playback_end(&self) -> Instant {
+        let stop = self.player.stop_at;
+        stop.map_or(self.last(), |stop| stop.min(self.last()))
+    }
+
+    fn show_next_frame(&mut self) {
+        let (next, end) = (self.next_frame(), self.playback_end());
+        let is_last = next >= end.min(self.settled(end.at));
+        (self.playhead, self.player.progress) = (self.playhead.max(next), Some(0.0));
+        if is_last || (self.plays_scenes() && self.is_finished()) {
+            self.seek(end.max(self.playhead));
+        }
+    }
+
+    /// The least real time in ms until the next frame, for a turning point or a timeout to be seen.
+    pub(super) fn emphasized_time(&self) -> f64 {
+        let (from, to) = (self.playhead.at, self.next_frame().at);
+        let times = self.runs().map(|run| run.pace.minimum(from, to));
+        times.fold(0.0, f64::max)
+    }
+
+    /// The usual real time in ms until the next frame.
+    fn routine_time(&self) -> f64 {
+        let time = if self.plays_scenes() {
+            self.duration_in_scene()
+        } else {
+            self.duration_of_hop()
+        };
+        time / self.player.haste
+    }
+
+    fn duration_of_hop(&self) -> f64 {
         let reading = match self.weight() {
             None => return 300.0,
             Some(Weight::Routine) => 250.0,
@@ -283,7 +323,7 @@ impl Session {
             Some(Weight::Normal) => 1_300.0,
             Some(Weight::Major) => 2_800.0,
         };
-        if next.at.since(self.playhead.at) >= LONG_PAUSE {
+        if self.next_frame().at.since(self.playhead.at) >= LONG_PAUSE {
             reading + HOLD_BEFORE_GAP
         } else {
             reading

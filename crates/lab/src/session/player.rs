@@ -21,7 +21,7 @@ pub(super) struct Player {
     pub playing: bool,
     /// The playback speed, where 1 is normal.
     pub speed: f64,
-    /// A further factor on the speed, until the playhead is moved.
+    /// A further factor on the speed of routine events, until the playhead is moved.
     pub haste: f64,
     /// Whether the user has moved the playhead. Until then, Play starts from the beginning.
     pub positioned: bool,

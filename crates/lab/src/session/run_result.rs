@@ -14,6 +14,7 @@ use highwater_summary::{Answer, RunIndex, Summary};
 
 use super::hops::Hops;
 use super::moments::Moments;
+use super::pace::Pace;
 use super::script;
 
 /// A simulated run, with its verdict and the data needed to play it back.
@@ -35,6 +36,8 @@ pub struct RunResult {
     pub scenes: Scenes,
     /// The instants that playback shows.
     pub hops: Hops,
+    /// The parts that playback never hurries.
+    pub pace: Pace,
     /// The start time of each step.
     pub times: Vec<Millis>,
 }
@@ -56,6 +59,7 @@ impl RunResult {
         Arc::new(RunResult {
             scenes: Scenes::new(&script, &run, &verdict, &impact, &summary),
             hops: Hops::new(&run, &verdict.chain),
+            pace: Pace::new(&run),
             summary,
             script,
             impact,
