@@ -9,10 +9,9 @@ mod tests;
 
 use std::collections::BTreeSet;
 
-use highwater_core::kafka::event::Event;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::map::Set;
-use highwater_core::sim::{Instant, Run};
+use highwater_core::sim::Run;
 use highwater_summary::Prominence;
 
 use crate::svg::{Tenths, px};
@@ -33,7 +32,7 @@ const OPENED: Tenths = px(240);
 /// The maximum y coordinate on the time axis. The limit keeps callers' arithmetic from overflowing.
 const MAX_Y: i64 = (Tenths::MAX / 4) as i64;
 
-/// The kinds of [`Segment`].
+/// How a [`Segment`] is scaled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SegmentKind {
     /// A period with events, drawn at the normal scale of the time axis.
@@ -63,8 +62,6 @@ pub struct Segment {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Clock {
     segments: Vec<Segment>,
-    /// Each millisecond that has events, with the number of events in it.
-    counts: Vec<(Millis, u32)>,
 }
 
 impl Clock {
@@ -82,10 +79,7 @@ impl Clock {
             times.extend([Millis(0), run.end]);
         }
         let times: Vec<u64> = times.into_iter().map(|at| at.0).collect();
-        let mut clock = Clock {
-            segments: Vec::new(),
-            counts: counts(runs),
-        };
+        let mut clock = Clock::default();
         for rate in RATES {
             clock.segments = segments(&times, rate, unfolded);
             if clock.bottom() <= MAX_HEIGHT {
@@ -116,56 +110,25 @@ impl Clock {
         self.segments.get(index).map_or(self.bottom(), |s| s.y(t))
     }
 
-    /// Converts `y` to a time, rounded to the nearest ms, and returns the instant after all events at that time. A `y`
-    /// outside the axis is clamped to the nearer end.
-    pub fn instant(&self, y: Tenths) -> Instant {
+    /// The time at `y`, rounded to the nearest ms. A `y` outside the axis is clamped to the nearer end.
+    pub fn time(&self, y: Tenths) -> Millis {
         let index = self.segments.partition_point(|s| s.bottom < y);
-        let at = self.segments.get(index).map_or(self.end(), |s| s.at(y));
-        self.after_all(at)
-    }
-
-    /// The instant after all events at time `at`.
-    pub fn after_all(&self, at: Millis) -> Instant {
-        let position = match self.counts.binary_search_by_key(&at, |(t, _)| *t) {
-            Ok(index) => self.counts.get(index).map_or(0, |(_, count)| *count),
-            Err(_) => 0,
-        };
-        Instant { at, position }
-    }
-
-    /// Converts a time to a position on a playback slider of the given `length`.
-    pub fn scrub(&self, t: Millis, length: Tenths) -> Tenths {
-        let height = i64::from(self.bottom()).max(1);
-        let y = i64::from(self.y(t));
-        narrow(y.saturating_mul(i64::from(length)) / height)
-    }
-
-    /// Converts a position on a playback slider of the given `length` to an instant.
-    pub fn unscrub(&self, place: Tenths, length: Tenths) -> Instant {
-        let height = i64::from(self.bottom());
-        let y = i64::from(place).saturating_mul(height) / i64::from(length.max(1));
-        self.instant(narrow(y))
+        self.segments.get(index).map_or(self.end(), |s| s.at(y))
     }
 }
 
 impl Segment {
     fn y(&self, t: Millis) -> Tenths {
-        let span = wide(self.to.since(self.from));
-        let past = wide(t.since(self.from)).min(span);
-        let height = i64::from(self.bottom) - i64::from(self.top);
-        // 128-bit arithmetic is slow, so use it only if 64 bits overflow, which needs an idle period of years.
-        let down = past
-            .checked_mul(height)
-            .map(|product| product / span.max(1));
-        let exactly = || i128::from(past) * i128::from(height) / i128::from(span.max(1));
-        let down = down.unwrap_or_else(|| i64::try_from(exactly()).unwrap_or(0));
-        narrow(i64::from(self.top).saturating_add(down))
+        let span = i128::from(self.to.since(self.from).0);
+        let past = i128::from(t.since(self.from).0).min(span);
+        let down = past * i128::from(self.bottom - self.top) / span.max(1);
+        self.top + Tenths::try_from(down).unwrap_or(0)
     }
 
     /// The time at `y`, rounded to the nearest ms. If one unit of `y` covers a ms or more, rounds up instead, so that
     /// `y(at(y)) == y`.
     fn at(&self, y: Tenths) -> Millis {
-        let span = i128::from(wide(self.to.since(self.from)));
+        let span = i128::from(self.to.since(self.from).0);
         let height = i128::from(self.bottom) - i128::from(self.top);
         if height <= 0 {
             return self.from;
@@ -179,24 +142,6 @@ impl Segment {
         let past = (down * span + round) / height;
         self.from.plus(Millis(u64::try_from(past).unwrap_or(0)))
     }
-}
-
-/// The number of events in each millisecond that has any. With two runs, takes the larger of their counts.
-fn counts(runs: &[&Run]) -> Vec<(Millis, u32)> {
-    let mut counts: Vec<(Millis, u32)> = Vec::new();
-    let mut rest: Vec<&[Event]> = runs.iter().map(|run| run.events.as_slice()).collect();
-    let first = |rest: &[&[Event]]| rest.iter().filter_map(|e| Some(e.first()?.at)).min();
-    while let Some(at) = first(&rest) {
-        let mut most = 0;
-        for events in &mut rest {
-            let here = events.iter().take_while(|event| event.at == at).count();
-            let (now, later) = events.split_at(here);
-            most = most.max(now.last().map_or(0, |e| e.sequence.saturating_add(1)));
-            *events = later;
-        }
-        counts.push((at, most));
-    }
-    counts
 }
 
 fn segments(times: &[u64], rate: Tenths, unfolded: &Set<Millis>) -> Vec<Segment> {

@@ -98,9 +98,7 @@ fn RunCharts(
     };
     let seek = move |at: Option<Millis>| {
         if let Some(at) = at {
-            lab.dispatch(Command::Seek(
-                lab.peek(|session| session.clock().after_all(at)),
-            ));
+            lab.dispatch(Command::Seek(lab.peek(|session| session.settled(at))));
         }
     };
     let keydown = move |event: KeyboardEvent| {

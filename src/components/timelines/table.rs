@@ -70,9 +70,8 @@ impl Table {
 
     /// Moves the playhead to the end of a row.
     pub fn seek(self, at: Millis) {
-        self.lab.dispatch(Command::Seek(
-            self.lab.peek(|session| session.clock().after_all(at)),
-        ));
+        self.lab
+            .dispatch(Command::Seek(self.lab.peek(|session| session.settled(at))));
     }
 
     /// Moves the playhead to a row and opens its explanation.

@@ -17,15 +17,13 @@ fn segments_join_and_busy_times_map_back_exactly() {
     for pair in clock.segments.windows(2) {
         assert_eq!((pair[0].to, pair[0].bottom), (pair[1].from, pair[1].top));
     }
-    let length = px(300);
     for segment in clock
         .segments
         .iter()
         .filter(|segment| segment.kind == SegmentKind::Span)
     {
         for at in (segment.from.0 + 1..segment.to.0).map(Millis) {
-            assert_eq!(clock.instant(clock.y(at)).at, at);
-            assert_eq!(clock.unscrub(clock.scrub(at, length), length).at, at);
+            assert_eq!(clock.time(clock.y(at)), at);
         }
     }
 }

@@ -157,8 +157,8 @@ impl Session {
 
     /// Converts a time to a slider position between 0 and `length`.
     pub fn scrub(&self, at: Millis, length: Tenths) -> Tenths {
-        let (from, to) = self.slider_range(length);
-        let place = self.clock.scrub(at, length).saturating_sub(from);
+        let (from, to) = self.slider_range();
+        let place = self.clock.y(at).saturating_sub(from);
         let span = i64::from(to.saturating_sub(from)).max(1);
         let scaled = i64::from(place) * i64::from(length) / span;
         Tenths::try_from(scaled).unwrap_or_default()
@@ -166,19 +166,18 @@ impl Session {
 
     /// The inverse of [`Session::scrub`].
     pub fn unscrub(&self, place: Tenths, length: Tenths) -> Instant {
-        let (from, to) = self.slider_range(length);
+        let (from, to) = self.slider_range();
         let span = i64::from(to.saturating_sub(from));
         let scaled = i64::from(place) * span / i64::from(length.max(1));
         let scaled = Tenths::try_from(scaled).unwrap_or_default();
-        self.clock.unscrub(from.saturating_add(scaled), length)
+        self.settled(self.clock.time(from.saturating_add(scaled)))
     }
 
-    /// The ends of the visible time range on a slider that covers the whole run.
-    fn slider_range(&self, length: Tenths) -> (Tenths, Tenths) {
-        let place = |at| self.clock.scrub(at, length);
+    /// The ends of the visible time range on the time axis.
+    fn slider_range(&self) -> (Tenths, Tenths) {
         match self.shown() {
-            Some((from, to)) => (place(from), place(to)),
-            None => (0, length),
+            Some((from, to)) => (self.clock.y(from), self.clock.y(to)),
+            None => (0, self.clock.bottom()),
         }
     }
 }
