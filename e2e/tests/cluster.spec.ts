@@ -122,6 +122,19 @@ test("Play starts at the beginning and messages travel to their receiver", async
   await expect(page.getByText("From broker 1 to broker 2: m1, HW 0")).toBeInViewport();
 });
 
+test("a crash shows the session timer, the decision and the new leader, and leaves no message", async ({ page }) => {
+  await open(page, "?script=0_produce&at=end&v=1");
+  await press(button(card(page, "Broker 1"), "Crash"));
+  const [controller, successor] = [card(page, "Controller"), card(page, "Broker 2")];
+  await expect(controller.getByRole("timer")).toContainText(/broker 1's session expires in [5-9]/);
+  await page.waitForFunction(() => /expires in [0-3]/.test(document.body.innerText));
+  await page.waitForFunction(() => /Broker 2\s+elected/.test(document.body.innerText));
+  await expect(controller).toContainText("elected broker 2 from the ISR");
+  await finished(page);
+  await expect(successor.getByText("leader", { exact: true })).toBeVisible();
+  await expect(group(page, "Cluster").getByText(/^From /)).toHaveCount(0);
+});
+
 test("stepping by scene leads to the lost record with whole captions @phone", async ({ page }) => {
   await open(page, LOSS);
   await player(page).getByRole("slider").press("Home");
@@ -153,7 +166,7 @@ test("a comparison shows A beside B @phone", async ({ page }) => {
   await open(page, "embed.html?show=cluster&acks=1&b.acks=all&at=end&v=1");
   const [a, b] = [card(page, "A"), card(page, "B")];
   await expect(a).toContainText("m3 acked, not on leader");
-  await expect(b).toContainText("m3 uncertain");
+  await expect(b).toContainText("m3 unknown");
   expect((await a.boundingBox())?.y).toBe((await b.boundingBox())?.y);
   await expect(button(page, "Crash")).toHaveCount(0);
   await fits(page);
@@ -179,6 +192,7 @@ test("a zone can be failed and restarted", async ({ page }) => {
   const zone = page.getByRole("group", { name: "Zone b" });
   await zone.getByRole("button", { name: "Fail the zone" }).click();
   await expect(zone).toContainText("voter unavailable");
+  await expect(group(zone, "Broker 2")).toContainText("down");
   await expect(page.getByRole("group", { name: "Controller" })).toContainText("2 of 3 voters");
   await zone.getByRole("button", { name: "Restart the zone" }).click();
   await expect(page.getByRole("group", { name: "Controller" })).toContainText("3 of 3 voters");

@@ -8,14 +8,16 @@ mod board;
 mod card;
 mod log;
 mod network;
+mod timer;
 mod tree;
 mod zone;
 
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Parts, Replica, Row, labels};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Parts, Row, labels};
 use highwater_i18n::{Text, say};
 use highwater_lab::controls::Controls;
+use highwater_lab::session::Session;
 use highwater_lab::toggle::{Toggle, value_label};
 use leptos::prelude::*;
 
@@ -23,12 +25,12 @@ use self::board::Board;
 use self::card::Card;
 use self::network::Network;
 use self::tree::Tree;
-use self::zone::ZoneHeading;
-use super::term::Term;
+use self::zone::ZoneBox;
+use super::legend::Legend;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Cells per log when two runs, or the followers of a tree, share the width.
+/// Cells per folded log when two runs, or the followers of a tree, share the width.
 const HALF_COLUMNS: u64 = 5;
 
 /// The additions of a lesson to the cluster views below it. Provide it as context.
@@ -57,6 +59,7 @@ pub fn ClusterView(
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let compared = Memo::new(move |_| lab.run_b.read().is_some());
+    let shows_messages = lab.select(Session::shows_messages);
     let board = move |is_b: bool| {
         let snapshot = Memo::new(move |_| {
             let columns = if compared.get() || parts.get().tree {
@@ -67,20 +70,28 @@ pub fn ClusterView(
             let result = lab.result(is_b);
             // Longer record names need wider cells.
             let extra_digits = result.verdict.records.len().clamp(1, 100).ilog10();
-            ClusterSnapshot::with_zones(
+            let mut snapshot = ClusterSnapshot::with_zones(
                 &result.script,
                 &result.run,
                 lab.playhead.get(),
                 columns - u64::from(extra_digits),
-            )
+            );
+            if !shows_messages.get() {
+                snapshot.remove_transit();
+            }
+            snapshot
         });
         Board::new(snapshot, parts, controls, hw_guess.filter(|_| !is_b))
     };
     let (a, b) = (board(false), board(true));
+    let entries = Memo::new(move |_| {
+        let boards = std::iter::once(a).chain(compared.get().then_some(b));
+        let legend = |board: Board| labels::legend(text, &board.snapshot.read(), parts.get());
+        Vec::from_iter(boards.flat_map(legend))
+    });
     view! {
         <div
             class="cluster-view"
-            class:cl-compared=compared
             class:cl-playing=lab.playing
             role="group"
             aria-label=say!(text, ClusterName)
@@ -89,7 +100,7 @@ pub fn ClusterView(
                 <Show when=move || !parts.get().tree fallback=move || view! { <Tree board=a /> }><Nodes board=a is_b=false /></Show>
                 <Show when=move || compared.get()><Nodes board=b is_b=true /></Show>
             </div>
-            <Show when=move || parts.get().legend><Legend board=a /></Show>
+            <Show when=move || parts.get().legend><Legend entries /></Show>
         </div>
     }
 }
@@ -125,59 +136,16 @@ fn Nodes(board: Board, is_b: bool) -> impl IntoView {
     };
     let row = move |row| match row {
         Row::Node(node) => view! { <Card board node /> }.into_any(),
-        Row::Zone(index) => view! { <ZoneHeading board index /> }.into_any(),
+        Row::Zone(index) => view! { <ZoneBox board index /> }.into_any(),
     };
     let wired = move || board.parts.get().messages;
     view! {
         <div class="cl-board" role="group" aria-label=move || lab.run_b.read().is_some().then_some(letter)>
             {heading}
             <div class="cl-grid" class:cl-wired=wired>
-                <For each=move || board.rows.get() key=|row| *row children=row />
+                <For each=move || board.rows_in(None) key=|row| *row children=row />
                 <Show when=wired><Network board /></Show>
             </div>
-        </div>
-    }
-}
-
-/// The key to the cells, and the glossary terms on screen in a place that the keyboard can reach.
-#[component]
-fn Legend(board: Board) -> impl IntoView {
-    let text = use_text();
-    let entries = board.select(move |snapshot, parts| labels::legend(text, snapshot, parts));
-    let terms = board.select(move |snapshot, parts| {
-        let any = |test: fn(&Replica) -> bool| snapshot.brokers.iter().any(test);
-        let terms = [
-            (
-                parts.hw && any(|replica| replica.lso < replica.hw),
-                "lso",
-                "LSO".to_owned(),
-            ),
-            (parts.hw, "hw", "HW".to_owned()),
-            (parts.leo, "leo", "LEO".to_owned()),
-            (parts.isr, "isr", "ISR".to_owned()),
-            (
-                parts.controller && !snapshot.partition.elr.is_empty(),
-                "elr",
-                "ELR".to_owned(),
-            ),
-            (parts.epochs, "epoch", "epoch".to_owned()),
-            (
-                parts.controller && any(|replica| replica.fenced),
-                "fenced",
-                say!(text, ClusterFenced),
-            ),
-        ];
-        let shown = terms.into_iter().filter(|(shown, ..)| *shown);
-        shown.map(|(_, id, name)| (id, name)).collect::<Vec<_>>()
-    });
-    view! {
-        <div class="cl-legend">
-            <For each=move || entries.get() key=Clone::clone let:entry>
-                <span>{entry.0.map(|class| view! { <i class=format!("cl-cell {class}") /> })}{entry.1}</span>
-            </For>
-            <span class="cl-terms">
-                <For each=move || terms.get() key=Clone::clone let:term><Term id=term.0>{term.1}</Term></For>
-            </span>
         </div>
     }
 }

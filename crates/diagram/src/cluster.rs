@@ -11,14 +11,16 @@ mod log;
 mod network;
 mod parts;
 mod snapshot;
+mod timer;
 mod tree;
 mod zones;
 
 pub use clients::{Consumer, Records, SendState, Sent};
 pub use drawing::figure;
-pub use log::{Cell, CellState};
-pub use network::{Flight, FlightState, Link, LinkState, Motion, port_offset};
+pub use log::Cell;
+pub use network::{Flight, FlightState, Link, LinkState, Motion};
 pub use parts::{Parts, UnknownPart};
 pub use snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};
+pub use timer::{Timer, TimerKind};
 pub use tree::{Branch, tree};
 pub use zones::{Zone, Zones};

@@ -45,6 +45,16 @@ impl Board {
         self.snapshot.read().replica(node).map(read)
     }
 
+    /// The rows that a zone contains, or with `None` the zones and the nodes outside them. Reactive.
+    pub fn rows_in(self, zone: Option<usize>) -> Vec<Row> {
+        let mut rows = self.rows.get();
+        rows.retain(|row| match *row {
+            Row::Node(node) => self.snapshot.read().zones.index_of(node) == zone,
+            Row::Zone(_) => zone.is_none(),
+        });
+        rows
+    }
+
     /// The grid row of a node or a zone, counted from 1. Reactive.
     pub fn row(self, wanted: Row) -> Option<usize> {
         Some(self.rows.read().iter().position(|row| *row == wanted)? + 1)

@@ -1,8 +1,8 @@
 //! One node of the cluster.
 
 use highwater_core::kafka::message::Node;
+use highwater_diagram::cluster::Replica;
 use highwater_diagram::cluster::labels::{self, Label};
-use highwater_diagram::cluster::{Replica, Row};
 use highwater_lab::controls::Controls;
 use leptos::prelude::*;
 
@@ -10,6 +10,7 @@ use super::Additions;
 use super::actions::Actions;
 use super::board::Board;
 use super::log::Log;
+use super::timer::Countdown;
 use crate::i18n::use_text;
 
 #[component]
@@ -19,24 +20,23 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
     let status = board.select(move |snapshot, parts| labels::status(text, snapshot, node, parts));
     let offer = board.select(move |snapshot, _| board.controls.get().offer(text, snapshot, node));
     let is_broker = matches!(node, Node::Broker(_));
-    let name = use_context::<Additions>()
-        .and_then(|additions| additions.producer_name.filter(|_| node == Node::Producer))
+    let additions = use_context::<Additions>().unwrap_or_default();
+    let has_added_button = additions.buttons.iter().any(|(owner, _)| *owner == node);
+    let name = (additions.producer_name)
+        .filter(|_| node == Node::Producer)
         .unwrap_or_else(|| labels::name(text, node));
-    let style = move || {
-        let hue = board.replica(node, |replica| replica.hue).unwrap_or(1);
-        format!(
-            "grid-row:{};--hue:var(--replica-{hue})",
-            board.row(Row::Node(node)).unwrap_or(1)
-        )
+    let has_status_line = move || match node {
+        Node::Controller => true,
+        Node::Consumer => false,
+        _ => board.controls.get() != Controls::NONE || (is_broker && has_added_button),
     };
     view! {
         <div
             class="cl-card"
             class:cl-broker=is_broker
-            class:cl-producer=node == Node::Producer
+            class:cl-tall=has_status_line
             class:cl-down=move || board.replica(node, Replica::is_up) == Some(false)
-            class:cl-controlled=move || board.controls.get() != Controls::NONE
-            style=style
+            class:cl-leading=move || board.replica(node, |replica| replica.leading.is_some()) == Some(true)
             role="group"
             aria-label=name.clone()
         >
@@ -44,8 +44,11 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
                 <b data-term=(node == Node::Controller).then_some("controller")>{name.clone()}</b>
                 <Badges labels=roles />
             </div>
-            {is_broker.then(|| view! { <Log board node /> })}
-            <div class="cl-status"><Badges labels=status /></div>
+            {is_broker.then(|| view! { <div class="cl-body"><Log board node /><Countdown board node /></div> })}
+            <div class="cl-status">
+                <Badges labels=status />
+                {(node == Node::Controller).then(|| view! { <Countdown board node /> })}
+            </div>
             <Actions offer name=labels::name(text, node) node />
         </div>
     }

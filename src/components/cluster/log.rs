@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::labels::{self, CellLabel, Mark};
+use highwater_diagram::cluster::labels::{self, CellLabel, OffsetMark};
 use highwater_i18n::say;
 use highwater_lab::session::Command;
 use leptos::prelude::*;
@@ -12,30 +12,21 @@ use super::board::Board;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// The lines and labels of a log's marks. Each label spans the columns up to the next mark.
-fn marks_view(marks: Vec<Mark>) -> impl IntoView {
-    let first = marks.first().map_or(0, |mark| mark.column);
-    let column = |term| {
-        marks
-            .iter()
-            .find(|mark| mark.term == term)
-            .map(|mark| mark.column)
-    };
+/// The lines of a log's marks, and their names beside the log. The lines keep their elements, so that they slide.
+fn marks_view(marks: Vec<OffsetMark>) -> impl IntoView {
     let line = |term| {
-        let style = format!("--at:{}", column(term)?);
+        let style = format!(
+            "--at:{}",
+            marks.iter().find(|mark| mark.term == term)?.column
+        );
         Some(view! { <i class=format!("cl-line cl-{term}") style=style /> })
     };
-    let labels = marks.iter().enumerate().map(|(index, mark)| {
-        let span = marks
-            .get(index + 1)
-            .map_or(0, |next| next.column - mark.column);
-        view! {
-            <div class=format!("cl-{}", mark.term) style=format!("--span:{span}")>
-                <span data-term=mark.term class:cl-shared=mark.is_shared>{mark.name}<b>{format!(" {}", mark.offset)}</b></span>
-            </div>
-        }
-    });
-    view! { <div class="cl-marks" style=format!("--span:{first}")>{line("leo")}{line("lso")}{line("hw")}{labels.collect_view()}</div> }
+    let label = |mark: &OffsetMark| {
+        view! { <span class=format!("cl-{}", mark.term) data-term=mark.term>{format!("{} {}", mark.name, mark.offset)}</span> }
+    };
+    let labels = (!marks.is_empty())
+        .then(|| view! { <div class="cl-marks">{marks.iter().map(label).collect_view()}</div> });
+    view! { <div class="cl-lines">{line("leo")}{line("lso")}{line("hw")}</div>{labels} }
 }
 
 #[component]

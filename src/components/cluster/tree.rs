@@ -19,7 +19,7 @@ pub fn Tree(board: Board) -> impl IntoView {
         };
         let arrow = arrow
             .map(|(state, label)| view! { <span class=labels::link_class(state)>{label}</span> });
-        view! { <div>{card}<p class="cl-descent" aria-hidden="true">{arrow}</p></div> }
+        view! { <div>{card}<p class="cl-branch" aria-hidden="true">{arrow}</p></div> }
     };
     let level = move |branches: Vec<Branch>| view! { <div>{branches.into_iter().map(branch).collect_view()}</div> };
     view! { <div class="cl-tree">{move || levels.get().map(level)}</div> }

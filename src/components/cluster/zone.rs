@@ -1,4 +1,4 @@
-//! The heading of a zone.
+//! A zone as a box around its brokers.
 
 use highwater_diagram::cluster::{Row, labels};
 use highwater_i18n::say;
@@ -6,12 +6,12 @@ use leptos::prelude::*;
 
 use super::actions::Actions;
 use super::board::Board;
-use super::card::Badges;
+use super::card::{Badges, Card};
 use crate::i18n::use_text;
 
-/// The name of the zone with this index, its separate controllers, and the controls that fail it.
+/// The zone with this index: its separate controllers, the controls that fail it, and its brokers.
 #[component]
-pub fn ZoneHeading(board: Board, index: usize) -> impl IntoView {
+pub fn ZoneBox(board: Board, index: usize) -> impl IntoView {
     let text = use_text();
     let zone = board.select(move |snapshot, _| snapshot.zones.all.get(index).cloned());
     let name = Signal::derive(move || {
@@ -27,12 +27,20 @@ pub fn ZoneHeading(board: Board, index: usize) -> impl IntoView {
         let offer = |zone| board.controls.get().offer_for_zone(text, snapshot, zone);
         snapshot.zones.all.get(index).map(offer).unwrap_or_default()
     });
-    let style = move || format!("grid-row:{}", board.row(Row::Zone(index)).unwrap_or(1));
+    let rows = Memo::new(move |_| board.rows_in(Some(index)));
+    let card = move |row| match row {
+        Row::Node(node) => Some(view! { <Card board node /> }),
+        Row::Zone(_) => None,
+    };
+    let style = move || format!("grid-row:span {}", rows.read().len() + 1);
     view! {
         <div class="cl-zone" style=style role="group" aria-label=name>
-            <b>{name}</b>
-            <span><Badges labels=voters /></span>
-            <Actions offer name />
+            <div class="cl-zone-head">
+                <b>{name}</b>
+                <span><Badges labels=voters /></span>
+                <Actions offer name />
+            </div>
+            <For each=move || rows.get() key=|row| *row children=card />
         </div>
     }
 }

@@ -26,7 +26,12 @@ pub fn events(run: &Run, instant: Instant) -> &[Event] {
 
 /// For each of `brokers`, every batch that it has held so far, oldest first, including those it has since dropped.
 pub fn batches(run: &Run, events: &[Event], brokers: &[BrokerId]) -> Vec<Vec<Batch>> {
-    let mut logs: Vec<_> = brokers.iter().map(|id| initial_batches(run, *id)).collect();
+    let initial = |id: &BrokerId| {
+        let replicas = run.scenario.start.iter().flat_map(|start| &start.replicas);
+        let own = replicas.filter(|replica| replica.broker == *id);
+        Vec::from_iter(own.flat_map(|replica| replica.batches()))
+    };
+    let mut logs = Vec::from_iter(brokers.iter().map(initial));
     for event in events {
         if let EventKind::Appended { broker, batch, .. } = &event.kind
             && let Some(row) = brokers.iter().position(|id| id == broker)
@@ -35,14 +40,4 @@ pub fn batches(run: &Run, events: &[Event], brokers: &[BrokerId]) -> Vec<Vec<Bat
         }
     }
     logs
-}
-
-/// The batches in a broker's log before the run begins, from the scenario's `start` section.
-fn initial_batches(run: &Run, id: BrokerId) -> Vec<Batch> {
-    let mut batches = Vec::new();
-    let mut initial = run.scenario.start.iter().flat_map(|start| &start.replicas);
-    if let Some(replica) = initial.find(|replica| replica.broker == id) {
-        batches.extend(replica.batches());
-    }
-    batches
 }

@@ -4,7 +4,7 @@ mod log;
 pub mod message;
 mod status;
 
-use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_i18n::arg::{broker_set, record_range};
 use highwater_i18n::{Arg, Text, say};
@@ -13,38 +13,42 @@ use super::clients::Records;
 use super::network::{Link, LinkState};
 use super::parts::Parts;
 use super::snapshot::ClusterSnapshot;
+use super::timer::{Timer, TimerKind};
 
-pub use log::{CellLabel, Mark, cells, describe_log, legend, marks};
+pub use log::{CellLabel, OffsetMark, cells, describe_log, legend, marks};
 pub use message::flight;
 pub use status::{roles, status, topic, zone_voters};
 
 /// The colour of a label, by meaning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Tone {
-    /// The colour for secondary information.
+    /// Plain text, for secondary information.
     Quiet,
-    /// The colour for the leader, and for messages that carry records.
+    /// Ink, for the leader and for messages that carry records.
     Strong,
-    /// The colour for in-sync replicas and committed records.
+    /// Blue, for in-sync replicas and committed records.
     Info,
-    /// The colour for acknowledged writes.
+    /// Green, for acknowledged writes.
     Good,
-    /// The colour for a degraded state or an uncertain outcome.
+    /// Grey, for a node that is down or impaired.
+    Offline,
+    /// Amber, for a wait or a risk that the application feels.
     Warning,
-    /// The colour for a failure or a loss.
+    /// Red, for a loss.
     Bad,
 }
 
 impl Tone {
-    /// The tone's CSS class.
+    /// The tone's CSS classes.
     pub fn class(self) -> &'static str {
         match self {
             Tone::Quiet => "cl-quiet",
-            Tone::Strong => "cl-strong",
-            Tone::Info => "cl-info",
-            Tone::Good => "cl-good",
-            Tone::Warning => "cl-warning",
-            Tone::Bad => "cl-bad",
+            Tone::Strong => "mark mark-strong",
+            Tone::Info => "mark mark-info",
+            Tone::Good => "mark mark-acked",
+            Tone::Offline => "mark mark-offline",
+            Tone::Warning => "mark mark-warning",
+            Tone::Bad => "mark mark-lost",
         }
     }
 
@@ -96,39 +100,48 @@ pub fn link_class(state: LinkState) -> &'static str {
     }
 }
 
-/// What a connection does with records. It labels the connection while no message is drawn.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Flow {
-    /// The node at whose end of the connection the label is drawn.
-    pub at: Node,
-    /// The node that receives the records.
-    pub to: Node,
-    /// Such as "replicate".
-    pub text: String,
+/// The label of a connection: the request that travels along its arrow, or why none does.
+pub fn link(text: &Text, link: &Link) -> String {
+    let request = match link.from {
+        Node::Producer => say!(text, ClusterWrite),
+        Node::Consumer => say!(text, ClusterReadFlow),
+        _ => say!(text, ClusterFetchFlow),
+    };
+    match link.state {
+        LinkState::Open => request,
+        LinkState::Paused => say!(text, ClusterPausedFlow),
+        LinkState::Broken => format!("✕ {request}"),
+    }
 }
 
-/// The flow of records on each connection that is not broken. There is none while messages have their own arrows.
-pub fn flows(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Flow> {
-    let rows = snapshot.rows(parts);
-    let is_drawn = |link: &&Link| {
-        snapshot.flights.is_empty()
-            && link.state != LinkState::Broken
-            && rows.contains(&link.from)
-            && rows.contains(&link.to)
+/// The label of a timer on `node`, at the time `now`.
+pub fn timer(text: &Text, timer: Timer, node: Node, now: Millis) -> Label {
+    // A fixed number of digits keeps the label from jumping while it counts.
+    let tenths = timer.deadline.since(now).0.div_ceil(100);
+    let time = format!("{}.{}\u{a0}s", tenths / 10, tenths % 10);
+    let state = match (timer.kind, tenths) {
+        (TimerKind::Session, 0) => say!(text, ClusterSessionExpired),
+        (TimerKind::Session, _) => say!(text, ClusterSessionLeft, time),
+        (TimerKind::Lag, 0) => say!(text, ClusterLagExpired),
+        (TimerKind::Lag, _) => say!(text, ClusterLagLeft, time),
     };
-    let flow = |link: &Link| {
-        let (to, text) = match link.from {
-            Node::Producer => (link.to, say!(text, ClusterWrite)),
-            Node::Consumer => (link.from, say!(text, ClusterReadFlow)),
-            _ => (link.from, say!(text, ClusterReplicate)),
-        };
-        Flow {
-            at: link.from,
-            to,
-            text,
-        }
-    };
-    snapshot.links.iter().filter(is_drawn).map(flow).collect()
+    Tone::Offline.label(match node {
+        Node::Controller => say!(text, ClusterOfBroker, broker = timer.broker, state),
+        _ => state,
+    })
+}
+
+/// A node's [`status`], followed by its timer.
+pub fn status_and_timer(
+    text: &Text,
+    snapshot: &ClusterSnapshot,
+    node: Node,
+    parts: Parts,
+) -> Vec<Label> {
+    let mut labels = status(text, snapshot, node, parts);
+    let running = snapshot.timer_on(node, parts);
+    labels.extend(running.map(|running| timer(text, running, node, snapshot.at)));
+    labels
 }
 
 /// Describes the whole cluster view for screen readers.
@@ -149,7 +162,7 @@ pub fn describe(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> String
         .tree
         .then(|| sentence(say!(text, ClusterTopic), topic(text, snapshot), None));
     let of_nodes = snapshot.rows(parts).into_iter().map(|node| {
-        let labels = [roles, status].map(|labels| labels(text, snapshot, node, parts));
+        let labels = [roles, status_and_timer].map(|labels| labels(text, snapshot, node, parts));
         let log = snapshot
             .replica(node)
             .map(|replica| describe_log(text, replica, parts));

@@ -5,46 +5,41 @@
 
 use std::ops::Range;
 
+use highwater_core::kafka::broker::Broker;
+use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::ids::{LeaderEpoch, Offset};
 use highwater_core::kafka::log::Log;
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::record::{Batch, Payload};
 
-/// The state of a cell's offsets in one broker's log.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum CellState {
-    /// The broker has never held these offsets.
-    #[default]
-    Empty,
-    /// The offsets are below this broker's own HW.
-    Committed,
-    /// The offsets are in the log, at or above this broker's own HW.
-    Uncommitted,
-    /// The offsets were truncated or lost from disk, and have not been rewritten.
-    Removed,
-    /// The offsets are below the log start offset.
-    Expired,
-}
+use crate::marks::{RecordMark, committed_end};
+
+/// Logs with up to this many offsets are never folded.
+const MAX_UNFOLDED: u64 = 8;
+/// The number of columns beyond which the oldest epochs are folded together.
+const MAX_EPOCH_COLUMNS: u64 = 10;
 
 /// One box in the drawing of a log. It represents one offset or a range of offsets.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cell {
     /// The offsets that the cell covers.
     pub offsets: Range<Offset>,
-    /// The state of these offsets in the broker's log.
-    pub state: CellState,
+    /// The state of these offsets in the broker's log, or `None` if it has never held them.
+    pub mark: Option<RecordMark>,
     /// The content of the log at the cell's first offset: records or a transaction marker.
     pub payload: Option<Payload>,
     /// The leader epoch, if all of the cell's offsets share one.
     pub epoch: Option<LeaderEpoch>,
-    /// Whether the cell is a single record of an aborted transaction.
-    pub aborted: bool,
-    /// Whether the cell begins and ends in a transaction that has no marker in this log yet.
-    pub in_transaction: bool,
 }
 
 impl Cell {
-    pub(super) fn new(log: &Log, history: &[Batch], offsets: Range<Offset>) -> Cell {
+    pub(super) fn new(
+        cluster: &Cluster,
+        broker: &Broker,
+        history: &[Batch],
+        offsets: Range<Offset>,
+    ) -> Cell {
+        let log = &broker.log;
         let batch_at = |offset: Offset| {
             let dropped = || {
                 history
@@ -60,21 +55,24 @@ impl Cell {
             };
         };
         let last = batch_at(Offset(offsets.end.0.saturating_sub(1)));
+        let is_aborted = last == Some(first)
+            && !matches!(first.payload, Payload::Marker { .. })
+            && log.producers().is_aborted(&first);
+        let is_undecided = last.is_some_and(|last| is_open(log, &first) && is_open(log, &last));
+        let mark = match RecordMark::of(broker, committed_end(cluster, broker), offsets.start) {
+            _ if offsets.start >= log.leo() => RecordMark::Dropped,
+            _ if offsets.start < log.log_start() => RecordMark::Expired,
+            RecordMark::Offline => RecordMark::Offline,
+            _ if is_aborted => RecordMark::Aborted,
+            RecordMark::Committed | RecordMark::Unaware if is_undecided => RecordMark::Undecided,
+            mark => mark,
+        };
         Cell {
-            state: match offsets.start {
-                offset if offset >= log.leo() => CellState::Removed,
-                offset if offset < log.log_start() => CellState::Expired,
-                offset if offset < log.hw() => CellState::Committed,
-                _ => CellState::Uncommitted,
-            },
+            mark: Some(mark),
             payload: Some(first.payload),
             epoch: last
                 .map(|last| last.epoch)
                 .filter(|epoch| *epoch == first.epoch),
-            aborted: last == Some(first)
-                && !matches!(first.payload, Payload::Marker { .. })
-                && log.producers().is_aborted(&first),
-            in_transaction: last.is_some_and(|last| is_open(log, &first) && is_open(log, &last)),
             offsets,
         }
     }
@@ -99,32 +97,55 @@ fn is_open(log: &Log, batch: &Batch) -> bool {
     since.is_some_and(|since| (since..log.leo()).contains(&batch.base))
 }
 
-/// Splits the offsets that the logs hold, or once held, into `wanted` columns. Uses more if needed to put every HW,
-/// LEO, LSO and log start on a column boundary. The last column is always empty.
-pub(super) fn columns(logs: &[(&Log, &[Batch])], wanted: u64) -> Vec<Range<Offset>> {
-    let mut bounds = Set::new();
-    for (log, history) in logs {
-        bounds.extend([log.log_start(), log.lso(), log.hw(), log.leo()]);
+/// Splits the offsets that the logs hold, or once held, into columns, and adds one empty column.
+///
+/// Long logs are folded into `wanted` columns. More are used if needed to put every HW, LEO, LSO, log start and new epoch
+/// on a column boundary.
+pub(super) fn columns(
+    cluster: &Cluster,
+    logs: &[(&Broker, Vec<Batch>)],
+    wanted: u64,
+) -> Vec<Range<Offset>> {
+    let (mut bounds, mut epoch_starts) = (Set::new(), Set::new());
+    for (broker, history) in logs {
+        let log = &broker.log;
+        bounds.extend([
+            log.log_start(),
+            log.lso().min(log.leo()),
+            log.hw().min(log.leo()),
+            log.leo(),
+        ]);
+        bounds.insert(
+            committed_end(cluster, broker).clamp(log.log_start().min(log.leo()), log.leo()),
+        );
         bounds.extend(history.first().map(|batch| batch.base));
         bounds.extend(history.iter().map(Batch::end).max());
+        let changes = history
+            .windows(2)
+            .filter(|pair| pair[0].epoch != pair[1].epoch);
+        epoch_starts.extend(changes.map(|pair| pair[1].base));
     }
     let start = bounds.first().copied().unwrap_or_default();
     let end = bounds.iter().next_back().copied().unwrap_or_default();
     bounds.insert(end.plus(1));
 
-    // While there are too few columns, add boundaries: first where logs diverge, then at the newest offsets, then past
-    // the end of the logs.
+    let mut split = |limit: u64, offsets: &mut dyn Iterator<Item = Offset>| {
+        while bounds.len() as u64 <= limit
+            && let Some(offset) = offsets.next()
+        {
+            bounds.insert(offset);
+        }
+    };
+    let wanted = match end.since(start) {
+        ..=MAX_UNFOLDED => MAX_UNFOLDED + 1,
+        _ => wanted,
+    };
     let divergences = logs
         .windows(2)
-        .filter_map(|pair| pair[0].0.first_difference(pair[1].0));
+        .filter_map(|pair| pair[0].0.log.first_difference(&pair[1].0.log));
     let newest = (start.0..end.0).rev().map(Offset);
-    let empty = (2..=wanted).map(|distance| end.plus(distance));
-    for bound in divergences.chain(newest).chain(empty) {
-        if bounds.len() as u64 > wanted {
-            break;
-        }
-        bounds.insert(bound);
-    }
+    split(MAX_EPOCH_COLUMNS, &mut epoch_starts.iter().rev().copied());
+    split(wanted, &mut divergences.chain(newest));
     bounds
         .iter()
         .zip(bounds.iter().skip(1))

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{MessageId, Millis};
 use highwater_core::kafka::message::{Body, Message, Node};
+use highwater_core::kafka::settings::FetchMode;
 use highwater_core::sim::{MessageRecord, Run, Simulation};
 
 /// The position of a message that is drawn without animation, as a fraction of the distance that it travels in 1 ms. It
@@ -16,7 +17,7 @@ const RESTING: f64 = 0.7;
 pub enum LinkState {
     /// Messages are delivered normally.
     Open,
-    /// The script has paused the follower's fetches on this connection.
+    /// The script has paused the follower's fetches. In manual mode, waiting for the script is normal.
     Paused,
     /// The link is cut, or the other end is down or unresponsive.
     Broken,
@@ -40,22 +41,14 @@ impl Link {
             || !simulation.cluster.is_up(to)
         {
             LinkState::Broken
-        } else if is_paused(simulation, from) {
+        } else if is_paused(simulation, from)
+            && simulation.cluster.settings.fetch_mode != FetchMode::Manual
+        {
             LinkState::Paused
         } else {
             LinkState::Open
         };
         Link { from, to, state }
-    }
-}
-
-/// How far below the ports of two nodes their wire attaches, in px. The producer's wire stays apart from the others, so
-/// that it does not seem to lead to the followers.
-pub fn port_offset(from: Node, to: Node) -> i32 {
-    if [from, to].contains(&Node::Producer) {
-        0
-    } else {
-        12
     }
 }
 
@@ -80,6 +73,13 @@ pub struct Motion {
     pub until: Millis,
     /// The animation's progress from the playhead to `until`, from 0 to 1.
     pub fraction: f64,
+}
+
+impl Motion {
+    /// The simulated ms by which the animation is ahead of the playhead at `now`.
+    pub fn lead(self, now: Millis) -> f64 {
+        self.until.since(now).0 as f64 * self.fraction
+    }
 }
 
 /// The delivery state of a message at the instant that the cluster view shows.
@@ -120,7 +120,7 @@ impl Flight {
         )
     }
 
-    /// The message's position at `now`, from 0 at the sender to 1 at the receiver.
+    /// The message's position at `now`, from 0 at the sender to 1 at the receiver. It exceeds 1 after the arrival.
     pub fn progress(&self, now: Millis, motion: Option<Motion>) -> f64 {
         // Draw stationary fetch requests near their senders. Near the leader they would cover each other.
         let resting = match self.message.body {
@@ -130,11 +130,9 @@ impl Flight {
         let FlightState::Travelling { departure, arrival } = self.state else {
             return resting;
         };
-        let ahead = motion.map_or(resting, |motion| {
-            motion.until.min(arrival).since(now).0 as f64 * motion.fraction
-        });
-        ((now.since(departure).0 as f64 + ahead) / arrival.since(departure).0.max(1) as f64)
-            .min(1.0)
+        let still = resting.min(arrival.since(now).0 as f64);
+        let ahead = motion.map_or(still, |motion| motion.lead(now));
+        (now.since(departure).0 as f64 + ahead) / arrival.since(departure).0.max(1) as f64
     }
 }
 

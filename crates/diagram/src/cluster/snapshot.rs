@@ -2,10 +2,11 @@
 
 use highwater_core::kafka::broker::{Broker, Process};
 use highwater_core::kafka::cluster::Cluster;
-use highwater_core::kafka::event::{EventKind, TransactionState};
+use highwater_core::kafka::event::{ChangeReason, Election, Event, EventKind, TransactionState};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::partition::PartitionState;
+use highwater_core::kafka::record::Payload;
 use highwater_core::kafka::settings::{Acks, FetchMode, Isolation};
 use highwater_core::scenario::Script;
 use highwater_core::sim::{Instant, Run, Simulation};
@@ -13,11 +14,12 @@ use highwater_core::sim::{Instant, Run, Simulation};
 use super::clients::{self, Consumer, Sent};
 use super::history;
 use super::log::{self, Cell};
-use super::network::{self, Flight, Link};
+use super::network::{self, Flight, FlightState, Link};
 use super::parts::Parts;
+use super::timer::{self, Timer, TimerKind};
 use super::zones::Zones;
 
-/// The usual number of cells drawn for each log. A cell covers one or more offsets.
+/// The usual number of cells into which a long log is folded.
 pub const COLUMNS: u64 = 7;
 
 /// A broker and its replica of the partition.
@@ -25,8 +27,6 @@ pub const COLUMNS: u64 = 7;
 pub struct Replica {
     /// The broker.
     pub id: BrokerId,
-    /// The index of the broker's colour, from 1 to 5. The timelines use the same colour.
-    pub hue: usize,
     /// The state of the broker's process.
     pub process: Process,
     /// The leader epoch, if the broker believes that it is the leader. The controller may since have elected another.
@@ -60,7 +60,7 @@ pub struct Replica {
 }
 
 impl Replica {
-    fn new(simulation: &Simulation, broker: &Broker, row: usize, cells: Vec<Cell>) -> Replica {
+    fn new(simulation: &Simulation, broker: &Broker, cells: Vec<Cell>) -> Replica {
         let node = Node::Broker(broker.id);
         let registration = simulation.cluster.controller.brokers.get(&broker.id);
         let cluster = &simulation.cluster;
@@ -71,7 +71,6 @@ impl Replica {
             .and_then(|id| cluster.broker(id)?.leader());
         Replica {
             id: broker.id,
-            hue: (row + 1).min(5),
             process: broker.process,
             frozen: simulation.is_frozen(broker.id),
             blackholed: simulation.is_blackholed(broker.id),
@@ -136,6 +135,12 @@ pub struct ClusterSnapshot {
     pub spare_brokers: Vec<BrokerId>,
     /// Whether followers fetch only when the script tells them to.
     pub manual_fetch: bool,
+    /// The timeouts that are running, soonest first.
+    pub timers: Vec<Timer>,
+    /// How the controller chose the leader, unless it is the run's first.
+    pub election: Option<Election>,
+    /// Whether any log has been truncated so far.
+    pub has_truncation: bool,
     /// The producer's most recent sends.
     pub sends: Vec<Sent>,
     /// Whether the producer made earlier sends that `sends` omits.
@@ -165,6 +170,18 @@ fn awaited(cluster: &Cluster) -> Option<BrokerSet> {
     Some(partition.isr.iter().filter(is_behind).collect())
 }
 
+fn last_election(events: &[Event]) -> Option<Election> {
+    events.iter().rev().find_map(|event| match &event.kind {
+        EventKind::PartitionChanged {
+            before,
+            after,
+            reason,
+            election,
+        } if before.leader != after.leader && *reason != ChangeReason::Created => Some(*election),
+        _ => None,
+    })
+}
+
 /// A row of the cluster view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Row {
@@ -175,7 +192,7 @@ pub enum Row {
 }
 
 impl ClusterSnapshot {
-    /// Takes a snapshot with about `columns` cells per log.
+    /// Takes a snapshot in which long logs have about `columns` cells.
     pub fn new(run: &Run, instant: Instant, columns: u64) -> ClusterSnapshot {
         let simulation = &run.at(instant).simulation;
         let cluster = &simulation.cluster;
@@ -188,17 +205,18 @@ impl ClusterSnapshot {
             .zip(history::batches(run, events, &ids))
             .filter_map(|(id, history)| Some((cluster.broker(*id)?, history)))
             .collect();
-        let logs: Vec<_> = replicas
-            .iter()
-            .map(|(broker, history)| (&broker.log, history.as_slice()))
-            .collect();
-        let columns = log::columns(&logs, columns);
-        let brokers = replicas.iter().enumerate().map(|(row, (broker, history))| {
-            let cells = columns
-                .iter()
-                .map(|column| Cell::new(&broker.log, history, column.clone()));
-            Replica::new(simulation, broker, row, cells.collect())
-        });
+        let columns = log::columns(cluster, &replicas, columns);
+        let brokers = Vec::from_iter(replicas.iter().map(|(broker, history)| {
+            let cell = |column| Cell::new(cluster, broker, history, column);
+            Replica::new(
+                simulation,
+                broker,
+                columns.iter().cloned().map(cell).collect(),
+            )
+        }));
+        let running = |replica| timer::running(simulation, replica, instant.at);
+        let mut timers = Vec::from_iter(brokers.iter().flat_map(running));
+        timers.sort_by_key(|timer| timer.deadline);
 
         let consumer = Consumer::new(run, cluster, events);
         let followers = replicas
@@ -230,7 +248,7 @@ impl ClusterSnapshot {
             acks: cluster.settings.acks,
             awaited: awaited(cluster).unwrap_or_default(),
             reads_committed: cluster.settings.isolation == Isolation::ReadCommitted,
-            brokers: brokers.collect(),
+            brokers,
             spare_brokers: cluster
                 .brokers
                 .iter()
@@ -238,6 +256,11 @@ impl ClusterSnapshot {
                 .filter(|id| !partition.replicas.contains(id))
                 .collect(),
             manual_fetch: cluster.settings.fetch_mode == FetchMode::Manual,
+            timers,
+            election: last_election(events),
+            has_truncation: events.iter().any(
+                |event| matches!(event.kind, EventKind::Truncated { from, to, .. } if to < from),
+            ),
             sends,
             earlier_sends,
             in_transaction: in_transaction.unwrap_or(began_in_transaction),
@@ -259,6 +282,41 @@ impl ClusterSnapshot {
         ClusterSnapshot {
             zones: Zones::new(script, run, instant, snapshot.controller_up),
             ..snapshot
+        }
+    }
+
+    /// Removes the messages in transit, which mean nothing in a picture at rest. Those that a fault holds back remain.
+    pub fn remove_transit(&mut self) {
+        self.flights
+            .retain(|flight| flight.state == FlightState::Held);
+    }
+
+    /// Whether the controller has elected a leader that does not know it yet.
+    pub fn is_leader_pending(&self) -> bool {
+        let leader = self
+            .partition
+            .leader
+            .and_then(|id| self.replica(Node::Broker(id)));
+        self.election.is_some()
+            && leader.is_some_and(|leader| {
+                leader.process == Process::Running && leader.leading.is_none()
+            })
+    }
+
+    /// The timer to draw on a node. A broker's soonest one counts, and a session's is on the controller if that is drawn.
+    pub fn timer_on(&self, node: Node, parts: Parts) -> Option<Timer> {
+        let mut timers = self
+            .timers
+            .iter()
+            .copied()
+            .filter(|timer| parts.isr || timer.kind == TimerKind::Session);
+        let is_on_controller = |timer: &Timer| parts.controller && timer.kind == TimerKind::Session;
+        match node {
+            Node::Controller => timers.find(is_on_controller),
+            Node::Broker(id) => timers
+                .find(|timer| timer.broker == id)
+                .filter(|timer| !is_on_controller(timer)),
+            _ => None,
         }
     }
 
@@ -287,21 +345,20 @@ impl ClusterSnapshot {
         let mut rows = Vec::from_iter(headings.chain(self.rows(parts).into_iter().map(Row::Node)));
         rows.sort_by_key(|row| match *row {
             Row::Node(Node::Producer) => (0, None),
-            Row::Node(Node::Broker(broker)) => (1, self.zones.index_of(broker)),
+            Row::Node(node @ Node::Broker(_)) => (1, self.zones.index_of(node)),
             Row::Zone(index) => (1, Some(index)),
             Row::Node(_) => (2, None),
         });
         rows
     }
 
-    /// Whether the displayed log cells hold records from more than one leader epoch.
-    pub fn epochs_differ(&self) -> bool {
-        let cells = self.brokers.iter().flat_map(|replica| &replica.cells);
-        let mut epochs = cells
-            .filter(|cell| cell.payload.is_some())
-            .map(|cell| cell.epoch);
-        epochs
-            .next()
-            .is_some_and(|first| epochs.any(|epoch| epoch != first))
+    /// Whether epochs explain something: the logs have several, and they diverge, were truncated or have unnamed records.
+    pub fn epochs_matter(&self) -> bool {
+        let cells = || self.brokers.iter().flat_map(|replica| &replica.cells);
+        let differ = |a: &Cell, b: &Cell| a.epoch.zip(b.epoch).is_some_and(|(a, b)| a != b);
+        let matters = |a: &Cell, b: &Cell| {
+            self.has_truncation || a.offsets == b.offsets || a.payload == Some(Payload::Before)
+        };
+        cells().any(|a| cells().any(|b| differ(a, b) && matters(a, b)))
     }
 }

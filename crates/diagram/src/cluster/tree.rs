@@ -3,14 +3,14 @@
 use highwater_core::kafka::message::Node;
 use highwater_i18n::{Text, say};
 
-use super::{ClusterSnapshot, LinkState, Parts};
+use super::{ClusterSnapshot, LinkState, Parts, labels};
 
 /// A box of the tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Branch {
     /// Its node, or `None` for the topic's settings.
     pub node: Option<Node>,
-    /// The state and the label of the arrow between it and the leader. Every arrow points down.
+    /// The state and the label of the arrow between it and the leader. Every arrow points at the leader.
     pub arrow: Option<(LinkState, String)>,
 }
 
@@ -18,23 +18,23 @@ pub struct Branch {
 /// there are no arrows.
 pub fn tree(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> [Vec<Branch>; 3] {
     let leader = snapshot.partition.leader.map(Node::Broker);
-    let branch = |node: Node, label: String| {
+    let branch = |node: Node| {
         let mut links = snapshot.links.iter();
         let link = links.find(|link| link.from == node && Some(link.to) == leader);
         Branch {
             node: Some(node),
-            arrow: link.map(|link| (link.state, label)),
+            arrow: link.map(|link| (link.state, labels::link(text, link))),
         }
     };
     let topic = Branch {
         node: None,
         arrow: leader.map(|_| (LinkState::Open, say!(text, ClusterApplies))),
     };
-    let producer = (parts.producer).then(|| branch(Node::Producer, say!(text, ClusterWrite)));
+    let producer = (parts.producer).then(|| branch(Node::Producer));
     let mut brokers = snapshot.rows(parts);
     brokers.retain(|node| matches!(node, Node::Broker(_)));
     brokers.sort_by_key(|node| Some(*node) != leader);
-    let mut brokers = (brokers.into_iter()).map(|node| branch(node, say!(text, ClusterReplicate)));
+    let mut brokers = brokers.into_iter().map(branch);
     [
         producer.into_iter().chain([topic]).collect(),
         Vec::from_iter(brokers.next()),

@@ -1,6 +1,7 @@
 //! The zones and voters of the cluster view.
 
 use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::message::Node;
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::scenario::{Script, Statement, Voter};
 use highwater_core::sim::{Instant, Run};
@@ -65,8 +66,11 @@ impl Zones {
         }
     }
 
-    /// The index in [`Zones::all`] of a broker's zone.
-    pub fn index_of(&self, broker: BrokerId) -> Option<usize> {
+    /// The index in [`Zones::all`] of a node's zone. Only brokers have one.
+    pub fn index_of(&self, node: Node) -> Option<usize> {
+        let Node::Broker(broker) = node else {
+            return None;
+        };
         self.all
             .iter()
             .position(|zone| zone.brokers.contains(&broker))

@@ -67,6 +67,7 @@ pub fn draw(
                 &results[side].run,
                 session.playhead(),
                 query::cluster_parts(session, options.hide, options.tree),
+                session.shows_messages(),
                 run_width,
             );
             descriptions[side].push(description);

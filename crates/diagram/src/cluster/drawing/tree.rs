@@ -17,7 +17,7 @@ impl Canvas<'_> {
         let ends = self.level(&above, top);
         let middle = ends.iter().map(|(_, y)| y + ARROW).max().unwrap_or(top);
         for (branch, (x, y)) in above.iter().zip(ends) {
-            self.arrow_down(branch, x, y, middle);
+            self.arrow(branch, x, y, middle);
         }
         let mut bottom = self
             .level(&leader, middle)
@@ -25,7 +25,7 @@ impl Canvas<'_> {
             .map_or(middle, |(_, y)| *y);
         let start = bottom;
         for (branch, (x, y)) in below.iter().zip(self.level(&below, start + ARROW)) {
-            self.arrow_down(branch, x, start, start + ARROW);
+            self.arrow(branch, x, start + ARROW, start);
             bottom = bottom.max(y);
         }
         bottom + PADDING
@@ -63,20 +63,21 @@ impl Canvas<'_> {
         bottom
     }
 
-    fn arrow_down(&mut self, branch: &Branch, x: i32, from: i32, to: i32) {
+    fn arrow(&mut self, branch: &Branch, x: i32, from: i32, to: i32) {
         let Some((state, label)) = &branch.arrow else {
             return;
         };
+        let head = if from < to { -8 } else { 8 };
         let _ = write!(
             self.out,
-            r#"<path class="cl-wire {}" d="M{x} {from}V{}"/><path class="cl-arrow" d="M{x} {to}l-5 -8h10z"/>"#,
+            r#"<path class="cl-wire {}" d="M{x} {from}V{}"/><path class="cl-arrow" d="M{x} {to}l-5 {head}h10z"/>"#,
             labels::link_class(*state),
-            to - 8
+            to + head
         );
         self.write(
             "cl-flow",
             x + 8 + text_width(11, label) / 2,
-            to - ARROW / 2 + 3,
+            to + head.signum() * ARROW / 2 + 3,
             label,
         );
     }

@@ -5,7 +5,8 @@ use highwater_core::kafka::record::Payload;
 use highwater_i18n::arg::list;
 use highwater_i18n::{Arg, Text, say};
 
-use crate::cluster::{Cell, CellState, ClusterSnapshot, Parts, Replica};
+use crate::cluster::{Cell, ClusterSnapshot, Parts, Replica};
+use crate::marks::{LegendEntry, RecordMark, Sample};
 
 /// The text and style of one cell: a box that represents one or more offsets of a replica's log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -15,11 +16,11 @@ pub struct CellLabel {
     pub name: String,
     /// The cell's offset or range of offsets, shortened to fit.
     pub offset: String,
-    /// The leader epoch of the cell's records. `None` if epochs are hidden or all cells have the same epoch.
+    /// The leader epoch of the cell's records. `None` if epochs are hidden or do not matter.
     pub epoch: Option<String>,
     /// The offsets and the epoch in words.
     pub tooltip: String,
-    /// The cell's CSS class.
+    /// The cell's CSS classes.
     pub class: &'static str,
     /// The number of the record in this cell (1 for m1), if it holds exactly one record sent during the run.
     pub record: Option<u64>,
@@ -32,9 +33,13 @@ pub fn cells(
     replica: &Replica,
     parts: Parts,
 ) -> Vec<CellLabel> {
-    let epochs = parts.epochs && snapshot.epochs_differ();
+    let epochs = parts.epochs && snapshot.epochs_matter();
     let label = |cell: &Cell| CellLabel {
-        name: cell_name(cell),
+        name: match cell.epoch {
+            // A range of offsets leaves no room for the epoch beside it.
+            Some(epoch) if epochs && cell.count() > 1 => format!("⋯e{epoch}"),
+            _ => cell_name(cell),
+        },
         offset: match cell.offsets.start.0 {
             offset if cell.count() > 1 && cell.offsets.end.0 <= 100 => {
                 format!("{offset}–{}", cell.offsets.end.0 - 1)
@@ -46,21 +51,13 @@ pub fn cells(
         },
         epoch: cell
             .epoch
-            // A range of offsets leaves no room for it.
             .filter(|_| epochs && cell.count() == 1)
             .map(|epoch| format!("e{epoch}")),
         tooltip: cell_tooltip(text, cell, parts),
-        class: match cell.state {
-            CellState::Empty if !parts.slots => "cl-empty cl-blank",
-            CellState::Empty => "cl-empty",
-            CellState::Removed => "cl-removed",
-            CellState::Expired => "cl-expired",
-            _ if cell.aborted => "cl-aborted",
-            _ if !parts.hw => "cl-stored",
-            CellState::Committed if cell.in_transaction => "cl-committed cl-undecided",
-            CellState::Uncommitted if cell.in_transaction => "cl-uncommitted cl-undecided",
-            CellState::Committed => "cl-committed",
-            CellState::Uncommitted => "cl-uncommitted",
+        class: match drawn_mark(cell, parts) {
+            Some(mark) => mark.class(),
+            None if parts.slots => "cl-empty",
+            None => "cl-empty cl-blank",
         },
         record: cell.record(),
     };
@@ -76,6 +73,15 @@ pub fn cells(
         label
     };
     replica.cells.iter().map(by_offset).collect()
+}
+
+/// The mark that a cell is drawn with. Without the HW, nothing says whether a record is committed.
+fn drawn_mark(cell: &Cell, parts: Parts) -> Option<RecordMark> {
+    use RecordMark::*;
+    match cell.mark? {
+        Committed | Unaware | Uncommitted | Undecided if !parts.hw => Some(Stored),
+        mark => Some(mark),
+    }
 }
 
 fn cell_tooltip(text: &Text, cell: &Cell, parts: Parts) -> String {
@@ -97,15 +103,13 @@ fn cell_name(cell: &Cell) -> String {
     }
 }
 
-/// An offset that is named under a log or beside it.
+/// An offset that has a line in the log, such as the HW.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mark {
+pub struct OffsetMark {
     /// Such as "HW".
     pub name: &'static str,
     /// The offset.
     pub offset: Offset,
-    /// Whether the next mark has the same offset, so that a row of labels can read "HW = LEO 4".
-    pub is_shared: bool,
     /// Its glossary entry, and the suffix of its CSS class.
     pub term: &'static str,
     /// The number of cells before it.
@@ -113,102 +117,46 @@ pub struct Mark {
 }
 
 /// The marks of a log from left to right. The LSO has one only while it is below the HW.
-pub fn marks(replica: &Replica, parts: Parts) -> Vec<Mark> {
+pub fn marks(replica: &Replica, parts: Parts) -> Vec<OffsetMark> {
     let all = [
-        (
-            parts.hw && replica.lso < replica.hw,
-            "LSO",
-            "lso",
-            replica.lso,
-        ),
-        (parts.hw, "HW", "hw", replica.hw),
-        (parts.leo, "LEO", "leo", replica.leo),
+        ("LSO", "lso", replica.lso),
+        ("HW", "hw", replica.hw),
+        ("LEO", "leo", replica.leo),
     ];
-    let shown = all.into_iter().filter(|(shown, ..)| *shown);
-    let mark = |(_, name, term, offset)| Mark {
+    let shown = all.into_iter().filter(|(_, term, offset)| match *term {
+        "lso" => parts.hw && *offset < replica.hw,
+        "hw" => parts.hw,
+        _ => parts.leo,
+    });
+    let mark = |(name, term, offset)| OffsetMark {
         name,
         offset,
-        is_shared: term == "hw" && parts.leo && offset == replica.leo,
         term,
         column: replica.column(offset),
     };
     shown.map(mark).collect()
 }
 
-/// The legend for the visible log cells. Each entry has the CSS class of a sample cell, if any, and its meaning.
-pub fn legend(
-    text: &Text,
-    snapshot: &ClusterSnapshot,
-    parts: Parts,
-) -> Vec<(Option<&'static str>, String)> {
-    let any = |test: fn(&Cell) -> bool| {
-        snapshot
-            .brokers
-            .iter()
-            .flat_map(|replica| &replica.cells)
-            .any(test)
+/// The legend of the marks and the notations that the cells use.
+pub fn legend(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<LegendEntry> {
+    let rows = snapshot.rows(parts).into_iter();
+    let cells = rows
+        .filter_map(|node| snapshot.replica(node))
+        .flat_map(|replica| &replica.cells);
+    let notation = |cell: &Cell| match (cell.payload?, cell.count()) {
+        (_, 2..) => Some(say!(text, ClusterKeyFolded)),
+        (Payload::Marker { .. }, _) => Some(say!(text, ClusterKeyMarkers)),
+        (Payload::Before, _) if parts.names => Some(say!(text, ClusterKeyEarlier)),
+        _ => None,
     };
-    let entries = [
-        (
-            parts.hw,
-            Some("cl-committed"),
-            say!(text, ClusterKeyCommitted),
-        ),
-        (
-            parts.hw,
-            Some("cl-uncommitted"),
-            say!(text, ClusterKeyUncommitted),
-        ),
-        (
-            any(|cell| cell.state == CellState::Removed),
-            Some("cl-removed"),
-            say!(text, ClusterKeyRemoved),
-        ),
-        (
-            any(|cell| cell.state == CellState::Expired),
-            Some("cl-expired"),
-            say!(text, ClusterKeyExpired),
-        ),
-        (
-            parts.hw && any(|cell| cell.in_transaction),
-            Some("cl-undecided"),
-            say!(text, ClusterKeyOpen),
-        ),
-        (
-            any(|cell| cell.aborted),
-            Some("cl-aborted"),
-            say!(text, ClusterKeyAborted),
-        ),
-        (
-            any(|cell| matches!(cell.payload, Some(Payload::Marker { .. }))),
-            None,
-            say!(text, ClusterKeyMarkers),
-        ),
-        (
-            any(|cell| cell.payload.is_some() && cell.count() > 1),
-            None,
-            say!(text, ClusterKeyFolded),
-        ),
-        (
-            parts.names && any(|cell| cell.payload == Some(Payload::Before) && cell.count() == 1),
-            None,
-            say!(text, ClusterKeyEarlier),
-        ),
-    ];
-    // The newest record on screen is the example for the notation of epochs.
-    let cells = snapshot.brokers.iter().flat_map(|replica| &replica.cells);
-    let example = cells
-        .filter(|cell| cell.count() == 1)
-        .filter_map(|cell| Some((cell.epoch?, cell.offsets.start)))
-        .max()
-        .filter(|_| parts.epochs && snapshot.epochs_differ())
-        .map(|(epoch, offset)| say!(text, ClusterKeyEpoch, offset = offset, epoch = epoch));
-    entries
-        .into_iter()
-        .filter(|(shown, ..)| *shown)
-        .map(|(_, class, meaning)| (class, meaning))
-        .chain(example.map(|meaning| (None, meaning)))
-        .collect()
+    let newest_epoch = cells.clone().filter_map(|cell| cell.epoch).max();
+    let epoch = newest_epoch
+        .filter(|_| parts.epochs && snapshot.epochs_matter())
+        .map(|epoch| say!(text, ClusterKeyEpoch, epoch));
+    let notations = cells.clone().filter_map(notation).chain(epoch);
+    let marks = LegendEntry::records(text, cells.filter_map(|cell| drawn_mark(cell, parts)));
+    let notations = notations.map(|meaning| LegendEntry::new(Sample::Notation, meaning));
+    LegendEntry::merge(marks.into_iter().chain(notations))
 }
 
 /// Describes a replica's log for screen readers, omitting the details that `parts` hides.
@@ -219,35 +167,20 @@ pub fn describe_log(text: &Text, replica: &Replica, parts: Parts) -> String {
         [only] if !is_unnamed(only) => cell_name(only),
         _ => Arg::SomeRecords(cells.iter().map(|cell| cell.count()).sum()).write(text),
     };
-    let mut groups: Vec<(&[CellState], String)> = if parts.hw {
-        vec![
-            (&[CellState::Committed], say!(text, ClusterKeyCommitted)),
-            (&[CellState::Uncommitted], say!(text, ClusterKeyUncommitted)),
-        ]
-    } else {
-        vec![(
-            &[CellState::Committed, CellState::Uncommitted],
-            say!(text, ClusterKeyStored),
-        )]
-    };
-    groups.push((&[CellState::Removed], say!(text, ClusterKeyRemoved)));
     let markers: Vec<_> = marks(replica, parts)
         .into_iter()
         .map(|mark| format!("{} {}", mark.name, mark.offset))
         .collect();
     let mut clauses = Vec::from_iter((!markers.is_empty()).then(|| markers.join(", ")));
-    for (states, meaning) in groups {
-        let cells: Vec<_> = replica
-            .cells
-            .iter()
-            .filter(|cell| states.contains(&cell.state))
-            .collect();
-        let names: Vec<_> = cells
-            .chunk_by(|a, b| is_unnamed(a) && is_unnamed(b))
-            .map(name)
-            .collect();
-        if !names.is_empty() {
-            clauses.push(format!("{meaning}: {}", list(text, names)));
+    let cells = Vec::from_iter(&replica.cells);
+    for group in cells.chunk_by(|a, b| drawn_mark(a, parts) == drawn_mark(b, parts)) {
+        if let Some(mark) = drawn_mark(group[0], parts) {
+            let names = Vec::from_iter(
+                group
+                    .chunk_by(|a, b| is_unnamed(a) && is_unnamed(b))
+                    .map(name),
+            );
+            clauses.push(format!("{}: {}", mark.meaning(text), list(text, names)));
         }
     }
     if clauses.is_empty() {

@@ -1,7 +1,7 @@
 //! The label of a request or a response, in the cluster view and in the sequence diagram.
 
 use highwater_core::kafka::error::KafkaError;
-use highwater_core::kafka::message::{Body, FetchResponse, ProduceResponse};
+use highwater_core::kafka::message::{Body, FetchResponse, Node, ProduceResponse};
 use highwater_core::kafka::record::Payload;
 use highwater_i18n::arg::acks_word;
 use highwater_i18n::{Text, say};
@@ -9,16 +9,25 @@ use highwater_i18n::{Text, say};
 use super::{Label, Tone, isr, records};
 use crate::cluster::{Flight, FlightState, Parts, Records};
 
-/// The label of a message in the cluster view: its [`gist`], and whether it is held up.
+/// The label of a message in the cluster view: its [`gist`], and whether it is held up. Trouble is amber only for a client.
 pub fn flight(text: &Text, flight: &Flight, parts: Parts) -> Label {
     let mut label = gist(text, &flight.message.body, parts);
     if flight.queued > 0 {
         label.text = say!(text, ClusterQueued, message = label.text, n = flight.queued);
     }
+    let has_client = [flight.message.from, flight.message.to]
+        .iter()
+        .any(|node| matches!(node, Node::Producer | Node::Consumer));
+    let trouble = if has_client {
+        Tone::Warning
+    } else {
+        Tone::Offline
+    };
     match flight.state {
+        FlightState::Travelling { .. } if label.tone == Tone::Bad => trouble.label(label.text),
         FlightState::Travelling { .. } => label,
-        FlightState::Held => Tone::Warning.label(say!(text, ClusterHeld, message = label.text)),
-        FlightState::Lost => Tone::Bad.label(say!(text, ClusterDropped, message = label.text)),
+        FlightState::Held => trouble.label(say!(text, ClusterHeld, message = label.text)),
+        FlightState::Lost => trouble.label(say!(text, ClusterDropped, message = label.text)),
     }
 }
 

@@ -4,49 +4,51 @@ use std::mem::discriminant;
 use std::ops::Range;
 
 use highwater_core::kafka::broker::Process;
+use highwater_core::kafka::event::Election;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Voter;
 use highwater_i18n::arg::broker_list;
-use highwater_i18n::{Arg, Text, say};
+use highwater_i18n::{Arg, Key, Text, say};
 
 use super::{Label, Tone, broker_set, isr, name, records};
 use crate::cluster::{ClusterSnapshot, Parts, Records, Replica, SendState, Sent, Zone};
 
-/// The labels next to a name: the roles that the controller gives a broker, or the consumer's isolation level.
+/// The labels next to a node's name.
 pub fn roles(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> Vec<Label> {
-    let Node::Broker(id) = node else {
-        let reads_committed = node == Node::Consumer && snapshot.reads_committed;
-        return Vec::from_iter(
-            reads_committed.then(|| Tone::Warning.label("read_committed").term("lso")),
-        );
-    };
-    let partition = &snapshot.partition;
+    match node {
+        Node::Broker(id) => broker_roles(text, snapshot, id, parts),
+        Node::Controller => partition_state(text, snapshot, parts),
+        Node::Consumer if snapshot.reads_committed => {
+            vec![Tone::Quiet.label("read_committed").term("lso")]
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// The roles that the controller gives a broker.
+fn broker_roles(text: &Text, snapshot: &ClusterSnapshot, id: BrokerId, parts: Parts) -> Vec<Label> {
+    let (partition, node) = (&snapshot.partition, Node::Broker(id));
     let mut labels = Vec::new();
     if parts.followers && partition.leader == Some(id) {
-        labels.push(Tone::Strong.label(say!(text, ClusterLeader)).term("leader"));
-    } else if snapshot
-        .replica(node)
-        .is_some_and(|replica| replica.follows)
-    {
-        labels.push(
-            Tone::Quiet
-                .label(say!(text, ClusterFollower))
-                .term("follower"),
-        );
+        let label = match snapshot.is_leader_pending() {
+            true => Tone::Quiet.label(say!(text, ClusterElected)),
+            false => Tone::Strong.label(say!(text, ClusterLeader)),
+        };
+        labels.push(label.term("leader"));
+    } else if snapshot.replica(node).is_some_and(|own| own.follows) {
+        let words = say!(text, ClusterFollower);
+        labels.push(Tone::Quiet.label(words).term("follower"));
     }
     if parts.controller && partition.elr.contains(id) {
-        labels.push(Tone::Warning.label("ELR").term("elr"));
+        labels.push(Tone::Quiet.label("ELR").term("elr"));
     } else if parts.isr && partition.isr.contains(id) {
         labels.push(Tone::Info.label("ISR").term("isr"));
     }
     if parts.controller && snapshot.zones.is_voter(id) {
-        labels.push(voter(
-            text,
-            true,
-            snapshot.zones.active == Some(Voter::Broker(id)),
-        ));
+        let is_active = snapshot.zones.active == Some(Voter::Broker(id));
+        labels.push(voter(text, true, is_active));
     }
     labels
 }
@@ -69,14 +71,14 @@ pub fn zone_voters(text: &Text, zone: &Zone) -> Vec<Label> {
 
 fn voter(text: &Text, works: bool, is_active: bool) -> Label {
     let label = match (works, is_active) {
-        (false, _) => Tone::Bad.label(say!(text, ClusterVoterFailed)),
+        (false, _) => Tone::Offline.label(say!(text, ClusterVoterFailed)),
         (true, true) => Tone::Info.label(say!(text, ClusterVoterActive)),
         (true, false) => Tone::Quiet.label(say!(text, ClusterVoter)),
     };
     label.term("controller")
 }
 
-/// Labels for a node's current state, shown at the bottom of its box in the cluster view.
+/// Labels for a node's current state.
 pub fn status(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> Vec<Label> {
     match node {
         Node::Producer => producer_status(text, snapshot, parts),
@@ -103,21 +105,12 @@ fn producer_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec
     };
     labels.extend(snapshot.sends.chunk_by(alike).map(|group| {
         let count = group.iter().map(|sent| sent.records.count).sum();
-        send(
-            text,
-            Records {
-                count,
-                ..group[0].records
-            },
-            group[0].state,
-        )
+        let first = group[0].records.first;
+        send(text, Records { first, count }, group[0].state)
     }));
     if snapshot.in_transaction {
-        labels.push(
-            Tone::Warning
-                .label(say!(text, ClusterInTransaction))
-                .term("lso"),
-        );
+        let words = say!(text, ClusterInTransaction);
+        labels.push(Tone::Quiet.label(words).term("lso"));
     }
     if labels.is_empty() {
         labels.push(Tone::Quiet.label(say!(text, ClusterNothingSent)));
@@ -128,15 +121,15 @@ fn producer_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec
 fn send(text: &Text, range: Records, state: SendState) -> Label {
     let records = records(text, &[range]);
     match state {
-        SendState::Waiting => Tone::Quiet.label(say!(text, ClusterWaiting, records = records)),
-        SendState::Retrying => Tone::Warning.label(say!(text, ClusterRetrying, records = records)),
+        SendState::Waiting => Tone::Quiet.label(say!(text, ClusterWaiting, records)),
+        SendState::Retrying => Tone::Warning.label(say!(text, ClusterRetrying, records)),
         SendState::Acknowledged(_) => Tone::Good.label(format!("✓ {records}")).term("acks"),
-        SendState::Missing => Tone::Bad.label(say!(text, ClusterMissing, records = records)),
+        SendState::Missing => Tone::Bad.label(say!(text, ClusterMissing, records)),
         SendState::Unconfirmed => Tone::Quiet
-            .label(say!(text, ClusterUnconfirmed, records = records))
+            .label(say!(text, ClusterUnconfirmed, records))
             .term("acks"),
-        SendState::Failed => Tone::Warning.label(say!(text, ClusterFailed, records = records)),
-        SendState::Unknown => Tone::Warning.label(say!(text, ClusterUnknown, records = records)),
+        SendState::Failed => Tone::Warning.label(say!(text, TimelineRejected, records)),
+        SendState::Unknown => Tone::Warning.label(say!(text, TimelineUnknown, records)),
     }
 }
 
@@ -152,12 +145,12 @@ fn consumer_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec
     };
     let mut labels = Vec::from_iter(read.map(|records| {
         Tone::Info.label(match parts.names {
-            true => say!(text, ClusterRead, records = records),
-            false => say!(text, ClusterCanRead, records = records),
+            true => say!(text, ClusterRead, records),
+            false => say!(text, ClusterCanRead, records),
         })
     }));
     if let Some(records) = hidden.filter(|_| parts.hw) {
-        labels.push(Tone::Quiet.label(say!(text, ClusterHidden, records = records)));
+        labels.push(Tone::Quiet.label(say!(text, ClusterHidden, records)));
     }
     if labels.is_empty() && consumer.read.is_empty() {
         labels.push(Tone::Quiet.label(say!(text, ClusterNothingRead)));
@@ -165,35 +158,9 @@ fn consumer_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec
     labels
 }
 
-fn controller_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
+fn partition_state(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
     let partition = &snapshot.partition;
     let mut labels = Vec::new();
-    if !snapshot.controller_up {
-        labels.push(Tone::Bad.label(say!(text, ClusterDown)));
-    }
-    let voters = &snapshot.zones.voters;
-    let working = voters.iter().filter(|(_, works)| *works).count();
-    if !voters.is_empty() {
-        let tone = if working == voters.len() {
-            Tone::Quiet
-        } else {
-            Tone::Warning
-        };
-        labels.push(tone.label(say!(text, ClusterVoters, n = working, max = voters.len())));
-    }
-    let tone = if partition.leader.is_some() {
-        Tone::Quiet
-    } else {
-        Tone::Bad
-    };
-    labels.push(tone.label(leader(text, partition.leader)).term("leader"));
-    if parts.epochs {
-        labels.push(
-            Tone::Quiet
-                .label(format!("epoch {}", partition.leader_epoch))
-                .term("epoch"),
-        );
-    }
     if parts.isr {
         labels.push(
             Tone::Info
@@ -203,13 +170,48 @@ fn controller_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> V
         labels.push(Tone::Quiet.label(say!(text, ClusterMinIsr, n = snapshot.min_isr)));
     }
     if !partition.elr.is_empty() {
-        labels.push(
-            Tone::Warning
-                .label(format!("ELR {}", broker_set(partition.elr.iter())))
-                .term("elr"),
-        );
+        let elr = format!("ELR {}", broker_set(partition.elr.iter()));
+        labels.push(Tone::Quiet.label(elr).term("elr"));
     }
     labels
+}
+
+fn controller_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
+    let mut labels = Vec::new();
+    if !snapshot.controller_up {
+        labels.push(Tone::Offline.label(say!(text, ClusterDown)));
+    }
+    let voters = &snapshot.zones.voters;
+    if !voters.is_empty() {
+        let n = voters.iter().filter(|(_, works)| *works).count();
+        labels.push(Tone::Quiet.label(say!(text, ClusterVoters, n, max = voters.len())));
+    }
+    // A timer needs most of the line.
+    let has_room = snapshot.timer_on(Node::Controller, parts).is_none();
+    labels.push(decision(text, snapshot, has_room).term("leader"));
+    if parts.epochs && has_room {
+        let epoch = format!("epoch {}", snapshot.partition.leader_epoch);
+        labels.push(Tone::Quiet.label(epoch).term("epoch"));
+    }
+    labels
+}
+
+/// The controller's choice of leader. It stands out until that broker has learned of it.
+fn decision(text: &Text, snapshot: &ClusterSnapshot, with_reason: bool) -> Label {
+    let Some(broker) = snapshot.partition.leader else {
+        return Tone::Warning.label(say!(text, ClusterNoLeader));
+    };
+    let tone = if snapshot.is_leader_pending() {
+        Tone::Strong
+    } else {
+        Tone::Quiet
+    };
+    tone.label(match snapshot.election.filter(|_| with_reason) {
+        Some(Election::FromIsr) => say!(text, ClusterElectedFrom, broker, set = "ISR".to_owned()),
+        Some(Election::FromElr) => say!(text, ClusterElectedFrom, broker, set = "ELR".to_owned()),
+        Some(Election::Unclean) => say!(text, ClusterElectedUnclean, broker),
+        _ => say!(text, ClusterLeaderIs, broker),
+    })
 }
 
 fn broker_status(
@@ -218,79 +220,68 @@ fn broker_status(
     replica: &Replica,
     parts: Parts,
 ) -> Vec<Label> {
-    let partition = &snapshot.partition;
-    let mut labels = Vec::from_iter(match replica.process {
-        // Until its session expires, the controller keeps its roles, and so does the view.
-        Process::Down if !replica.fenced => Some(Tone::Bad.label(say!(text, ClusterUndetected))),
-        Process::Down => Some(Tone::Bad.label(say!(text, ClusterDown))),
-        Process::Registering => Some(Tone::Warning.label(say!(text, ClusterStarting))),
-        Process::ShuttingDown => Some(Tone::Warning.label(say!(text, ClusterStopping))),
-        Process::Running => None,
-    });
-    if !partition.replicas.contains(&replica.id) {
-        labels.push(
-            Tone::Quiet
-                .label(say!(text, ClusterNotReplica))
-                .term("replica"),
-        );
-    } else if parts.isr && !partition.isr.contains(replica.id) {
-        labels.push(Tone::Warning.label(say!(text, ClusterOutOfIsr)).term("isr"));
-    }
-    if parts.tree && partition.leader == Some(replica.id) && replica.leading.is_some() {
-        labels.extend(ack_rules(text, snapshot));
-    }
-    if replica.frozen {
-        labels.push(Tone::Bad.label(say!(text, ClusterFrozen)));
-    }
-    if replica.blackholed {
-        labels.push(Tone::Bad.label(say!(text, ClusterBlackholed)));
-    }
-    if parts.controller && replica.fenced {
-        labels.push(Tone::Bad.label(say!(text, ClusterFenced)).term("fenced"));
-    }
-    if let Some(epoch) = replica
-        .leading
-        .filter(|_| partition.leader != Some(replica.id))
-    {
-        labels.push(
-            Tone::Bad
-                .label(say!(text, ClusterStaleLeader, epoch = epoch))
-                .term("epoch"),
-        );
+    let (partition, id) = (&snapshot.partition, replica.id);
+    let is_assigned = partition.replicas.contains(&id);
+    let is_in_isr = partition.isr.contains(id);
+    let fetches = replica.is_up() && replica.leading.is_none();
+    let is_paused = replica.paused && !snapshot.manual_fetch;
+    let is_left_out = parts.isr && is_assigned && !is_in_isr && replica.is_up();
+    let states = [
+        (!replica.is_up(), Key::ClusterDown, None),
+        (
+            replica.process == Process::Registering,
+            Key::ClusterStarting,
+            None,
+        ),
+        (
+            replica.process == Process::ShuttingDown,
+            Key::ClusterStopping,
+            None,
+        ),
+        (!is_assigned, Key::ClusterNotReplica, Some("replica")),
+        (is_left_out, Key::ClusterOutOfIsr, Some("isr")),
+        (replica.frozen, Key::ClusterFrozen, None),
+        (replica.blackholed, Key::ClusterBlackholed, None),
+        (
+            parts.controller && replica.fenced,
+            Key::ClusterFenced,
+            Some("fenced"),
+        ),
+        (partition.adding.contains(&id), Key::ClusterJoining, None),
+        (partition.removing.contains(&id), Key::ClusterLeaving, None),
+        (fetches && is_paused, Key::ClusterPaused, Some("fetch")),
+        (
+            fetches && !is_paused && replica.slow,
+            Key::ClusterSlow,
+            Some("fetch"),
+        ),
+    ];
+    let present = states.into_iter().filter(|(is_present, ..)| *is_present);
+    let mut labels = Vec::from_iter(present.map(|(_, key, term)| Label {
+        text: text.fill(key, &[]),
+        tone: Tone::Offline,
+        term,
+    }));
+    match replica.leading {
+        Some(epoch) if partition.leader != Some(id) => {
+            let words = say!(text, ClusterStaleLeader, epoch);
+            labels.push(Tone::Warning.label(words).term("epoch"));
+        }
+        Some(_) if parts.tree => labels.extend(ack_rules(text, snapshot)),
+        _ => {}
     }
     if !replica.cut_from.is_empty() {
-        labels.push(Tone::Warning.label(say!(
-            text,
-            ClusterCut,
-            nodes = nodes(text, &replica.cut_from)
-        )));
+        let nodes = nodes(text, &replica.cut_from);
+        labels.push(Tone::Offline.label(say!(text, ClusterCut, nodes)));
     }
-    if partition.adding.contains(&replica.id) {
-        labels.push(Tone::Info.label(say!(text, ClusterJoining)));
-    } else if partition.removing.contains(&replica.id) {
-        labels.push(Tone::Warning.label(say!(text, ClusterLeaving)));
-    }
-    if replica.is_up() && replica.leading.is_none() {
-        if replica.paused && !snapshot.manual_fetch {
-            labels.push(Tone::Warning.label(say!(text, ClusterPaused)).term("fetch"));
-        } else if replica.slow {
-            labels.push(Tone::Warning.label(say!(text, ClusterSlow)).term("fetch"));
-        }
-    }
-    // The leader computes the HW from the LEO that each follower last reported. A paused follower cannot report its
-    // newer LEO, so show the reported one.
-    if let Some(leo) = replica.reported_leo.filter(|leo| *leo < replica.leo)
-        && parts.hw
-        && parts.leo
-        && replica.paused
-        && !snapshot.manual_fetch
-        && partition.isr.contains(replica.id)
+    // The leader computes the HW from the LEO that each follower last reported, which a paused follower cannot update.
+    let shows_reported = parts.hw && parts.leo && is_paused && is_in_isr;
+    if let Some(offset) = replica
+        .reported_leo
+        .filter(|leo| shows_reported && *leo < replica.leo)
     {
-        labels.push(
-            Tone::Info
-                .label(say!(text, ClusterReportedLeo, offset = leo))
-                .term("leo"),
-        );
+        let words = say!(text, ClusterReportedLeo, offset);
+        labels.push(Tone::Quiet.label(words).term("leo"));
     }
     labels
 }
@@ -303,13 +294,6 @@ fn ack_rules(text: &Text, snapshot: &ClusterSnapshot) -> impl Iterator<Item = La
     let waits = (!brokers.is_empty())
         .then(|| Tone::Warning.label(say!(text, ClusterAckWaits, brokers = brokers)));
     needs.into_iter().chain(waits)
-}
-
-fn leader(text: &Text, leader: Option<BrokerId>) -> String {
-    match leader {
-        Some(id) => say!(text, ClusterLeaderIs, broker = id),
-        None => say!(text, ClusterNoLeader),
-    }
 }
 
 fn nodes(text: &Text, nodes: &[Node]) -> String {

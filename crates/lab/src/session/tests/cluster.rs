@@ -1,14 +1,19 @@
 //! The cluster view against the engine.
 
-use highwater_core::kafka::event::EventKind;
+use std::ops::Range;
+
+use highwater_core::check::random;
+use highwater_core::kafka::cause::{Quantity, Rule, Value};
+use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::parse;
 use highwater_core::sim::{Instant, Run, run, verdict};
 use highwater_diagram::cluster::{
-    Branch, COLUMNS, CellState, ClusterSnapshot, FlightState, LinkState, Parts, SendState, labels,
+    Branch, COLUMNS, ClusterSnapshot, FlightState, LinkState, Parts, SendState, TimerKind, labels,
     tree,
 };
+use highwater_diagram::marks::RecordMark;
 use highwater_i18n::Text;
 
 use crate::session::library;
@@ -75,28 +80,24 @@ fn checked(run: &Run, instant: Instant) -> ClusterSnapshot {
             [broker.log.lso(), broker.hw(), broker.leo()].map(|offset| offset.min(broker.leo())),
             "{place}"
         );
-        let count = |state| {
-            replica
-                .cells
-                .iter()
-                .filter(|cell| cell.state == state)
-                .map(|cell| cell.count())
-                .sum::<u64>()
-        };
-        assert_eq!(
-            count(CellState::Committed),
-            broker.hw().min(broker.leo()).since(broker.log.log_start()),
-            "{place}"
-        );
-        assert_eq!(
-            count(CellState::Uncommitted),
-            broker.leo().since(broker.hw()),
-            "{place}"
-        );
+        for cell in &replica.cells {
+            let Range { start, end } = cell.offsets;
+            let is_held = start >= broker.log.log_start() && end <= broker.leo();
+            let is_right = match cell.mark {
+                None | Some(RecordMark::Dropped | RecordMark::Expired) => !is_held,
+                Some(RecordMark::Committed) => is_held && end <= broker.hw(),
+                Some(RecordMark::Unaware | RecordMark::Uncommitted) => {
+                    is_held && start >= broker.hw()
+                }
+                Some(RecordMark::Offline) => is_held && !broker.is_up(),
+                Some(_) => is_held,
+            };
+            assert!(is_right, "{cell:?} in {place}");
+        }
         for (cell, above) in replica.cells.iter().zip(&snapshot.brokers[0].cells) {
             assert_eq!(cell.offsets, above.offsets, "{place}");
-            if let (Some(record), CellState::Committed | CellState::Uncommitted) =
-                (cell.record(), cell.state)
+            if let Some(record) = cell.record()
+                && (replica.log_start..replica.leo).contains(&cell.offsets.start)
             {
                 assert!(
                     broker
@@ -202,19 +203,13 @@ fn messages_show_what_they_carry_and_idle_connections_what_they_are_for() {
             .map(|flight| labels::flight(&Text::english(), flight, Parts::ALL).text)
             .collect()
     };
-    let flows = |ms| -> Vec<_> {
-        let flows = labels::flows(&Text::english(), &at(ms), Parts::ALL).into_iter();
-        flows.map(|flow| (flow.text, flow.to)).collect()
-    };
-    let broker = |id| Node::Broker(BrokerId(id));
-    let idle = [
-        ("replicate", broker(2)),
-        ("replicate", broker(3)),
-        ("write", broker(1)),
-        ("read", Node::Consumer),
-    ];
-    assert_eq!(flows(99), idle.map(|(text, to)| (text.to_owned(), to)));
-    assert_eq!(flows(100), []);
+    let links = at(99).links.into_iter();
+    let links = Vec::from_iter(links.map(|link| (labels::link(&Text::english(), &link), link.to)));
+    let leader = Node::Broker(BrokerId(1));
+    assert_eq!(
+        links,
+        ["fetch", "fetch", "write", "read"].map(|name| (name.to_owned(), leader))
+    );
     assert_eq!(flights(100), ["m1"]);
     assert_eq!(flights(101), ["m1, HW 0", "m1, HW 0"]);
     assert_eq!(status(&at(101), Node::Consumer), ["m1 not visible yet"]);
@@ -249,25 +244,159 @@ fn a_truncated_record_stays_visible_as_removed() {
     );
     let end = checked(&run, run.end());
     let cell = &end.brokers[0].cells[0];
-    assert_eq!((cell.record(), cell.state), (Some(1), CellState::Removed));
-    assert_eq!(end.brokers[1].cells[0].state, CellState::Empty);
+    assert_eq!(
+        (cell.record(), cell.mark),
+        (Some(1), Some(RecordMark::Dropped))
+    );
+    assert_eq!(end.brokers[1].cells[0].mark, None);
     assert_eq!(status(&end, Node::Producer), ["m1 acked, not on leader"]);
 }
 
 #[test]
-fn a_crashed_broker_is_undetected_until_it_is_fenced() {
+fn a_crash_shows_the_timer_then_the_decision_then_the_new_leader() {
     for version in ["4.1", "2.8"] {
         let run = simulate(&format!(
-            "set version={version}\nat 0ms kill 1\nat 60s check"
+            "set version={version}\nat 100ms kill 1\nat 60s check"
         ));
-        let state = |at| status(&checked(&run, at), Node::Broker(BrokerId(1))).remove(0);
-        let soon = Instant {
-            at: Millis(100),
-            position: 0,
-        };
-        assert_eq!(state(soon), "down, not detected yet", "{version}");
-        assert_eq!(state(run.end()), "down", "{version}");
+        let mut stages = Vec::from_iter(
+            run.events
+                .iter()
+                .filter(|event| !event.idle && event.at.0 > 0)
+                .map(|event| {
+                    let snapshot = ClusterSnapshot::new(&run, run.after(event.id), COLUMNS);
+                    let roles = labels::roles(
+                        &Text::english(),
+                        &snapshot,
+                        Node::Broker(BrokerId(2)),
+                        Parts::ALL,
+                    );
+                    let timer = snapshot.timer_on(Node::Controller, Parts::ALL);
+                    (
+                        timer.map(|timer| timer.broker.0),
+                        status(&snapshot, Node::Controller).remove(0),
+                        roles[0].text.clone(),
+                    )
+                }),
+        );
+        stages.dedup();
+        let elected = "elected broker 2 from the ISR";
+        let expected = [
+            (Some(1), "leader 1", "follower"),
+            (None, elected, "elected"),
+            (None, elected, "leader"),
+        ];
+        let expected =
+            expected.map(|(timer, decision, role)| (timer, decision.to_owned(), role.to_owned()));
+        assert!(stages.ends_with(&expected), "{version}: {stages:?}");
     }
+}
+
+/// The brokers whose timeout `event` acts on.
+fn expired(event: &Event) -> Vec<(TimerKind, BrokerId)> {
+    match (&event.kind, event.cause.rule) {
+        (EventKind::BrokerFenced { broker, .. }, Rule::SessionExpired) => {
+            vec![(TimerKind::Session, *broker)]
+        }
+        (EventKind::IsrProposed { members, .. }, Rule::IsrShrink) => {
+            Vec::from_iter(members.iter().map(|id| (TimerKind::Lag, id)))
+        }
+        _ => Vec::new(),
+    }
+}
+
+#[test]
+fn timers_agree_with_what_the_controller_and_the_leader_then_do() {
+    let built_in = library::entries().map(|entry| simulate(entry.text));
+    let random = (0..40).map(|seed| run(&random::scenario(seed)));
+    let (mut shown, mut acted_on) = (0, 0);
+    for run in built_in.chain(random).filter(|run| !run.cut_off) {
+        let settings = &run.scenario.settings;
+        let is_sample = |event: &&Event| {
+            matches!(event.kind, EventKind::Step { .. }) || !expired(event).is_empty()
+        };
+        let samples = Vec::from_iter(run.events.iter().filter(is_sample));
+        for event in samples.iter().rev().take(12).filter(|event| event.at.0 > 0) {
+            let snapshot =
+                ClusterSnapshot::new(&run, Instant::end_of(event.at.since(Millis(1))), COLUMNS);
+            let place = format!(
+                "{} at {}: {:?}",
+                run.scenario.title, event.at, snapshot.timers
+            );
+            for timer in &snapshot.timers {
+                shown += 1;
+                let mut before_deadline = samples
+                    .iter()
+                    .filter(|later| (event.at..=timer.deadline).contains(&later.at));
+                let is_early = |later: &&Event| {
+                    let is_deposed = matches!(later.kind, EventKind::IsrProposed { leader, .. } if Some(leader) != snapshot.partition.leader);
+                    !is_deposed && expired(later).contains(&(timer.kind, timer.broker))
+                };
+                assert!(!before_deadline.any(is_early), "{place}");
+                let overdue = snapshot.at.since(timer.deadline);
+                assert!(
+                    timer.kind == TimerKind::Lag || overdue <= settings.session_check_period(),
+                    "{place}"
+                );
+            }
+            let deadline = |quantity, limit| match event.cause.value(quantity) {
+                Some(Value::Millis(Some(since))) => Some(since.plus(limit)),
+                _ => None,
+            };
+            for (kind, broker) in expired(event) {
+                let expected = match event.kind {
+                    EventKind::IsrProposed { leader, .. } => {
+                        let is_timed = snapshot.partition.leader == Some(leader)
+                            && settings.rules.replica_lag_max_messages.is_none();
+                        deadline(
+                            Quantity::LastCaughtUp {
+                                leader,
+                                follower: broker,
+                            },
+                            settings.replica_lag_time_max,
+                        )
+                        .filter(|_| is_timed)
+                    }
+                    _ => deadline(Quantity::LastContact(broker), settings.session_timeout)
+                        .filter(|_| snapshot.controller_up),
+                };
+                if expected.is_some() && snapshot.replica(Node::Broker(broker)).is_some() {
+                    acted_on += 1;
+                    let timer = snapshot
+                        .timers
+                        .iter()
+                        .find(|timer| (timer.kind, timer.broker) == (kind, broker));
+                    assert_eq!(timer.map(|timer| timer.deadline), expected, "{place}");
+                }
+            }
+        }
+    }
+    assert!(shown > 50 && acted_on > 20, "{shown} {acted_on}");
+}
+
+#[test]
+fn a_healthy_cluster_has_no_timer_and_no_spare_slots() {
+    let run = simulate("repeat 8 after 3s produce");
+    for event in run.events.iter().filter(|event| !event.idle) {
+        assert_eq!(checked(&run, run.after(event.id)).timers, []);
+    }
+    let end = checked(&run, run.end());
+    assert_eq!(names(&end, 0), "m1 m2 m3 m4 m5 m6 m7 m8");
+    assert_eq!(end.brokers[0].cells.len(), 9);
+}
+
+#[test]
+fn folds_end_where_an_epoch_does() {
+    let run = simulate("start leader=1 isr=1\n  broker 1 log=0:20,1:10,2:10 hw=40\nat 0ms check");
+    let start = checked(&run, Instant::default());
+    assert!(
+        names(&start, 0).starts_with("⋯e0 ⋯e1 ⋯e2"),
+        "{}",
+        names(&start, 0)
+    );
+    let failover = simulate("produce\nstop 1\nproduce");
+    let end = checked(&failover, failover.end());
+    assert_ne!(end.brokers[1].cells[0].epoch, end.brokers[1].cells[1].epoch);
+    assert!(!end.epochs_matter());
 }
 
 #[test]
@@ -307,7 +436,10 @@ fn a_read_committed_consumer_stops_at_the_lso_and_skips_aborted_records() {
     assert_eq!(status(&open, Node::Consumer), ["m1–m2 not visible yet"]);
     let end = checked(&run, run.end());
     assert_eq!(names(&end, 0), "m1 m2 A");
-    assert!(end.brokers[0].cells[0].aborted && !end.brokers[0].cells[1].aborted);
+    assert_eq!(
+        [0, 1].map(|column| end.brokers[0].cells[column].mark),
+        [RecordMark::Aborted, RecordMark::Committed].map(Some)
+    );
     assert_eq!(status(&end, Node::Consumer), ["read m2"]);
 }
 
@@ -346,7 +478,7 @@ fn the_hw_of_a_broker_that_lost_records_is_within_its_log() {
     assert_eq!((replica.hw, replica.leo), (Offset(1), Offset(1)));
     assert_eq!(
         labels::describe_log(&Text::english(), replica, Parts::NONE),
-        "in the log: m1; removed: m2"
+        "on a broker that is down: m1; dropped from the log: m2"
     );
 }
 
@@ -387,7 +519,7 @@ fn only_the_records_of_an_open_transaction_are_marked() {
         let cells = snapshot.brokers[0].cells.iter();
         Vec::from_iter(
             cells
-                .filter(|cell| cell.in_transaction)
+                .filter(|cell| cell.mark == Some(RecordMark::Undecided))
                 .filter_map(|cell| cell.record()),
         )
     };

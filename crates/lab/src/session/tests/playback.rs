@@ -171,14 +171,16 @@ fn the_step_buttons_move_by_scene_unless_one_is_opened() {
 }
 
 #[test]
-fn every_scene_plays_in_at_most_three_seconds_while_the_answer_waits() {
+fn the_routine_of_a_scene_takes_at_most_three_seconds_while_the_answer_waits() {
     for entry in library::entries() {
         let mut session = Session::new(entry.id);
         session.apply(Command::PlayPause);
         let mut frames = vec![0; session.result().scenes.all().len()];
         while session.playing() {
             assert_eq!(session.progress(), Progress::Playing, "{}", entry.id);
-            frames[session.result().scenes.index_at(session.playhead())] += 1;
+            if session.emphasized_time() == 0.0 {
+                frames[session.result().scenes.index_at(session.playhead())] += 1;
+            }
             session.apply(Command::Tick(20.0));
         }
         assert!(
@@ -188,6 +190,34 @@ fn every_scene_plays_in_at_most_three_seconds_while_the_answer_waits() {
         );
         assert_eq!(session.progress(), Progress::Finished, "{}", entry.id);
     }
+}
+
+#[test]
+fn hurried_playback_still_shows_the_timer_the_decision_and_the_new_leader() {
+    let mut session = loss();
+    session.apply(Command::OpenText(
+        "at 0ms produce\nat 1s kill 1\nat 20s produce".to_owned(),
+    ));
+    session.apply(Command::PlayPause);
+    session.hurry(100.0);
+    assert!(session.remaining_playback() < 101.0);
+    let (mut counting, mut deciding, mut after) = (0, 0, 0);
+    while session.playing() {
+        let snapshot = view(&session);
+        match snapshot.election {
+            None if snapshot.timers.is_empty() => {}
+            None => counting += 100,
+            Some(_) if snapshot.is_leader_pending() => deciding += 100,
+            Some(_) => after += 100,
+        }
+        assert!(session.shows_messages());
+        session.apply(Command::Tick(100.0));
+    }
+    assert!(
+        counting >= 2_000 && deciding >= 800 && after >= 800,
+        "{counting} {deciding} {after}"
+    );
+    assert!(!session.shows_messages());
 }
 
 #[test]

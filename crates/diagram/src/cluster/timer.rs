@@ -1,0 +1,90 @@
+//! The timeouts that are running against a broker.
+
+use highwater_core::kafka::broker::Process;
+use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::message::Node;
+use highwater_core::kafka::settings::FetchMode;
+use highwater_core::sim::Simulation;
+
+use super::snapshot::Replica;
+
+/// The limit that a [`Timer`] counts down to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TimerKind {
+    /// The session timeout, after which the controller fences the broker.
+    Session,
+    /// `replica.lag.time.max.ms`, after which the leader removes the follower from the ISR.
+    Lag,
+}
+
+/// A running timeout. Kafka checks it periodically, so the effect comes a little after the deadline.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Timer {
+    /// The limit that applies.
+    pub kind: TimerKind,
+    /// The broker that is running out of time.
+    pub broker: BrokerId,
+    /// The time at which the limit is reached.
+    pub deadline: Millis,
+    limit: Millis,
+}
+
+impl Timer {
+    /// The part of the limit that remains at `now`, from 0 to 1.
+    pub fn fraction_left(self, now: Millis) -> f64 {
+        (self.deadline.since(now).0 as f64 / self.limit.0.max(1) as f64).min(1.0)
+    }
+}
+
+/// The timers of a broker that has a fault, or that has used up half of a limit. A healthy broker resets them constantly.
+pub(super) fn running(simulation: &Simulation, replica: &Replica, now: Millis) -> Vec<Timer> {
+    let (cluster, network) = (&simulation.cluster, &simulation.network);
+    let (settings, node) = (&cluster.settings, Node::Broker(replica.id));
+    let is_silent_to = |other: Node| {
+        !replica.is_up()
+            || replica.frozen
+            || replica.blackholed
+            || network.is_cut(node, other)
+            || network.is_held(node, other)
+    };
+    let timer = |kind, since: Millis, limit: Millis, has_fault: bool| {
+        (has_fault || now.since(since).0 >= limit.0 / 2).then_some(Timer {
+            kind,
+            broker: replica.id,
+            deadline: since.plus(limit),
+            limit,
+        })
+    };
+    let session = || {
+        let registration = cluster.controller.brokers.get(&replica.id)?;
+        let is_running = cluster.controller.running && !registration.fenced;
+        let has_fault = replica.process == Process::Registering || is_silent_to(Node::Controller);
+        let since = is_running.then_some(registration.last_contact)?;
+        timer(
+            TimerKind::Session,
+            since,
+            settings.session_timeout,
+            has_fault,
+        )
+    };
+    let lag = || {
+        let broker = cluster.broker(cluster.controller.partition.leader?)?;
+        let leader = broker.leader()?;
+        let follower = leader.followers.get(&replica.id)?;
+        let is_exempt = settings.rules.idle_follower_stays && follower.leo == Some(broker.leo());
+        // A limit on the number of records can remove the follower at any time.
+        let is_running = leader.committed_isr.contains(replica.id)
+            && !is_exempt
+            && settings.rules.replica_lag_max_messages.is_none();
+        let is_paused = replica.paused && settings.fetch_mode != FetchMode::Manual;
+        let has_fault = is_paused || replica.slow || is_silent_to(Node::Broker(broker.id));
+        let since = follower.last_caught_up.filter(|_| is_running)?;
+        timer(
+            TimerKind::Lag,
+            since,
+            settings.replica_lag_time_max,
+            has_fault,
+        )
+    };
+    session().into_iter().chain(lag()).collect()
+}

@@ -1,0 +1,31 @@
+//! A timeout that runs down during playback.
+
+use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::message::Node;
+use highwater_diagram::cluster::labels;
+use leptos::prelude::*;
+
+use super::board::Board;
+use crate::i18n::use_text;
+use crate::store::use_lab;
+
+/// The timer on a node, if one is running.
+#[component]
+pub fn Countdown(board: Board, node: Node) -> impl IntoView {
+    let (lab, text) = (use_lab(), use_text());
+    let timer = board.select(move |snapshot, parts| snapshot.timer_on(node, parts));
+    let now = move || {
+        let at = lab.playhead.get().at;
+        at.plus(Millis(
+            lab.motion().map_or(0.0, |motion| motion.lead(at)) as u64
+        ))
+    };
+    move || {
+        let timer = timer.get()?;
+        Some(view! {
+            <span class="cl-timer" role="timer" style=move || format!("--left:{:.3}", timer.fraction_left(now()))>
+                {move || labels::timer(text, timer, node, now()).text}
+            </span>
+        })
+    }
+}
