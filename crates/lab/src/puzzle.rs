@@ -99,9 +99,9 @@ mod tests {
             let (state, answer) = (puzzle.judge(&run), run.answer());
             let message = puzzle.message(&text, &state);
             let m2 = &run.verdict.records[1];
-            let is_lost = run.verdict.lost().any(|record| record.record == 2);
+            let is_lost = answer.data.lost().contains(&2);
             let is_stopped = answer.writes.endless || answer.reads.endless;
-            let is_harmless = run.verdict.lost().next().is_none() && !is_stopped;
+            let is_harmless = answer.data.lost().is_empty() && !is_stopped;
             let place = format!("{values:?}: {message}");
             assert_eq!(
                 state == PuzzleState::Solved,

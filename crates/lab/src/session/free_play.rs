@@ -72,7 +72,7 @@ impl Session {
     fn action_time(&self, is_send: bool) -> Millis {
         // Only a send may be added at 0 ms. A fault at 0 ms would happen before the first fetches, which tell the
         // leader that its followers are in sync.
-        if is_send && self.scenario.steps.is_empty() && self.playhead.at == Millis(0) {
+        if is_send && self.scenario.steps.is_empty() {
             return Millis(0);
         }
         // During playback the action waits for the current scene, so it cannot undo an ack that the user has seen.
