@@ -24,7 +24,3 @@ pub mod timelines;
 pub mod toggles;
 pub mod verdict;
 pub mod what_if;
-
-/// The parts that diagrams leave out, as in a widget's `hide` attribute. Provide it as context.
-#[derive(Clone, Default)]
-pub struct Hidden(pub Vec<String>);

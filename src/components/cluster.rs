@@ -14,7 +14,8 @@ mod zone;
 
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Parts, Row, labels};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Row, labels};
+use highwater_diagram::part::{FigurePart, Parts};
 use highwater_i18n::{Text, say};
 use highwater_lab::controls::Controls;
 use highwater_lab::session::Session;
@@ -100,7 +101,7 @@ pub fn ClusterView(
                 <Show when=move || !parts.get().tree fallback=move || view! { <Tree board=a /> }><Nodes board=a is_b=false /></Show>
                 <Show when=move || compared.get()><Nodes board=b is_b=true /></Show>
             </div>
-            <Show when=move || parts.get().legend><Legend entries /></Show>
+            <Show when=move || parts.get().has(FigurePart::Legend)><Legend entries /></Show>
         </div>
     }
 }
@@ -138,7 +139,7 @@ fn Nodes(board: Board, is_b: bool) -> impl IntoView {
         Row::Node(node) => view! { <Card board node /> }.into_any(),
         Row::Zone(index) => view! { <ZoneBox board index /> }.into_any(),
     };
-    let wired = move || board.parts.get().messages;
+    let wired = move || board.parts.get().has(FigurePart::Messages);
     view! {
         <div class="cl-board" role="group" aria-label=move || lab.run_b.read().is_some().then_some(letter)>
             {heading}

@@ -11,6 +11,7 @@ mod table;
 
 use std::sync::Arc;
 
+use highwater_diagram::part::Parts;
 use highwater_diagram::steps::KEY;
 use highwater_diagram::timeline::Timeline;
 use highwater_diagram::view::{Panel, Style};
@@ -43,9 +44,9 @@ pub fn use_models() -> Models {
 /// If CSS limits the height of `.timelines`, the rows scroll under their headings and follow the playhead.
 #[component]
 pub fn Timelines(
-    /// Which timelines to show, in the order of `Panel::ALL`.
-    #[prop(into, default = Signal::stored([true; 3]))]
-    panels: Signal<[bool; 3]>,
+    /// The timelines to show.
+    #[prop(into, default = Signal::stored(Parts::ALL))]
+    panels: Signal<Parts>,
     /// Flattens the charts, and folds the scenes that do not fit.
     #[prop(optional, into)]
     compact: Signal<bool>,
@@ -78,11 +79,11 @@ pub fn Timelines(
 }
 
 #[component]
-fn StepsKey(panels: Signal<[bool; 3]>) -> impl IntoView {
+fn StepsKey(panels: Signal<Parts>) -> impl IntoView {
     let text = use_text();
     let entries = KEY.map(|(line, fill, name)| view! { <li><i class=row::cell_class(line, fill) />{text.fill(name, &[])}</li> });
     view! {
-        <ul class="tl-key" class:tl-no-brokers=move || !panels.get()[Panel::Lag.place()]>
+        <ul class="tl-key" class:tl-no-brokers=move || !panels.get().has(Panel::Lag)>
             {entries}
             <li>{say!(text, TimelineNotToScale)}</li>
         </ul>

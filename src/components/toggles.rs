@@ -13,9 +13,9 @@ use crate::store::use_lab;
 /// The toggles of run A or run B.
 #[component]
 pub fn Toggles(
-    /// The names of the settings to show. All four by default.
+    /// The settings to show. All four by default.
     #[prop(optional)]
-    which: Option<Vec<&'static str>>,
+    which: Option<Vec<Toggle>>,
     /// Controls run B instead of run A.
     #[prop(optional)]
     b: bool,
@@ -23,13 +23,7 @@ pub fn Toggles(
     #[prop(optional)]
     in_full: bool,
 ) -> impl IntoView {
-    let is_shown = |toggle: &Toggle| {
-        which.as_ref().is_none_or(|names| {
-            names
-                .iter()
-                .any(|name| Toggle::from_name(name) == Some(*toggle))
-        })
-    };
+    let is_shown = |toggle: &Toggle| which.as_ref().is_none_or(|which| which.contains(toggle));
     let controls = Toggle::ALL
         .into_iter()
         .filter(is_shown)

@@ -4,6 +4,7 @@ mod errors;
 mod state;
 mod table;
 
+use highwater_diagram::part::{FigurePart, PartView};
 use highwater_i18n::say;
 use highwater_i18n::warnings::Severity;
 use highwater_lab::export::main_settings;
@@ -12,7 +13,6 @@ use highwater_lab::question;
 use highwater_lab::session::{Session, naming, query};
 use leptos::prelude::*;
 
-use crate::components::Hidden;
 use crate::components::cluster::ClusterView;
 use crate::components::messages::Diagrams;
 use crate::components::playback::Playback;
@@ -42,10 +42,10 @@ pub fn EmbedPage(
     widget.connect();
     let language = use_language();
     let options = widget.options.get_value();
-    provide_context(Hidden(options.hide.clone()));
+    provide_context(options.figure.parts);
     let is_table = widget.outcomes.read_value().is_some();
     let title = Memo::new(
-        move |_| match widget.options.read_value().heading.as_str() {
+        move |_| match widget.options.read_value().figure.heading.as_str() {
             "" => widget
                 .lab
                 .peek(|session| naming::name(language.text(), session)),
@@ -60,7 +60,7 @@ pub fn EmbedPage(
         } else {
             view! { <Content widget /> }.into_any()
         };
-        let caption = widget.options.read_value().caption.clone();
+        let caption = widget.options.read_value().figure.caption.clone();
         let lines = caption_lines(&caption)
             .into_iter()
             .map(|line| view! { <p>{line}</p> });
@@ -93,24 +93,23 @@ pub fn EmbedPage(
 
 #[component]
 fn Content(widget: Widget) -> impl IntoView {
-    let (lab, text, options) = (widget.lab, use_text(), widget.options.get_value());
+    let (lab, text, figure) = (widget.lab, use_text(), widget.options.get_value().figure);
     let compact = Signal::derive(move || !widget.expanded.get());
     let at_question = lab.select(|session| session.until() == Some(session.playhead()));
     let note = Signal::derive(move || at_question.get().then(|| say!(text, LessonWaiting)));
     let has_few_records = move || lab.run.read().verdict.records.len() <= MAX_LISTED_RECORDS;
-    let parts =
-        lab.select(move |session| query::cluster_parts(session, &options.hide, options.tree));
+    let parts = lab.select(move |session| query::cluster_parts(session, figure.parts));
     let asking = lab.select(|session| session.question().is_some());
     view! {
         {move || asking.get().then(Settings)}
         <Prediction widget />
-        {(!options.controls.is_empty()).then(|| view! { <Toggles which=options.controls attr:hidden=asking /> })}
+        {(!figure.controls.is_empty()).then(|| view! { <Toggles which=figure.controls attr:hidden=asking /> })}
         <RunWarnings only=Severity::Warning />
-        {options.answer.then(|| view! { <Verdict /><PreventedBy /> })}
+        {figure.answer.then(|| view! { <Verdict /><PreventedBy /> })}
         <div class="widget-diagrams" class:widget-pair=move || lab.run_b.read().is_some()>
-            {options.cluster.then(|| view! { <ClusterView parts /> })}
-            {options.messages.then(|| view! { <Diagrams /> })}
-            {(options.show.contains(&true) && !options.messages).then(|| view! { <Timelines panels=options.show compact has_switch=widget.expanded /> })}
+            {figure.parts.has(FigurePart::Cluster).then(|| view! { <ClusterView parts /> })}
+            {figure.parts.has(FigurePart::Requests).then(|| view! { <Diagrams /> })}
+            {figure.parts.has_any(&[PartView::Timelines]).then(|| view! { <Timelines panels=figure.parts compact has_switch=widget.expanded /> })}
         </div>
         <Playback note />
         <Show when=move || widget.expanded.get() && !asking.get()>
@@ -119,7 +118,7 @@ fn Content(widget: Widget) -> impl IntoView {
                 <RecordsTable />
             </details>
         </Show>
-        <details class="widget-details widget-notes" hidden=move || !options.answer && compact.get()>
+        <details class="widget-details widget-notes" hidden=move || !figure.answer && compact.get()>
             <summary>{say!(text, WidgetNotes)}</summary>
             <RunWarnings only=Severity::Note />
         </details>

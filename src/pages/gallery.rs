@@ -24,8 +24,8 @@ pub fn Actions(
     /// The query of the figure's `embed.html`.
     query: String,
 ) -> impl IntoView {
-    let options = widget::read(&query);
-    let has_toggles = options.rows.is_empty() && !options.controls.is_empty();
+    let figure = widget::read(&query).figure;
+    let has_toggles = figure.rows.is_empty() && !figure.controls.is_empty();
     let (text, query) = (use_text(), StoredValue::new(query));
     let site = StoredValue::new(
         cfg!(target_arch = "wasm32")

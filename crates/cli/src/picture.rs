@@ -69,11 +69,12 @@ impl Args {
             .view
             .language
             .and_then(|tag| Locale::of_tag(&tag));
+        widget.figure.theme = self.theme.unwrap_or(widget.figure.theme);
         let options = ExportOptions {
+            figure: widget.figure,
             width: self.width,
-            theme: self.theme.or(Theme::of(widget.theme)).unwrap_or_default(),
             page: link.split_once('?').map_or("", |(page, _)| page),
-            ..ExportOptions::of_widget(&widget, outcomes.as_ref())
+            outcomes: outcomes.as_ref(),
         };
         Ok(Export::of(
             &session,

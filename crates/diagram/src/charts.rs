@@ -48,7 +48,7 @@ impl Charts {
         let side = |source: &Source<'_>| {
             let panels = Panel::ALL
                 .into_iter()
-                .filter(|panel| options.panels[panel.place()]);
+                .filter(|panel| options.panels.has(*panel));
             RunCharts {
                 name: source.name.clone(),
                 incidents: incidents(source, range, text),

@@ -22,6 +22,7 @@ use highwater_core::sim::{Impact, Instant, Verdict};
 use highwater_i18n::{Key, Text, say};
 use highwater_summary::scenes::Scenes;
 
+use crate::part::{FigurePart, Parts};
 use crate::steps::labels::of_broker;
 use crate::steps::{Fill, Label, Line, Tone};
 use crate::view::Source;
@@ -56,13 +57,12 @@ pub struct StoryFormat {
 }
 
 impl StoryFormat {
-    /// The format without the marks that `names` lists. The offsets take the place of a hidden lateness.
-    pub fn without(names: &[String]) -> StoryFormat {
-        let shows = |mark: &str| names.iter().all(|name| name != mark);
+    /// The format with the marks among `parts`. The offsets take the place of a hidden lateness.
+    pub fn of(parts: Parts) -> StoryFormat {
         StoryFormat {
-            lateness: shows("lateness"),
-            offsets: !shows("lateness") && shows("offsets"),
-            causes: shows("causes"),
+            lateness: parts.has(FigurePart::Lateness),
+            offsets: !parts.has(FigurePart::Lateness) && parts.has(FigurePart::Offsets),
+            causes: parts.has(FigurePart::Causes),
         }
     }
 }

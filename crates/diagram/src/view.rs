@@ -5,10 +5,11 @@ use highwater_core::kafka::map::Set;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Run;
 
-use highwater_i18n::{Text, say};
+use highwater_i18n::Text;
 use highwater_summary::RunIndex;
 use highwater_summary::scenes::has_traffic;
 
+use crate::part::{FigurePart, Parts};
 use crate::timeline::{Lane, Timeline};
 
 /// One of the three timelines that a view can show.
@@ -39,20 +40,7 @@ impl Panel {
 
     /// The timeline's title.
     pub fn title(self, text: &Text) -> String {
-        match self {
-            Panel::Acks => say!(text, PanelAcks),
-            Panel::Lag => say!(text, PanelLag),
-            Panel::Visibility => say!(text, PanelVisibility),
-        }
-    }
-
-    /// The timeline's index in [`Panel::ALL`].
-    pub fn place(self) -> usize {
-        match self {
-            Panel::Acks => 0,
-            Panel::Lag => 1,
-            Panel::Visibility => 2,
-        }
+        FigurePart::from(self).label(text)
     }
 }
 
@@ -69,30 +57,21 @@ pub struct Source<'a> {
 }
 
 /// The part of the timelines to show.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Options {
-    /// Whether each timeline is shown, in the order of [`Panel::ALL`].
-    pub panels: [bool; 3],
+    /// The timelines to show.
+    pub panels: Parts,
     /// The time range to show (inclusive), or `None` for the whole run.
     pub range: Option<(Millis, Millis)>,
     /// The idle periods that the user has expanded, each identified by a time within it.
     pub unfolded: Set<Millis>,
 }
 
-impl Default for Options {
-    fn default() -> Options {
-        Options {
-            panels: [true; 3],
-            range: None,
-            unfolded: Set::new(),
-        }
-    }
-}
-
 /// How the timelines are drawn.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Style {
     /// A table with a row for each scene.
+    #[default]
     Story,
     /// A table with a row for each time at which something changes.
     Steps,

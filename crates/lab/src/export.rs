@@ -12,6 +12,8 @@ mod table;
 use highwater_core::scenario::{Scenario, print};
 use highwater_diagram::figure::{Figure, TextStyle};
 use highwater_diagram::file::File;
+use highwater_diagram::part::{FigurePart, Parts};
+use highwater_diagram::view::Panel;
 use highwater_i18n::{Text, say};
 
 pub use self::options::{ExportOptions, WIDTH, WIDTH_OF_TWO, WIDTHS};
@@ -42,33 +44,36 @@ impl Export {
         let mut session = session.clone();
         // Draw timelines instead of the Messages view if a timeline is hidden or a question is unanswered. An embedded
         // widget does the same.
-        session.messages &= !options.hidden.contains(&true) && session.question().is_none();
+        let parts = options.figure.parts;
+        let has_all_timelines = Panel::ALL.into_iter().all(|panel| parts.has(panel));
+        session.messages &=
+            (has_all_timelines || parts.has(FigurePart::Requests)) && session.question().is_none();
         let width = options.width_for(session.compared().is_some());
-        let name = match options.heading {
+        let name = match options.figure.heading.as_str() {
             "" => naming::name(text, &session),
             heading => heading.to_owned(),
         };
         let (drawing, settings, title, mut about, alt);
         if let Some(outcomes) = options.outcomes {
             let sentences;
-            (drawing, sentences) = table::figure(text, outcomes, options.hide, width);
+            (drawing, sentences) = table::figure(text, outcomes, parts, width);
             (title, about) = (name.clone(), sentences.join(" "));
             alt = alt::join(&with_colon(&name), sentences);
-            settings = settings_line(text, outcomes.scenarios(), options.hide);
+            settings = settings_line(text, outcomes.scenarios(), parts);
         } else {
             let legend;
             (drawing, legend) = figures::draw(&session, text, options, width);
-            (title, about) = describe(&session, text, &name, legend, options.without_answer);
+            (title, about) = describe(&session, text, &name, legend, options.figure.answer);
             alt = alt::of_run(text, &session, &title, options);
             let compared = session.compared().map(|b| &b.result.run.scenario);
             settings = settings_line(
                 text,
                 [&**session.scenario()].into_iter().chain(compared),
-                options.hide,
+                parts,
             );
         }
-        if !options.caption.is_empty() {
-            about = format!("{about} {}", options.caption);
+        if !options.figure.caption.is_empty() {
+            about = format!("{about} {}", options.figure.caption);
         }
         let link = format!(
             "{}{}",
@@ -83,7 +88,7 @@ impl Export {
             Figure::paragraph(TextStyle::NOTE, &settings.join("\u{a0}· "), width),
         ];
         let mut blocks = vec![Figure::column(0, heading), drawing];
-        let caption = widget::caption_lines(options.caption).into_iter();
+        let caption = widget::caption_lines(&options.figure.caption).into_iter();
         let caption = caption.map(|line| caption_line(&line, width));
         blocks.push(Figure::column(2, caption));
         let invitation = invitation(text, options.page);
@@ -94,7 +99,7 @@ impl Export {
             about: &about,
             link: &link,
             language: text.locale().tag(),
-            theme: options.theme,
+            theme: options.figure.theme,
         };
         Export {
             svg: file.svg(),
@@ -155,13 +160,13 @@ fn describe(
     text: &Text,
     name: &str,
     legend: String,
-    without_answer: bool,
+    has_answer: bool,
 ) -> (String, String) {
     if let Some(question) = session.question() {
         let question = question.wording(text);
         return (format!("{} {question}", with_colon(name)), question);
     }
-    if without_answer {
+    if !has_answer {
         return (name.to_owned(), legend);
     }
     let name = with_colon(name);
@@ -189,16 +194,15 @@ pub fn main_settings(text: &Text, scenario: &Scenario) -> Vec<String> {
     toggles.chain(others.map(str::to_owned)).collect()
 }
 
-/// The entries of [`main_settings`] that all the scenarios have. If `hide` names `settings`, only an older release.
+/// The entries of [`main_settings`] that all the scenarios have. If `parts` hides them, only an older release.
 pub fn settings_line<'a>(
     text: &Text,
     scenarios: impl Iterator<Item = &'a Scenario>,
-    hide: &[String],
+    parts: Parts,
 ) -> Vec<String> {
-    let is_hidden = hide.iter().any(|name| name == "settings");
-    let mut each = scenarios.map(|scenario| match is_hidden {
-        true => Vec::from_iter(naming::older_release(&scenario.settings)),
-        false => main_settings(text, scenario),
+    let mut each = scenarios.map(|scenario| match parts.has(FigurePart::Settings) {
+        true => main_settings(text, scenario),
+        false => Vec::from_iter(naming::older_release(&scenario.settings)),
     });
     let mut common = each.next().unwrap_or_default();
     for settings in each {

@@ -5,6 +5,7 @@ pub mod difference;
 pub mod error_span;
 pub mod explain;
 pub mod export;
+pub mod figure;
 pub mod inspector;
 pub mod link;
 pub mod message_fields;

@@ -3,10 +3,10 @@
 use highwater_core::kafka::event::{Event, EventKind, Loss};
 use highwater_core::kafka::ids::{MessageId, Millis};
 use highwater_core::sim::{MessageRecord, Run};
-use highwater_diagram::cluster::Parts;
 use highwater_diagram::cluster::labels::message::gist;
 use highwater_diagram::messages::Diagram;
 use highwater_diagram::messages::idle::loss;
+use highwater_diagram::part::Parts;
 use highwater_i18n::{Text, say};
 use highwater_summary::Prominence;
 

@@ -3,7 +3,6 @@
 mod code;
 mod form;
 pub mod kind;
-mod parts;
 mod platform;
 #[cfg(test)]
 mod tests;
@@ -63,7 +62,7 @@ impl Embed {
         Embed {
             site: site.to_owned(),
             query: link::write(&view),
-            title: match form.heading.trim() {
+            title: match form.figure.heading.trim() {
                 "" => naming::name(text, session),
                 heading => heading.to_owned(),
             },
@@ -149,11 +148,15 @@ impl Embed {
     /// Draws `session` as the widget will show it.
     pub fn picture(&self, session: &Session, text: &Text) -> Export {
         let (session, options, outcomes) = self.run(session);
-        let mut export = ExportOptions::of_widget(&options, outcomes.as_ref());
-        (export.page, export.width) = (&self.site, Some(self.picture_width() - 2 * MARGIN));
+        let mut export = ExportOptions {
+            figure: options.figure,
+            width: Some(self.picture_width() - 2 * MARGIN),
+            page: &self.site,
+            outcomes: outcomes.as_ref(),
+        };
         // A PNG cannot follow its reader, and would otherwise get the theme of the author's system.
-        if export.theme == Theme::Auto && !self.is_svg() {
-            export.theme = Theme::Light;
+        if export.figure.theme == Theme::Auto && !self.is_svg() {
+            export.figure.theme = Theme::Light;
         }
         Export::of(&session, text, &export)
     }
@@ -179,7 +182,8 @@ impl Embed {
         self.typed_height().or_else(|| {
             let measured = self.measured?;
             let [wide, narrow] = [0, 1].map(|column| {
-                let feedback = FEEDBACK_HEIGHTS[column] * u32::from(!self.form.question.is_empty());
+                let feedback =
+                    FEEDBACK_HEIGHTS[column] * u32::from(self.form.figure.question.is_some());
                 // The reader's font may wrap another line.
                 (measured[column] + feedback + 12).next_multiple_of(10)
             });
@@ -233,7 +237,7 @@ impl Embed {
     /// The URL that a published picture links to. The lab cannot show a table of several runs, so that opens alone.
     fn picture_target(&self) -> String {
         match self.form.kind {
-            Kind::Table => self.url_with(self.form.theme, Some("content".to_owned())),
+            Kind::Table => self.url_with(self.form.figure.theme.name(), Some("content".to_owned())),
             _ => self.page_url(),
         }
     }

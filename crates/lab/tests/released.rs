@@ -184,6 +184,11 @@ fn open_bd2b9009(name: &str) -> (Session, highwater_lab::link::widget::Options) 
     (session, options)
 }
 
+fn attribute(options: &highwater_lab::link::widget::Options, name: &str) -> String {
+    let mut attributes = options.figure.attributes().into_iter();
+    attributes.find(|(found, _)| *found == name).unwrap().1
+}
+
 #[test]
 fn links_of_bd2b9009_keep_their_outcome() {
     let (zones, _) = open_bd2b9009("zones and voters in a script");
@@ -205,19 +210,21 @@ fn links_of_bd2b9009_keep_their_outcome() {
     );
 
     let (tree, options) = open_bd2b9009("tree widget with hidden parts");
-    assert!(options.cluster && options.tree && !options.answer && options.controls.is_empty());
-    assert_eq!((options.hide.len(), tree.playhead().at.0), (6, 200));
+    assert!(options.figure.parts.tree && !options.figure.answer);
+    assert!(options.figure.controls.is_empty());
+    assert_eq!(attribute(&options, "show"), "cluster");
+    assert_eq!(attribute(&options, "hide").split(',').count(), 6);
+    assert_eq!(tree.playhead().at.0, 200);
 
     let (story, options) = open_bd2b9009("story widget with hidden parts and a heading");
     assert_eq!(story.result().answer().data.lost(), [2]);
-    assert_eq!(
-        (&*options.heading, options.show),
-        ("My title", [true, true, false])
-    );
-    assert_eq!(options.hide, ["lateness", "causes"]);
+    assert_eq!(options.figure.heading, "My title");
+    assert_eq!(attribute(&options, "show"), "acks,lag");
+    assert_eq!(attribute(&options, "hide"), "lateness,causes");
 
     let (_, options) = open_bd2b9009("requests widget");
-    assert!(options.messages && options.hide == ["consumer"]);
+    assert_eq!(attribute(&options, "show"), "messages");
+    assert_eq!(attribute(&options, "hide"), "consumer");
     assert_eq!(options.end.map(|end| end.0), Some(14));
 }
 

@@ -2,12 +2,13 @@
 //!
 //! Fields that end in `_html` hold rendered Markdown. Titles, headings and prompts may have `code` in backticks.
 
+use highwater_diagram::part::Parts;
 use highwater_i18n::{Text, say};
 use highwater_lab::question::Question;
 use serde::{Deserialize, Serialize};
 
 use crate::challenge::Rules;
-use crate::scene::Scene;
+use crate::scene::LessonClip;
 
 /// A page under `lessons/`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -110,7 +111,7 @@ pub struct Step {
     /// The label of the button that starts playback. `None` for a still picture, and for a question with the usual label.
     pub action: Option<String>,
     /// The part of a run that it plays.
-    pub scene: Scene,
+    pub scene: LessonClip,
     /// The settings of a single run that differ from the lab's, as a sentence.
     pub settings: Option<String>,
     /// The labels of its runs, if it shows two.
@@ -171,8 +172,8 @@ pub struct Challenge {
     pub rules: Rules,
     /// The wording of each goal.
     pub goals: Vec<String>,
-    /// The parts of the cluster view to show; empty for all.
-    pub parts: Vec<String>,
+    /// The parts of the cluster view to show.
+    pub parts: Parts,
     /// The reference solution, as a query string.
     pub solution: String,
     /// The page to read next.

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::Script;
 use highwater_core::sim::Instant;
-use highwater_diagram::cluster::Parts;
+use highwater_diagram::part::{FigurePart, Parts};
 use highwater_lab::session::widget::Window;
 use highwater_lab::session::{Command, Session};
 use serde::{Deserialize, Serialize};
@@ -46,9 +46,9 @@ impl From<Cue> for Instant {
     }
 }
 
-/// What a step plays, and how it is shown.
+/// The part of a run that a step plays, and its views.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Scene {
+pub struct LessonClip {
     /// One script, or two to compare.
     pub scripts: Vec<String>,
     /// Where the timelines begin, if they are the main view.
@@ -63,12 +63,10 @@ pub struct Scene {
     pub record: Option<u64>,
     /// The main view, then the folded ones.
     pub views: Vec<View>,
-    /// The timelines that the main view shows, in the order of `Panel::ALL`.
-    pub panels: [bool; 3],
-    /// The parts of the cluster view to show; empty for all.
-    pub parts: Vec<String>,
+    /// The parts of the cluster view, and the timelines of the main view.
+    pub parts: Parts,
     /// The parts that would give the answer away.
-    pub spoilers: Vec<String>,
+    pub spoilers: Vec<FigurePart>,
     /// Whether playback describes each event.
     pub narrate: bool,
     /// Whether it plays one request at a time, however long that takes.
@@ -79,7 +77,7 @@ pub struct Scene {
     pub group: bool,
 }
 
-impl Scene {
+impl LessonClip {
     /// Whether the main view is played. Timelines show a whole step at once.
     pub fn is_animated(&self) -> bool {
         self.views.first() == Some(&View::Cluster)
@@ -142,13 +140,4 @@ impl Scene {
         session.apply(Command::Seek(self.pause.into()));
         session
     }
-}
-
-/// The parts of the cluster view that are in `shown` but not in `hidden`. An empty `shown` means all.
-pub fn cluster_parts(shown: &[String], hidden: &[String]) -> Parts {
-    let parts = match shown {
-        [] => Parts::ALL,
-        names => Parts::from_names(names).unwrap_or_default(),
-    };
-    parts.without(hidden)
 }

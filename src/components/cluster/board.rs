@@ -2,7 +2,8 @@
 
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::{ClusterSnapshot, Parts, Replica, Row};
+use highwater_diagram::cluster::{ClusterSnapshot, Replica, Row};
+use highwater_diagram::part::Parts;
 use highwater_lab::controls::Controls;
 use leptos::prelude::*;
 

@@ -1,6 +1,7 @@
 //! A zone as a box around its brokers.
 
 use highwater_diagram::cluster::{Row, labels};
+use highwater_diagram::part::FigurePart;
 use highwater_i18n::say;
 use leptos::prelude::*;
 
@@ -19,7 +20,9 @@ pub fn ZoneBox(board: Board, index: usize) -> impl IntoView {
         say!(text, ClusterZone, name = name)
     });
     let voters = Memo::new(move |_| {
-        let zone = zone.get().filter(|_| board.parts.get().controller);
+        let zone = zone
+            .get()
+            .filter(|_| board.parts.get().has(FigurePart::Controller));
         zone.map(|zone| labels::zone_voters(text, &zone))
             .unwrap_or_default()
     });

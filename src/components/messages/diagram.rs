@@ -5,12 +5,12 @@ use std::sync::Arc;
 use highwater_diagram::clock::SegmentKind;
 use highwater_diagram::messages::idle::MessageIndex;
 use highwater_diagram::messages::{Diagram, Kind, Row};
+use highwater_diagram::part::Parts;
 use highwater_lab::session::{Command, query};
 use leptos::html::Div;
 use leptos::prelude::*;
 
 use crate::browser::observe::use_width;
-use crate::components::Hidden;
 use crate::components::timelines::{Models, scroll, use_models};
 use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
@@ -131,8 +131,8 @@ fn RunDiagram(
 
 fn use_diagram(is_b: bool, models: Models, width: Memo<u32>) -> Memo<Arc<Diagram>> {
     let (lab, text) = (use_lab(), use_text());
-    let Hidden(hide) = use_context().unwrap_or_default();
-    let layout = lab.select(move |session| query::message_layout(session, width.get(), &hide));
+    let parts = use_context::<Parts>().unwrap_or_default();
+    let layout = lab.select(move |session| query::message_layout(session, width.get(), parts));
     let clock = shared_memo(move || lab.with(|session| session.clock().clone()));
     shared_memo(move || {
         let (models, clock, layout) = (models.get(), clock.get(), layout.get());

@@ -1,5 +1,6 @@
 //! The kind of figure, and the few options that every author needs.
 
+use highwater_diagram::part::Parts;
 use highwater_i18n::say;
 use highwater_lab::session::{naming, query};
 use highwater_lab::snippet::{Kind, kind};
@@ -54,14 +55,14 @@ pub fn FigureOptions() -> impl IntoView {
     let name = Signal::derive(move || naming::name(share.text.get(), &share.session.read_value()));
     view! {
         <div class="share-fields" hidden=move || kind.get().is_lesson()>
-            <TextField label=say!(text, EmbedHeading) field=|form| &mut form.heading placeholder=name />
+            <TextField label=say!(text, EmbedHeading) field=|form| &mut form.figure.heading placeholder=name />
             {move || match kind.get() {
                 Kind::Cluster => Some(view! { <Moment /> }.into_any()),
                 Kind::Table => Some(view! { <Compared /> }.into_any()),
                 _ => None,
             }}
             <div hidden=move || kind.get() == Kind::Table>
-                <Switch label=say!(text, EmbedAnswer) field=|form| &mut form.answer />
+                <Switch label=say!(text, EmbedAnswer) field=|form| &mut form.figure.answer />
             </div>
         </div>
     }
@@ -80,10 +81,12 @@ fn Moment() -> impl IntoView {
     });
     let on_change =
         move |index: usize| share.form.write().playhead = Some(moments.read_value()[index]);
-    let can_be_tree = query::cluster_parts(&share.session.read_value(), &[], true).tree;
+    let mut parts = Parts::ALL;
+    parts.tree = true;
+    let can_be_tree = query::cluster_parts(&share.session.read_value(), parts).tree;
     view! {
         <Dropdown label=say!(text, EmbedMoment) options selected on_change />
-        {can_be_tree.then(|| view! { <Switch label=say!(text, EmbedTree) field=|form| &mut form.tree /> })}
+        {can_be_tree.then(|| view! { <Switch label=say!(text, EmbedTree) field=|form| &mut form.figure.parts.tree /> })}
     }
 }
 
@@ -91,7 +94,7 @@ fn Moment() -> impl IntoView {
 fn Compared() -> impl IntoView {
     let (share, text) = (use_share(), use_text());
     let mut tables = kind::tables(text, &share.session.read_value());
-    let own = share.form.read_untracked().rows.clone();
+    let own = share.form.read_untracked().figure.rows.clone();
     // A ready figure brings its own rows.
     if tables.iter().all(|(rows, _)| *rows != own) {
         tables.insert(0, (own, say!(text, KindTable)));
@@ -103,9 +106,9 @@ fn Compared() -> impl IntoView {
         tables
             .read_value()
             .iter()
-            .position(|rows| *rows == form.rows)
+            .position(|rows| *rows == form.figure.rows)
     });
     let on_change =
-        move |index: usize| share.form.write().rows = tables.read_value()[index].clone();
+        move |index: usize| share.form.write().figure.rows = tables.read_value()[index].clone();
     view! { <Dropdown label=say!(text, EmbedCompare) options selected on_change /> }
 }

@@ -1,8 +1,10 @@
 //! The options under "More".
 
+use highwater_diagram::part::{FigurePart, PartView};
+use highwater_diagram::style::Theme;
 use highwater_diagram::view::Style;
 use highwater_i18n::{Locale, say};
-use highwater_lab::link::widget::{Asks, QUESTIONS, THEMES};
+use highwater_lab::link::widget::Asks;
 use highwater_lab::question::default_prompt;
 use highwater_lab::snippet::Kind;
 use highwater_lab::toggle::Toggle;
@@ -22,14 +24,14 @@ pub fn MoreOptions() -> impl IntoView {
     ];
     view! {
         <div class="share-fields" hidden=move || form.read().kind.is_lesson()>
-            <TextField label=say!(text, EmbedCaption) field=|form| &mut form.caption />
+            <TextField label=say!(text, EmbedCaption) field=|form| &mut form.figure.caption />
         </div>
         <div class="share-fields" hidden=move || form.read().kind != Kind::Table>
-            <TextField label=say!(text, EmbedRows) field=|form| &mut form.rows />
-            <TextField label=say!(text, EmbedColumns) field=|form| &mut form.columns />
+            <TextField label=say!(text, EmbedRows) field=|form| &mut form.figure.rows />
+            <TextField label=say!(text, EmbedColumns) field=|form| &mut form.figure.columns />
         </div>
         <div class="share-fields" hidden=move || !form.read().has_diagram_options()><DiagramOptions /></div>
-        <Parts />
+        <OptionalParts />
         <div class="share-pair">
             <Dropdown
                 label=say!(text, Language)
@@ -40,8 +42,8 @@ pub fn MoreOptions() -> impl IntoView {
             <Dropdown
                 label=say!(text, Theme)
                 options=themes.into()
-                selected=Signal::derive(move || THEMES.iter().position(|theme| *theme == form.read().theme))
-                on_change=move |index: usize| form.write().theme = THEMES[index]
+                selected=Signal::derive(move || Some(form.read().figure.theme as usize))
+                on_change=move |index: usize| form.write().figure.theme = Theme::ALL[index]
             />
         </div>
         <TextField label=say!(text, EmbedHeightField) field=|form| &mut form.height placeholder=say!(text, EmbedHeightFits) />
@@ -55,17 +57,20 @@ pub fn MoreOptions() -> impl IntoView {
     }
 }
 
+/// A checkbox that shows or hides a part of the figure.
+fn part_checkbox(part: FigurePart) -> impl IntoView {
+    let form = use_share().form;
+    let checked = Signal::derive(move || form.read().figure.parts.has(part));
+    view! { <Checkbox label=part.label(use_text()) checked on_change=move |on| form.write().figure.set_part(part, on) /> }
+}
+
 #[component]
-fn Parts() -> impl IntoView {
+fn OptionalParts() -> impl IntoView {
     let (form, text) = (use_share().form, use_text());
-    let parts = Memo::new(move |_| form.read().parts(text));
-    let part = move |(name, label): (&'static str, String)| {
-        let checked = Signal::derive(move || !form.read().hide.iter().any(|hidden| hidden == name));
-        view! { <Checkbox label checked on_change=move |on| form.write().set_part(name, on) /> }
-    };
+    let parts = Memo::new(move |_| form.read().optional_parts());
     view! {
         <div class="share-fields" hidden=move || parts.read().is_empty()>
-            <fieldset><legend>{say!(text, EmbedParts)}</legend>{move || parts.get().into_iter().map(part).collect_view()}</fieldset>
+            <fieldset><legend>{say!(text, EmbedParts)}</legend>{move || parts.get().into_iter().map(part_checkbox).collect_view()}</fieldset>
         </div>
     }
 }
@@ -73,22 +78,16 @@ fn Parts() -> impl IntoView {
 #[component]
 fn DiagramOptions() -> impl IntoView {
     let (form, text) = (use_share().form, use_text());
-    let views = [
-        say!(text, PanelAcks),
-        say!(text, PanelLag),
-        say!(text, PanelVisibility),
-        say!(text, ClusterName),
-        say!(text, KindRequests),
-    ];
-    let views = views.into_iter().enumerate().map(|(index, label)| {
-        let checked = Signal::derive(move || form.read().views[index]);
-        view! { <Checkbox label checked on_change=move |on| form.write().set_view(index, on) /> }
+    let views = FigurePart::of(PartView::IN_SHOW).map(part_checkbox);
+    let toggles = Toggle::ALL.map(|toggle| {
+        let checked = Signal::derive(move || form.read().figure.controls.contains(&toggle));
+        let on_change = move |on: bool| {
+            let controls = &mut form.write().figure.controls;
+            controls.retain(|other| *other != toggle);
+            controls.extend(on.then_some(toggle));
+        };
+        view! { <Checkbox label=toggle.label(text) checked on_change /> }
     });
-    let toggles = Toggle::ALL.into_iter().enumerate().map(|(index, toggle)| {
-        let checked = Signal::derive(move || form.read().toggles[index]);
-        view! { <Checkbox label=toggle.label(text) checked on_change=move |on| form.write().toggles[index] = on /> }
-    });
-    const STYLES: [Style; 3] = [Style::Story, Style::Steps, Style::Charts];
     let styles = [
         say!(text, StoryName),
         say!(text, TimelineSteps),
@@ -97,19 +96,20 @@ fn DiagramOptions() -> impl IntoView {
     let mut questions = vec![say!(text, EmbedNoQuestion)];
     questions.extend(Asks::ALL.map(|asks| default_prompt(asks, text)));
     let question = Signal::derive(move || {
-        let place = QUESTIONS.iter().position(|q| *q == form.read().question);
-        Some(place.map_or(0, |place| place + 1))
+        let asked = form.read().figure.question.clone();
+        Some(asked.map_or(0, |(asks, _)| asks as usize + 1))
     });
     let ask = move |index: usize| {
-        form.write().question = index.checked_sub(1).map_or("", |place| QUESTIONS[place]);
+        let asks = index.checked_sub(1).map(|place| Asks::ALL[place]);
+        form.write().figure.question = asks.map(|asks| (asks, String::new()));
     };
     view! {
         <fieldset><legend>{say!(text, EmbedViews)}</legend>{views.collect_view()}</fieldset>
         <Dropdown
             label=say!(text, TimelineStyle)
             options=styles.into()
-            selected=Signal::derive(move || STYLES.iter().position(|style| *style == form.read().style))
-            on_change=move |index: usize| form.write().style = STYLES[index]
+            selected=Signal::derive(move || Some(form.read().style as usize))
+            on_change=move |index: usize| form.write().style = Style::ALL[index]
         />
         <fieldset><legend>{say!(text, EmbedToggles)}</legend>{toggles.collect_view()}</fieldset>
         <Dropdown label=say!(text, EmbedQuestion) options=questions selected=question on_change=ask />

@@ -7,6 +7,7 @@ mod row;
 
 use std::sync::Arc;
 
+use highwater_diagram::part::Parts;
 use highwater_diagram::story::Story;
 use highwater_diagram::view::{Options, Panel};
 use highwater_i18n::say;
@@ -16,7 +17,6 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::{Models, scroll};
-use crate::components::Hidden;
 use crate::i18n::use_text;
 use crate::store::{Lab, shared_memo, use_lab};
 use fit::Folding;
@@ -30,7 +30,7 @@ struct Board {
     models: Models,
     options: Memo<Options>,
     story: Memo<Arc<Story>>,
-    panels: Memo<[bool; 3]>,
+    panels: Memo<Parts>,
     /// The names that the brokers' cells repeat on a phone.
     log_names: Memo<Vec<String>>,
     /// The number of the scene at the playhead, unless the whole story is shown as finished.
@@ -44,10 +44,10 @@ struct Board {
 pub fn use_story(models: Models, options: Memo<Options>) -> Memo<Arc<Story>> {
     let (lab, text) = (use_lab(), use_text());
     let range = Memo::new(move |_| options.read().range);
-    let Hidden(hide) = use_context().unwrap_or_default();
+    let parts = use_context::<Parts>().unwrap_or_default();
     shared_memo(move || {
         let (models, _) = (models.get(), range.get());
-        Arc::new(lab.peek(|session| query::story_of(text, session, &models, &hide)))
+        Arc::new(lab.peek(|session| query::story_of(text, session, &models, parts)))
     })
 }
 
@@ -100,7 +100,7 @@ pub fn StoryView(
         }
     });
     let count = Memo::new(move |_| story.read().rows.len());
-    let shown = move |panel: Panel| board.panels.get()[panel.place()];
+    let shown = move |panel: Panel| board.panels.get().has(panel);
     let columns = move || {
         let count = if shown(Panel::Lag) {
             logs.read().len()

@@ -7,7 +7,6 @@ mod state;
 
 use highwater_i18n::say;
 use highwater_lessons::content::Challenge;
-use highwater_lessons::scene::cluster_parts;
 use leptos::context::Provider;
 use leptos::prelude::*;
 
@@ -36,7 +35,6 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
     } = challenge;
     let (heading, task) = sections.remove(0);
     let explanation = sections.pop().unwrap_or_default();
-    let parts = cluster_parts(&parts, &[]);
     let mut moves = AllowedMove::by_node(game, parts);
     let elsewhere = moves.remove(&None).map(|moves| {
         view! { <div class="lesson-buttons"><ActionButtons game moves /></div> }

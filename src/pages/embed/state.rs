@@ -60,7 +60,7 @@ impl Widget {
     /// Applies the page-level options and starts following the host page and the reader's answer.
     pub(super) fn connect(self) {
         let (lab, language, options) = (self.lab, use_language(), self.options.read_value());
-        set_theme(options.theme);
+        set_theme(options.figure.theme.name());
         root::set_attribute("data-fits", (options.height == Height::Auto).then_some(""));
         host::listen(move |requests| self.apply(requests, language));
         if options.autoplay && !root::prefers_reduced_motion() {

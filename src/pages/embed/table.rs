@@ -14,9 +14,9 @@ use crate::i18n::use_text;
 pub fn Table(widget: Widget) -> impl IntoView {
     let (text, outcomes) = (use_text(), widget.outcomes.read_value());
     let outcomes = outcomes.as_ref()?;
-    let hide = &widget.options.read_value().hide;
-    let table = outcomes.table(text, hide);
-    let settings = settings_line(text, outcomes.scenarios(), hide);
+    let parts = widget.options.read_value().figure.parts;
+    let table = outcomes.table(text, parts);
+    let settings = settings_line(text, outcomes.scenarios(), parts);
     let is_grid = table.is_grid;
     let shares: String = table
         .columns

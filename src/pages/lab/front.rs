@@ -1,6 +1,6 @@
 //! The front page: a puzzle with four toggles, its answer and its story.
 
-use highwater_diagram::cluster::Parts;
+use highwater_diagram::part::{FigurePart, Parts};
 use highwater_i18n::answer::Part;
 use highwater_i18n::{Locale, say};
 use highwater_lab::puzzle::{Puzzle, PuzzleState};
@@ -20,11 +20,7 @@ use crate::route::Route;
 use crate::store::use_lab;
 
 /// The puzzle needs neither log end offsets nor epochs.
-const CLUSTER_PARTS: Parts = Parts {
-    leo: false,
-    epochs: false,
-    ..Parts::ALL
-};
+const HIDDEN_PARTS: [FigurePart; 2] = [FigurePart::Leo, FigurePart::Epochs];
 
 #[component]
 pub fn FrontPage() -> impl IntoView {
@@ -59,7 +55,7 @@ pub fn FrontPage() -> impl IntoView {
             <PuzzleStatus has_watched />
             <div class="front-stage">
                 <div class="front-side">
-                    <Show when=move || is_watching.get() fallback=FrontAnswer><ClusterView parts=CLUSTER_PARTS /></Show>
+                    <Show when=move || is_watching.get() fallback=FrontAnswer><ClusterView parts=Parts::ALL.without(HIDDEN_PARTS) /></Show>
                 </div>
                 <Timelines has_switch=false />
                 <NextSteps />

@@ -15,7 +15,8 @@ thread_local! {
 fuzz_target!(|bytes: &[u8]| {
     let text = String::from_utf8_lossy(bytes);
     let options = widget::read(&text);
-    assert!(options.cluster || options.show.contains(&true));
+    let figure = &options.figure;
+    assert!(figure.attributes().iter().all(|(name, value)| *name != "show" || !value.is_empty()));
     let _ = link::read(&options.link);
     for text in [text.to_string(), format!("{PREFIX}{text}")] {
         let Some(requests) = message::read(&text) else {

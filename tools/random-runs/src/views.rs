@@ -14,6 +14,7 @@ use highwater_diagram::charts::Charts;
 use highwater_diagram::clock::Clock;
 use highwater_diagram::messages::idle::MessageIndex;
 use highwater_diagram::messages::{Diagram, Kind, Layout};
+use highwater_diagram::part::Parts;
 use highwater_diagram::steps::{Fill, Label, Line, Steps};
 use highwater_diagram::story::{Role, Row, Story, StoryFormat, StorySource};
 use highwater_diagram::timeline::{Lane, Timeline};
@@ -330,7 +331,7 @@ impl Views {
             &[source],
             None,
             None,
-            StoryFormat::without(&[]),
+            StoryFormat::of(Parts::ALL),
             &Text::english(),
         )
     }

@@ -11,10 +11,10 @@ use highwater_core::sim::{Instant, Run};
 use highwater_i18n::{Text, say};
 
 use super::labels::{self, Label};
-use super::parts::Parts;
 use super::snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};
 use super::zones::Zone;
 use crate::figure::{Figure, Font, legend};
+use crate::part::{FigurePart, Parts};
 use crate::svg::escape;
 
 const PADDING: i32 = 10;
@@ -42,7 +42,7 @@ pub fn figure(
     width: u32,
 ) -> (Figure, String) {
     let width = width.clamp(280, 4000) as i32;
-    let left = if parts.messages {
+    let left = if parts.has(FigurePart::Messages) {
         GUTTER.min(width / 4)
     } else {
         0
@@ -73,7 +73,7 @@ pub fn figure(
         width: width.unsigned_abs(),
         height: y.unsigned_abs(),
     };
-    if parts.legend {
+    if parts.has(FigurePart::Legend) {
         let entries = labels::legend(text, &snapshot, parts);
         figure.place(&legend(&entries, figure.width), 0, figure.height);
     }
@@ -126,7 +126,7 @@ impl Canvas<'_> {
                 y += ZONE_INSET;
             }
         }
-        if self.parts.messages {
+        if self.parts.has(FigurePart::Messages) {
             self.network(&ports);
         }
         y
@@ -137,7 +137,8 @@ impl Canvas<'_> {
         let name = say!(self.text, ClusterZone, name = zone.name);
         self.write("cl-name", self.left + 4, top + 14, &name);
         let after_name = self.left + PADDING + text_width(14, &name);
-        let voters = (self.parts.controller).then(|| labels::zone_voters(self.text, zone));
+        let voters =
+            (self.parts.has(FigurePart::Controller)).then(|| labels::zone_voters(self.text, zone));
         self.pills(&voters.unwrap_or_default(), after_name, top)
     }
 

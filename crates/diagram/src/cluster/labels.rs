@@ -11,9 +11,9 @@ use highwater_i18n::{Arg, Text, say};
 
 use super::clients::Records;
 use super::network::{Link, LinkState};
-use super::parts::Parts;
 use super::snapshot::ClusterSnapshot;
 use super::timer::{Timer, TimerKind};
+use crate::part::Parts;
 
 pub use log::{CellLabel, OffsetMark, cells, describe_log, legend, marks};
 pub use message::flight;

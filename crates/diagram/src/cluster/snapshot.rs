@@ -15,9 +15,9 @@ use super::clients::{self, Consumer, Sent};
 use super::history;
 use super::log::{self, Cell};
 use super::network::{self, Flight, FlightState, Link};
-use super::parts::Parts;
 use super::timer::{self, Timer, TimerKind};
 use super::zones::Zones;
+use crate::part::{FigurePart, Parts};
 
 /// The usual number of cells into which a long log is folded.
 pub const COLUMNS: u64 = 7;
@@ -309,8 +309,9 @@ impl ClusterSnapshot {
             .timers
             .iter()
             .copied()
-            .filter(|timer| parts.isr || timer.kind == TimerKind::Session);
-        let is_on_controller = |timer: &Timer| parts.controller && timer.kind == TimerKind::Session;
+            .filter(|timer| parts.has(FigurePart::Isr) || timer.kind == TimerKind::Session);
+        let is_on_controller =
+            |timer: &Timer| parts.has(FigurePart::Controller) && timer.kind == TimerKind::Session;
         match node {
             Node::Controller => timers.find(is_on_controller),
             Node::Broker(id) => timers
@@ -330,12 +331,17 @@ impl ClusterSnapshot {
     /// The nodes to draw, from top to bottom.
     pub fn rows(&self, parts: Parts) -> Vec<Node> {
         let brokers = self.brokers.iter().map(|replica| replica.id).filter(|id| {
-            parts.followers || self.partition.leader.is_none_or(|leader| leader == *id)
+            parts.has(FigurePart::Followers)
+                || self.partition.leader.is_none_or(|leader| leader == *id)
         });
-        let mut rows = Vec::from_iter(parts.producer.then_some(Node::Producer));
+        let mut rows = Vec::from_iter(parts.has(FigurePart::Producer).then_some(Node::Producer));
         rows.extend(brokers.map(Node::Broker));
-        rows.extend(parts.consumer.then_some(Node::Consumer));
-        rows.extend(parts.controller.then_some(Node::Controller));
+        rows.extend(parts.has(FigurePart::Consumer).then_some(Node::Consumer));
+        rows.extend(
+            parts
+                .has(FigurePart::Controller)
+                .then_some(Node::Controller),
+        );
         rows
     }
 

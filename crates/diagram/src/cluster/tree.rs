@@ -3,7 +3,8 @@
 use highwater_core::kafka::message::Node;
 use highwater_i18n::{Text, say};
 
-use super::{ClusterSnapshot, LinkState, Parts, labels};
+use super::{ClusterSnapshot, LinkState, labels};
+use crate::part::{FigurePart, Parts};
 
 /// A box of the tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,7 +31,7 @@ pub fn tree(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> [Vec<Branc
         node: None,
         arrow: leader.map(|_| (LinkState::Open, say!(text, ClusterApplies))),
     };
-    let producer = (parts.producer).then(|| branch(Node::Producer));
+    let producer = (parts.has(FigurePart::Producer)).then(|| branch(Node::Producer));
     let mut brokers = snapshot.rows(parts);
     brokers.retain(|node| matches!(node, Node::Broker(_)));
     brokers.sort_by_key(|node| Some(*node) != leader);

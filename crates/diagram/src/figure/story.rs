@@ -8,6 +8,7 @@ use highwater_summary::scenes::Role;
 use super::flow::{Flow, LINE_HEIGHT};
 use super::steps::{HATCH, background, style};
 use super::{Figure, TextStyle};
+use crate::part::Parts;
 use crate::steps::{Fill, Label, Line};
 use crate::story::{BlockKind, ClientCell, ReplicaCell, Row, Story};
 use crate::view::Panel;
@@ -47,8 +48,8 @@ struct Grid {
 }
 
 impl Grid {
-    fn new(brokers: usize, panels: [bool; 3], width: u32) -> Grid {
-        let shown = |panel: Panel| panels[panel.place()];
+    fn new(brokers: usize, panels: Parts, width: u32) -> Grid {
+        let shown = |panel: Panel| panels.has(panel);
         let replicas = (0..brokers)
             .filter(|_| shown(Panel::Lag))
             .map(Column::Replica);
@@ -129,7 +130,7 @@ impl Grid {
 }
 
 /// Draws the chosen timelines of a story, with their headings and legend.
-pub fn story(text: &Text, story: &Story, panels: [bool; 3], width: u32) -> Figure {
+pub fn story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
     let grid = Grid::new(story.brokers.len(), panels, width);
     // Under a title, a log is far from the heading of its column.
     let log_names =
@@ -314,8 +315,8 @@ fn replica(name: &str, cell: &ReplicaCell, width: u32) -> Figure {
     Figure::column(0, parts)
 }
 
-fn legend(text: &Text, story: &Story, panels: [bool; 3], width: u32) -> Figure {
-    let legend = story.legend(panels[Panel::Lag.place()]);
+fn legend(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
+    let legend = story.legend(panels.has(Panel::Lag));
     let entry = |sample: Option<(TextStyle, &str)>, meaning: String| {
         let mut flow = Flow::new(width.min(QUIET.font.width(&meaning) + 2 * LINE_HEIGHT));
         sample.inspect(|(style, name)| flow.push(*style, name));

@@ -9,8 +9,9 @@ use super::changes::Roles;
 use super::idle::MessageIndex;
 use super::rows::{Arrow, Kind, Row, rows};
 use crate::clock::Clock;
-use crate::cluster::{Parts, labels};
+use crate::cluster::labels;
 use crate::figure::{Font, wrap};
+use crate::part::Parts;
 use crate::view::Source;
 
 /// All text is 12 px, so that it is still 10 px when a 400 px picture is scaled to a phone's column.

@@ -13,7 +13,7 @@ use super::idle::{MessageIndex, loss};
 use super::layout::{BOLD, FONT};
 use super::*;
 use crate::clock::Clock;
-use crate::cluster::Parts;
+use crate::part::{FigurePart, Parts};
 use crate::timeline::Timeline;
 use crate::view::Source;
 
@@ -280,7 +280,7 @@ fn the_batches_of_one_fetch_share_a_note() {
 #[test]
 fn a_hidden_client_loses_its_lane_its_messages_and_their_notes() {
     let (run, _) = of(PIGGYBACK);
-    let parts = Parts::ALL.without(&["consumer".to_owned()]);
+    let parts = Parts::ALL.without([FigurePart::Consumer]);
     let range = Some((Millis(0), Millis(20)));
     let all = diagram(&run, Layout { range, ..WIDE });
     let some = diagram(

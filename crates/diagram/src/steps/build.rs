@@ -68,7 +68,7 @@ fn lanes(sources: &[Source<'_>], options: &Options) -> Vec<Lane> {
         }
     }
     lanes.push(Lane::Consumer);
-    lanes.retain(|lane| Panel::of(*lane).is_some_and(|panel| options.panels[panel.place()]));
+    lanes.retain(|lane| Panel::of(*lane).is_some_and(|panel| options.panels.has(panel)));
     lanes
 }
 

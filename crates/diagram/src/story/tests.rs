@@ -6,6 +6,7 @@ use highwater_i18n::every_language;
 use highwater_summary::Summary;
 
 use super::*;
+use crate::part::{FigurePart, Parts};
 use crate::timeline::Timeline;
 
 fn run(script: &str) -> Run {
@@ -18,7 +19,7 @@ fn story_in(text: &Text, runs: &[&Run], until: Option<Instant>) -> Story {
     story_without(text, runs, until, &[])
 }
 
-fn story_without(text: &Text, runs: &[&Run], until: Option<Instant>, hide: &[String]) -> Story {
+fn story_without(text: &Text, runs: &[&Run], until: Option<Instant>, hide: &[FigurePart]) -> Story {
     let facts: Vec<_> = (runs.iter())
         .map(|run| {
             let (verdict, impact) = (sim::verdict(run), sim::impact(run));
@@ -47,7 +48,13 @@ fn story_without(text: &Text, runs: &[&Run], until: Option<Instant>, hide: &[Str
             },
         )
         .collect();
-    Story::new(&sources, None, until, StoryFormat::without(hide), text)
+    Story::new(
+        &sources,
+        None,
+        until,
+        StoryFormat::of(Parts::ALL.without(hide.iter().copied())),
+        text,
+    )
 }
 
 fn lines(runs: &[&Run], until: Option<Instant>) -> Vec<String> {
@@ -72,7 +79,7 @@ fn assert_tells(runs: &[&Run], phrases: &str) {
 /// Like [`assert_tells`], for a story that has offsets in place of the lateness.
 #[track_caller]
 fn assert_tells_with_offsets(run: &Run, phrases: &str) {
-    let story = story_without(&Text::english(), &[run], None, &["lateness".to_owned()]);
+    let story = story_without(&Text::english(), &[run], None, &[FigurePart::Lateness]);
     assert_has(&lines_of(&story), phrases);
 }
 
@@ -180,7 +187,7 @@ fn only_the_format_decides_whether_a_story_has_offsets() {
          … from the ISR | Not caught up for over 30 s, checked every 15 s | ISR {1, 2, 3} → {1, 2} … LEO 1, HW 1 \
          … again | Broker 3 catches up and joins the ISR | ISR {1, 2} → {1, 2, 3}",
     );
-    for hide in [&[][..], &["lateness", "offsets"].map(String::from)] {
+    for hide in [&[][..], &[FigurePart::Lateness, FigurePart::Offsets]] {
         let story = story_without(&Text::english(), &[&run], None, hide);
         assert!(!lines_of(&story).concat().contains("LEO"), "{hide:?}");
         assert_eq!(story.legend(true).terms, [("isr", Key::StoryKeyIsr)]);

@@ -1,11 +1,12 @@
 //! Builds the alt text of an exported picture.
 
 use highwater_core::kafka::event::{Event, EventKind};
+use highwater_diagram::part::{FigurePart, Parts};
 
 use super::{ExportOptions, with_colon};
 use crate::session::{Session, query};
 use highwater_core::sim::{Instant, Run};
-use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Parts, labels};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
 use highwater_i18n::Text;
 use highwater_i18n::arg::millis;
 use highwater_i18n::because::Narrator;
@@ -38,11 +39,16 @@ pub(super) fn of_run(
     let marked = result
         .marked_instant()
         .filter(|_| session.until().is_none());
-    let moment = options.cluster.then(|| session.playhead()).or(marked);
-    let parts = query::cluster_parts(session, options.hide, options.tree);
+    let moment = options
+        .figure
+        .parts
+        .has(FigurePart::Cluster)
+        .then(|| session.playhead())
+        .or(marked);
+    let parts = query::cluster_parts(session, options.figure.parts);
     let logs = moment.map(|moment| logs(text, run, moment, parts));
     // The cluster alone shows nothing of what happens later.
-    let (seen, known) = if options.without_answer && !options.has_diagram() {
+    let (seen, known) = if !options.figure.answer && !options.figure.has_diagram() {
         (run.events_before(session.playhead()), 0)
     } else {
         (seen, known)
@@ -56,10 +62,10 @@ pub(super) fn of_run(
     let records = result.verdict.records.iter().take(known);
     let records = records.map(|record| record_line(text, record, &result.impact));
     let records = records.map(|line| say!(text, FullStop, sentence = line));
-    let title = if options.without_answer {
-        &with_colon(title)
-    } else {
+    let title = if options.figure.answer {
         title
+    } else {
+        &with_colon(title)
     };
     join(title, logs.into_iter().chain(turns).chain(records))
 }

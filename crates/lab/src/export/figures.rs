@@ -3,6 +3,7 @@
 use highwater_diagram::charts::Drawing;
 use highwater_diagram::cluster;
 use highwater_diagram::figure::{self, Figure, Highlight, TextStyle};
+use highwater_diagram::part::{FigurePart, Parts};
 use highwater_diagram::view::Style;
 use highwater_i18n::answer::{self, Part};
 use highwater_i18n::arg::millis;
@@ -48,15 +49,16 @@ pub fn draw(
         let runs = (0..results.len()).map(|side| Figure::column(2, [heading(side), draw(side)]));
         Figure::rows(GAP, width, runs)
     };
+    let parts = options.figure.parts;
     let mut descriptions = [Vec::new(), Vec::new()];
     let mut blocks = vec![match session.question() {
         Some(question) => Figure::paragraph(TextStyle::TITLE, &question.wording(text), width),
-        None if options.without_answer => Figure::default(),
+        None if !options.figure.answer => Figure::default(),
         None => each_run(&mut |side| verdict(text, session, results[side], run_width)),
     }];
-    if options.cluster {
+    if parts.has(FigurePart::Cluster) {
         // The time matters only beside an answer or a diagram, which cover other moments too.
-        let moment = match options.without_answer && !options.has_diagram() {
+        let moment = match !options.figure.answer && !options.figure.has_diagram() {
             true => String::new(),
             false => say!(text, ClusterAt, time = millis(session.playhead().at)),
         };
@@ -66,7 +68,7 @@ pub fn draw(
                 &results[side].script,
                 &results[side].run,
                 session.playhead(),
-                query::cluster_parts(session, options.hide, options.tree),
+                query::cluster_parts(session, parts),
                 session.shows_messages(),
                 run_width,
             );
@@ -80,12 +82,15 @@ pub fn draw(
             )
         }));
     }
-    let panels = options.hidden.map(|hidden| !hidden);
+    // A question turns the sequence diagram back into the timelines that it replaced.
+    let panels = match parts.has(FigurePart::Requests) {
+        true => Parts::ALL,
+        false => parts,
+    };
     match query::style(session) {
-        _ if !options.has_diagram() => {}
+        _ if !options.figure.has_diagram() => {}
         _ if session.messages => blocks.push(each_run(&mut |side| {
-            let (figure, description) =
-                messages::figure(text, session, side, options.hide, run_width);
+            let (figure, description) = messages::figure(text, session, side, parts, run_width);
             descriptions[side].push(description);
             figure
         })),
@@ -104,7 +109,7 @@ pub fn draw(
         Style::Story => {
             blocks.push(figure::story(
                 text,
-                &query::story_of(text, session, &query::timelines(session), options.hide),
+                &query::story_of(text, session, &query::timelines(session), parts),
                 panels,
                 width,
             ));

@@ -3,6 +3,7 @@
 use highwater_diagram::figure::{Figure, TextStyle};
 use highwater_diagram::messages::Diagram;
 use highwater_diagram::messages::idle::MessageIndex;
+use highwater_diagram::part::Parts;
 use highwater_i18n::{Text, say};
 
 use crate::session::{Session, query};
@@ -15,14 +16,14 @@ pub fn figure(
     text: &Text,
     session: &Session,
     side: usize,
-    hide: &[String],
+    parts: Parts,
     width: u32,
 ) -> (Figure, String) {
     let timelines = query::timelines(session);
     let source = &query::sources(text, session, &timelines)[side];
     let (index, layout) = (
         MessageIndex::new(source.run),
-        query::message_layout(session, width, hide),
+        query::message_layout(session, width, parts),
     );
     let mut diagram = Diagram::new(text, source, &index, session.clock(), layout);
     let all = diagram.arrows().count();

@@ -1,6 +1,7 @@
 //! Draws a table of outcomes for an exported picture.
 
 use highwater_diagram::figure::{self, Figure, TextStyle};
+use highwater_diagram::part::Parts;
 use highwater_i18n::answer::{self, Part, Severity};
 use highwater_i18n::{Text, say};
 
@@ -8,13 +9,8 @@ use crate::session::Session;
 use crate::session::outcomes::Outcomes;
 
 /// Draws the table. Also returns a sentence for each run, for screen readers.
-pub fn figure(
-    text: &Text,
-    outcomes: &Outcomes,
-    hide: &[String],
-    width: u32,
-) -> (Figure, Vec<String>) {
-    let table = outcomes.table(text, hide);
+pub fn figure(text: &Text, outcomes: &Outcomes, parts: Parts, width: u32) -> (Figure, Vec<String>) {
+    let table = outcomes.table(text, parts);
     let blocks = [
         figure::outcomes(&table, width),
         Figure::paragraph(TextStyle::BODY, &table.common, width),

@@ -2,7 +2,9 @@
 #![allow(clippy::unwrap_used)]
 
 use super::*;
+use crate::figure::FigureSpec;
 use crate::session::query;
+use highwater_diagram::part::{FigurePart, PartView, Parts};
 use highwater_diagram::style::Theme;
 use highwater_i18n::every_language;
 
@@ -11,6 +13,13 @@ fn links() -> Vec<&'static str> {
     corpus
         .filter(|line| line.contains('?') && !line.starts_with(['#', ' ']))
         .collect()
+}
+
+fn figure_with(cluster: bool, timelines: bool) -> FigureSpec {
+    let mut figure = FigureSpec::default();
+    figure.parts.set(FigurePart::Cluster, cluster);
+    FigurePart::of(&[PartView::Timelines]).for_each(|part| figure.parts.set(part, timelines));
+    figure
 }
 
 fn view_of(session: &Session) -> (String, Option<u64>, String) {
@@ -77,10 +86,8 @@ fn an_export_is_self_contained_and_has_a_text_alternative() {
             "?scenario=state-e&unclean=true&v=1",
         ] {
             for theme in Theme::ALL {
-                let options = ExportOptions {
-                    theme,
-                    ..ExportOptions::default()
-                };
+                let mut options = ExportOptions::default();
+                options.figure.theme = theme;
                 let session = Session::from_link(link);
                 let export = Export::of(&session, &text, &options);
                 let svg = &export.svg;
@@ -121,7 +128,8 @@ fn export_widget(text: &Text, query: &str, width: u32) -> Export {
     assert_eq!(widget.mistakes, [], "{query}");
     let options = ExportOptions {
         width: Some(width),
-        ..ExportOptions::of_widget(&widget, None)
+        figure: widget.figure,
+        ..ExportOptions::default()
     };
     let export = Export::of(&session, text, &options);
     well_formed(&export.svg);
@@ -148,7 +156,7 @@ fn every_label_is_drawn_within_the_requested_width() {
             "?scenario=four-toggles&view=steps",
             "?scenario=state-e&b.unclean=true&view=steps",
         ] {
-            let steps = query::steps(&text, &Session::from_link(link), [true; 3]);
+            let steps = query::steps(&text, &Session::from_link(link), Parts::ALL);
             assert!(steps.rows().count() > 10);
             for width in [358, 480, 668, WIDTH_OF_TWO] {
                 let export = export_widget(&text, link, width);
@@ -522,8 +530,7 @@ fn hiding_a_panel_or_asking_a_question_selects_the_timelines() {
     ] {
         let (session, options) = Session::of_widget(query);
         let options = ExportOptions {
-            hidden: options.show.map(|shown| !shown),
-            caption: &options.caption,
+            figure: options.figure,
             ..ExportOptions::default()
         };
         let export = Export::of(&session, &text, &options);
@@ -543,8 +550,7 @@ fn the_cluster_exports_alone_or_above_the_timelines() {
             let [timelines, cluster, both] =
                 [(false, false), (true, true), (true, false)].map(|(cluster, hidden)| {
                     let options = ExportOptions {
-                        cluster,
-                        hidden: [hidden; 3],
+                        figure: figure_with(cluster, !hidden),
                         ..ExportOptions::default()
                     };
                     Export::of(&session, &text, &options)
@@ -577,8 +583,7 @@ fn a_cut_off_run_never_exports_as_a_success() {
     let verdict = session.result().headline(&text).title;
     for cluster in [false, true] {
         let options = ExportOptions {
-            cluster,
-            hidden: [cluster; 3],
+            figure: figure_with(cluster, !cluster),
             ..ExportOptions::default()
         };
         let export = Export::of(&session, &text, &options);

@@ -5,14 +5,15 @@ mod errors;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Counted, Expected, names, nearest, time};
+use highwater_diagram::part::{FigurePart, PartView};
+use highwater_diagram::style::Theme;
 
 use super::{LinkError, query};
+use crate::figure::FigureSpec;
+use crate::toggle::Toggle;
 pub use errors::errors;
 
-/// The valid values of the widget's `show` attribute: the three timelines from left to right, the cluster view and the
-/// sequence diagram.
-pub const VIEWS: &[&str] = &["acks", "lag", "visibility", "cluster", "messages"];
-/// The settings that the `controls` attribute can name. Their aliases are accepted too.
+/// The names of [`Toggle::ALL`] in the `controls` attribute. Their aliases are accepted too.
 pub const TOGGLES: &[&str] = &["acks", "min.insync.replicas", "unclean", "elr"];
 /// The valid values of the widget's `question` attribute, which selects the outcome that the reader predicts.
 pub const QUESTIONS: &[&str] = &["lost", "acknowledged", "visible", "leader"];
@@ -22,30 +23,6 @@ pub const THEMES: &[&str] = &["auto", "light", "dark"];
 pub const NAMES: &[&str] = &[
     "show", "controls", "start", "end", "question", "caption", "theme", "autoplay", "height",
     "load", "heading", "answer", "rows", "columns", "hide", "layout",
-];
-/// The valid values of the `hide` attribute: parts of the cluster view, marks of a story, columns of a table, and the
-/// line of settings.
-pub const HIDEABLE: &[&str] = &[
-    "producer",
-    "followers",
-    "messages",
-    "leo",
-    "hw",
-    "isr",
-    "epochs",
-    "controller",
-    "consumer",
-    "legend",
-    "slots",
-    "names",
-    "lateness",
-    "offsets",
-    "causes",
-    "data",
-    "copies",
-    "writes",
-    "reads",
-    "settings",
 ];
 /// The valid values of the `layout` attribute, which arranges the cluster view.
 const LAYOUTS: &[&str] = &["rows", "tree"];
@@ -85,9 +62,10 @@ impl Asks {
 }
 
 /// The value of the `height` attribute of `<highwater-lab>`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Height {
     /// No height was given, as in a plain iframe that the author sizes with CSS.
+    #[default]
     Unspecified,
     /// The host page resizes the frame to the height that the widget reports.
     Auto,
@@ -100,38 +78,14 @@ pub enum Height {
 }
 
 /// The options of an embedded widget, parsed from the attributes of `<highwater-lab>`.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Options {
-    /// Whether each of the three timelines is shown. All may be hidden only if the cluster view is shown.
-    pub show: [bool; 3],
-    /// Whether the cluster view is shown.
-    pub cluster: bool,
-    /// Whether the sequence diagram takes the place of the timelines. If so, `show` is all true.
-    pub messages: bool,
-    /// The full names of the settings that the reader can change.
-    pub controls: Vec<&'static str>,
+    /// The figure that the widget shows.
+    pub figure: FigureSpec,
     /// The simulated time at which the widget's diagrams and playback start.
     pub start: Option<Millis>,
     /// The simulated time at which the widget's diagrams and playback end.
     pub end: Option<Millis>,
-    /// The outcome that the reader must predict, and the question's text. Empty text selects the default wording.
-    pub question: Option<(Asks, String)>,
-    /// The title above the diagram. If empty, the scenario's name.
-    pub heading: String,
-    /// Whether the run's answer is shown.
-    pub answer: bool,
-    /// The runs of a table of outcomes, as written. If not empty, the table replaces the diagrams.
-    pub rows: String,
-    /// The changes that each row is run with, as written. If not empty, the table is a grid of runs.
-    pub columns: String,
-    /// The parts of the diagrams that are left out, from [`HIDEABLE`].
-    pub hide: Vec<String>,
-    /// Whether the cluster view is a tree instead of rows.
-    pub tree: bool,
-    /// The caption below the diagram.
-    pub caption: String,
-    /// The colour scheme: `auto`, `light` or `dark`.
-    pub theme: &'static str,
     /// Whether playback starts automatically.
     pub autoplay: bool,
     /// Whether the widget's iframe has a fixed height, fits its content or is sized by the host page's CSS.
@@ -142,39 +96,13 @@ pub struct Options {
     pub mistakes: Vec<LinkError>,
 }
 
-impl Default for Options {
-    fn default() -> Options {
-        Options {
-            show: [true; 3],
-            cluster: false,
-            messages: false,
-            controls: TOGGLES.iter().filter_map(|name| full_name(name)).collect(),
-            start: None,
-            end: None,
-            question: None,
-            heading: String::new(),
-            answer: true,
-            rows: String::new(),
-            columns: String::new(),
-            hide: Vec::new(),
-            tree: false,
-            caption: String::new(),
-            theme: "auto",
-            autoplay: false,
-            height: Height::Unspecified,
-            link: String::new(),
-            mistakes: Vec::new(),
-        }
-    }
-}
-
 impl Options {
     /// The widget's height in px in a wide and in a narrow column, until the reader presses "Show all". It does not
     /// depend on the run, so the host page can reserve the space before the widget loads.
     pub fn collapsed_heights(&self) -> [u32; 2] {
-        let two_diagrams = self.cluster && self.show.contains(&true);
+        let two_diagrams = self.figure.parts.has(FigurePart::Cluster) && self.figure.has_diagram();
         let default = BASE_HEIGHT
-            + u32::from(self.question.is_some()) * QUESTION_HEIGHT
+            + u32::from(self.figure.question.is_some()) * QUESTION_HEIGHT
             + u32::from(two_diagrams) * SECOND_DIAGRAM_HEIGHT;
         match self.height {
             Height::Fixed(height) => [height; 2],
@@ -227,22 +155,25 @@ pub fn read(address: &str) -> Options {
         // repairs a damaged link.
         match *name {
             "caption" => {
-                options.caption = truncate(&mut options, name, &query::plain(address, name))
+                options.figure.caption = truncate(&mut options, name, &query::plain(address, name))
             }
             "heading" => {
-                options.heading = truncate(&mut options, name, &query::plain(address, name))
+                options.figure.heading = truncate(&mut options, name, &query::plain(address, name))
             }
-            "rows" => options.rows = query::plain(address, name).trim().to_owned(),
-            "columns" => options.columns = query::plain(address, name).trim().to_owned(),
+            "rows" => options.figure.rows = query::plain(address, name).trim().to_owned(),
+            "columns" => options.figure.columns = query::plain(address, name).trim().to_owned(),
             "question" => set_question(&mut options, &query::plain(address, name)),
             _ => set_attribute(&mut options, name, &value.trim().to_ascii_lowercase()),
         }
     }
-    if options.rows.is_empty() {
-        options.rows = std::mem::take(&mut options.columns);
+    if options.figure.rows.is_empty() {
+        options.figure.rows = std::mem::take(&mut options.figure.columns);
     }
     // A table shows every answer at once, so there is nothing to predict.
-    options.question.take_if(|_| !options.rows.is_empty());
+    options
+        .figure
+        .question
+        .take_if(|_| !options.figure.rows.is_empty());
     options.link.push('?');
     for (name, value) in link {
         query::encode(&mut options.link, &name);
@@ -257,6 +188,7 @@ pub fn read(address: &str) -> Options {
 fn reject(options: &mut Options, name: &str, found: &str, expected: Expected) {
     let near = match &expected {
         Expected::OneOf(words) => nearest(found, words.iter().copied()),
+        Expected::Words(words) => nearest(found, words.iter().copied()),
         Expected::Number { .. } => {
             let number = found.strip_suffix("px").map(str::trim);
             number
@@ -281,7 +213,7 @@ fn set_question(options: &mut Options, value: &str) {
     match asks {
         Some(asks) => {
             let words = truncate(options, "question", words);
-            options.question = Some((*asks, words));
+            options.figure.question = Some((*asks, words));
         }
         None => reject(options, "question", kind, Expected::OneOf(QUESTIONS)),
     }
@@ -290,33 +222,23 @@ fn set_question(options: &mut Options, value: &str) {
 fn set_attribute(options: &mut Options, name: &str, word: &str) {
     match name {
         "show" => {
-            let mut show = [false; 5];
-            for word in words(word) {
-                let place = VIEWS.iter().position(|name| *name == word);
-                match place.and_then(|place| show.get_mut(place)) {
-                    Some(shown) => *shown = true,
-                    None => reject(options, name, word, Expected::OneOf(VIEWS)),
-                }
+            let shown = parts(options, name, word, PartView::IN_SHOW);
+            if !shown.is_empty() {
+                options.figure.parts = options.figure.parts.only(PartView::IN_SHOW, &shown);
             }
-            if show.contains(&true) {
-                let [timelines @ .., cluster, messages] = show;
-                options.show = timelines.map(|shown| shown || messages);
-                (options.cluster, options.messages) = (cluster, messages);
+            if shown.contains(&FigurePart::Requests) {
+                options.figure.set_part(FigurePart::Requests, true);
             }
         }
         "hide" => {
-            for word in words(word) {
-                match HIDEABLE.contains(&word) {
-                    true => options.hide.push(word.to_owned()),
-                    false => reject(options, name, word, Expected::OneOf(HIDEABLE)),
-                }
-            }
+            let hidden = parts(options, name, word, PartView::IN_HIDE);
+            options.figure.parts = options.figure.parts.without(hidden);
         }
         "controls" => {
-            let all = std::mem::take(&mut options.controls);
+            options.figure.controls.clear();
             for word in words(word).filter(|word| *word != "none") {
-                match full_name(word).filter(|name| all.contains(name)) {
-                    Some(name) => options.controls.push(name),
+                match Toggle::from_name(word) {
+                    Some(toggle) => options.figure.controls.push(toggle),
                     None => reject(options, name, word, Expected::OneOf(TOGGLES)),
                 }
             }
@@ -332,17 +254,17 @@ fn set_attribute(options: &mut Options, name: &str, word: &str) {
                 _ => options.end = at,
             }
         }
-        "theme" => match THEMES.iter().find(|theme| **theme == word) {
-            Some(theme) => options.theme = theme,
+        "theme" => match Theme::of(word) {
+            Some(theme) => options.figure.theme = theme,
             None => reject(options, name, word, Expected::OneOf(THEMES)),
         },
-        "layout" if LAYOUTS.contains(&word) => options.tree = word == "tree",
+        "layout" if LAYOUTS.contains(&word) => options.figure.parts.tree = word == "tree",
         "layout" => reject(options, name, word, Expected::OneOf(LAYOUTS)),
         "load" if LOADS.contains(&word) => {}
         "load" => reject(options, name, word, Expected::OneOf(LOADS)),
         "autoplay" | "answer" => match (name, word) {
             ("answer", "" | "on" | "true") => {}
-            ("answer", "off" | "false") => options.answer = false,
+            ("answer", "off" | "false") => options.figure.answer = false,
             ("autoplay", "" | "on" | "true" | "autoplay") => options.autoplay = true,
             ("autoplay", "off" | "false") => {}
             _ => reject(options, name, word, Expected::OneOf(&["on", "off"])),
@@ -355,6 +277,16 @@ fn set_attribute(options: &mut Options, name: &str, word: &str) {
             }
         },
     }
+}
+
+/// Reads a list of parts, and records an error for each name that none of `views` has.
+fn parts(options: &mut Options, name: &str, list: &str, views: &[PartView]) -> Vec<FigurePart> {
+    let find = |word| {
+        let part = FigurePart::find(word, views);
+        part.map_err(|names| reject(options, name, word, Expected::Words(names)))
+            .ok()
+    };
+    words(list).filter_map(find).collect()
 }
 
 fn height(word: &str) -> Option<Height> {

@@ -4,6 +4,7 @@ use std::iter::successors;
 use highwater_core::kafka::message::Body;
 use highwater_core::{scenario, sim};
 use highwater_diagram::messages::idle::MessageIndex;
+use highwater_diagram::part::Parts;
 
 use super::*;
 use crate::session::{Session, query};
@@ -89,7 +90,7 @@ fn moves_visit_every_drawn_message_in_both_directions() {
         source,
         &MessageIndex::new(&run),
         session.clock(),
-        query::message_layout(&session, 1072, &[]),
+        query::message_layout(&session, 1072, Parts::ALL),
     );
     let go = |step: Move, from| step.target(&run, &diagram, from, Millis(522));
     let walk =

@@ -1,6 +1,6 @@
 //! The runs of a table of outcomes, which a widget's `rows` and `columns` attributes list.
 
-pub(crate) mod table;
+mod table;
 #[cfg(test)]
 mod tests;
 
@@ -47,9 +47,15 @@ impl Outcomes {
     /// options' mistakes.
     pub fn new(base: &Session, options: &mut Options) -> Option<Outcomes> {
         let mistakes = &mut options.mistakes;
-        let columns = variants(base, "columns", &options.columns, MAX_COLUMNS, mistakes);
+        let columns = variants(
+            base,
+            "columns",
+            &options.figure.columns,
+            MAX_COLUMNS,
+            mistakes,
+        );
         let max_rows = MAX_RUNS / columns.len().max(1);
-        let mut rows = variants(base, "rows", &options.rows, max_rows, mistakes);
+        let mut rows = variants(base, "rows", &options.figure.rows, max_rows, mistakes);
         let mut runs = Vec::new();
         rows.retain(|row| {
             let sessions = match columns.is_empty() {

@@ -1,8 +1,8 @@
 //! Builds the timeline views of a session.
 
 use highwater_diagram::charts::Charts;
-use highwater_diagram::cluster::Parts;
 use highwater_diagram::messages::Layout;
+use highwater_diagram::part::Parts;
 use highwater_diagram::steps::Steps;
 use highwater_diagram::story::{Story, StoryFormat, StorySource};
 use highwater_diagram::timeline::Timeline;
@@ -66,7 +66,7 @@ pub fn run_name(text: &Text, session: &Session, side: usize) -> String {
 }
 
 /// Returns the drawing options for the chosen timelines, with the session's time range and expanded idle periods.
-pub fn options(session: &Session, panels: [bool; 3]) -> Options {
+pub fn options(session: &Session, panels: Parts) -> Options {
     Options {
         panels,
         range: session.shown(),
@@ -76,11 +76,11 @@ pub fn options(session: &Session, panels: [bool; 3]) -> Options {
 
 /// The Story view of the session.
 pub fn story(text: &Text, session: &Session) -> Story {
-    story_of(text, session, &timelines(session), &[])
+    story_of(text, session, &timelines(session), Parts::ALL)
 }
 
-/// Like [`story`], for a caller that already has the session's [`timelines`]. `hide` is the widget's attribute.
-pub fn story_of(text: &Text, session: &Session, timelines: &[Timeline], hide: &[String]) -> Story {
+/// Like [`story`], for a caller that already has the session's [`timelines`].
+pub fn story_of(text: &Text, session: &Session, timelines: &[Timeline], parts: Parts) -> Story {
     let runs = sources(text, session, timelines)
         .into_iter()
         .zip(session.runs());
@@ -93,12 +93,12 @@ pub fn story_of(text: &Text, session: &Session, timelines: &[Timeline], hide: &[
             impact: &result.impact,
         })
         .collect();
-    let format = StoryFormat::without(hide);
+    let format = StoryFormat::of(parts);
     Story::new(&sources, session.shown(), session.until(), format, text)
 }
 
 /// The Steps view of the session.
-pub fn steps(text: &Text, session: &Session, panels: [bool; 3]) -> Steps {
+pub fn steps(text: &Text, session: &Session, panels: Parts) -> Steps {
     Steps::new(
         &sources(text, session, &timelines(session)),
         &options(session, panels),
@@ -107,7 +107,7 @@ pub fn steps(text: &Text, session: &Session, panels: [bool; 3]) -> Steps {
 }
 
 /// The Charts view of the session.
-pub fn charts(text: &Text, session: &Session, panels: [bool; 3]) -> Charts {
+pub fn charts(text: &Text, session: &Session, panels: Parts) -> Charts {
     Charts::new(
         &sources(text, session, &timelines(session)),
         &options(session, panels),
@@ -115,24 +115,23 @@ pub fn charts(text: &Text, session: &Session, panels: [bool; 3]) -> Charts {
     )
 }
 
-/// The parts of a figure's cluster view. Two compared runs have no room for a `tree`.
-pub fn cluster_parts(session: &Session, hide: &[String], tree: bool) -> Parts {
-    let parts = Parts::ALL.without(hide);
-    match tree && session.compared().is_none() {
+/// The parts of a figure's cluster view. Two compared runs have no room for a tree.
+pub fn cluster_parts(session: &Session, mut parts: Parts) -> Parts {
+    parts.tree &= session.compared().is_none();
+    match parts.tree {
         true => parts.as_tree(session.scenario().all_replicas().len()),
         false => parts,
     }
 }
 
-/// The layout options of the sequence diagram (the Messages view), for a `width` in px. `hide` is the widget's
-/// attribute.
-pub fn message_layout(session: &Session, width: u32, hide: &[String]) -> Layout {
+/// The layout options of the sequence diagram (the Messages view), for a `width` in px.
+pub fn message_layout(session: &Session, width: u32, parts: Parts) -> Layout {
     Layout {
         width,
         idle: session.idle,
         record: session.selected(),
         range: session.shown(),
         until: session.until(),
-        parts: Parts::ALL.without(hide),
+        parts,
     }
 }

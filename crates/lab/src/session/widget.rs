@@ -3,6 +3,7 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{Expected, names, nearest, time};
 use highwater_core::sim::Instant;
+use highwater_diagram::part::FigurePart;
 
 use super::command::Command;
 use super::state::Session;
@@ -29,7 +30,7 @@ impl Session {
     /// Applies the widget options that depend on the run. If the widget shows a recording, call this after it loads.
     pub fn finish_widget(&mut self, options: &mut Options) {
         let has_playhead = link::read(&options.link).view.playhead.is_some();
-        self.messages |= options.messages;
+        self.messages |= options.figure.parts.has(FigurePart::Requests);
         if options.start.is_some() || options.end.is_some() {
             self.prefer_steps();
             if !has_playhead {
@@ -37,14 +38,14 @@ impl Session {
             }
         }
         // A script's `check` step marks the moment for which the cluster is worth showing.
-        if options.cluster
+        if options.figure.parts.has(FigurePart::Cluster)
             && !has_playhead
             && let Some(marked) = self.result.marked_instant()
         {
             self.playhead = marked;
         }
         self.apply_time_range(options);
-        if let Some((asks, custom)) = options.question.clone() {
+        if let Some((asks, custom)) = options.figure.question.clone() {
             if !has_playhead {
                 self.playhead = question::default_pause(&self.result);
             }

@@ -1,21 +1,14 @@
 //! The author's choices in the Share dialog.
 
+use highwater_diagram::part::{FigurePart, NOT_IN_TREE, PartView, Parts};
 use highwater_diagram::view::Style;
 use highwater_i18n::Locale;
 
 use super::kind::{self, Kind};
 use super::platform::Platform;
-use crate::link::widget::{Options, TOGGLES, VIEWS};
+use crate::figure::FigureSpec;
 use crate::link::{self, Playhead};
 use crate::session::Session;
-use crate::toggle::Toggle;
-
-/// The views that a widget shows if it has no `show` attribute: the three timelines.
-const TIMELINES: [bool; 5] = [true, true, true, false, false];
-/// The place of the cluster view in [`VIEWS`].
-pub(super) const CLUSTER: usize = 3;
-/// The place of the sequence diagram in [`VIEWS`].
-pub(super) const MESSAGES: usize = 4;
 
 /// The lesson step that the dialog was opened from.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,7 +22,7 @@ pub struct LessonStep {
 }
 
 /// The choices that make a figure. Text is kept as typed; see [`Embed::errors`](super::Embed::errors).
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EmbedForm {
     /// The kind of figure. [`EmbedForm::choose`] sets it.
     pub kind: Kind,
@@ -37,40 +30,20 @@ pub struct EmbedForm {
     pub lesson: Option<LessonStep>,
     /// The publishing platform that the embed code is for.
     pub platform: Platform,
-    /// The figure's title. If empty, the scenario's name.
-    pub heading: String,
-    /// Whether the figure shows the run's answer.
-    pub answer: bool,
-    /// Which of [`VIEWS`] the figure shows.
-    pub views: [bool; 5],
+    /// The figure. Its rows and columns are kept while another kind is chosen.
+    pub figure: FigureSpec,
     /// How the timelines are drawn.
     pub style: Style,
     /// The moment of the cluster view, of Steps and of a question. `None` leaves it to the widget.
     pub playhead: Option<Playhead>,
-    /// The runs of a table, as in the `rows` attribute. They are kept while another kind is chosen.
-    pub rows: String,
-    /// The columns that make the table a grid, as in the `columns` attribute.
-    pub columns: String,
-    /// The parts that the figure leaves out, as in the `hide` attribute.
-    pub hide: Vec<String>,
-    /// Whether the cluster view is a tree instead of rows.
-    pub tree: bool,
-    /// Which of the settings in [`TOGGLES`] the reader can change.
-    pub toggles: [bool; 4],
-    /// The outcome that readers are asked to predict, such as `lost`. Empty if the widget asks no question.
-    pub question: &'static str,
     /// The simulated time at which the widget starts.
     pub start: String,
     /// The simulated time at which the widget ends.
     pub end: String,
-    /// The caption below the figure.
-    pub caption: String,
     /// The `height` attribute. If empty, the measured heights are used.
     pub height: String,
     /// The figure's language.
     pub locale: Locale,
-    /// The figure's colour scheme: `auto`, `light` or `dark`.
-    pub theme: &'static str,
     /// Whether the preview and the picture have a phone's width instead of a blog column's.
     pub narrow: bool,
     /// Whether the picture is an SVG file, where the platform accepts one.
@@ -87,58 +60,27 @@ impl EmbedForm {
     /// Creates the form with the default value of every widget option.
     pub fn new(locale: Locale) -> EmbedForm {
         EmbedForm {
-            kind: Kind::Story,
-            lesson: None,
-            platform: Platform::Html,
-            heading: String::new(),
-            answer: true,
-            views: TIMELINES,
-            style: Style::Story,
-            playhead: None,
-            rows: String::new(),
-            columns: String::new(),
-            hide: Vec::new(),
-            tree: false,
-            toggles: [true; 4],
-            question: "",
-            start: String::new(),
-            end: String::new(),
-            caption: String::new(),
-            height: String::new(),
             locale,
-            theme: "auto",
-            narrow: false,
-            svg: false,
-            picture: false,
-            load_on_touch: false,
-            picture_url: String::new(),
+            ..EmbedForm::default()
         }
     }
 
     /// Creates the form of a ready figure, from the query of its `embed.html`. Also returns its session.
     pub fn of_widget(query: &str, locale: Locale) -> (Session, EmbedForm) {
-        let options: Options = link::widget::read(query);
+        let options = link::widget::read(query);
         let session = Session::from_link(&options.link);
-        let [acks, lag, visibility] = options.show.map(|shown| shown && !options.messages);
+        let figure = options.figure;
         let typed = |name| link::query::plain(query, name);
         let form = EmbedForm {
             kind: match () {
-                () if !options.rows.is_empty() => Kind::Table,
-                () if options.messages => Kind::Requests,
-                () if options.cluster => Kind::Cluster,
+                () if !figure.rows.is_empty() => Kind::Table,
+                () if figure.parts.has(FigurePart::Requests) => Kind::Requests,
+                () if figure.parts.has(FigurePart::Cluster) => Kind::Cluster,
                 () => Kind::of(&session),
             },
-            views: [acks, lag, visibility, options.cluster, options.messages],
             style: crate::session::query::style(&session),
             playhead: link::read(&options.link).view.playhead,
-            toggles: Toggle::ALL.map(|toggle| options.controls.contains(&toggle.name())),
-            answer: options.answer,
-            heading: options.heading,
-            rows: options.rows,
-            columns: options.columns,
-            hide: options.hide,
-            tree: options.tree,
-            caption: options.caption,
+            figure,
             start: typed("start"),
             end: typed("end"),
             height: typed("height"),
@@ -158,34 +100,36 @@ impl EmbedForm {
 
     /// Makes a clean figure of a kind: its one diagram, and only the toggles that change the answer.
     pub fn choose(&mut self, kind: Kind, session: &Session) {
-        let only = |place| std::array::from_fn(|index| index == place);
+        let figure = &mut self.figure;
         self.kind = kind;
-        (self.hide, self.tree) = Default::default();
-        self.views = match kind {
-            Kind::Story | Kind::Charts | Kind::Table => TIMELINES,
-            Kind::Requests => only(MESSAGES),
+        figure.parts = match kind {
+            Kind::Story | Kind::Charts | Kind::Table => FigureSpec::default().parts,
+            Kind::Requests => Parts::ALL.only(PartView::IN_SHOW, &[FigurePart::Requests]),
             // The picture of a lesson is its cluster.
-            Kind::Cluster | Kind::Step | Kind::Question | Kind::Lesson => only(CLUSTER),
+            Kind::Cluster | Kind::Step | Kind::Question | Kind::Lesson => {
+                Parts::ALL.only(PartView::IN_SHOW, &[FigurePart::Cluster])
+            }
         };
         self.style = match kind {
             Kind::Charts => Style::Charts,
             _ => Style::Story,
         };
-        self.answer = matches!(kind, Kind::Story | Kind::Charts | Kind::Table);
-        self.toggles = match kind {
-            Kind::Story | Kind::Charts | Kind::Requests => {
-                kind::influence(session).map(|part| part.is_some())
-            }
-            _ => [false; 4],
+        figure.answer = matches!(kind, Kind::Story | Kind::Charts | Kind::Table);
+        figure.controls = match kind {
+            Kind::Story | Kind::Charts | Kind::Requests => kind::influence(session)
+                .into_iter()
+                .map(|(toggle, _)| toggle)
+                .collect(),
+            _ => Vec::new(),
         };
-        if kind == Kind::Table && self.rows.trim().is_empty() {
-            self.rows = kind::compared_rows(session)
+        if kind == Kind::Table && figure.rows.trim().is_empty() {
+            figure.rows = kind::compared_rows(session)
                 .unwrap_or_else(|| kind::rows_of(kind::deciding_toggle(session), session));
         }
-        self.playhead = (self.views[CLUSTER] || session.is_positioned())
+        self.playhead = (figure.parts.has(FigurePart::Cluster) || session.is_positioned())
             .then(|| kind::playhead_at(session, kind::first_moment(session)));
         if !self.has_diagram_options() {
-            (self.question, self.start, self.end) = Default::default();
+            (self.figure.question, self.start, self.end) = Default::default();
         }
     }
 
@@ -194,15 +138,22 @@ impl EmbedForm {
         self.kind != Kind::Table && !self.kind.is_lesson()
     }
 
-    /// Shows or hides one of [`VIEWS`]. The last one cannot be hidden, and the sequence diagram replaces the timelines.
-    pub fn set_view(&mut self, index: usize, shown: bool) {
-        match index {
-            MESSAGES if shown => self.views[..CLUSTER].fill(false),
-            _ if shown && index < CLUSTER => self.views[MESSAGES] = false,
-            _ => {}
-        }
-        self.views[index] = shown;
-        self.views[index] |= !self.views.contains(&true);
+    /// The parts that the author can leave out of the chosen diagrams.
+    pub fn optional_parts(&self) -> Vec<FigurePart> {
+        let (parts, is_run) = (self.figure.parts, self.has_diagram_options());
+        let is_offered = |part: &FigurePart| match part.view() {
+            _ if parts.tree && NOT_IN_TREE.contains(part) => false,
+            _ if *part == FigurePart::Offsets && parts.has(FigurePart::Lateness) => false,
+            PartView::Timelines | PartView::Diagrams => false,
+            PartView::Nodes => is_run && parts.has_any(&[PartView::Diagrams]),
+            PartView::Cluster => is_run && parts.has(FigurePart::Cluster),
+            PartView::Story => is_run && parts.has(FigurePart::Lag) && self.style == Style::Story,
+            PartView::Table => self.kind == Kind::Table,
+            PartView::Heading => !self.kind.is_lesson(),
+        };
+        FigurePart::of(PartView::IN_HIDE)
+            .filter(is_offered)
+            .collect()
     }
 
     /// Changes the platform. Where posts show only a picture, it starts at the width that phones can read.
@@ -213,10 +164,11 @@ impl EmbedForm {
 
     /// Writes the figure's view into a link's.
     pub(super) fn apply(&self, view: &mut link::View) {
-        let has_moment =
-            self.views[CLUSTER] || self.style == Style::Steps || !self.question.is_empty();
+        let has_moment = self.figure.parts.has(FigurePart::Cluster)
+            || self.style == Style::Steps
+            || self.figure.question.is_some();
         view.playhead = self.playhead.filter(|_| has_moment);
-        view.messages = self.views[MESSAGES];
+        view.messages = self.figure.parts.has(FigurePart::Requests);
         view.style = Some(self.style);
         if self.kind == Kind::Table {
             (view.against, view.style) = (None, None);
@@ -225,7 +177,7 @@ impl EmbedForm {
 
     /// The theme to write. A plain frame cannot see its page, and would turn black on a white blog at night.
     pub(super) fn written_theme(&self) -> &'static str {
-        match (self.theme, self.platform) {
+        match (self.figure.theme.name(), self.platform) {
             ("auto", Platform::Frame | Platform::Tistory | Platform::DevTo) => "light",
             (theme, _) => theme,
         }
@@ -233,47 +185,19 @@ impl EmbedForm {
 
     /// The widget attributes that differ from their defaults, except the height.
     pub(super) fn attributes(&self) -> Vec<(&'static str, String)> {
-        let list = |names: &[&str], chosen: &[bool]| {
-            let names: Vec<_> = names
-                .iter()
-                .zip(chosen)
-                .filter_map(|(name, on)| on.then_some(*name))
-                .collect();
-            if names.is_empty() {
-                "none".to_owned()
-            } else {
-                names.join(",")
-            }
-        };
-        let typed = |value: &str| Some(value.trim().to_owned()).filter(|value| !value.is_empty());
-        let is_table = self.kind == Kind::Table;
-        let has_other_toggles = self.toggles.contains(&false) && !is_table;
-        [
-            ("heading", typed(&self.heading)),
-            ("rows", typed(&self.rows).filter(|_| is_table)),
-            ("columns", typed(&self.columns).filter(|_| is_table)),
-            (
-                "show",
-                (self.views != TIMELINES).then(|| list(VIEWS, &self.views)),
-            ),
-            (
-                "controls",
-                has_other_toggles.then(|| list(TOGGLES, &self.toggles)),
-            ),
-            ("hide", typed(&self.hide.join(","))),
-            ("layout", self.tree.then(|| "tree".to_owned())),
-            ("answer", (!self.answer).then(|| "off".to_owned())),
-            ("question", typed(self.question)),
-            ("start", typed(&self.start)),
-            ("end", typed(&self.end)),
-            ("caption", typed(&self.caption)),
-            (
-                "theme",
-                typed(self.written_theme()).filter(|theme| theme != "auto"),
-            ),
-        ]
-        .into_iter()
-        .filter_map(|(name, value)| Some((name, value?)))
-        .collect()
+        let mut attributes = self.figure.attributes();
+        attributes.retain(|(name, _)| match self.kind {
+            Kind::Table => *name != "controls",
+            _ => !["rows", "columns"].contains(name),
+        });
+        let theme = Some(self.written_theme()).filter(|theme| *theme != "auto");
+        let rest = [
+            ("start", self.start.trim()),
+            ("end", self.end.trim()),
+            ("theme", theme.unwrap_or_default()),
+        ];
+        let rest = rest.into_iter().filter(|(_, value)| !value.is_empty());
+        attributes.extend(rest.map(|(name, value)| (name, value.to_owned())));
+        attributes
     }
 }

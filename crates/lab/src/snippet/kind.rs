@@ -15,8 +15,8 @@ use crate::toggle::Toggle;
 /// A run with more events than this is not repeated to find the toggles that matter, because the dialog would stall.
 const MAX_REPEATED_EVENTS: usize = 30_000;
 
-/// What a figure shows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+/// The kind of a figure.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Kind {
     /// One step of a lesson, with its text.
     Step,
@@ -25,6 +25,7 @@ pub enum Kind {
     /// A whole lesson.
     Lesson,
     /// The scenes of a run.
+    #[default]
     Story,
     /// The cluster at one moment.
     Cluster,
@@ -75,22 +76,26 @@ impl Kind {
     }
 }
 
-/// For each of [`Toggle::ALL`], the most serious part of the answer that changes if that toggle alone is changed.
-pub(super) fn influence(session: &Session) -> [Option<Part>; 4] {
+/// The toggles that change the answer on their own, each with the most serious part that it changes.
+pub(super) fn influence(session: &Session) -> Vec<(Toggle, Part)> {
     let (result, settings) = (session.result(), &session.scenario().settings);
-    if result.run.events.len() > MAX_REPEATED_EVENTS {
-        return Toggle::ALL.map(|toggle| toggle.exists_in(settings).then_some(Part::Data));
-    }
-    Toggle::ALL.map(|toggle| {
+    let changed_part = |toggle: Toggle| {
+        if result.run.events.len() > MAX_REPEATED_EVENTS {
+            return Some(Part::Data);
+        }
         let mut others = toggle.values(settings);
-        others.retain(|value| toggle.exists_in(settings) && *value != toggle.value(settings));
+        others.retain(|value| *value != toggle.value(settings));
         let trials = Vec::from_iter(others.into_iter().filter_map(|value| {
             let change = SettingsChange::from_iter([(toggle.name(), value)]);
             SettingsTrial::run(&result.script, result.answer(), change)
         }));
         let differs = |part: &Part| trials.iter().any(|trial| trial.diff.differs(*part));
         AnswerDiff::BY_WEIGHT.into_iter().find(differs)
-    })
+    };
+    (Toggle::ALL.into_iter())
+        .filter(|toggle| toggle.exists_in(settings))
+        .filter_map(|toggle| Some((toggle, changed_part(toggle)?)))
+        .collect()
 }
 
 /// The toggle whose values make the most telling table. A weaker acks changes every run, so acks is chosen only if the
@@ -100,11 +105,9 @@ pub(super) fn deciding_toggle(session: &Session) -> Toggle {
         return Toggle::Acks;
     }
     let influence = influence(session);
-    let with = |part| (1..4).find(|&index| influence[index] == Some(part));
-    Toggle::ALL[AnswerDiff::BY_WEIGHT
-        .into_iter()
-        .find_map(with)
-        .unwrap_or(0)]
+    let with = |part| (influence.iter()).find(|found| found.0 != Toggle::Acks && found.1 == part);
+    let found = AnswerDiff::BY_WEIGHT.into_iter().find_map(with);
+    found.map_or(Toggle::Acks, |(toggle, _)| *toggle)
 }
 
 /// The value of the `rows` attribute that lists every value of a toggle.

@@ -3,9 +3,10 @@
 use highwater_i18n::Key;
 
 /// A publishing platform into which an author pastes the embed code.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Platform {
     /// Any page that may load scripts.
+    #[default]
     Html,
     /// Any page that allows frames.
     Frame,

@@ -1,6 +1,7 @@
 mod figures;
 
 use highwater_core::kafka::ids::Millis;
+use highwater_diagram::part::{FigurePart, PartView, Parts};
 use highwater_i18n::Locale;
 
 use super::*;
@@ -32,25 +33,22 @@ fn defaults_are_left_out() {
 fn the_widget_reads_back_every_choice() {
     let caption = "50% + \"m3\" & #4? %41 啊.";
     let embed = embed(Platform::Frame, |form| {
-        form.views = [false, true, false, true, false];
-        (form.heading, form.answer) = (caption.into(), false);
-        form.toggles = [false; 4];
-        (form.question, form.theme) = ("leader", "dark");
-        (form.start, form.end, form.caption) = (" 10ms ".into(), "1.5s".into(), caption.into());
+        form.figure.parts =
+            Parts::ALL.only(PartView::IN_SHOW, &[FigurePart::Lag, FigurePart::Cluster]);
+        (form.figure.heading, form.figure.answer) = (caption.into(), false);
+        form.figure.controls.clear();
+        (form.figure.question, form.figure.theme) =
+            (Some((widget::Asks::Leader, String::new())), Theme::Dark);
+        (form.start, form.end, form.figure.caption) =
+            (" 10ms ".into(), "1.5s".into(), caption.into());
     });
     let options = widget::read(&embed.preview_url(Some("light")));
     assert_eq!(options.mistakes, []);
-    assert_eq!(
-        (options.show, options.cluster),
-        ([false, true, false], true)
-    );
+    assert_eq!(options.figure, embed.form.figure);
     assert_eq!(
         (options.start, options.end),
         (Some(Millis(10)), Some(Millis(1_500)))
     );
-    assert_eq!((options.caption.as_str(), options.theme), (caption, "dark"));
-    assert!(options.controls.is_empty() && options.question.is_some());
-    assert_eq!((options.heading.as_str(), options.answer), (caption, false));
     assert_eq!(options.height, widget::Height::Content);
     assert_eq!(link::read(&options.link).view, link::read(LAB).view);
     assert!(embed.code("").contains("height:1100px"));
@@ -144,7 +142,8 @@ fn pictures_go_where_the_platform_publishes_them() {
 fn the_picture_follows_the_options_and_links_to_the_lab() {
     let text = Text::english();
     let embed = embed(Platform::Html, |form| {
-        (form.views[1], form.question) = (false, "leader")
+        form.figure.set_part(FigurePart::Lag, false);
+        form.figure.question = Some((widget::Asks::Leader, String::new()));
     });
     let picture = embed.picture(&Session::from_link(LAB), &text);
     assert!(
@@ -196,7 +195,7 @@ fn titles_are_not_read_as_template_syntax() {
         .code("");
         assert!(!code.contains(syntax), "{code}");
     }
-    let code = embed(Platform::Hugo, |form| form.caption = "`{a}`".into()).code("");
+    let code = embed(Platform::Hugo, |form| form.figure.caption = "`{a}`".into()).code("");
     assert!(
         code.contains(r#"caption="&#96;&#123;a&#125;&#96;""#),
         "{code}"
@@ -220,11 +219,13 @@ fn dev_to_gets_a_frame_only_from_netlify() {
 
 #[test]
 fn the_last_view_stays() {
-    let mut form = EmbedForm::new(Locale::En);
-    (0..4).for_each(|index| form.set_view(index, false));
-    assert_eq!(form.views, [false, false, true, false, false]);
-    form.set_view(4, true);
-    assert_eq!(form.views, [false, false, false, false, true]);
+    let mut figure = EmbedForm::new(Locale::En).figure;
+    FigurePart::of(PartView::IN_SHOW).for_each(|part| figure.set_part(part, false));
+    assert_eq!(figure.attributes(), [("show", "visibility".to_owned())]);
+    figure.set_part(FigurePart::Requests, true);
+    assert_eq!(figure.attributes(), [("show", "messages".to_owned())]);
+    figure.set_part(FigurePart::Lag, true);
+    assert_eq!(figure.attributes(), [("show", "lag".to_owned())]);
 }
 
 #[test]
@@ -247,10 +248,14 @@ fn different_views_get_different_picture_names() {
     let compared = Session::from_link(&format!("{LAB}&b.acks=all"));
     let views = [
         Embed::new(&compared, &Text::english(), SITE, plain.form.clone()),
-        embed(Platform::Medium, |form| form.views[3] = true),
+        embed(Platform::Medium, |form| {
+            form.figure.set_part(FigurePart::Cluster, true)
+        }),
         embed(Platform::Medium, |form| form.locale = Locale::Ko),
-        embed(Platform::Medium, |form| form.question = "lost"),
-        embed(Platform::Medium, |form| form.theme = "dark"),
+        embed(Platform::Medium, |form| {
+            form.figure.question = Some((widget::Asks::Lost, String::new()))
+        }),
+        embed(Platform::Medium, |form| form.figure.theme = Theme::Dark),
         embed(Platform::Medium, |form| form.narrow = true),
         plain,
     ];

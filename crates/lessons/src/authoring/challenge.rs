@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use highwater_diagram::part::Parts;
 use highwater_i18n::Locale;
 use highwater_lab::session::RunResult;
 use serde::Deserialize;
@@ -73,7 +74,7 @@ pub struct Challenge {
     /// Plausible attempts that fail; at least one.
     pub near_misses: Vec<Attempt>,
     pub(super) goals: Vec<Translated>,
-    pub(super) parts: Vec<String>,
+    pub(super) parts: Parts,
     pub(super) prose: BTreeMap<Locale, Prose>,
 }
 

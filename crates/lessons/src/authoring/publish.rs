@@ -16,7 +16,7 @@ use super::question::{AnswerKey, Pick, QuestionKind};
 use super::step::Step;
 use super::{comparison, narration, recap};
 use crate::content::{self, Chapter, Entry, Link, Page, Prediction, Scope, Solution, TraceLine};
-use crate::scene::Scene;
+use crate::scene::LessonClip;
 
 /// The settings that set the simulator up. A reader would look for them in Kafka in vain.
 const SIMULATOR_SETTINGS: [&str; 14] = [
@@ -93,7 +93,7 @@ impl Course {
                         .iter()
                         .map(|label| label.get(text.locale()).get_ref().clone())
                         .collect(),
-                    parts: challenge.parts.clone(),
+                    parts: challenge.parts,
                     solution: challenge.solutions[0].to_query(),
                     next,
                 }));
@@ -243,7 +243,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         action: press
             .map(|press| press.label(text))
             .or_else(|| plays.then(|| say!(text, LessonWatch))),
-        scene: Scene {
+        scene: LessonClip {
             scripts: lesson.scripts(step, text.locale()),
             ..step.scene.clone()
         },

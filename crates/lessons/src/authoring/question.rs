@@ -6,6 +6,7 @@ use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::scenario::time;
 use highwater_core::sim::{Instant, RecordVerdict};
+use highwater_diagram::part::FigurePart;
 use highwater_lab::question::Mode;
 use highwater_lab::session::RunResult;
 use toml::Spanned;
@@ -69,7 +70,7 @@ pub struct AnswerKey {
     pub because: Vec<(String, EventId)>,
     pub choices: Vec<Candidate>,
     /// The parts of the cluster view that already print the answer when the question is asked.
-    pub printed_in: &'static [&'static str],
+    pub printed_in: &'static [FigurePart],
 }
 
 impl AnswerKey {
@@ -167,7 +168,7 @@ fn printed_in(
     result: &RunResult,
     asked: Instant,
     outcome: Instant,
-) -> &'static [&'static str] {
+) -> &'static [FigurePart] {
     let mut queries = [&ask.offset, &ask.brokers, &ask.value]
         .into_iter()
         .flatten();
@@ -178,11 +179,13 @@ fn printed_in(
         return &[];
     }
     match query.split(' ').next() {
-        Some("hw" | "lso" | "consumer_end" | "response.highWatermark") => &["hw", "consumer"],
-        Some("leo") => &["leo"],
-        Some("isr") => &["isr", "controller"],
-        Some("elr") => &["controller"],
-        Some("leader_epoch") => &["epochs"],
+        Some("hw" | "lso" | "consumer_end" | "response.highWatermark") => {
+            &[FigurePart::Hw, FigurePart::Consumer]
+        }
+        Some("leo") => &[FigurePart::Leo],
+        Some("isr") => &[FigurePart::Isr, FigurePart::Controller],
+        Some("elr") => &[FigurePart::Controller],
+        Some("leader_epoch") => &[FigurePart::Epochs],
         _ => &[],
     }
 }

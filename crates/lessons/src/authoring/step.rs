@@ -1,8 +1,7 @@
 //! Resolves a step of `lesson.toml` against its runs.
 
 use highwater_core::kafka::ids::EventId;
-use highwater_diagram::cluster::Parts;
-use highwater_diagram::view::Panel;
+use highwater_diagram::part::{FigurePart, PartView, Parts};
 
 use super::claim::{self, Runs};
 use super::diagnostic::Source;
@@ -10,12 +9,12 @@ use super::press::Press;
 use super::question::{self, AnswerKey};
 use super::spec::{self, Expression};
 use crate::query::{Mismatch, anchor, eval};
-use crate::scene::{Scene, View};
+use crate::scene::{LessonClip, View};
 
 pub struct Step {
     /// The names of the one or two runs shown.
     pub show: Vec<String>,
-    pub scene: Scene,
+    pub scene: LessonClip,
     /// The events of the trace, each with its run.
     pub because: Vec<(String, EventId)>,
     pub question: Option<AnswerKey>,
@@ -76,22 +75,22 @@ impl Step {
                 Mismatch::new(late.get_ref(), "an instant before `until`"),
             );
         }
-        let panels = spec
-            .panel
-            .as_ref()
-            .and_then(|names| source.take(names, panels(names.get_ref())));
         for metric in &spec.metrics {
             let query = format!("metric {}", metric.get_ref());
             source.take(metric, eval::value(result, moment, &query));
         }
-        let shown_parts = parts(spec.parts.as_ref().or(lesson.parts.as_ref()), source);
+        let mut shown_parts = parts(spec.parts.as_ref().or(lesson.parts.as_ref()), source);
+        let panels = listed(spec.panel.as_ref(), &[PartView::Timelines], source);
+        if !panels.is_empty() {
+            shown_parts = shown_parts.only(&[PartView::Timelines], &panels);
+        }
         let hide = spec
             .ask
             .as_ref()
             .and_then(|ask| ask.get_ref().hide.as_ref());
-        let mut spoilers = parts(hide, source);
+        let mut spoilers = listed(hide, PartView::IN_CLUSTER, source);
         let printed = question.iter().flat_map(|question| question.printed_in);
-        spoilers.extend(printed.map(|part| (*part).to_owned()));
+        spoilers.extend(printed.copied());
         let views = views(spec, show.len() == 2, source);
         let (pause, outcome, end) = match &question {
             Some(key) => (
@@ -104,7 +103,7 @@ impl Step {
                 (start.unwrap_or(moment), moment, moment)
             }
         };
-        let scene = Scene {
+        let scene = LessonClip {
             scripts: show
                 .iter()
                 .map(|name| runs[name].script.to_string())
@@ -115,7 +114,6 @@ impl Step {
             end: end.into(),
             record: record.map(|record| record.record),
             views,
-            panels: panels.unwrap_or([true; 3]),
             parts: shown_parts,
             spoilers,
             narrate: spec.narrate.unwrap_or(true),
@@ -148,20 +146,6 @@ fn shown_runs(names: &str, runs: &Runs) -> Result<Vec<String>, Mismatch> {
         .collect()
 }
 
-fn panels(names: &str) -> Result<[bool; 3], Mismatch> {
-    let mut shown = [false; 3];
-    for name in names.trim().split(' ') {
-        let panel = match name {
-            "acks" => Panel::Acks,
-            "lag" => Panel::Lag,
-            "visibility" => Panel::Visibility,
-            _ => return Err(Mismatch::new(name, "acks, lag or visibility")),
-        };
-        shown[panel.place()] = true;
-    }
-    Ok(shown)
-}
-
 fn views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<View> {
     let whole_run = spec.from.is_none() && spec.until.is_none() && spec.ask.is_none();
     let mut views = match &spec.views {
@@ -188,15 +172,31 @@ fn views(spec: &spec::Step, compares: bool, source: &mut Source) -> Vec<View> {
     views
 }
 
-/// Checks a list of parts of the cluster view, such as `followers leo hw`.
-pub fn parts(names: Option<&Expression>, source: &mut Source) -> Vec<String> {
-    let Some(names) = names else {
-        return Vec::new();
+/// Reads a list of parts of some views, such as `followers leo hw`.
+fn listed(names: Option<&Expression>, views: &[PartView], source: &mut Source) -> Vec<FigurePart> {
+    let find = |name| {
+        FigurePart::find(name, views).map_err(|known| {
+            format!(
+                "unknown part `{name}`, expected one of: {}",
+                known.join(", ")
+            )
+        })
     };
-    source.take(names, Parts::from_names(names.get_ref().split_whitespace()));
-    names
-        .get_ref()
-        .split_whitespace()
-        .map(str::to_owned)
-        .collect()
+    let parts = names.and_then(|names| {
+        let parts = names.get_ref().split_whitespace().map(find);
+        source.take(names, parts.collect::<Result<Vec<_>, _>>())
+    });
+    parts.unwrap_or_default()
+}
+
+/// The parts of the cluster view that a `parts` key lists. Without a list, all of them.
+pub fn parts(names: Option<&Expression>, source: &mut Source) -> Parts {
+    let listed = listed(names, PartView::IN_CLUSTER, source);
+    let mut parts = if listed.is_empty() {
+        Parts::ALL
+    } else {
+        Parts::leader_only()
+    };
+    listed.into_iter().for_each(|part| parts.set(part, true));
+    parts
 }

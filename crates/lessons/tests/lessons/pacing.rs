@@ -1,5 +1,6 @@
 //! A step waits for the reader, and then plays to the moment that its text describes.
 
+use highwater_diagram::part::FigurePart;
 use highwater_lab::session::{Command, Session};
 use highwater_lessons::query::eval;
 
@@ -26,7 +27,7 @@ fn a_step_stands_still_until_it_is_asked_to_play_to_its_outcome() {
                 session.apply(Command::Tick(100.0));
             }
             assert_eq!(session.playhead(), scene.outcome.into(), "{heading}");
-            let shows_controller = scene.parts.iter().any(|part| part == "controller");
+            let shows_controller = scene.parts.has(FigurePart::Controller);
             assert!(
                 shows_controller || read(&session, "leader") == leader,
                 "{heading}"

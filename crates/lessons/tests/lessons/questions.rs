@@ -1,10 +1,11 @@
 //! No question is answered before it is asked, and feedback is about the reader's choice.
 
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
+use highwater_diagram::part::FigurePart;
 use highwater_i18n::Text;
 use highwater_lab::question::Mode;
 use highwater_lessons::content::{Prediction, Step};
-use highwater_lessons::scene::{View, cluster_parts};
+use highwater_lessons::scene::View;
 
 use super::{PAGES, lesson, lessons};
 
@@ -18,8 +19,11 @@ fn pending_picture(step: &Step) -> String {
     let (scene, text) = (&step.scene, Text::english());
     let session = scene.session(false);
     let snapshot = ClusterSnapshot::new(&session.result().run, session.playhead(), COLUMNS);
-    let parts = cluster_parts(&scene.parts, &scene.spoilers);
-    let flights = snapshot.flights.iter().filter(|_| parts.messages);
+    let parts = scene.parts.without(scene.spoilers.iter().copied());
+    let flights = snapshot
+        .flights
+        .iter()
+        .filter(|_| parts.has(FigurePart::Messages));
     let flights = flights.map(|flight| labels::flight(&text, flight, parts).text);
     text.sentences(
         [labels::describe(&text, &snapshot, parts)]

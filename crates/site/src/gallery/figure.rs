@@ -130,7 +130,7 @@ impl Figure {
     }
 
     pub fn heading(&self) -> String {
-        self.form.heading.clone()
+        self.form.figure.heading.clone()
     }
 
     /// The snippet for a page from which the site root is `root`.

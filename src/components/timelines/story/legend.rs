@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use highwater_diagram::part::Parts;
 use highwater_diagram::story::{BlockKind, Story};
 use highwater_diagram::view::Panel;
 use highwater_i18n::say;
@@ -12,9 +13,9 @@ use crate::components::term::Term;
 use crate::i18n::use_text;
 
 #[component]
-pub fn StoryLegend(story: Memo<Arc<Story>>, panels: Signal<[bool; 3]>) -> impl IntoView {
+pub fn StoryLegend(story: Memo<Arc<Story>>, panels: Signal<Parts>) -> impl IntoView {
     let text = use_text();
-    let legend = Memo::new(move |_| story.read().legend(panels.get()[Panel::Lag.place()]));
+    let legend = Memo::new(move |_| story.read().legend(panels.get().has(Panel::Lag)));
     let entries = move || {
         let legend = legend.get();
         let blocks = legend.blocks.into_iter().map(|(kind, key)| {

@@ -68,7 +68,7 @@ pub(super) fn SceneRow(board: Board, index: usize) -> impl IntoView {
             </span>
         }
     };
-    let shown = move |panel: Panel| board.panels.get()[panel.place()];
+    let shown = move |panel: Panel| board.panels.get().has(panel);
     let logs = Memo::new(move |_| {
         if shown(Panel::Lag) {
             row.read().replicas.len()

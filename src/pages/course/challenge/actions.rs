@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::{Action, Produce};
-use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Parts};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot};
+use highwater_diagram::part::{FigurePart, Parts};
 use highwater_i18n::step::step_words;
 use highwater_i18n::{Key, say};
 use highwater_lessons::challenge::{is_pointless, present};
@@ -31,8 +32,8 @@ impl AllowedMove {
                 continue;
             };
             let button = lab_button(&action).filter(|(node, _)| match node {
-                Node::Producer => parts.producer,
-                _ => parts.followers,
+                Node::Producer => parts.has(FigurePart::Producer),
+                _ => parts.has(FigurePart::Followers),
             });
             let label = match button {
                 Some((_, key)) => text.fill(key, &[]),

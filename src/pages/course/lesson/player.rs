@@ -2,7 +2,7 @@
 
 use highwater_core::sim::Instant;
 use highwater_lab::session::Command;
-use highwater_lessons::scene::Scene;
+use highwater_lessons::scene::LessonClip;
 use leptos::prelude::*;
 
 use crate::browser::root::prefers_reduced_motion;
@@ -21,7 +21,7 @@ pub struct StepPlayer {
 }
 
 impl StepPlayer {
-    pub fn new(scene: StoredValue<Scene>, waiting: Signal<bool>) -> StepPlayer {
+    pub fn new(scene: StoredValue<LessonClip>, waiting: Signal<bool>) -> StepPlayer {
         let answered = !waiting.get_untracked();
         let lab = Lab::new(scene.read_value().session(answered));
         let outcome = Instant::from(scene.read_value().outcome);

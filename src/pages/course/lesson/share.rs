@@ -27,7 +27,6 @@ pub fn Share(navigator: Navigator) -> impl IntoView {
         let link = format!("{}{page}?step={number}", site_url());
         let session = step.scene.sandbox();
         let mut form = EmbedForm {
-            heading: step.heading.replace('`', ""),
             lesson: Some(LessonStep {
                 slug,
                 number,
@@ -35,6 +34,7 @@ pub fn Share(navigator: Navigator) -> impl IntoView {
             }),
             ..EmbedForm::new(text.locale())
         };
+        form.figure.heading = step.heading.replace('`', "");
         form.choose(Kind::Step, &session);
         Some(view! { <ShareDialog session form link on_close /> })
     };

@@ -1,8 +1,9 @@
 //! The lab's views, as a lesson step shows them.
 
 use highwater_core::kafka::ids::Offset;
+use highwater_diagram::part::FigurePart;
 use highwater_i18n::say;
-use highwater_lessons::scene::{Scene, View, cluster_parts};
+use highwater_lessons::scene::{LessonClip, View};
 use leptos::prelude::*;
 
 use crate::components::cluster::ClusterView;
@@ -17,7 +18,7 @@ const LIVE: bool = cfg!(target_arch = "wasm32");
 /// The scene of a step and the state of its question.
 #[derive(Clone, Copy)]
 pub struct StepFigure {
-    pub scene: StoredValue<Scene>,
+    pub scene: StoredValue<LessonClip>,
     /// The number of the step.
     pub number: usize,
     /// Whether its question is still open.
@@ -32,7 +33,7 @@ pub fn SceneView(figure: StepFigure, kind: View) -> impl IntoView {
     match kind {
         View::Cluster => view! { <Cluster figure /> }.into_any(),
         View::Timelines if scene.views.first() == Some(&kind) => {
-            view! { <Timelines panels=Signal::stored(scene.panels) has_switch=false /> }.into_any()
+            view! { <Timelines panels=Signal::stored(scene.parts) has_switch=false /> }.into_any()
         }
         View::Timelines if LIVE => view! { <Timelines /> }.into_any(),
         // A static page has every step, and a folded image costs nothing until it is opened.
@@ -52,8 +53,12 @@ pub fn SceneView(figure: StepFigure, kind: View) -> impl IntoView {
 fn Cluster(figure: StepFigure) -> impl IntoView {
     move || {
         let (scene, waiting) = (figure.scene.read_value(), figure.waiting.get());
-        let mut parts = cluster_parts(&scene.parts, if waiting { &scene.spoilers } else { &[] });
-        parts.messages &= scene.scripts.len() == 1;
+        let mut parts = scene
+            .parts
+            .without(scene.spoilers.iter().copied().filter(|_| waiting));
+        if scene.scripts.len() > 1 {
+            parts.set(FigurePart::Messages, false);
+        }
         match figure.hw_guess.filter(|_| LIVE && waiting) {
             Some(hw_guess) => view! { <ClusterView parts hw_guess /> }.into_any(),
             None => view! { <ClusterView parts /> }.into_any(),

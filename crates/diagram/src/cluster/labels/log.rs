@@ -5,8 +5,9 @@ use highwater_core::kafka::record::Payload;
 use highwater_i18n::arg::list;
 use highwater_i18n::{Arg, Text, say};
 
-use crate::cluster::{Cell, ClusterSnapshot, Parts, Replica};
+use crate::cluster::{Cell, ClusterSnapshot, Replica};
 use crate::marks::{LegendEntry, RecordMark, Sample};
+use crate::part::{FigurePart, Parts};
 
 /// The text and style of one cell: a box that represents one or more offsets of a replica's log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -33,7 +34,7 @@ pub fn cells(
     replica: &Replica,
     parts: Parts,
 ) -> Vec<CellLabel> {
-    let epochs = parts.epochs && snapshot.epochs_matter();
+    let epochs = parts.has(FigurePart::Epochs) && snapshot.epochs_matter();
     let label = |cell: &Cell| CellLabel {
         name: match cell.epoch {
             // A range of offsets leaves no room for the epoch beside it.
@@ -56,7 +57,7 @@ pub fn cells(
         tooltip: cell_tooltip(text, cell, parts),
         class: match drawn_mark(cell, parts) {
             Some(mark) => mark.class(),
-            None if parts.slots => "cl-empty",
+            None if parts.has(FigurePart::Slots) => "cl-empty",
             None => "cl-empty cl-blank",
         },
         record: cell.record(),
@@ -67,7 +68,7 @@ pub fn cells(
             cell.payload,
             Some(Payload::Records { .. } | Payload::Before)
         );
-        if !parts.names && is_record && cell.count() == 1 {
+        if !parts.has(FigurePart::Names) && is_record && cell.count() == 1 {
             label.name = std::mem::take(&mut label.offset);
         }
         label
@@ -79,7 +80,7 @@ pub fn cells(
 fn drawn_mark(cell: &Cell, parts: Parts) -> Option<RecordMark> {
     use RecordMark::*;
     match cell.mark? {
-        Committed | Unaware | Uncommitted | Undecided if !parts.hw => Some(Stored),
+        Committed | Unaware | Uncommitted | Undecided if !parts.has(FigurePart::Hw) => Some(Stored),
         mark => Some(mark),
     }
 }
@@ -87,7 +88,7 @@ fn drawn_mark(cell: &Cell, parts: Parts) -> Option<RecordMark> {
 fn cell_tooltip(text: &Text, cell: &Cell, parts: Parts) -> String {
     let (from, end) = (cell.offsets.start, cell.offsets.end);
     let offsets = say!(text, TimelineOffsets, offsets = Arg::Offsets { from, end });
-    match cell.epoch.filter(|_| parts.epochs) {
+    match cell.epoch.filter(|_| parts.has(FigurePart::Epochs)) {
         Some(epoch) => say!(text, ClusterCellEpoch, offsets = offsets, epoch = epoch),
         None => offsets,
     }
@@ -124,9 +125,9 @@ pub fn marks(replica: &Replica, parts: Parts) -> Vec<OffsetMark> {
         ("LEO", "leo", replica.leo),
     ];
     let shown = all.into_iter().filter(|(_, term, offset)| match *term {
-        "lso" => parts.hw && *offset < replica.hw,
-        "hw" => parts.hw,
-        _ => parts.leo,
+        "lso" => parts.has(FigurePart::Hw) && *offset < replica.hw,
+        "hw" => parts.has(FigurePart::Hw),
+        _ => parts.has(FigurePart::Leo),
     });
     let mark = |(name, term, offset)| OffsetMark {
         name,
@@ -146,12 +147,12 @@ pub fn legend(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Lege
     let notation = |cell: &Cell| match (cell.payload?, cell.count()) {
         (_, 2..) => Some(say!(text, ClusterKeyFolded)),
         (Payload::Marker { .. }, _) => Some(say!(text, ClusterKeyMarkers)),
-        (Payload::Before, _) if parts.names => Some(say!(text, ClusterKeyEarlier)),
+        (Payload::Before, _) if parts.has(FigurePart::Names) => Some(say!(text, ClusterKeyEarlier)),
         _ => None,
     };
     let newest_epoch = cells.clone().filter_map(|cell| cell.epoch).max();
     let epoch = newest_epoch
-        .filter(|_| parts.epochs && snapshot.epochs_matter())
+        .filter(|_| parts.has(FigurePart::Epochs) && snapshot.epochs_matter())
         .map(|epoch| say!(text, ClusterKeyEpoch, epoch));
     let notations = cells.clone().filter_map(notation).chain(epoch);
     let marks = LegendEntry::records(text, cells.filter_map(|cell| drawn_mark(cell, parts)));

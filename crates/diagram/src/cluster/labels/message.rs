@@ -7,7 +7,8 @@ use highwater_i18n::arg::acks_word;
 use highwater_i18n::{Text, say};
 
 use super::{Label, Tone, isr, records};
-use crate::cluster::{Flight, FlightState, Parts, Records};
+use crate::cluster::{Flight, FlightState, Records};
+use crate::part::{FigurePart, Parts};
 
 /// The label of a message in the cluster view: its [`gist`], and whether it is held up. Trouble is amber only for a client.
 pub fn flight(text: &Text, flight: &Flight, parts: Parts) -> Label {
@@ -98,7 +99,9 @@ pub fn gist(text: &Text, body: &Body, parts: Parts) -> Label {
             response.error,
             quiet(format!("{}–{}", response.earliest, response.latest)),
         ),
-        Body::AlterPartitionRequest(_) | Body::AlterPartitionResponse(_) if !parts.isr => {
+        Body::AlterPartitionRequest(_) | Body::AlterPartitionResponse(_)
+            if !parts.has(FigurePart::Isr) =>
+        {
             quiet("AlterPartition".to_owned())
         }
         Body::AlterPartitionRequest(request) => {
@@ -141,7 +144,7 @@ fn fetch_response(text: &Text, response: &FetchResponse, parts: Parts) -> Label 
     }
     let hw = format!("HW {}", response.high_watermark);
     let Some(last) = response.batches.last() else {
-        return Tone::Info.label(if parts.hw {
+        return Tone::Info.label(if parts.has(FigurePart::Hw) {
             hw
         } else {
             say!(text, ClusterNoRecords)
@@ -155,7 +158,7 @@ fn fetch_response(text: &Text, response: &FetchResponse, parts: Parts) -> Label 
         ([], _) => "ABORT".to_owned(),
         (ranges, _) => records(text, ranges),
     };
-    Tone::Strong.label(if parts.hw {
+    Tone::Strong.label(if parts.has(FigurePart::Hw) {
         format!("{content}, {hw}")
     } else {
         content

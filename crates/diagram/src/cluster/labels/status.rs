@@ -13,7 +13,8 @@ use highwater_i18n::arg::broker_list;
 use highwater_i18n::{Arg, Key, Text, say};
 
 use super::{Label, Tone, broker_set, isr, name, records};
-use crate::cluster::{ClusterSnapshot, Parts, Records, Replica, SendState, Sent, Zone};
+use crate::cluster::{ClusterSnapshot, Records, Replica, SendState, Sent, Zone};
+use crate::part::{FigurePart, Parts};
 
 /// The labels next to a node's name.
 pub fn roles(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> Vec<Label> {
@@ -31,7 +32,7 @@ pub fn roles(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) 
 fn broker_roles(text: &Text, snapshot: &ClusterSnapshot, id: BrokerId, parts: Parts) -> Vec<Label> {
     let (partition, node) = (&snapshot.partition, Node::Broker(id));
     let mut labels = Vec::new();
-    if parts.followers && partition.leader == Some(id) {
+    if parts.has(FigurePart::Followers) && partition.leader == Some(id) {
         let label = match snapshot.is_leader_pending() {
             true => Tone::Quiet.label(say!(text, ClusterElected)),
             false => Tone::Strong.label(say!(text, ClusterLeader)),
@@ -41,12 +42,12 @@ fn broker_roles(text: &Text, snapshot: &ClusterSnapshot, id: BrokerId, parts: Pa
         let words = say!(text, ClusterFollower);
         labels.push(Tone::Quiet.label(words).term("follower"));
     }
-    if parts.controller && partition.elr.contains(id) {
+    if parts.has(FigurePart::Controller) && partition.elr.contains(id) {
         labels.push(Tone::Quiet.label("ELR").term("elr"));
-    } else if parts.isr && partition.isr.contains(id) {
+    } else if parts.has(FigurePart::Isr) && partition.isr.contains(id) {
         labels.push(Tone::Info.label("ISR").term("isr"));
     }
-    if parts.controller && snapshot.zones.is_voter(id) {
+    if parts.has(FigurePart::Controller) && snapshot.zones.is_voter(id) {
         let is_active = snapshot.zones.active == Some(Voter::Broker(id));
         labels.push(voter(text, true, is_active));
     }
@@ -135,7 +136,7 @@ fn send(text: &Text, range: Records, state: SendState) -> Label {
 
 fn consumer_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
     let consumer = &snapshot.consumer;
-    let [read, hidden] = if parts.names {
+    let [read, hidden] = if parts.has(FigurePart::Names) {
         [&consumer.read, &consumer.hidden]
             .map(|list| (!list.is_empty()).then(|| records(text, list)))
     } else {
@@ -144,12 +145,12 @@ fn consumer_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec
         })
     };
     let mut labels = Vec::from_iter(read.map(|records| {
-        Tone::Info.label(match parts.names {
+        Tone::Info.label(match parts.has(FigurePart::Names) {
             true => say!(text, ClusterRead, records),
             false => say!(text, ClusterCanRead, records),
         })
     }));
-    if let Some(records) = hidden.filter(|_| parts.hw) {
+    if let Some(records) = hidden.filter(|_| parts.has(FigurePart::Hw)) {
         labels.push(Tone::Quiet.label(say!(text, ClusterHidden, records)));
     }
     if labels.is_empty() && consumer.read.is_empty() {
@@ -161,7 +162,7 @@ fn consumer_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec
 fn partition_state(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> Vec<Label> {
     let partition = &snapshot.partition;
     let mut labels = Vec::new();
-    if parts.isr {
+    if parts.has(FigurePart::Isr) {
         labels.push(
             Tone::Info
                 .label(isr(text, partition.isr.iter()))
@@ -189,7 +190,7 @@ fn controller_status(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> V
     // A timer needs most of the line.
     let has_room = snapshot.timer_on(Node::Controller, parts).is_none();
     labels.push(decision(text, snapshot, has_room).term("leader"));
-    if parts.epochs && has_room {
+    if parts.has(FigurePart::Epochs) && has_room {
         let epoch = format!("epoch {}", snapshot.partition.leader_epoch);
         labels.push(Tone::Quiet.label(epoch).term("epoch"));
     }
@@ -225,7 +226,7 @@ fn broker_status(
     let is_in_isr = partition.isr.contains(id);
     let fetches = replica.is_up() && replica.leading.is_none();
     let is_paused = replica.paused && !snapshot.manual_fetch;
-    let is_left_out = parts.isr && is_assigned && !is_in_isr && replica.is_up();
+    let is_left_out = parts.has(FigurePart::Isr) && is_assigned && !is_in_isr && replica.is_up();
     let states = [
         (!replica.is_up(), Key::ClusterDown, None),
         (
@@ -243,7 +244,7 @@ fn broker_status(
         (replica.frozen, Key::ClusterFrozen, None),
         (replica.blackholed, Key::ClusterBlackholed, None),
         (
-            parts.controller && replica.fenced,
+            parts.has(FigurePart::Controller) && replica.fenced,
             Key::ClusterFenced,
             Some("fenced"),
         ),
@@ -275,7 +276,8 @@ fn broker_status(
         labels.push(Tone::Offline.label(say!(text, ClusterCut, nodes)));
     }
     // The leader computes the HW from the LEO that each follower last reported, which a paused follower cannot update.
-    let shows_reported = parts.hw && parts.leo && is_paused && is_in_isr;
+    let shows_reported =
+        parts.has(FigurePart::Hw) && parts.has(FigurePart::Leo) && is_paused && is_in_isr;
     if let Some(offset) = replica
         .reported_leo
         .filter(|leo| shows_reported && *leo < replica.leo)

@@ -1,8 +1,14 @@
 //! Parsing of valid and invalid widget attributes.
 
+use highwater_diagram::part::{FigurePart, PartView};
 use proptest::prelude::*;
 
 use super::*;
+
+fn shown(options: &Options) -> String {
+    let parts = FigurePart::of(PartView::IN_SHOW).filter(|part| options.figure.parts.has(*part));
+    Vec::from_iter(parts.map(FigurePart::name)).join(",")
+}
 
 fn mistakes(query: &str) -> Vec<(String, String, Option<String>)> {
     let error = read(query).mistakes.into_iter();
@@ -17,12 +23,12 @@ fn attributes_are_separated_from_the_link() {
         "?scenario=state-e&show=acks,visibility&controls=elr+acks&start=10ms&end=1.5s&question=leader&theme=dark&acks=1&autoplay=on&height=auto&lang=ko&v=1",
     );
     assert_eq!(options.mistakes, vec![]);
-    assert_eq!(options.show, [true, false, true]);
-    assert_eq!(options.controls, ["eligible.leader.replicas", "acks"]);
+    assert_eq!(shown(&options), "acks,visibility");
+    assert_eq!(options.figure.controls, [Toggle::Elr, Toggle::Acks]);
     assert_eq!(options.start, Some(Millis(10)));
     assert_eq!(options.end, Some(Millis(1_500)));
-    assert_eq!(options.question, Some((Asks::Leader, String::new())));
-    assert_eq!(options.theme, "dark");
+    assert_eq!(options.figure.question, Some((Asks::Leader, String::new())));
+    assert_eq!(options.figure.theme, Theme::Dark);
     assert!(options.autoplay && options.height == Height::Auto);
     // The boot script handles `load`, so it is only validated and dropped here.
     assert_eq!(read("?load=near&acks=1").mistakes, vec![]);
@@ -33,27 +39,30 @@ fn attributes_are_separated_from_the_link() {
 #[test]
 fn all_timelines_and_toggles_are_shown_by_default() {
     let options = read("");
-    assert_eq!(options.show, [true; 3]);
-    assert_eq!(options.controls.len(), 4);
+    assert_eq!(shown(&options), "acks,lag,visibility");
+    assert_eq!(options.figure.controls.len(), 4);
     assert_eq!(
-        (options.theme, options.autoplay, options.height),
-        ("auto", false, Height::Unspecified)
+        (options.figure.theme, options.autoplay, options.height),
+        (Theme::Auto, false, Height::Unspecified)
     );
-    assert_eq!(read("?controls=none").controls, Vec::<&str>::new());
-    assert_eq!(read("?controls=").controls, Vec::<&str>::new());
+    assert_eq!(read("?controls=none").figure.controls, []);
+    assert_eq!(read("?controls=").figure.controls, []);
     // An empty list falls back to the default.
-    assert_eq!(read("?show=").show, [true; 3]);
+    assert_eq!(read("?show=").figure, FigureSpec::default());
 }
 
 #[test]
 fn free_text_is_preserved_up_to_the_limit() {
     let query = "?caption=50%25+lost+%2B+%22m3%22%3F+%E5%95%8A.&question=lost%3A+Which%3F%21&v=1";
     let options = read(query);
-    assert_eq!(options.caption, "50% lost + \"m3\"? 啊.");
-    assert_eq!(options.question, Some((Asks::Lost, "Which?!".to_owned())));
+    assert_eq!(options.figure.caption, "50% lost + \"m3\"? 啊.");
+    assert_eq!(
+        options.figure.question,
+        Some((Asks::Lost, "Which?!".to_owned()))
+    );
     let long = format!("?caption={}", "x".repeat(LONGEST + 50));
     let options = read(&long);
-    assert_eq!(options.caption.len(), LONGEST);
+    assert_eq!(options.figure.caption.len(), LONGEST);
     let error = options.mistakes.first().expect("an error");
     assert_eq!(
         (error.part.as_str(), error.expected.to_string()),
@@ -79,7 +88,7 @@ fn invalid_attributes_get_a_suggestion() {
         mistakes("?show=ack,lag"),
         [error("show", "ack", Some("acks"))]
     );
-    assert_eq!(read("?show=ack,lag").show, [false, true, false]);
+    assert_eq!(shown(&read("?show=ack,lag")), "lag");
     assert_eq!(
         mistakes("?controls=retries"),
         [error("controls", "retries", None)]
@@ -112,22 +121,29 @@ fn invalid_attributes_get_a_suggestion() {
         mistakes("?theme=dark&theme=light"),
         [error("theme", "light", None)]
     );
-    assert_eq!(read("?theme=dark&theme=light").theme, "dark");
+    assert_eq!(read("?theme=dark&theme=light").figure.theme, Theme::Dark);
 }
 
 #[test]
 fn the_cluster_is_shown_only_on_request() {
-    for (query, timelines, cluster) in [
-        ("", [true; 3], false),
-        ("?show=cluster", [false; 3], true),
-        ("?show=Cluster,+lag", [false, true, false], true),
+    for (query, expected) in [
+        ("", "acks,lag,visibility"),
+        ("?show=cluster", "cluster"),
+        ("?show=Cluster,+lag", "lag,cluster"),
+        ("?show=messages,acks", "messages"),
     ] {
-        let options = read(query);
-        assert_eq!(
-            (options.show, options.cluster),
-            (timelines, cluster),
-            "{query}"
-        );
+        assert_eq!(shown(&read(query)), expected, "{query}");
+    }
+}
+
+#[test]
+fn every_released_part_can_be_hidden() {
+    let released = "producer followers messages leo hw isr epochs controller consumer legend slots names \
+                    lateness offsets causes data copies writes reads settings";
+    for name in released.split(' ') {
+        let options = read(&format!("?hide={name}"));
+        assert_eq!(options.mistakes, []);
+        assert_eq!(options.figure.attributes(), [("hide", name.to_owned())]);
     }
 }
 
@@ -135,8 +151,8 @@ proptest! {
     #[test]
     fn any_query_gives_usable_options(query in "(\\?|&|=|%|,|[a-z]{1,4}|show|end|caption|question|lost:|[0-9]{1,20}|\\PC){0,24}") {
         let options = read(&query);
-        prop_assert!(options.cluster || options.show.contains(&true));
-        prop_assert!(options.caption.chars().count() <= LONGEST);
+        prop_assert!(!shown(&options).is_empty());
+        prop_assert!(options.figure.caption.chars().count() <= LONGEST);
         for one in options.mistakes {
             prop_assert!(NAMES.contains(&one.part.as_str()), "{}", one.part);
         }

@@ -1,9 +1,10 @@
 //! Puts the runs of a table into words. A part of the answer that is alike in all of them is stated once.
 
 use highwater_diagram::outcomes::{Cell, Heading, Table, Tone};
+use highwater_diagram::part::{FigurePart, Parts};
 use highwater_i18n::answer::{self, Answer, Part};
 use highwater_i18n::arg::isr_path;
-use highwater_i18n::{Key, Text, say};
+use highwater_i18n::{Text, say};
 
 use super::{Outcomes, Variant};
 use crate::session::Session;
@@ -12,14 +13,14 @@ use crate::session::Session;
 const GRID_SHARE: u32 = 44;
 
 impl Outcomes {
-    /// The text of the table. The parts named in `hide` are left out, unless none would remain.
-    pub fn table(&self, text: &Text, hide: &[String]) -> Table {
+    /// The text of the table. It has the columns in `drawn`, or all of them if there are none.
+    pub fn table(&self, text: &Text, drawn: Parts) -> Table {
         let words = |run: &Session, part| answer::cell(text, run.result.answer(), part);
         let is_alike = |part: &Part| {
             (self.runs.windows(2)).all(|pair| words(&pair[0], *part) == words(&pair[1], *part))
         };
         let mut parts = Part::ALL.to_vec();
-        parts.retain(|part| !hide.iter().any(|hidden| hidden == names(*part).0));
+        parts.retain(|part| drawn.has(column_of(*part)));
         if parts.is_empty() {
             parts = Part::ALL.to_vec();
         }
@@ -52,7 +53,7 @@ impl Outcomes {
         };
         let column = |part: &Part| {
             let heading = Heading {
-                label: title(text, *part),
+                label: column_of(*part).label(text),
                 ..Heading::default()
             };
             (heading, share(*part))
@@ -120,7 +121,14 @@ fn cell(text: &Text, run: usize, answer: &Answer, part: Part) -> Cell {
 /// Some parts of an answer in one cell. The first gives the cell its colour.
 fn merged(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> Cell {
     let lead = parts[0];
-    let line = |part, value: &str| say!(text, AnswerLine, name = title(text, part), value = value);
+    let line = |part, value: &str| {
+        say!(
+            text,
+            AnswerLine,
+            name = column_of(part).label(text),
+            value = value
+        )
+    };
     let mut cell = cell(text, run, answer, lead);
     cell.value = line(lead, &cell.value);
     let others = (parts.iter().copied())
@@ -130,18 +138,14 @@ fn merged(text: &Text, run: usize, answer: &Answer, parts: &[Part]) -> Cell {
     cell
 }
 
-/// A part's name in the `hide` attribute, and its title.
-pub(crate) const fn names(part: Part) -> (&'static str, Key) {
+/// The column that shows a part of the answer.
+fn column_of(part: Part) -> FigurePart {
     match part {
-        Part::Data => ("data", Key::AnswerData),
-        Part::Copies => ("copies", Key::TableCopies),
-        Part::Writes => ("writes", Key::AnswerWrites),
-        Part::Reads => ("reads", Key::AnswerReads),
+        Part::Data => FigurePart::Data,
+        Part::Copies => FigurePart::Copies,
+        Part::Writes => FigurePart::Writes,
+        Part::Reads => FigurePart::Reads,
     }
-}
-
-fn title(text: &Text, part: Part) -> String {
-    text.fill(names(part).1, &[])
 }
 
 /// The relative width of a part's column.

@@ -1,4 +1,5 @@
 use highwater_diagram::outcomes::{Cell, Heading, Table, Tone};
+use highwater_diagram::part::Parts;
 use highwater_i18n::answer::Severity;
 
 use super::*;
@@ -22,7 +23,7 @@ fn outcomes(rows: &str, columns: &str) -> Outcomes {
 }
 
 fn table(rows: &str, columns: &str) -> Table {
-    outcomes(rows, columns).table(&Text::english(), &[])
+    outcomes(rows, columns).table(&Text::english(), Parts::ALL)
 }
 
 /// The table as text: its headings, a line for each row, and what the runs have in common.
@@ -181,7 +182,7 @@ fn an_earlier_error_is_not_given_for_a_partition_without_a_leader() {
     let script = "0_stop_2~.stop_3~.produce~.start_2~.start_3~.produce~.kill_1~.kill_2~.kill_3";
     let outcomes = outcomes(&format!("script={script}"), "");
     assert_eq!(outcomes.runs[0].result().answer().failed, 1);
-    let line = &lines(&outcomes.table(&Text::english(), &[]))[1];
+    let line = &lines(&outcomes.table(&Text::english(), Parts::ALL))[1];
     assert!(line.contains("| unavailable;"), "{line}");
     // Here one stop begins below the min ISR and ends without a leader.
     let line = &lines(&table("scenario=four-toggles unclean=off", ""))[1];
@@ -193,7 +194,7 @@ fn hidden_columns_are_left_out_unless_none_would_remain() {
     let outcomes = outcomes("scenario=state-a | scenario=state-e unclean=on", "");
     let head = |hide: &str| {
         let options = link::widget::read(&format!("?hide={hide}"));
-        lines(&outcomes.table(&Text::english(), &options.hide)).remove(0)
+        lines(&outcomes.table(&Text::english(), options.figure.parts)).remove(0)
     };
     assert_eq!(head("copies,reads,legend"), "Data | Writes");
     assert_eq!(

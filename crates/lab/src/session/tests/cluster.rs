@@ -10,10 +10,10 @@ use highwater_core::kafka::message::Node;
 use highwater_core::scenario::parse;
 use highwater_core::sim::{Instant, Run, run, verdict};
 use highwater_diagram::cluster::{
-    Branch, COLUMNS, ClusterSnapshot, FlightState, LinkState, Parts, SendState, TimerKind, labels,
-    tree,
+    Branch, COLUMNS, ClusterSnapshot, FlightState, LinkState, SendState, TimerKind, labels, tree,
 };
 use highwater_diagram::marks::RecordMark;
+use highwater_diagram::part::Parts;
 use highwater_i18n::Text;
 
 use crate::session::library;
@@ -422,7 +422,7 @@ fn every_replication_factor_has_a_row_per_replica() {
         let end = checked(&run, run.end());
         assert_eq!(end.brokers.len(), factor);
         assert_eq!(names(&end, factor - 1), "⋯ m16 m17 m18 m19 m20");
-        assert_eq!(end.rows(Parts::NONE), [Node::Broker(BrokerId(1))]);
+        assert_eq!(end.rows(Parts::leader_only()), [Node::Broker(BrokerId(1))]);
     }
 }
 
@@ -444,23 +444,6 @@ fn a_read_committed_consumer_stops_at_the_lso_and_skips_aborted_records() {
 }
 
 #[test]
-fn parts_are_selected_by_name() {
-    assert_eq!(
-        Parts::from_names(["hw"]),
-        Ok(Parts {
-            hw: true,
-            ..Parts::NONE
-        })
-    );
-    assert!(
-        Parts::from_names(["hv"])
-            .unwrap_err()
-            .to_string()
-            .contains("`hv`, expected one of: producer")
-    );
-}
-
-#[test]
 fn a_fetch_abandoned_at_a_leader_change_is_not_drawn() {
     let run = simulate(library::find("acknowledged-by-one").unwrap().text);
     assert!(
@@ -477,7 +460,7 @@ fn the_hw_of_a_broker_that_lost_records_is_within_its_log() {
     let replica = &checked(&run, run.end()).brokers[0];
     assert_eq!((replica.hw, replica.leo), (Offset(1), Offset(1)));
     assert_eq!(
-        labels::describe_log(&Text::english(), replica, Parts::NONE),
+        labels::describe_log(&Text::english(), replica, Parts::leader_only()),
         "on a broker that is down: m1; dropped from the log: m2"
     );
 }

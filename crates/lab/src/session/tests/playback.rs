@@ -6,7 +6,8 @@ use highwater_core::kafka::message::Node;
 use highwater_core::scenario::print_action;
 use highwater_core::scenario::value::StepOutcome;
 use highwater_core::sim::Instant;
-use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Parts};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot};
+use highwater_diagram::part::Parts;
 use highwater_diagram::view::Style;
 use highwater_i18n::Text;
 

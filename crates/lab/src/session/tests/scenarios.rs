@@ -2,7 +2,8 @@
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::Action;
-use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Parts, labels};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
+use highwater_diagram::part::Parts;
 use highwater_i18n::Text;
 
 use super::{at, open, set};

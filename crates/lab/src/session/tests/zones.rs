@@ -3,7 +3,8 @@
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
-use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Parts, Row};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Row};
+use highwater_diagram::part::Parts;
 use highwater_i18n::Text;
 
 use crate::controls::Controls;

@@ -3,6 +3,7 @@
 use super::*;
 use crate::session::library;
 use crate::toggle::Toggle;
+use highwater_diagram::part::{FigurePart, PartView};
 
 fn figure(link: &str, kind: Kind, text: &Text) -> (Session, Embed) {
     let (session, mut form) = (Session::from_link(link), EmbedForm::new(text.locale()));
@@ -36,13 +37,16 @@ fn a_story_offers_exactly_the_toggles_that_change_its_answer() {
             };
             let values = toggle.values(&session.scenario().settings);
             let matters = values.into_iter().any(changes);
-            let offered = options.controls.contains(&toggle.name());
+            let offered = options.figure.controls.contains(&toggle);
             assert_eq!(offered, matters, "{id}: {toggle:?}");
         }
     }
     assert_eq!(
-        widget_of("?scenario=state-a", Kind::Story).1.controls,
-        ["acks"]
+        widget_of("?scenario=state-a", Kind::Story)
+            .1
+            .figure
+            .controls,
+        [Toggle::Acks]
     );
 }
 
@@ -50,8 +54,8 @@ fn a_story_offers_exactly_the_toggles_that_change_its_answer() {
 fn a_cluster_shows_the_marked_moment_unless_the_user_chose_another() {
     let (session, options) = widget_of("?scenario=leo-6-4-5", Kind::Cluster);
     assert_eq!(Some(session.playhead()), session.result().marked_instant());
-    assert!(options.cluster && !options.answer && options.controls.is_empty());
-    assert_eq!(options.show, [false; 3]);
+    assert!(!options.figure.answer && options.figure.controls.is_empty());
+    assert!(!options.figure.has_diagram());
     let (session, _) = widget_of("?scenario=leo-6-4-5&at=700", Kind::Cluster);
     assert_eq!(session.playhead().at, Millis(700));
 
@@ -80,7 +84,7 @@ fn a_table_compares_the_deciding_toggle_or_runs_a_and_b() {
             "min.insync.replicas=1 | min.insync.replicas=2 | min.insync.replicas=3",
         ),
     ] {
-        assert_eq!(widget_of(link, Kind::Table).1.rows, rows);
+        assert_eq!(widget_of(link, Kind::Table).1.figure.rows, rows);
     }
     let text = Text::english();
     let (session, embed) = figure("?acks=1&b.acks=all", Kind::Table, &text);
@@ -120,7 +124,7 @@ fn a_ready_figure_keeps_its_options_in_the_form() {
     for kind in Kind::OF_A_RUN {
         let text = Text::english();
         let (session, mut embed) = figure("?scenario=state-e&at=600", kind, &text);
-        (embed.form.heading, embed.form.caption) = ("A | b: c".into(), "50%.".into());
+        (embed.form.figure.heading, embed.form.figure.caption) = ("A | b: c".into(), "50%.".into());
         let url = embed.fitted(Some([400, 500])).frame_url();
         let (opened, form) = EmbedForm::of_widget(&url, Locale::En);
         assert_eq!((form.kind, opened.text()), (kind, session.text()));
@@ -144,24 +148,24 @@ fn share_offers_every_part_that_can_be_hidden_and_each_changes_the_picture() {
             embed.picture(&session, &text).svg
         };
         let whole = draw(&form);
-        for (name, _) in form.parts(&text) {
-            form.set_part(name, false);
+        for part in form.optional_parts() {
+            form.figure.set_part(part, false);
             let without = draw(&form);
-            assert_ne!(without, whole, "{name}");
-            if form.parts(&text).iter().any(|(part, _)| *part == "offsets") {
-                form.set_part("offsets", false);
+            assert_ne!(without, whole, "{part:?}");
+            if form.optional_parts().contains(&FigurePart::Offsets) {
+                form.figure.set_part(FigurePart::Offsets, false);
                 assert_ne!(draw(&form), without);
-                form.set_part("offsets", true);
-                offered.push("offsets");
+                form.figure.set_part(FigurePart::Offsets, true);
+                offered.push(FigurePart::Offsets);
             }
-            form.set_part(name, true);
-            offered.push(name);
+            form.figure.set_part(part, true);
+            offered.push(part);
         }
         assert_eq!(draw(&form), whole);
     }
-    offered.sort_by_key(|name| widget::HIDEABLE.iter().position(|known| known == name));
-    offered.dedup();
-    assert_eq!(offered, widget::HIDEABLE);
+    for part in FigurePart::of(PartView::IN_HIDE) {
+        assert!(offered.contains(&part), "{part:?}");
+    }
 }
 
 #[test]
@@ -172,7 +176,7 @@ fn typed_rows_outlive_another_kind_and_their_errors_are_reported() {
         |form: &EmbedForm| Embed::new(&session, &text, SITE, form.clone()).errors(&session, &text);
     form.choose(Kind::Table, &session);
     assert_eq!(errors(&form), [""; 0]);
-    form.rows = "acks=1 | acks=al".to_owned();
+    form.figure.rows = "acks=1 | acks=al".to_owned();
     form.choose(Kind::Story, &session);
     assert_eq!(errors(&form), [""; 0]);
     form.choose(Kind::Table, &session);
@@ -180,7 +184,7 @@ fn typed_rows_outlive_another_kind_and_their_errors_are_reported() {
         panic!("{:?}", errors(&form));
     };
     assert!(error.starts_with("rows[2] acks: found `al`") && syntax.contains("acks=1 | acks=all"));
-    form.rows.clear();
+    form.figure.rows.clear();
     assert!(errors(&form)[0].starts_with("rows: "));
 
     form.choose(Kind::Story, &session);
@@ -190,10 +194,11 @@ fn typed_rows_outlive_another_kind_and_their_errors_are_reported() {
 
 #[test]
 fn a_table_keeps_its_last_part() {
-    let (text, mut form) = (Text::english(), EmbedForm::new(Locale::default()));
+    let mut form = EmbedForm::default();
     form.choose(Kind::Table, &Session::from_link("?scenario=state-c"));
-    for (name, _) in form.parts(&text) {
-        form.set_part(name, false);
+    for part in form.optional_parts() {
+        form.figure.set_part(part, false);
     }
-    assert_eq!(form.hide, ["data", "copies", "writes", "settings"]);
+    let hidden = ("hide", "data,copies,writes,settings".to_owned());
+    assert!(form.figure.attributes().contains(&hidden));
 }

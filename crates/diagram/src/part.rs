@@ -1,0 +1,212 @@
+//! The parts that a widget, a picture or a lesson step can show or leave out.
+
+use highwater_core::kafka::message::Node;
+use highwater_i18n::{Key, Text};
+use serde::{Deserialize, Serialize};
+
+use crate::view::Panel;
+
+/// The view that a part belongs to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PartView {
+    /// The three timelines.
+    Timelines,
+    /// The diagrams that a figure has only on request.
+    Diagrams,
+    /// The nodes of both the cluster view and the sequence diagram.
+    Nodes,
+    /// The cluster view. It always draws the leader's log.
+    Cluster,
+    /// The Story view.
+    Story,
+    /// A table of outcomes.
+    Table,
+    /// The heading of a picture or a table.
+    Heading,
+}
+
+impl PartView {
+    /// The views whose parts the `show` attribute lists.
+    pub const IN_SHOW: &[Self] = &[Self::Timelines, Self::Diagrams];
+    /// The views whose parts the `hide` attribute lists.
+    pub const IN_HIDE: &[Self] = &[
+        Self::Nodes,
+        Self::Cluster,
+        Self::Story,
+        Self::Table,
+        Self::Heading,
+    ];
+    /// The views whose parts the cluster view draws.
+    pub const IN_CLUSTER: &[Self] = &[Self::Nodes, Self::Cluster];
+}
+
+/// Declares [`FigurePart`] from one line for each part: its variant, view, name and label.
+macro_rules! figure_parts {
+    ($($(#[$doc:meta])* $part:ident: $view:ident, $name:literal, $label:path;)*) => {
+        /// A part of a figure. The names are a public interface.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+        pub enum FigurePart {
+            $(#[doc = concat!("`", $name, "`.")] $(#[$doc])* $part,)*
+        }
+
+        const PARTS: &[(FigurePart, PartView, &str, Key)] =
+            &[$((FigurePart::$part, PartView::$view, $name, $label),)*];
+    };
+}
+
+figure_parts! {
+    Acks: Timelines, "acks", Key::PanelAcks;
+    Lag: Timelines, "lag", Key::PanelLag;
+    Visibility: Timelines, "visibility", Key::PanelVisibility;
+    Cluster: Diagrams, "cluster", Key::ClusterName;
+    /// The sequence diagram, which replaces the timelines.
+    Requests: Diagrams, "messages", Key::KindRequests;
+    Producer: Nodes, "producer", Key::ClusterProducer;
+    Consumer: Nodes, "consumer", Key::ClusterConsumer;
+    /// Also the marks of fenced brokers and of the ELR.
+    Controller: Nodes, "controller", Key::ClusterController;
+    Followers: Cluster, "followers", Key::PartFollowers;
+    /// Connections, messages in flight and waiting fetches.
+    Messages: Cluster, "messages", Key::PartMessages;
+    Leo: Cluster, "leo", Key::PartLeo;
+    /// Also the last stable offset.
+    Hw: Cluster, "hw", Key::PartHw;
+    Isr: Cluster, "isr", Key::PartIsr;
+    Epochs: Cluster, "epochs", Key::PartEpochs;
+    /// The empty cells of a log.
+    Slots: Cluster, "slots", Key::PartSlots;
+    /// The records' names, such as m1. Without them, cells show offsets.
+    Names: Cluster, "names", Key::PartNames;
+    Legend: Cluster, "legend", Key::PartLegend;
+    Lateness: Story, "lateness", Key::PartLateness;
+    Causes: Story, "causes", Key::PartCauses;
+    /// Drawn only in place of a hidden lateness.
+    Offsets: Story, "offsets", Key::PartOffsets;
+    Data: Table, "data", Key::AnswerData;
+    Copies: Table, "copies", Key::TableCopies;
+    Writes: Table, "writes", Key::AnswerWrites;
+    Reads: Table, "reads", Key::AnswerReads;
+    Settings: Heading, "settings", Key::PartSettings;
+}
+
+const _: () = assert!(PARTS.len() <= u32::BITS as usize, "widen Parts::hidden");
+
+impl FigurePart {
+    /// The parts of some views, in menu order.
+    pub fn of(views: &[PartView]) -> impl Iterator<Item = FigurePart> {
+        let parts = PARTS.iter().map(|(part, ..)| *part);
+        parts.filter(move |part| views.contains(&part.view()))
+    }
+
+    /// Finds a part of some views by its name. The error lists the valid names.
+    pub fn find(name: &str, views: &[PartView]) -> Result<FigurePart, Vec<&'static str>> {
+        let found = FigurePart::of(views).find(|part| part.name() == name);
+        found.ok_or_else(|| FigurePart::of(views).map(FigurePart::name).collect())
+    }
+
+    /// The view that draws the part.
+    pub fn view(self) -> PartView {
+        PARTS[self as usize].1
+    }
+
+    /// The part's name in widget attributes and lesson files.
+    pub fn name(self) -> &'static str {
+        PARTS[self as usize].2
+    }
+
+    /// The part's name for readers.
+    pub fn label(self, text: &Text) -> String {
+        text.fill(PARTS[self as usize].3, &[])
+    }
+}
+
+impl From<Panel> for FigurePart {
+    fn from(panel: Panel) -> FigurePart {
+        match panel {
+            Panel::Acks => FigurePart::Acks,
+            Panel::Lag => FigurePart::Lag,
+            Panel::Visibility => FigurePart::Visibility,
+        }
+    }
+}
+
+/// The parts to draw. The default is all of them, with the cluster in rows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Parts {
+    /// A bit for each part that is left out.
+    hidden: u32,
+    /// Whether the cluster's nodes form a [tree](crate::cluster::tree()) instead of rows.
+    pub tree: bool,
+}
+
+impl Parts {
+    /// Every part.
+    pub const ALL: Parts = Parts {
+        hidden: 0,
+        tree: false,
+    };
+
+    /// The parts with which a lesson starts: of the cluster view, only the leader's log.
+    pub fn leader_only() -> Parts {
+        Parts::ALL.only(
+            PartView::IN_CLUSTER,
+            &[FigurePart::Slots, FigurePart::Names],
+        )
+    }
+
+    /// Whether a part is drawn.
+    pub fn has(self, part: impl Into<FigurePart>) -> bool {
+        self.hidden & (1 << part.into() as u32) == 0
+    }
+
+    /// Whether any part of some views is drawn.
+    pub fn has_any(self, views: &[PartView]) -> bool {
+        FigurePart::of(views).any(|part| self.has(part))
+    }
+
+    /// Whether a node is drawn. Any broker may be the leader, so each counts.
+    pub fn has_node(self, node: Node) -> bool {
+        match node {
+            Node::Producer => self.has(FigurePart::Producer),
+            Node::Consumer => self.has(FigurePart::Consumer),
+            Node::Controller => self.has(FigurePart::Controller),
+            Node::Broker(_) => true,
+        }
+    }
+
+    /// Shows or hides a part.
+    pub fn set(&mut self, part: FigurePart, shown: bool) {
+        let bit = 1 << part as u32;
+        self.hidden = if shown {
+            self.hidden & !bit
+        } else {
+            self.hidden | bit
+        };
+    }
+
+    /// Hides some parts.
+    pub fn without(mut self, parts: impl IntoIterator<Item = FigurePart>) -> Parts {
+        parts.into_iter().for_each(|part| self.set(part, false));
+        self
+    }
+
+    /// Shows exactly the `listed` parts of some views. Other views keep theirs.
+    pub fn only(mut self, views: &[PartView], listed: &[FigurePart]) -> Parts {
+        FigurePart::of(views).for_each(|part| self.set(part, listed.contains(&part)));
+        self
+    }
+
+    /// Arranges the cluster as a tree if the followers fit side by side on a phone, and otherwise in rows.
+    pub fn as_tree(self, replicas: usize) -> Parts {
+        let tree = replicas <= 3;
+        let crowded_out = NOT_IN_TREE.into_iter().filter(|_| tree);
+        Parts { tree, ..self }.without(crowded_out)
+    }
+}
+
+/// The parts that a tree has no place for.
+pub const NOT_IN_TREE: [FigurePart; 3] = [
+    FigurePart::Consumer,
+    FigurePart::Controller,
+    FigurePart::Messages,
+];

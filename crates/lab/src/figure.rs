@@ -1,0 +1,107 @@
+//! The description of a figure that widgets, pictures and snippets share.
+
+use highwater_diagram::part::{FigurePart, PartView, Parts};
+use highwater_diagram::style::Theme;
+
+use crate::link::widget::{Asks, QUESTIONS, TOGGLES};
+use crate::toggle::Toggle;
+
+/// The content of a figure, apart from its run. [`link::widget::read`](crate::link::widget::read) parses it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FigureSpec {
+    /// The title. If empty, the scenario's name.
+    pub heading: String,
+    /// The text below the figure.
+    pub caption: String,
+    /// Whether the run's answer is shown.
+    pub answer: bool,
+    /// The diagrams and their parts. There is at least one diagram.
+    pub parts: Parts,
+    /// The runs of a table of outcomes, as written. If not empty, the table replaces the diagrams.
+    pub rows: String,
+    /// The changes that each row is run with, as written. If not empty, the table is a grid of runs.
+    pub columns: String,
+    /// The settings that the reader can change.
+    pub controls: Vec<Toggle>,
+    /// The outcome that the reader must predict, and the question's text. Empty text selects the default wording.
+    pub question: Option<(Asks, String)>,
+    /// The colour scheme.
+    pub theme: Theme,
+}
+
+impl Default for FigureSpec {
+    fn default() -> FigureSpec {
+        FigureSpec {
+            heading: String::new(),
+            caption: String::new(),
+            answer: true,
+            parts: Parts::ALL.only(&[PartView::Diagrams], &[]),
+            rows: String::new(),
+            columns: String::new(),
+            controls: Toggle::ALL.into(),
+            question: None,
+            theme: Theme::Auto,
+        }
+    }
+}
+
+impl FigureSpec {
+    /// Whether the figure has timelines or the sequence diagram, rather than only the cluster view.
+    pub fn has_diagram(&self) -> bool {
+        self.parts.has(FigurePart::Requests) || self.parts.has_any(&[PartView::Timelines])
+    }
+
+    /// Shows or hides a part. The sequence diagram and the timelines replace each other, and the last diagram and the
+    /// last column of a table stay.
+    pub fn set_part(&mut self, part: FigurePart, shown: bool) {
+        let mut parts = self.parts;
+        parts.set(part, shown);
+        if shown && part == FigurePart::Requests {
+            parts = parts.only(&[PartView::Timelines], &[]);
+        } else if shown && part.view() == PartView::Timelines {
+            parts.set(FigurePart::Requests, false);
+        }
+        if shown || (parts.has_any(PartView::IN_SHOW) && parts.has_any(&[PartView::Table])) {
+            self.parts = parts;
+        }
+    }
+
+    /// The widget attributes that differ from their defaults. The theme is left to the snippet, whose platform affects it.
+    pub fn attributes(&self) -> Vec<(&'static str, String)> {
+        let defaults = FigureSpec::default().written();
+        let mut attributes = Vec::from(self.written());
+        attributes.retain(|attribute| !defaults.contains(attribute));
+        attributes
+    }
+
+    fn written(&self) -> [(&'static str, String); 10] {
+        let names = |views, shown| {
+            let parts = FigurePart::of(views).filter(|part| self.parts.has(*part) == shown);
+            Vec::from_iter(parts.map(FigurePart::name)).join(",")
+        };
+        let controls = (Toggle::ALL.iter().zip(TOGGLES))
+            .filter_map(|(toggle, name)| self.controls.contains(toggle).then_some(*name));
+        let controls = match self.controls.is_empty() {
+            true => "none".to_owned(),
+            false => Vec::from_iter(controls).join(","),
+        };
+        let question = match &self.question {
+            None => String::new(),
+            Some((asks, words)) if words.is_empty() => QUESTIONS[*asks as usize].to_owned(),
+            Some((asks, words)) => format!("{}: {words}", QUESTIONS[*asks as usize]),
+        };
+        let layout = if self.parts.tree { "tree" } else { "rows" };
+        [
+            ("heading", self.heading.trim().to_owned()),
+            ("rows", self.rows.trim().to_owned()),
+            ("columns", self.columns.trim().to_owned()),
+            ("show", names(PartView::IN_SHOW, true)),
+            ("controls", controls),
+            ("hide", names(PartView::IN_HIDE, false)),
+            ("layout", layout.to_owned()),
+            ("answer", if self.answer { "on" } else { "off" }.to_owned()),
+            ("question", question),
+            ("caption", self.caption.trim().to_owned()),
+        ]
+    }
+}
