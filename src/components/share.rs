@@ -7,6 +7,7 @@ mod more;
 mod output;
 pub mod picture;
 mod preview;
+mod table;
 
 use highwater_i18n::{Text, say};
 use highwater_lab::session::Session;

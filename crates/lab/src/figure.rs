@@ -1,8 +1,11 @@
 //! The description of a figure that widgets, pictures and snippets share.
 
+mod entry;
+
 use highwater_diagram::part::{FigurePart, PartView, Parts};
 use highwater_diagram::style::Theme;
 
+pub use self::entry::TableEntry;
 use crate::link::widget::{Asks, QUESTIONS, TOGGLES};
 use crate::toggle::Toggle;
 
@@ -17,7 +20,7 @@ pub struct FigureSpec {
     pub answer: bool,
     /// The diagrams and their parts. There is at least one diagram.
     pub parts: Parts,
-    /// The runs of a table of outcomes, as written. If not empty, the table replaces the diagrams.
+    /// The runs of a table of outcomes, as [written](TableEntry). If not empty, the table replaces the diagrams.
     pub rows: String,
     /// The changes that each row is run with, as written. If not empty, the table is a grid of runs.
     pub columns: String,

@@ -7,7 +7,6 @@ mod platform;
 #[cfg(test)]
 mod tests;
 
-use highwater_core::scenario::Expected;
 use highwater_diagram::file::MARGIN;
 use highwater_diagram::style::Theme;
 use highwater_i18n::{Text, say};
@@ -17,7 +16,7 @@ pub use kind::Kind;
 pub use platform::Platform;
 
 use crate::export::{Export, ExportOptions, name_suffix};
-use crate::link::{self, LinkError, query, widget};
+use crate::link::{self, query, widget};
 use crate::session::outcomes::Outcomes;
 use crate::session::{Session, naming};
 
@@ -126,10 +125,9 @@ impl Embed {
         if self.form.kind.is_lesson() {
             return Vec::new();
         }
-        let (_, mut options, outcomes) = self.run(session);
+        let (_, options, outcomes) = self.run(session);
         if self.form.kind == Kind::Table && outcomes.is_none() && options.mistakes.is_empty() {
-            let error = LinkError::new("rows", 0, "", Expected::NameAndValue);
-            options.mistakes.push(error);
+            return vec![say!(text, TableNoRows)];
         }
         widget::errors(text, &options.mistakes)
     }

@@ -7,6 +7,7 @@ use highwater_lab::snippet::{Kind, kind};
 use leptos::prelude::*;
 
 use super::fields::{Dropdown, Switch, TextField};
+use super::table::TableRows;
 use super::use_share;
 use crate::i18n::use_text;
 use crate::route::{Route, use_route};
@@ -58,7 +59,7 @@ pub fn FigureOptions() -> impl IntoView {
             <TextField label=say!(text, EmbedHeading) field=|form| &mut form.figure.heading placeholder=name />
             {move || match kind.get() {
                 Kind::Cluster => Some(view! { <Moment /> }.into_any()),
-                Kind::Table => Some(view! { <Compared /> }.into_any()),
+                Kind::Table => Some(view! { <TableRows /> }.into_any()),
                 _ => None,
             }}
             <div hidden=move || kind.get() == Kind::Table>
@@ -88,27 +89,4 @@ fn Moment() -> impl IntoView {
         <Dropdown label=say!(text, EmbedMoment) options selected on_change />
         {can_be_tree.then(|| view! { <Switch label=say!(text, EmbedTree) field=|form| &mut form.figure.parts.tree /> })}
     }
-}
-
-#[component]
-fn Compared() -> impl IntoView {
-    let (share, text) = (use_share(), use_text());
-    let mut tables = kind::tables(text, &share.session.read_value());
-    let own = share.form.read_untracked().figure.rows.clone();
-    // A ready figure brings its own rows.
-    if tables.iter().all(|(rows, _)| *rows != own) {
-        tables.insert(0, (own, say!(text, KindTable)));
-    }
-    let (tables, options): (Vec<_>, _) = tables.into_iter().unzip();
-    let tables = StoredValue::new(tables);
-    let selected = Signal::derive(move || {
-        let form = share.form.read();
-        tables
-            .read_value()
-            .iter()
-            .position(|rows| *rows == form.figure.rows)
-    });
-    let on_change =
-        move |index: usize| share.form.write().figure.rows = tables.read_value()[index].clone();
-    view! { <Dropdown label=say!(text, EmbedCompare) options selected on_change /> }
 }

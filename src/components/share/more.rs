@@ -27,7 +27,6 @@ pub fn MoreOptions() -> impl IntoView {
             <TextField label=say!(text, EmbedCaption) field=|form| &mut form.figure.caption />
         </div>
         <div class="share-fields" hidden=move || form.read().kind != Kind::Table>
-            <TextField label=say!(text, EmbedRows) field=|form| &mut form.figure.rows />
             <TextField label=say!(text, EmbedColumns) field=|form| &mut form.figure.columns />
         </div>
         <div class="share-fields" hidden=move || !form.read().has_diagram_options()><DiagramOptions /></div>

@@ -9,6 +9,7 @@ use highwater_i18n::Text;
 
 use super::state::{CommandError, Session};
 use super::{Command, naming};
+use crate::figure::TableEntry;
 use crate::link::widget::Options;
 use crate::link::{self, Content, LinkError, Setting};
 use crate::toggle::Toggle;
@@ -33,8 +34,7 @@ pub struct Outcomes {
 struct Variant {
     /// Its name in errors, such as `rows[2]`.
     place: String,
-    /// The author's name for it. May be empty.
-    label: String,
+    entry: TableEntry,
     /// Whether it names its own scenario or script.
     has_content: bool,
     settings: Vec<Setting>,
@@ -94,6 +94,19 @@ impl Outcomes {
     }
 }
 
+/// Runs one written row. Returns it without links, and its label. An error calls the row `place`.
+pub fn check_row(
+    text: &Text,
+    base: &Session,
+    place: &str,
+    written: &str,
+) -> Result<(TableEntry, String), LinkError> {
+    let row = Variant::run(base, place, TableEntry::parse(written));
+    let row = row.map_err(|error| located(place, error))?;
+    let label = row.label(text);
+    Ok((row.entry, label))
+}
+
 /// Reads up to `max` variants from an attribute, and runs them.
 fn variants(
     base: &Session,
@@ -102,8 +115,7 @@ fn variants(
     max: usize,
     mistakes: &mut Vec<LinkError>,
 ) -> Vec<Variant> {
-    let written = written.split('|').map(str::trim);
-    let written: Vec<&str> = written.filter(|one| !one.is_empty()).collect();
+    let written = TableEntry::parse_all(written);
     if written.len() > max {
         let (found, max) = (written.len().to_string(), max as u64);
         let expected = Expected::Number { min: 1, max };
@@ -155,19 +167,14 @@ fn rewound(mut session: Session) -> Session {
 }
 
 impl Variant {
-    /// Runs `LABEL: name=value name=value`. The label is optional.
-    fn run(base: &Session, place: &str, written: &str) -> Result<Variant, LinkError> {
-        let (label, parameters) = written.rsplit_once(": ").unwrap_or(("", written));
-        let parameters: Vec<&str> = parameters.split_whitespace().collect();
-        if let Some(word) = parameters.iter().find(|word| !word.contains('=')) {
-            return Err(LinkError::new("", 0, word, Expected::NameAndValue));
-        }
-        let query = format!("?{}&v=1", parameters.join("&"));
+    /// Runs an entry as a change to `base`.
+    fn run(base: &Session, place: &str, entry: TableEntry) -> Result<Variant, LinkError> {
+        let entry = entry.resolved()?;
+        let (query, has_content) = (entry.query(), entry.has_content());
         let read = link::read(&query);
         if let Some(mistake) = read.mistakes.into_iter().next() {
             return Err(mistake);
         }
-        let has_content = read.places.iter().any(|(name, _)| name == "scenario");
         let session = match read.view.content {
             Content::Recording(_) => {
                 let expected = Expected::OneOf(&["scenario", "script"]);
@@ -178,7 +185,7 @@ impl Variant {
         };
         Ok(Variant {
             place: place.to_owned(),
-            label: label.trim().to_owned(),
+            entry,
             has_content,
             settings: read.view.settings,
             session,
@@ -187,8 +194,8 @@ impl Variant {
 
     /// The author's label, or else the scenario and the settings.
     fn label(&self, text: &Text) -> String {
-        if !self.label.is_empty() {
-            return self.label.clone();
+        if !self.entry.label.is_empty() {
+            return self.entry.label.clone();
         }
         let name = self.has_content.then(|| naming::name(text, &self.session));
         let parts = name.into_iter().chain(self.changes(text));

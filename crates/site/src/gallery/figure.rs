@@ -5,6 +5,7 @@ use std::fs;
 
 use anyhow::{Context, Result, ensure};
 use highwater_i18n::Text;
+use highwater_lab::figure::TableEntry;
 use highwater_lab::link::{query, script};
 use highwater_lab::session::Session;
 use highwater_lab::session::outcomes::Outcomes;
@@ -41,15 +42,16 @@ struct Variant {
 }
 
 impl Variant {
-    /// The variant as the `rows` and `columns` attributes have it.
-    fn written(&self, label: &str) -> String {
-        let mut written = format!("{label}: ");
+    fn entry(&self, label: &str) -> TableEntry {
+        let mut run = String::new();
         if let Some(script) = &self.script {
-            written.push_str("script=");
-            query::encode(&mut written, &script::shorten(script));
-            written.push(' ');
+            run.push_str("script=");
+            query::encode(&mut run, &script::shorten(script));
         }
-        (written + &self.settings).trim_end().to_owned()
+        TableEntry {
+            label: label.to_owned(),
+            run: format!("{run} {}", self.settings).trim().to_owned(),
+        }
     }
 }
 
@@ -93,7 +95,7 @@ impl Figure {
             "found {found} labels, expected {expected}"
         );
         let written: Vec<_> = (variants.zip(&words.labels))
-            .map(|(variant, label)| variant.written(label))
+            .map(|(variant, label)| variant.entry(label))
             .collect();
         let (rows, columns) = written.split_at(entry.rows.len());
         // The title names the run in the lab.
@@ -104,8 +106,8 @@ impl Figure {
         for (name, value) in [
             ("script", &script.unwrap_or_default()),
             ("heading", &words.heading),
-            ("rows", &rows.join(" | ")),
-            ("columns", &columns.join(" | ")),
+            ("rows", &TableEntry::write_all(rows)),
+            ("columns", &TableEntry::write_all(columns)),
             ("caption", &words.caption),
             ("height", &words.height),
         ] {

@@ -79,7 +79,7 @@ impl Outcomes {
             !by_column && (isrs.chunks(width)).all(|row| row.iter().all(|isr| *isr == row[0]));
         let heading = |variant: &Variant, isr: Option<&String>| Heading {
             label: variant.label(text),
-            settings: match variant.label.is_empty() {
+            settings: match variant.entry.label.is_empty() {
                 true => String::new(),
                 false => variant.changes(text).join(" · "),
             },

@@ -78,6 +78,34 @@ fn each_row_has_the_answer_of_its_own_link() {
 }
 
 #[test]
+fn a_row_may_be_a_pasted_link_after_a_full_width_colon() {
+    let rows = "两个同步：https://example.org/?scenario=state-b&acks=1&at=5&lang=zh&v=1";
+    assert_runs(
+        &outcomes(rows, ""),
+        &[("两个同步", "scenario=state-b&acks=1")],
+    );
+}
+
+#[test]
+fn a_session_as_a_row_has_the_same_answer_in_any_table() {
+    let links = include_str!("../../link/corpus.txt").lines();
+    let links = links.filter(|line| line.contains('?') && !line.starts_with(['#', ' ']));
+    let base = Session::from_link("?scenario=state-c&acks=0");
+    for link in links {
+        let session = Session::from_link(link);
+        let row = Variant::run(&base, "", TableEntry::of_session(&session));
+        match row {
+            Ok(row) => assert_eq!(
+                row.session.result().answer(),
+                session.result().answer(),
+                "{link}"
+            ),
+            Err(error) => assert!(!session.errors().is_empty(), "{link}: {error}"),
+        }
+    }
+}
+
+#[test]
 fn each_cell_of_a_grid_has_the_changes_of_its_row_and_its_column() {
     assert_runs(
         &outcomes(

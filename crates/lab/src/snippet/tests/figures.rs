@@ -185,7 +185,7 @@ fn typed_rows_outlive_another_kind_and_their_errors_are_reported() {
     };
     assert!(error.starts_with("rows[2] acks: found `al`") && syntax.contains("acks=1 | acks=all"));
     form.figure.rows.clear();
-    assert!(errors(&form)[0].starts_with("rows: "));
+    assert!(errors(&form)[0].starts_with("The table has no rows"));
 
     form.choose(Kind::Story, &session);
     (form.height, form.start) = ("tall".to_owned(), "soon".to_owned());

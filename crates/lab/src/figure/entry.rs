@@ -1,0 +1,190 @@
+//! The syntax of a table's rows and columns, and the rows that Share keeps between runs.
+
+use highwater_core::scenario::{Expected, names};
+
+use crate::link::{self, Content, LinkError, View, widget};
+use crate::session::Session;
+
+/// A row or a column of a table, written `LABEL: name=value name=value`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct TableEntry {
+    /// The author's name for it. May be empty.
+    pub label: String,
+    /// Link parameters or a whole link, separated by spaces. Without a scenario or script, it changes the figure's run.
+    pub run: String,
+}
+
+impl TableEntry {
+    /// Reads one entry. A label ends in a colon and a space, or in the full-width colon of Chinese keyboards.
+    pub fn parse(written: &str) -> TableEntry {
+        let after_plain = written.rfind(": ").map_or(0, |at| at + 1);
+        // A script's title may have a full-width colon of its own.
+        let before_script = written[after_plain..].split("script=").next();
+        let wide = before_script.and_then(|rest| rest.rfind('：'));
+        let (label, run) = match wide.map(|at| written.split_at(after_plain + at)) {
+            Some((label, run)) => (label, run.trim_start_matches('：')),
+            None => written.rsplit_once(": ").unwrap_or(("", written)),
+        };
+        TableEntry {
+            label: label.trim().to_owned(),
+            run: run.trim().to_owned(),
+        }
+    }
+
+    /// Reads a `rows` or `columns` attribute.
+    pub fn parse_all(attribute: &str) -> Vec<TableEntry> {
+        let written = attribute.split('|').map(str::trim);
+        let written = written.filter(|one| !one.is_empty());
+        written.map(TableEntry::parse).collect()
+    }
+
+    /// Writes a `rows` or `columns` attribute. A `|` in a label would end its entry, so it becomes `¦`.
+    pub fn write_all(entries: &[TableEntry]) -> String {
+        let write = |entry: &TableEntry| match entry.label.trim() {
+            "" => entry.run.clone(),
+            label => format!("{}: {}", label.replace('|', "¦"), entry.run),
+        };
+        Vec::from_iter(entries.iter().map(write)).join(" | ")
+    }
+
+    /// The entry that repeats a session's run A in any figure.
+    pub fn of_session(session: &Session) -> TableEntry {
+        let mut view = link::read(&session.link(None)).view;
+        // A table loads no recordings, so the model runs the recorded script.
+        if matches!(view.content, Content::Recording(_)) {
+            view.content = Content::Script(session.text().to_string());
+        }
+        TableEntry {
+            label: String::new(),
+            run: parameters(view),
+        }
+    }
+
+    /// Replaces a link by its scenario and settings, and checks that the other words are parameters.
+    pub fn resolved(self) -> Result<TableEntry, LinkError> {
+        let resolve = |word: &str| match word.split_once('?') {
+            Some((address, _)) if !address.contains('=') => {
+                let read = link::read(&link::or_front(&widget::read(word).link));
+                let mistake = read.mistakes.into_iter().next();
+                mistake.map_or(Ok(parameters(read.view)), Err)
+            }
+            _ if word.contains('=') => Ok(word.to_owned()),
+            _ => Err(LinkError::new("", 0, word, Expected::NameAndValue)),
+        };
+        let mut words = self.run.split_whitespace();
+        let first = words.next().unwrap_or_default();
+        let words = std::iter::once(first).chain(words).map(resolve);
+        let run = words.collect::<Result<Vec<_>, _>>()?.join(" ");
+        Ok(TableEntry { run, ..self })
+    }
+
+    /// The query of a link with the parameters of a [resolved](TableEntry::resolved) entry.
+    pub(crate) fn query(&self) -> String {
+        format!("?{}&v=1", self.run.replace(' ', "&"))
+    }
+
+    /// Whether a [resolved](TableEntry::resolved) entry names its own scenario or script.
+    pub fn has_content(&self) -> bool {
+        let places = link::read(&self.query()).places;
+        places.iter().any(|(name, _)| name == "scenario")
+    }
+
+    /// Writes rows for [`TableEntry::restore`]. `base` is the run that rows without a scenario change.
+    pub fn save(rows: &[TableEntry], base: &TableEntry) -> String {
+        format!("{}\n{}", base.run, TableEntry::write_all(rows))
+    }
+
+    /// Reads saved rows for a figure of `base`. Rows that changed another run now name it, so their results stay.
+    pub fn restore(saved: &str, base: &TableEntry) -> Vec<TableEntry> {
+        let (saved_base, rows) = saved.split_once('\n').unwrap_or_default();
+        let setting = |word: &str| Some(names::find(word.split('=').next()?)?.name);
+        let mut rows = TableEntry::parse_all(rows);
+        for row in &mut rows {
+            if saved_base != base.run && !row.has_content() {
+                let own = Vec::from_iter(row.run.split(' ').filter_map(setting));
+                let mut words = Vec::from_iter(saved_base.split(' '));
+                words.retain(|word| setting(word).is_none_or(|name| !own.contains(&name)));
+                row.run = format!("{} {}", words.join(" "), row.run);
+            }
+        }
+        rows
+    }
+}
+
+/// A link's scenario and settings, as the parameters of an entry.
+fn parameters(view: View) -> String {
+    let query = link::write(&View {
+        content: view.content,
+        settings: view.settings,
+        ..View::default()
+    });
+    let query = query.trim_start_matches('?').trim_end_matches("&v=1");
+    query.replace('&', " ")
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+
+    fn entry(label: &str, run: &str) -> TableEntry {
+        let (label, run) = (label.to_owned(), run.to_owned());
+        TableEntry { label, run }
+    }
+
+    #[test]
+    fn a_label_ends_in_either_colon() {
+        for (written, label, run) in [
+            ("两个同步：scenario=state-b", "两个同步", "scenario=state-b"),
+            ("A: 两个： acks=1", "A: 两个", "acks=1"),
+            ("甲：乙: acks=1", "甲：乙", "acks=1"),
+            (
+                "script=title_甲：乙~produce",
+                "",
+                "script=title_甲：乙~produce",
+            ),
+            ("甲：https://a.org/?acks=1", "甲", "https://a.org/?acks=1"),
+        ] {
+            assert_eq!(TableEntry::parse(written), entry(label, run));
+        }
+    }
+
+    #[test]
+    fn a_link_becomes_its_scenario_and_settings() {
+        let resolve = |run| entry("", run).resolved().map(|entry| entry.run);
+        for link in [
+            "https://a.org/lab/?scenario=state-b&acks=1&b.acks=0&at=5&view=steps&lang=ko&v=1",
+            "https://a.org/embed.html?scenario=state-b&amp;acks=1&amp;hide=hw&amp;v=1",
+            "?scenario=state-b&v=1 acks=1",
+        ] {
+            assert_eq!(resolve(link).as_deref(), Ok("scenario=state-b acks=1"));
+        }
+        assert_eq!(resolve("?script=0_produ").unwrap_err().part, "v");
+        assert_eq!(resolve("acks = 1").unwrap_err().found, "acks");
+    }
+
+    #[test]
+    fn saved_rows_keep_their_runs_in_a_figure_of_another() {
+        let base = TableEntry::of_session(&Session::from_link("?scenario=state-e&acks=1&elr=on"));
+        let rows = [entry("Own", "scenario=state-a"), entry("Safe", "acks=all")];
+        let saved = TableEntry::save(&rows, &base);
+        assert_eq!(TableEntry::restore(&saved, &base), rows);
+        let restored = TableEntry::restore(&saved, &entry("", "scenario=state-c"));
+        assert_eq!(restored[0], rows[0]);
+        let expected = Session::from_link("?scenario=state-e&acks=all&elr=on");
+        let found = Session::from_link(&restored[1].query());
+        assert_eq!(found.opened().unwrap().mistakes, []);
+        assert_eq!(found.scenario().settings, expected.scenario().settings);
+        assert_eq!(TableEntry::restore("damaged", &base), []);
+    }
+
+    proptest! {
+        #[test]
+        fn any_label_survives_the_attribute(label in "(a|:| |：|\\||=|\\?|script=|\\PC){0,8}") {
+            let rows = [entry(&label, "script=0_produce acks=1"), entry(&label, "acks=0")];
+            let expected = rows.clone().map(|row| entry(&label.trim().replace('|', "¦"), &row.run));
+            prop_assert_eq!(TableEntry::parse_all(&TableEntry::write_all(&rows)), expected);
+        }
+    }
+}

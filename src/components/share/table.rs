@@ -1,0 +1,174 @@
+//! The rows of a table. The author's own rows are stored, so that each run in the lab can add one.
+
+use highwater_i18n::say;
+use highwater_lab::figure::TableEntry;
+use highwater_lab::link::widget;
+use highwater_lab::session::outcomes::check_row;
+use highwater_lab::snippet::kind;
+use leptos::ev::SubmitEvent;
+use leptos::prelude::*;
+
+use super::fields::Dropdown;
+use super::use_share;
+use crate::browser::{focus, storage};
+use crate::i18n::use_text;
+
+const STORAGE_KEY: &str = "highwater.table";
+const ADD_BUTTON: &str = "share-add-row";
+
+#[derive(Clone, Copy)]
+struct TableDraft {
+    /// The rows of the figure: a suggested table's, or the author's own.
+    shown: RwSignal<Vec<TableEntry>>,
+    /// The author's own rows. They stay while a suggested table is shown.
+    own: StoredValue<Vec<TableEntry>>,
+    /// The run that the dialog was opened with.
+    this_run: StoredValue<TableEntry>,
+}
+
+impl TableDraft {
+    /// Shows `rows` as the author's own, and stores them.
+    fn keep(self, rows: Vec<TableEntry>) {
+        let saved = TableEntry::save(&rows, &self.this_run.read_value());
+        storage::write(STORAGE_KEY, (!rows.is_empty()).then_some(saved.as_str()));
+        self.own.set_value(rows.clone());
+        self.shown.set(rows);
+    }
+
+    fn edit(self, change: impl FnOnce(&mut Vec<TableEntry>)) {
+        let mut rows = self.shown.get_untracked();
+        change(&mut rows);
+        self.keep(rows);
+    }
+
+    /// A whole run goes to the author's own rows. A change of settings extends the table that is shown.
+    fn add(self, row: TableEntry) {
+        let mut rows = match row.has_content() {
+            true => self.own.get_value(),
+            false => self.shown.get_untracked(),
+        };
+        rows.push(row);
+        self.keep(rows);
+    }
+}
+
+#[component]
+pub fn TableRows() -> impl IntoView {
+    let (share, text) = (use_share(), use_text());
+    let this_run = TableEntry::of_session(&share.session.read_value());
+    let (mut suggested, mut options) = (Vec::new(), vec![say!(text, TableOwnRows)]);
+    for (rows, name) in kind::tables(text, &share.session.read_value()) {
+        suggested.push(TableEntry::parse_all(&rows));
+        options.push(name);
+    }
+    let first = TableEntry::parse_all(&share.form.read_untracked().figure.rows);
+    // A ready figure brings its own rows.
+    let own = match suggested.contains(&first) {
+        true => TableEntry::restore(&storage::read(STORAGE_KEY).unwrap_or_default(), &this_run),
+        false => first.clone(),
+    };
+    let draft = TableDraft {
+        shown: RwSignal::new(if own.is_empty() { first } else { own.clone() }),
+        own: StoredValue::new(own),
+        this_run: StoredValue::new(this_run),
+    };
+    Effect::new(move || {
+        let rows = TableEntry::write_all(&draft.shown.read());
+        share.form.write().figure.rows = rows;
+    });
+    let suggested = StoredValue::new(suggested);
+    let selected = Signal::derive(move || {
+        let shown = draft.shown.get();
+        let place = suggested
+            .read_value()
+            .iter()
+            .position(|rows| *rows == shown);
+        Some(place.map_or(0, |place| place + 1))
+    });
+    let on_change = move |index: usize| match index.checked_sub(1) {
+        Some(place) => {
+            storage::write(STORAGE_KEY, None);
+            draft.shown.set(suggested.read_value()[place].clone());
+        }
+        None => draft.keep(draft.own.get_value()),
+    };
+    let indexes = move || 0..draft.shown.read().len();
+    view! {
+        <Dropdown label=say!(text, EmbedCompare) options selected on_change />
+        <div class="share-rows" role="group" aria-label=say!(text, EmbedRows)>
+            <For each=indexes key=|index| *index let:index><RowFields draft index /></For>
+            <NewRow draft />
+        </div>
+    }
+}
+
+#[component]
+fn RowFields(draft: TableDraft, index: usize) -> impl IntoView {
+    let (share, text, n) = (use_share(), use_text(), index + 1);
+    let row = move || draft.shown.read().get(index).cloned().unwrap_or_default();
+    let run = Memo::new(move |_| row().run);
+    let default_label = Memo::new(move |_| {
+        let checked = check_row(
+            share.text.get(),
+            &share.session.read_value(),
+            "",
+            &run.get(),
+        );
+        checked.map_or_else(|_| run.get(), |(_, label)| label)
+    });
+    let rename = move |event| draft.edit(|rows| rows[index].label = event_target_value(&event));
+    let remove = move |_| {
+        draft.edit(|rows| drop(rows.remove(index)));
+        if index == draft.shown.read_untracked().len() {
+            focus::after_render(ADD_BUTTON);
+        }
+    };
+    view! {
+        <div class="share-row">
+            <span class="quiet" aria-hidden="true">{n}</span>
+            <input
+                class="field"
+                autocomplete="off"
+                aria-label=say!(text, TableRowLabel, n = n)
+                title=default_label
+                placeholder=default_label
+                prop:value=move || row().label
+                on:input=rename
+            />
+            <button type="button" class="btn plain" aria-label=say!(text, TableRemoveRow, n = n) on:click=remove>"✕"</button>
+        </div>
+    }
+}
+
+/// Adds the dialog's run, a pasted link or typed settings.
+#[component]
+fn NewRow(draft: TableDraft) -> impl IntoView {
+    let (share, text) = (use_share(), use_text());
+    let (typed, error) = (RwSignal::new(String::new()), RwSignal::new(None::<String>));
+    let add = move |written: &str| {
+        let place = say!(text, TableNewRow);
+        let check = |one| check_row(text, &share.session.read_value(), &place, one);
+        let written = written.split('|').filter(|one| !one.trim().is_empty());
+        match written.map(check).collect::<Result<Vec<_>, _>>() {
+            Ok(rows) => {
+                rows.into_iter().for_each(|(row, _)| draft.add(row));
+                typed.set(String::new());
+                error.set(None);
+            }
+            Err(mistake) => error.set(widget::errors(text, &[mistake]).pop()),
+        }
+    };
+    let submit = move |event: SubmitEvent| {
+        event.prevent_default();
+        add(&typed.get_untracked());
+    };
+    view! {
+        <button type="button" class="btn" id=ADD_BUTTON on:click=move |_| add(&draft.this_run.get_value().run)>{say!(text, TableAddRun)}</button>
+        <form class="share-row" on:submit=submit>
+            <input class="field" autocomplete="off" aria-label=say!(text, TablePaste) placeholder=say!(text, TablePaste) bind:value=typed />
+            <button class="btn">{say!(text, TableAdd)}</button>
+        </form>
+        {move || error.get().map(|message| view! { <p class="share-error" role="alert">{message}</p> })}
+        <p class="quiet">{say!(text, TableRowsKept)}</p>
+    }
+}
