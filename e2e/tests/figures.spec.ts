@@ -1,0 +1,91 @@
+// Figures that the gallery lacks, made in the lab and in Share.
+import type { Locator, Page } from "@playwright/test";
+import { expectAccessible } from "../helpers/axe";
+import { editor, LAB, showTab, toggle } from "../helpers/lab";
+import { expect, fits, open, test } from "../helpers/page";
+import { button, snippetOf } from "../helpers/share";
+
+const preview = (dialog: Locator) => dialog.locator("iframe").first().contentFrame();
+
+async function typeScript(page: Page, script: string): Promise<void> {
+  await showTab(page, "Script");
+  await editor(page).fill(script);
+  await editor(page).blur();
+  await expect(page).toHaveURL(/script=/);
+}
+
+async function openBuilder(page: Page): Promise<Locator> {
+  await page.getByRole("button", { name: /^Share/ }).click();
+  const dialog = page.getByRole("dialog", { name: "Share" });
+  await button(dialog, "Make a figure for a post").click();
+  return dialog;
+}
+
+async function openTable(page: Page): Promise<Locator> {
+  const dialog = await openBuilder(page);
+  await dialog.getByRole("radio", { name: "Table of settings" }).check();
+  return dialog;
+}
+
+test("three runs become the rows of an ISR 3, 2, 1 table", async ({ page }) => {
+  await open(page, LAB);
+  const runs = [
+    ["ISR 3", "produce"],
+    ["ISR 2", "stop 3\nthen produce"],
+    ["ISR 1", "stop 3\nthen stop 2\nthen produce"],
+  ] as const;
+  for (const [index, [label, script]] of runs.entries()) {
+    await typeScript(page, script);
+    await toggle(page, "min.insync.replicas", "1").check();
+    const dialog = await openTable(page);
+    await button(dialog, "Add this run as a row").click();
+    await dialog.getByLabel(`Label of row ${index + 1}`).fill(label);
+    await button(dialog, "Close").click();
+  }
+  const dialog = await openTable(page);
+  const table = preview(dialog);
+  await expect(table.getByRole("rowheader")).toHaveText([/^ISR 3 ISR \{1, 2, 3\}\s*$/, /^ISR 2 .*\{1, 2\}/, /^ISR 1 .*\{1\}/]);
+  await expect(table.getByRole("row", { name: /^ISR 3/ })).toContainText(/3 of 3.*acknowledged/);
+  await expect(table.getByRole("row", { name: /^ISR 2/ })).toContainText(/2 of 3.*acknowledged/);
+  await expect(table.getByRole("row", { name: /^ISR 1/ })).toContainText(/1 of 3.*one failure can lose them/);
+  await expect(table.getByText(/min\.insync\.replicas=1/)).toBeVisible();
+  expect(await snippetOf(dialog)).toContain('rows="ISR 3: script=');
+  await expectAccessible(page);
+});
+
+test("a table takes pasted links, explains bad ones and loses removed rows @phone", async ({ page }) => {
+  await open(page, "?scenario=state-b&v=1");
+  const link = page.url();
+  const dialog = await openTable(page);
+  const field = dialog.getByLabel("A Share link, or acks=1");
+  const add = async (written: string) => {
+    await field.fill(written);
+    await field.press("Enter");
+  };
+  await add("?scenario=state-z&v=1");
+  await expect(dialog.getByRole("alert")).toContainText("New row scenario: found `state-z`");
+  await expect(field).toHaveValue(/state-z/);
+  await add(link);
+  await add("只剩 leader：scenario=state-c");
+  await expect(dialog.getByRole("alert")).toHaveCount(0);
+  await expect(dialog.getByLabel("Label of row 2")).toHaveValue("只剩 leader");
+  await expect(preview(dialog).getByRole("rowheader")).toHaveText([/ISR \{1, 2\}/, /^只剩 leader/]);
+  await fits(page);
+
+  await button(dialog, "Remove row 1").click();
+  await expect(preview(dialog).getByRole("rowheader")).toHaveText([/^只剩 leader/]);
+  await button(dialog, "Remove row 1").click();
+  await expect(dialog.getByRole("alert")).toContainText("The table has no rows yet");
+  await expect(button(dialog, "Add this run as a row")).toBeFocused();
+});
+
+test("a figure of long polling keeps the idle fetches", async ({ page }) => {
+  await open(page, LAB);
+  await typeScript(page, "set replication.factor=2\nat 1200ms produce");
+  await showTab(page, "Messages");
+  await page.getByLabel("Show idle polling").check();
+  const dialog = await openBuilder(page);
+  expect(await snippetOf(dialog)).toContain("open=all");
+  await expect(preview(dialog).getByText(/^500 ms later/).first()).toBeAttached();
+  await expect(preview(dialog).getByText(/^1 s later|Idle polling is left out/)).toHaveCount(0);
+});
