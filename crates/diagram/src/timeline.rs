@@ -15,6 +15,7 @@ use highwater_core::kafka::event::{Event, Outcome};
 use highwater_core::kafka::ids::{BrokerId, EventId, LeaderEpoch, Millis, Offset};
 use highwater_core::sim::impact::{Blocker, Hold, Impact, OutageKind};
 use highwater_core::sim::{Instant, Run, Verdict};
+use highwater_summary::answer::is_rejection;
 use highwater_summary::losses::UnnamedLoss;
 use highwater_summary::{BrokerFault, Prominence, RunIndex};
 
@@ -225,8 +226,7 @@ impl Missing {
     pub fn of(outcome: Option<Outcome>) -> Missing {
         match outcome {
             Some(Outcome::NoAnswerExpected) => Missing::NotRequested,
-            Some(Outcome::NoLeader | Outcome::LeaderDown) => Missing::Rejected,
-            Some(Outcome::Refused(error)) if error.excludes_append() => Missing::Rejected,
+            Some(outcome) if is_rejection(outcome) => Missing::Rejected,
             _ => Missing::Unknown,
         }
     }

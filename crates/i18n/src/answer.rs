@@ -63,7 +63,10 @@ fn join_notes(text: &Text, notes: impl IntoIterator<Item = String>) -> String {
 }
 
 fn failures(text: &Text, answer: &Answer) -> Option<String> {
-    (answer.failed > 0).then(|| say!(text, AnswerFailed, n = answer.failed))
+    (answer.failed > 0).then(|| match answer.all_rejected {
+        true => say!(text, AnswerSendsRejected, n = answer.failed),
+        false => say!(text, AnswerFailed, n = answer.failed),
+    })
 }
 
 /// Words a part for a table of runs. A table has no time axis and no cause line, so Writes says what the producer got,

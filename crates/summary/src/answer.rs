@@ -35,6 +35,14 @@ use crate::finding::{Finding, LONG_WAIT, Severity};
 use crate::stops::ServiceStop;
 use crate::{NOTICEABLE, Summary};
 
+/// Whether an attempt to write failed without appending anything.
+pub fn is_rejection(outcome: Outcome) -> bool {
+    match outcome {
+        Outcome::Refused(error) => error.excludes_append(),
+        _ => matches!(outcome, Outcome::NoLeader | Outcome::LeaderDown),
+    }
+}
+
 /// The outcome of a run as the application experiences it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
@@ -52,6 +60,8 @@ pub struct Answer {
     pub reads: Availability,
     /// The number of records whose send ended in an error.
     pub failed: u64,
+    /// Whether all of these sends were [rejected](is_rejection), so that none has an unknown outcome.
+    pub all_rejected: bool,
     /// The error for the last send that was rejected, if the run ends with writes still stopped for that reason.
     pub rejection: Option<KafkaError>,
     /// The blocker that held writes back for the longest part of their stop.
@@ -144,6 +154,7 @@ impl Answer {
             reads: services[1].availability,
             rejection: write_stop.and_then(|stop| last_rejection(facts, stop)),
             writes_blocked_by: write_stop.and_then(|stop| stop.blocker.clone()),
+            all_rejected: (failed.clone()).all(|write| matches!(write.delivery, Delivery::Failed(outcome) if is_rejection(outcome))),
             failed: failed
                 .map(|write| write.records.end - write.records.start)
                 .sum(),
