@@ -15,7 +15,7 @@ async function expectReadable(page: Page, query: string): Promise<number> {
   await open(page, `?${query}&at=0&v=1`);
   let labels = 0;
   for (const [index, view] of [".story", ".tl-steps", ".tl-charts"].entries()) {
-    await page.locator(".timelines-bar").getByRole("radio").nth(index).check();
+    await page.locator(".lab-tabbar").getByRole("radio").nth(index).check();
     await expect(page.locator(view)).toBeVisible();
     labels ||= await page.locator(".tl-label").count();
     for (const width of [390, 700, 1440]) {

@@ -37,7 +37,7 @@ pub fn MessagesView() -> impl IntoView {
     };
     let overlay = Callback::new(move |drawing| view! { <Arrows state drawing /> }.into_any());
     view! {
-        <div class="messages-view" on:keydown=close_on_escape>
+        <div class="messages-view" class:messages-open=move || state.selected.get().is_some() on:keydown=close_on_escape>
             <div class="messages-tools">
                 <p>{say!(text, MessagesHint)}</p>
                 <label>

@@ -12,9 +12,8 @@ mod table;
 use std::sync::Arc;
 
 use highwater_diagram::part::Parts;
-use highwater_diagram::steps::KEY;
 use highwater_diagram::timeline::Timeline;
-use highwater_diagram::view::{Panel, Style};
+use highwater_diagram::view::Style;
 use highwater_i18n::say;
 use highwater_lab::session::{Command, Session, query};
 use leptos::prelude::*;
@@ -24,7 +23,7 @@ use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
 use charts::ChartsView;
 use steps::StepsView;
-use story::{StoryLegend, StoryView, use_story};
+use story::StoryView;
 
 /// The timeline of run A, and of run B during a comparison.
 pub type Models = Memo<Arc<[Timeline]>>;
@@ -57,36 +56,15 @@ pub fn Timelines(
     let (lab, text, models) = (use_lab(), use_text(), use_models());
     let options = lab.select(move |session| query::options(session, panels.get()));
     let style = lab.select(query::style);
-    let story = use_story(models, options);
-    let key = move || match style.get() {
-        Style::Story => view! { <StoryLegend story panels /> }.into_any(),
-        Style::Steps => view! { <StepsKey panels /> }.into_any(),
-        Style::Charts => view! { <p class="tl-hint">{say!(text, ChartHint)}</p> }.into_any(),
-    };
     view! {
-        <div class="timelines" class:tl-plain=move || !has_switch.get()>
-            <div class="timelines-bar">
-                <Show when=move || has_switch.get()><StyleSwitch /></Show>
-                {key}
-            </div>
+        <div class="timelines">
+            <Show when=move || has_switch.get()><div class="timelines-bar"><StyleSwitch /></div></Show>
             {move || match style.get() {
-                Style::Story => view! { <StoryView story models options compact /> }.into_any(),
+                Style::Story => view! { <StoryView models options compact /> }.into_any(),
                 Style::Steps => view! { <StepsView models options /> }.into_any(),
                 Style::Charts => view! { <ChartsView models options compact /> }.into_any(),
             }}
         </div>
-    }
-}
-
-#[component]
-fn StepsKey(panels: Signal<Parts>) -> impl IntoView {
-    let text = use_text();
-    let entries = KEY.map(|(line, fill, name)| view! { <li><i class=row::cell_class(line, fill) />{text.fill(name, &[])}</li> });
-    view! {
-        <ul class="tl-key" class:tl-no-brokers=move || !panels.get().has(Panel::Lag)>
-            {entries}
-            <li>{say!(text, TimelineNotToScale)}</li>
-        </ul>
     }
 }
 

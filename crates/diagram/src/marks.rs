@@ -3,6 +3,8 @@
 use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::ids::Offset;
+use highwater_core::kafka::log::Log;
+use highwater_core::kafka::record::{Batch, Payload};
 use highwater_i18n::{Key, Text};
 
 use crate::steps::{Fill, Line};
@@ -41,6 +43,19 @@ impl RecordMark {
         }
     }
 
+    /// Refines the state of a batch whose transaction is open or aborted in `log`.
+    pub fn with_transaction(self, log: &Log, batch: &Batch) -> RecordMark {
+        let is_marker = matches!(batch.payload, Payload::Marker { .. });
+        match self {
+            RecordMark::Offline => self,
+            _ if !is_marker && log.producers().is_aborted(batch) => RecordMark::Aborted,
+            RecordMark::Committed | RecordMark::Unaware if in_open_transaction(log, batch) => {
+                RecordMark::Undecided
+            }
+            _ => self,
+        }
+    }
+
     /// The CSS classes of the record's box. In SVG, the box's text has them too.
     pub fn class(self) -> &'static str {
         match self {
@@ -71,6 +86,13 @@ impl RecordMark {
         };
         text.fill(key, &[])
     }
+}
+
+/// Whether a batch is in a transaction that has no marker in `log` yet.
+pub(crate) fn in_open_transaction(log: &Log, batch: &Batch) -> bool {
+    let stamp = batch.producer.filter(|stamp| stamp.transactional);
+    let since = stamp.and_then(|stamp| log.producers().entry(stamp.id)?.open);
+    since.is_some_and(|since| (since..log.leo()).contains(&batch.base))
 }
 
 /// The end of the committed part of a broker's log: the records that are also below some broker's HW.

@@ -11,6 +11,7 @@ use std::sync::Arc;
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Key, Text};
 
+use crate::marks::{LegendEntry, RecordMark, Sample};
 use crate::timeline::{Lane, Records};
 use crate::view::Panel;
 
@@ -116,10 +117,14 @@ pub enum Tone {
     /// Bold text.
     #[default]
     Plain,
-    /// Amber text, for HW lag.
-    Lag,
-    /// Small text for the name of a Kafka error.
+    /// Grey text, for HW lag.
+    Quiet,
+    /// Amber text, for a wait that the application feels.
+    Wait,
+    /// Amber text on its own line, for the name of a Kafka error.
     Error,
+    /// Red text, for readable records that are gone, and for a stop that never ends.
+    Harm,
     /// An outlined box, for records in a log.
     Record,
     /// A black box, for a broker that becomes the leader.
@@ -130,12 +135,26 @@ pub enum Tone {
     Hw,
     /// A green box, for an acknowledged write.
     Acked,
-    /// A purple outlined box, for a rejected write or for records that never become readable.
-    Rejected,
-    /// An amber outlined box, for a write with an unknown outcome or for duplicated records.
-    Unknown,
+    /// An amber box, for records that are rejected, duplicated, never readable or of unknown outcome.
+    Warning,
     /// A red box, for lost or truncated records.
     Lost,
+}
+
+impl Tone {
+    /// The CSS classes of the tone's box, or `None` for plain text.
+    pub fn box_class(self) -> Option<&'static str> {
+        Some(match self {
+            Tone::Plain | Tone::Quiet | Tone::Wait | Tone::Error | Tone::Harm => return None,
+            Tone::Record => RecordMark::Stored.class(),
+            Tone::Leader => "mark mark-strong",
+            Tone::LeaderHw => "mark mark-leader-hw",
+            Tone::Hw => "mark mark-info",
+            Tone::Acked => "mark mark-acked",
+            Tone::Warning => "mark mark-warning",
+            Tone::Lost => "mark mark-lost",
+        })
+    }
 }
 
 /// The vertical line at a table cell's left edge, which shows a broker's role or a client's wait.
@@ -153,18 +172,20 @@ pub enum Line {
     Wait,
     /// The grey bar that shows a wait ends at this row's first line of text.
     WaitEnd,
+    /// An amber line joins the scenes during which writes or reads are stopped.
+    Stopped,
 }
 
 /// The background of a cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Fill {
-    /// Amber: the follower's HW is behind the leader's.
+    /// Pale blue: the follower's HW is behind the leader's.
     Lag,
     /// A grey background: the broker is down or, in a client's column, the partition has no leader.
     Down,
     /// Hatched: the broker is paused, frozen or cut off.
     Stalled,
-    /// An amber, hatched background: the follower's HW lags, and the follower is also paused, frozen or cut off.
+    /// A pale blue, hatched background: the follower's HW lags, and the follower is also paused, frozen or cut off.
     StalledLag,
 }
 
@@ -178,6 +199,7 @@ impl Line {
             Line::WaitStart => "tl-wait tl-wait-start",
             Line::Wait => "tl-wait",
             Line::WaitEnd => "tl-wait tl-wait-end",
+            Line::Stopped => "tl-stopped",
         }
     }
 }
@@ -194,16 +216,45 @@ impl Fill {
     }
 }
 
-/// The legend for the cells' vertical lines and backgrounds.
-pub const KEY: [(Option<Line>, Option<Fill>, Key); 5] = [
-    (Some(Line::Leader), None, Key::TimelineLeader),
-    (Some(Line::InSync), None, Key::TimelineKeyInSync),
-    (Some(Line::OutOfSync), None, Key::TimelineKeyOutOfSync),
-    (Some(Line::Wait), None, Key::TimelineKeyWait),
-    (None, Some(Fill::Lag), Key::TimelineKeyLag),
-];
-
 impl Steps {
+    /// The legend of the lines and backgrounds that no label explains.
+    pub fn legend(&self, text: &Text) -> Vec<LegendEntry> {
+        let has = |test: fn(&Cell) -> bool| {
+            let mut sides = self.rows().flat_map(|row| &row.sides);
+            sides.any(|side| side.cells.iter().any(test))
+        };
+        let entries = [
+            (
+                has(|cell| cell.line == Some(Line::Leader)),
+                Sample::Line(Line::Leader),
+                Key::TimelineLeader,
+            ),
+            (
+                has(|cell| cell.line == Some(Line::InSync)),
+                Sample::Line(Line::InSync),
+                Key::StoryInSync,
+            ),
+            (
+                has(|cell| cell.line == Some(Line::OutOfSync)),
+                Sample::Line(Line::OutOfSync),
+                Key::StoryOutOfSync,
+            ),
+            (
+                has(|cell| matches!(cell.line, Some(Line::WaitStart | Line::Wait))),
+                Sample::Line(Line::Wait),
+                Key::TimelineKeyWait,
+            ),
+            (
+                has(|cell| matches!(cell.fill, Some(Fill::Lag | Fill::StalledLag))),
+                Sample::Fill(Fill::Lag),
+                Key::TimelineKeyLag,
+            ),
+            (true, Sample::Notation, Key::TimelineNotToScale),
+        ];
+        let drawn = entries.into_iter().filter(|(is_drawn, ..)| *is_drawn);
+        Vec::from_iter(drawn.map(|(_, sample, key)| LegendEntry::new(sample, text.fill(key, &[]))))
+    }
+
     /// The rows of all sections, in order of time.
     pub fn rows(&self) -> impl DoubleEndedIterator<Item = &Arc<Row>> {
         self.sections.iter().flat_map(|section| &section.rows)

@@ -2,6 +2,7 @@
 //!
 //! The table has no positions or sizes. The page lays it out with CSS, and export writes it as SVG.
 
+mod causes;
 mod clients;
 mod consequences;
 mod frame;
@@ -22,6 +23,7 @@ use highwater_core::sim::{Impact, Instant, Verdict};
 use highwater_i18n::{Key, Text, say};
 use highwater_summary::scenes::Scenes;
 
+use crate::marks::{LegendEntry, RecordMark, Sample};
 use crate::part::{FigurePart, Parts};
 use crate::steps::labels::of_broker;
 use crate::steps::{Fill, Label, Line, Tone};
@@ -81,10 +83,10 @@ pub enum StoryTerm {
 pub struct Story {
     /// The brokers that have a column.
     pub brokers: Vec<BrokerId>,
-    /// The title and subtitle of each broker's column. Columns that have a subtitle share their title.
-    pub log_headings: Vec<(String, String)>,
-    /// The names that the brokers' cells repeat in a narrow layout. Empty if the lateness needs their space.
-    pub cell_names: Vec<String>,
+    /// The title above the brokers' columns.
+    pub logs_title: String,
+    /// The name of each broker's column. In a narrow layout, each cell repeats it.
+    pub log_names: Vec<String>,
     /// The rows in order. In a comparison, a scene that differs has a row for A and then one for B.
     pub rows: Vec<Arc<Row>>,
 }
@@ -117,9 +119,9 @@ pub struct Heading {
     pub run: &'static str,
     /// How long the pause before the scene was, if it was long.
     pub pause: String,
-    /// What happens.
+    /// The event or step that opens the scene.
     pub title: String,
-    /// What follows from it. May be empty.
+    /// Its effects. May be empty.
     pub consequences: String,
     /// The ISR if it is new, such as "ISR {1, 2, 3} → {1, 2}". Only a story with offsets names it.
     pub isr: String,
@@ -127,6 +129,8 @@ pub struct Heading {
     pub terms: Vec<StoryTerm>,
     /// The scene's part in the answer.
     pub role: Role,
+    /// Whether the scene is marked as a cause of the answer.
+    pub is_cause: bool,
     /// Whether records are lost here, or a broker drops records on the way to that loss.
     pub is_harmful: bool,
 }
@@ -136,6 +140,8 @@ pub struct Heading {
 pub struct ClientCell {
     /// The outcomes and waits.
     pub labels: Vec<Label>,
+    /// The line that shows a stop during the scene.
+    pub line: Option<Line>,
     /// Whether no leader serves clients at the end of the scene.
     pub is_offline: bool,
 }
@@ -164,6 +170,8 @@ pub struct Lag {
     pub text: String,
     /// The length of its bar in percent of the cell, on a logarithmic scale.
     pub percent: u32,
+    /// Whether the lag takes part in a loss, because the follower truncates to its stale HW.
+    pub matters: bool,
 }
 
 /// One or more consecutive entries of a log.
@@ -171,108 +179,65 @@ pub struct Lag {
 pub struct Block {
     /// Such as "m2" or "m1–4".
     pub name: String,
-    /// Their state.
-    pub kind: BlockKind,
+    /// Their state, or `None` for the earlier entries that do not fit.
+    pub mark: Option<RecordMark>,
     /// Whether they are from before the first step, and so named by their offsets.
     pub is_initial: bool,
     /// Their leader epoch, if the name gives it.
     pub epoch: Option<LeaderEpoch>,
 }
 
-/// The state of a log entry in one replica.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum BlockKind {
-    /// Below the replica's own HW.
-    Committed,
-    /// Committed, but this replica does not know yet.
-    Unaware,
-    /// Not committed.
-    Uncommitted,
-    /// Removed from the log in this scene.
-    Dropped,
-    /// On a broker that is down.
-    Offline,
-    /// Earlier entries that do not fit.
-    Elided,
-}
-
-impl BlockKind {
-    /// The suffix of the CSS class.
-    pub fn class(self) -> &'static str {
-        match self {
-            BlockKind::Committed => "committed",
-            BlockKind::Unaware => "unaware",
-            BlockKind::Uncommitted => "uncommitted",
-            BlockKind::Dropped => "dropped",
-            BlockKind::Offline => "offline",
-            BlockKind::Elided => "elided",
-        }
-    }
-
-    /// The explanation in the legend, unless the mark needs none.
-    pub fn meaning(self) -> Option<Key> {
-        match self {
-            BlockKind::Committed => Some(Key::StoryKeyCommitted),
-            BlockKind::Unaware => Some(Key::StoryKeyUnaware),
-            BlockKind::Uncommitted => Some(Key::StoryKeyUncommitted),
-            BlockKind::Dropped => Some(Key::StoryKeyDropped),
-            BlockKind::Offline | BlockKind::Elided => None,
-        }
-    }
-}
-
-/// The marks that a story uses, and its legend therefore explains.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Legend {
-    /// The kinds of log entries, each with its explanation.
-    pub blocks: Vec<(BlockKind, Key)>,
-    /// Whether a log has records from before the first step, which are named by their offsets.
-    pub has_initial: bool,
-    /// Whether a cell shows a stalled or cut off broker without saying so.
-    pub has_stall: bool,
-    /// Whether a follower's HW was late.
-    pub has_lag: bool,
-    /// The abbreviations in use, each with its glossary id and its meaning.
-    pub terms: Vec<(&'static str, Key)>,
-    /// Whether a scene is marked as a cause.
-    pub has_cause: bool,
-}
-
 impl Story {
-    /// The marks in use, with or without the brokers' columns.
-    pub fn legend(&self, has_logs: bool) -> Legend {
-        use BlockKind::*;
+    /// The legend of the marks in use, with or without the brokers' columns.
+    pub fn legend(&self, text: &Text, has_logs: bool) -> Vec<LegendEntry> {
         let cells = || (self.rows.iter().filter(|_| has_logs)).flat_map(|row| &row.replicas);
         let blocks = || cells().flat_map(|cell| &cell.blocks);
-        let used = [Committed, Unaware, Uncommitted, Dropped].into_iter();
-        let mentions = |term| (self.rows.iter()).any(|row| row.heading.terms.contains(&term));
-        let terms = [
-            (mentions(StoryTerm::Isr), "isr", Key::StoryKeyIsr),
-            (mentions(StoryTerm::Elr), "elr", Key::StoryKeyElr),
+        let headings = || self.rows.iter().map(|row| &row.heading);
+        let mentions = |term| headings().any(|heading| heading.terms.contains(&term));
+        let is_unexplained_stall =
+            |cell: &ReplicaCell| cell.fill == Some(Fill::Stalled) && cell.role.is_empty();
+        let others = [
             (
-                cells().any(|cell| !cell.offsets.is_empty()),
-                "leo",
-                Key::StoryKeyLeo,
+                cells().any(is_unexplained_stall),
+                Sample::Fill(Fill::Stalled),
+                Key::StoryKeyStalled,
+            ),
+            (
+                cells().any(|cell| cell.lag.is_some()),
+                Sample::LagBar,
+                Key::StoryKeyLag,
+            ),
+            (
+                headings().any(|heading| heading.is_cause),
+                Sample::Cause,
+                Key::StoryKeyCause,
+            ),
+            (
+                blocks().any(|block| block.is_initial),
+                Sample::Notation,
+                Key::StoryKeyOffsets,
             ),
             (
                 blocks().any(|block| block.epoch.is_some()),
-                "epoch",
+                Sample::Notation,
                 Key::StoryKeyEpoch,
             ),
+            (mentions(StoryTerm::Isr), Sample::Notation, Key::StoryKeyIsr),
+            (mentions(StoryTerm::Elr), Sample::Notation, Key::StoryKeyElr),
+            (
+                cells().any(|cell| !cell.offsets.is_empty()),
+                Sample::Notation,
+                Key::StoryKeyLeo,
+            ),
         ];
-        Legend {
-            has_lag: cells().any(|cell| cell.lag.is_some()),
-            terms: (terms.into_iter())
-                .filter_map(|(is_used, id, key)| is_used.then_some((id, key)))
-                .collect(),
-            blocks: (used.filter(|kind| blocks().any(|block| block.kind == *kind)))
-                .filter_map(|kind| Some((kind, kind.meaning()?)))
-                .collect(),
-            has_initial: blocks().any(|block| block.is_initial),
-            has_stall: cells().any(|cell| cell.fill == Some(Fill::Stalled) && cell.role.is_empty()),
-            has_cause: (self.rows.iter())
-                .any(|row| matches!(row.heading.role, Role::Cause | Role::AckOfLost)),
-        }
+        let drawn = others.into_iter().filter(|(is_drawn, ..)| *is_drawn);
+        // The cell of a broker that goes down says so.
+        let marks = blocks()
+            .filter_map(|block| block.mark)
+            .filter(|mark| *mark != RecordMark::Offline);
+        let mut entries = LegendEntry::records(text, marks);
+        entries.extend(drawn.map(|(_, sample, key)| LegendEntry::new(sample, text.fill(key, &[]))));
+        entries
     }
 
     /// The indexes of the rows in the order in which a small view folds them away. Causes and the last row go last.
@@ -286,8 +251,7 @@ impl Story {
         order.sort_by_key(|&index| {
             let row = &self.rows[index];
             let has_ack = (row.producer.labels.iter()).any(|label| label.tone == Tone::Acked);
-            let has_failure = (row.producer.labels.iter())
-                .any(|label| matches!(label.tone, Tone::Rejected | Tone::Unknown));
+            let has_failure = (row.producer.labels.iter()).any(|label| label.tone == Tone::Warning);
             let is_before_loss = loss.is_none_or(|loss| index < loss);
             match row.heading.role {
                 Role::Loss => 5,
@@ -298,7 +262,7 @@ impl Story {
                 {
                     3
                 }
-                // What follows a loss only completes it.
+                // The scenes after a loss only complete it.
                 Role::Cause if is_before_loss => 2,
                 _ if has_failure && loss.is_none() => 2,
                 Role::Cause => 1,
@@ -320,19 +284,29 @@ impl Heading {
     }
 }
 
+impl ClientCell {
+    /// The cell's background.
+    pub fn fill(&self) -> Option<Fill> {
+        self.is_offline.then_some(Fill::Down)
+    }
+}
+
 impl ReplicaCell {
     /// Whether the broker drops records in this scene.
     fn drops_records(&self) -> bool {
-        (self.blocks.iter()).any(|block| block.kind == BlockKind::Dropped)
+        (self.blocks.iter()).any(|block| block.mark == Some(RecordMark::Dropped))
     }
 
     /// The cell as plain text, in which words replace the colours.
     pub fn describe(&self, text: &Text) -> String {
-        let block = |block: &Block| match block.kind {
-            BlockKind::Unaware => say!(text, StoryWordsUnaware, name = block.name),
-            BlockKind::Uncommitted => say!(text, StoryWordsUncommitted, name = block.name),
-            BlockKind::Dropped => say!(text, StoryWordsDropped, name = block.name),
-            _ => block.name.clone(),
+        let block = |block: &Block| match block.mark {
+            None | Some(RecordMark::Committed | RecordMark::Offline) => block.name.clone(),
+            Some(mark) => say!(
+                text,
+                StoryRecordState,
+                name = block.name,
+                state = mark.meaning(text)
+            ),
         };
         let mut log: Vec<String> = self.blocks.iter().map(block).collect();
         if log.is_empty() {

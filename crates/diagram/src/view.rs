@@ -5,7 +5,7 @@ use highwater_core::kafka::map::Set;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Run;
 
-use highwater_i18n::Text;
+use highwater_i18n::{Text, say};
 use highwater_summary::RunIndex;
 use highwater_summary::scenes::has_traffic;
 
@@ -35,6 +35,14 @@ impl Panel {
             Lane::Producer => Some(Panel::Acks),
             Lane::Broker(_) => Some(Panel::Lag),
             Lane::Consumer => Some(Panel::Visibility),
+        }
+    }
+
+    /// The title above the timeline's columns in a table, where the brokers' columns include the leader's.
+    pub fn heading(self, text: &Text) -> String {
+        match self {
+            Panel::Lag => format!("{} · {}", say!(text, StoryLogs), self.title(text)),
+            Panel::Acks | Panel::Visibility => self.title(text),
         }
     }
 

@@ -40,6 +40,7 @@ pub fn ChartsView(models: Models, options: Memo<Options>, compact: Signal<bool>)
                 <RunCharts side charts models pointer />
             </For>
         </div>
+        <p class="tl-hint">{say!(text, ChartHint)}</p>
     }
 }
 

@@ -33,7 +33,7 @@ pub fn RowView(table: Table, row: Arc<Row>) -> impl IntoView {
         .collect_view();
     view! {
         {gap}
-        <div class="tl-row" class:tl-current=move || table.current.get() == Some(at) role="row" on:click=toggle>
+        <div class="tl-row" class:tl-explained=move || table.explained.get() == Some(at) class:tl-current=move || table.current.get() == Some(at) role="row" on:click=toggle>
             <div class="tl-time" role="rowheader">{time}</div>
             {sides}
         </div>
@@ -82,7 +82,7 @@ fn label_view(table: Table, label: Label) -> AnyView {
     let lab = table.lab;
     let content = (
         (!label.strong.is_empty())
-            .then(|| view! { <b class=tone_class(label.tone)>{label.strong}</b> }),
+            .then(|| view! { <span class=tone_class(label.tone)>{label.strong}</span> }),
         format!(" {} ", label.rest),
     );
     let Some(records) = label.records else {
@@ -115,18 +115,13 @@ pub fn cell_class(line: Option<Line>, fill: Option<Fill>) -> String {
     format!("tl-cell {line} {fill}")
 }
 
-pub fn tone_class(tone: Tone) -> &'static str {
-    match tone {
-        Tone::Plain => "",
-        Tone::Lag => "tl-behind",
+pub fn tone_class(tone: Tone) -> String {
+    let text_class = match tone {
+        Tone::Quiet => "tl-quiet",
+        Tone::Wait => "tl-warning",
         Tone::Error => "tl-error",
-        Tone::Record => "tl-chip tl-record",
-        Tone::Leader => "tl-chip tl-leader",
-        Tone::LeaderHw => "tl-chip tl-leader-hw",
-        Tone::Hw => "tl-chip tl-hw",
-        Tone::Acked => "tl-chip tl-acked",
-        Tone::Rejected => "tl-chip tl-rejected",
-        Tone::Unknown => "tl-chip tl-unknown",
-        Tone::Lost => "tl-chip tl-lost",
-    }
+        Tone::Harm => "tl-harm",
+        _ => "tl-strong",
+    };
+    (tone.box_class()).map_or_else(|| text_class.to_owned(), |class| format!("tl-chip {class}"))
 }

@@ -1,4 +1,4 @@
-//! Scrolls inside a diagram. `scrollIntoView` would also move the page, or the blog around a widget.
+//! Scrolls a diagram to one of its rows. `scrollIntoView` would also move the blog around a widget.
 
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -6,6 +6,8 @@ use web_sys::DomRect;
 
 /// The height of the sticky headings that may cover the top, in px.
 const HEADINGS: f64 = 80.0;
+/// The space that is left between a row and the playback bar, in px.
+const BAR_MARGIN: f64 = 8.0;
 
 /// Scrolls the first match of a selector to the top, once pending changes have been rendered.
 pub fn to_top(scroller: NodeRef<Div>, selector: &'static str) {
@@ -22,6 +24,29 @@ pub fn reveal(scroller: NodeRef<Div>, selector: &'static str) {
     });
 }
 
+/// Scrolls the page until the first match of a selector is above the playback bar. Call it after [`reveal`].
+///
+/// Only the lab and the front page have that bar. The page stays still for a user who is operating the cluster.
+pub fn page_to(scroller: NodeRef<Div>, selector: &'static str) {
+    request_animation_frame(move || {
+        let find = |selector| document().query_selector(selector).ok().flatten();
+        if let Some(bar) = find(".lab-playback > *")
+            && find(".cluster-view:focus-within").is_none()
+            && let Some(scroller) = scroller.try_get_untracked().flatten()
+            && let Ok(Some(target)) = scroller.query_selector(selector)
+        {
+            let target = target.get_bounding_client_rect();
+            let covered = target.bottom() - bar.get_bounding_client_rect().top();
+            let down = if covered > 0.0 {
+                covered + BAR_MARGIN
+            } else {
+                0.0
+            };
+            window().scroll_by_with_x_and_y(0.0, down.min(target.top()));
+        }
+    });
+}
+
 /// Like [`reveal`], but also scrolls if the match is already in view.
 pub fn align(scroller: NodeRef<Div>, selector: &'static str) {
     scroll_by(scroller, selector, distance_to_align);
@@ -30,7 +55,8 @@ pub fn align(scroller: NodeRef<Div>, selector: &'static str) {
 fn distance_to_align(view: DomRect, target: DomRect) -> f64 {
     // Most of the room goes to the earlier rows, which explain this one.
     let above = (view.height() - HEADINGS - target.height()).max(0.0) * 0.7;
-    target.top() - view.top() - HEADINGS - above
+    let lowest_that_fits = (view.height() - target.height()).max(0.0);
+    target.top() - view.top() - (HEADINGS + above).min(lowest_that_fits)
 }
 
 fn scroll_by(

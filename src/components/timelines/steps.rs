@@ -12,10 +12,17 @@ use super::Models;
 use super::row::RowView;
 use super::run_choice::RunChoice;
 use super::table::{ROW_HEIGHT, Table};
+use crate::components::legend::Legend;
 use crate::i18n::use_text;
 
 #[component]
-pub fn StepsView(models: Models, options: Memo<Options>) -> impl IntoView {
+pub fn StepsView(
+    models: Models,
+    options: Memo<Options>,
+    /// Whether the view is inside a scene of the story, whose legend then explains its marks.
+    #[prop(optional)]
+    is_nested: bool,
+) -> impl IntoView {
     let (text, table) = (use_text(), Table::new(models, options));
     table.follow_playhead();
     let announcement = RwSignal::new(String::new());
@@ -68,6 +75,7 @@ pub fn StepsView(models: Models, options: Memo<Options>) -> impl IntoView {
                 <p class="tl-note">{say!(text, TimelineNoSends)}</p>
             </Show>
         </div>
+        <Legend entries=Memo::new(move |_| table.steps.read().legend(text)) is_main=!is_nested />
         <p class="unseen" aria-live="polite">{announcement}</p>
     }
 }

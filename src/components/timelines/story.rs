@@ -2,7 +2,6 @@
 
 mod cells;
 mod fit;
-mod legend;
 mod row;
 
 use std::sync::Arc;
@@ -17,10 +16,10 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::{Models, scroll};
+use crate::components::legend::Legend;
 use crate::i18n::use_text;
 use crate::store::{Lab, shared_memo, use_lab};
 use fit::Folding;
-pub use legend::StoryLegend;
 use row::SceneRow;
 
 /// The state that the rows share.
@@ -41,7 +40,7 @@ struct Board {
 }
 
 /// Derives the story of the [`Lab`] in context. Moving the playhead does not recompute it.
-pub fn use_story(models: Models, options: Memo<Options>) -> Memo<Arc<Story>> {
+fn use_story(models: Models, options: Memo<Options>) -> Memo<Arc<Story>> {
     let (lab, text) = (use_lab(), use_text());
     let range = Memo::new(move |_| options.read().range);
     let parts = use_context::<Parts>().unwrap_or_default();
@@ -53,13 +52,13 @@ pub fn use_story(models: Models, options: Memo<Options>) -> Memo<Arc<Story>> {
 
 #[component]
 pub fn StoryView(
-    story: Memo<Arc<Story>>,
     models: Models,
     options: Memo<Options>,
     /// Folds rows until the rest fits the height that CSS allows.
     compact: Signal<bool>,
 ) -> impl IntoView {
     let (lab, text, scroller) = (use_lab(), use_text(), NodeRef::<Div>::new());
+    let story = use_story(models, options);
     let is_midway = lab.select(|session| {
         session.is_positioned()
             && session.progress() != Progress::Finished
@@ -72,14 +71,14 @@ pub fn StoryView(
         Some(begun.map(|row| row.heading.number).max().unwrap_or(0))
     });
     let opened = RwSignal::new(None);
-    let logs = Memo::new(move |_| story.read().log_headings.clone());
+    let logs = Memo::new(move |_| story.read().log_names.clone());
     let board = Board {
         lab,
         models,
         options,
         story,
         panels: Memo::new(move |_| options.read().panels),
-        log_names: Memo::new(move |_| story.read().cell_names.clone()),
+        log_names: logs,
         current,
         opened,
         folding: Folding::new(story, scroller, compact, opened),
@@ -94,11 +93,7 @@ pub fn StoryView(
             lab.dispatch(Command::ShowHops(false));
         }
     });
-    Effect::new(move || {
-        if current.get().is_some() && opened.get_untracked().is_none() {
-            scroll::reveal(scroller, ".st-current");
-        }
-    });
+    follow_playhead(board, scroller);
     let count = Memo::new(move |_| story.read().rows.len());
     let shown = move |panel: Panel| board.panels.get().has(panel);
     let columns = move || {
@@ -109,22 +104,18 @@ pub fn StoryView(
         };
         format!("--logs:{count}")
     };
-    let client_heading = move |panel: Panel, class: &'static str| {
+    let client_heading = move |panel: Panel| {
         move || {
             shown(panel).then(
-                || view! { <div class=class role="columnheader"><b>{panel.title(text)}</b></div> },
+                || view! { <div class="st-client" role="columnheader"><b>{panel.title(text)}</b></div> },
             )
         }
     };
+    let logs_title = Memo::new(move |_| story.read().logs_title.clone());
     let log_headings = move || {
-        let heading = |(index, (name, log)): (usize, (String, String))| {
-            let is_repeated = index > 0 && !log.is_empty();
-            view! {
-                <div class="st-log" role="columnheader">
-                    <b class:unseen=is_repeated>{name}</b>" "
-                    <span>{log}</span>
-                </div>
-            }
+        let heading = |(index, name): (usize, String)| {
+            let title = (index == 0).then(|| view! { <b>{logs_title.get()}</b>" " });
+            view! { <div class="st-log" role="columnheader">{title}<span>{name}</span></div> }
         };
         shown(Panel::Lag).then(|| {
             logs.get()
@@ -134,18 +125,39 @@ pub fn StoryView(
                 .collect_view()
         })
     };
+    let legend = Memo::new(move |_| story.read().legend(text, shown(Panel::Lag)));
     view! {
-        <div class="timelines-scroll story" class:st-many={move || logs.read().len() > 4} style=columns node_ref=scroller>
+        <div class="timelines-scroll story" class:st-logs=move || shown(Panel::Lag) class:st-many={move || logs.read().len() > 4} style=columns node_ref=scroller>
             <div role="table" aria-label=say!(text, StoryName)>
                 <div class="st-row st-head" role="row">
                     <div class="st-title" role="columnheader"><span class="unseen">{say!(text, TimelineStory)}</span></div>
-                    {client_heading(Panel::Acks, "st-producer")}
+                    {client_heading(Panel::Acks)}
                     {log_headings}
-                    {client_heading(Panel::Visibility, "st-consumer")}
+                    {client_heading(Panel::Visibility)}
                 </div>
                 // Rows are keyed by position, so a toggle updates their cells in place.
                 <For each=move || 0..count.get() key=|index| *index let:index><SceneRow board index /></For>
             </div>
         </div>
+        <Legend entries=legend is_main=true />
     }
+}
+
+/// Keeps the current scene in view, and the last one when playback ends.
+fn follow_playhead(board: Board, scroller: NodeRef<Div>) {
+    Effect::new(move |was_playing: Option<bool>| {
+        let playing = board.lab.playing.get();
+        let row = match board.current.get() {
+            Some(_) => Some(".st-row[aria-current]"),
+            None => (was_playing == Some(true)).then_some(".st-row:last-of-type"),
+        };
+        if let Some(row) = row.filter(|_| board.opened.get_untracked().is_none()) {
+            scroll::reveal(scroller, row);
+            // A page that has just loaded stays at its top.
+            if playing || was_playing.is_some() {
+                scroll::page_to(scroller, row);
+            }
+        }
+        playing
+    });
 }

@@ -184,16 +184,13 @@ fn same_stops(story: &Story, name: &str, stops: &[ServiceStop]) -> Result<u64, S
             let Some(words) = label.strip_prefix(name).filter(is_stop) else {
                 continue;
             };
-            let (words, since) = words.split_once(" (since scene ").unwrap_or((words, ""));
             let length = words.split_once(" for ").or(words.split_once(" after "));
             let end = length.map(|(_, length)| (row.heading.number, length.to_owned()));
-            let since = since
-                .split(')')
-                .next()
-                .and_then(|n| n.parse::<usize>().ok());
-            match (since, shown.last_mut()) {
-                (None, _) => shown.push((row.heading.number, end)),
-                (Some(since), Some((start, open @ None))) if since == *start => *open = end,
+            let continues = words.contains("resume") || words.contains("still");
+            // A stop that never ends can also begin in the last row.
+            match shown.last_mut() {
+                Some((_, open @ None)) if continues || words.contains("stay") => *open = end,
+                _ if !continues => shown.push((row.heading.number, end)),
                 _ => return Err(format!("a row continues a stop that none began: {label}")),
             }
         }

@@ -62,7 +62,7 @@ fn story_prints_the_scenes_and_the_answer_in_any_language() {
     let out = printed(&[&name, "--story"]);
     for line in [
         "4. Broker 1 crashes",
-        "   Producer acks: ✕ m2 lost silently; writes could resume after 9.6 s (since scene 4)",
+        "   Producer acks: ✕ m2 lost silently; writes could resume after 9.6 s",
         "Fewest copies at an ack: 1 of 3",
     ] {
         assert!(out.lines().any(|found| found == line), "{line} in {out}");

@@ -87,13 +87,11 @@ pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text)
             (Lane::Broker(id), SpanKind::Fault(BrokerFault::Down))
                 if source.index.at(span.start).crashed.contains(id) =>
             {
-                (Some(id), say!(text, ChartCrashed), "chart-down")
+                (Some(id), say!(text, ChartCrashed), "chart-quiet")
             }
-            (Lane::Broker(id), SpanKind::Fault(BrokerFault::Down)) => {
-                (Some(id), name, "chart-down")
-            }
-            (Lane::Broker(id), _) => (Some(id), name, "chart-stall"),
-            _ => (None, name, "chart-outage"),
+            (Lane::Broker(id), SpanKind::HoldsHw) => (Some(id), name, "chart-warning"),
+            (Lane::Broker(id), _) => (Some(id), name, "chart-quiet"),
+            _ => (None, name, "chart-warning"),
         };
         let length = span.end.map(|end| end.since(span.start));
         // A shutdown that takes one round trip has no width on the axis.

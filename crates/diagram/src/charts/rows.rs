@@ -21,9 +21,9 @@ pub fn sends(
         let value = latency(send).map_or_else(|why| missing(text, why), duration);
         let label = say!(text, TimelineDetail, a = records, b = value);
         let (label, class) = match latency(send) {
-            _ if send.lost => (say!(text, ChartThenLost, value = label), "chart-outage"),
+            _ if send.lost => (say!(text, ChartThenLost, value = label), "chart-loss"),
             Ok(_) => (label, "chart-wait"),
-            Err(_) => (label, "chart-stall"),
+            Err(_) => (label, "chart-warning"),
         };
         let end = send.at.plus(latency(send).unwrap_or_default());
         Incident {
@@ -60,7 +60,7 @@ pub fn lags(timeline: &Timeline, (from, to): (Millis, Millis), text: &Text) -> V
                 broker,
                 &say!(text, ChartLagRow, n = peak, wait = wait),
             ),
-            class: "chart-stall",
+            class: "chart-quiet",
             intervals,
         })
     };

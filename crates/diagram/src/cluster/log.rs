@@ -12,7 +12,7 @@ use highwater_core::kafka::log::Log;
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::record::{Batch, Payload};
 
-use crate::marks::{RecordMark, committed_end};
+use crate::marks::{RecordMark, committed_end, in_open_transaction};
 
 /// Logs with up to this many offsets are never folded.
 const MAX_UNFOLDED: u64 = 8;
@@ -58,7 +58,9 @@ impl Cell {
         let is_aborted = last == Some(first)
             && !matches!(first.payload, Payload::Marker { .. })
             && log.producers().is_aborted(&first);
-        let is_undecided = last.is_some_and(|last| is_open(log, &first) && is_open(log, &last));
+        let is_undecided = last.is_some_and(|last| {
+            in_open_transaction(log, &first) && in_open_transaction(log, &last)
+        });
         let mark = match RecordMark::of(broker, committed_end(cluster, broker), offsets.start) {
             _ if offsets.start >= log.leo() => RecordMark::Dropped,
             _ if offsets.start < log.log_start() => RecordMark::Expired,
@@ -89,12 +91,6 @@ impl Cell {
             _ => None,
         }
     }
-}
-
-fn is_open(log: &Log, batch: &Batch) -> bool {
-    let stamp = batch.producer.filter(|stamp| stamp.transactional);
-    let since = stamp.and_then(|stamp| log.producers().entry(stamp.id)?.open);
-    since.is_some_and(|since| (since..log.leo()).contains(&batch.base))
 }
 
 /// Splits the offsets that the logs hold, or once held, into columns, and adds one empty column.

@@ -15,12 +15,12 @@ pub fn answer(parts: &[PartText], width: u32) -> Figure {
     let tile_width = (width - (columns - 1) * GAP) / columns;
     let content = |part: &PartText| {
         let lines = [
-            (TextStyle::new("x-text", 11, false), &part.name),
+            (TextStyle::BODY, &part.name),
             (
                 TextStyle::new(classes(part.severity).1, 13, true),
                 &part.value,
             ),
-            (TextStyle::new("x-text", 11, false), &part.note),
+            (TextStyle::BODY, &part.note),
         ];
         Figure::column(
             0,
@@ -49,7 +49,7 @@ pub fn answer(parts: &[PartText], width: u32) -> Figure {
 pub(super) fn classes(severity: Severity) -> (&'static str, &'static str) {
     match severity {
         Severity::Loss => ("x-loss", "x-bad"),
-        Severity::Warning => ("x-warning", "x-behind"),
+        Severity::Warning => ("x-warning", "x-amber"),
         Severity::Good => ("x-healthy", "x-good"),
         Severity::Neutral => ("x-panel", "x-ink"),
     }

@@ -28,10 +28,10 @@ impl TextStyle {
     pub const LEAD: TextStyle = TextStyle::new("x-ink", 13, false);
     /// Ordinary text.
     pub const BODY: TextStyle = TextStyle::new("x-text", 12, false);
-    /// Small print.
-    pub const NOTE: TextStyle = TextStyle::new("x-quiet", 11, false);
-    /// Small print that looks like a link.
-    pub const LINK: TextStyle = TextStyle::new("x-link", 11, true);
+    /// Secondary text.
+    pub const NOTE: TextStyle = TextStyle::new("x-quiet", 12, false);
+    /// Text that looks like a link.
+    pub const LINK: TextStyle = TextStyle::new("x-link", 12, true);
 
     pub(super) const fn new(class: &'static str, size: u32, bold: bool) -> TextStyle {
         TextStyle {
@@ -44,7 +44,7 @@ impl TextStyle {
     pub(super) const fn chip(class: &'static str) -> TextStyle {
         TextStyle {
             chip: true,
-            ..TextStyle::new(class, 11, true)
+            ..TextStyle::new(class, 12, true)
         }
     }
 }

@@ -1,5 +1,7 @@
 //! Draws a table of outcomes.
 
+use highwater_i18n::answer::Severity;
+
 use super::answer::classes;
 use super::flow::Flow;
 use super::{Figure, TextStyle};
@@ -11,7 +13,6 @@ const PADDING: u32 = 5;
 const LABEL_BESIDE: u32 = 560;
 const LABEL_SHARE: u32 = 38;
 const STRONG: TextStyle = TextStyle::new("x-ink", 12, true);
-const SMALL: TextStyle = TextStyle::new("x-text", 11, false);
 
 /// Draws the rows under the headings of the columns.
 pub fn outcomes(table: &Table, width: u32) -> Figure {
@@ -50,7 +51,11 @@ pub fn outcomes(table: &Table, width: u32) -> Figure {
         }
     };
     let inner = || widths.iter().map(|width| width - 2 * PADDING);
-    let style = if table.is_grid { STRONG } else { SMALL };
+    let style = if table.is_grid {
+        STRONG
+    } else {
+        TextStyle::BODY
+    };
     let head = (table.columns.iter().zip(inner()))
         .map(|((words, _), width)| (None, heading(style, words, width)));
     let rows = table.rows.iter().map(|(words, cells)| {
@@ -71,7 +76,7 @@ fn heading(style: TextStyle, heading: &Heading, width: u32) -> Figure {
     let mut flow = Flow::new(width);
     let words: Vec<_> = heading.label.split_ascii_whitespace().collect();
     flow.push(style, &words.join(" "));
-    flow.push(TextStyle::chip("x-hw"), &heading.isr);
+    flow.push(TextStyle::chip("mark mark-info"), &heading.isr);
     let settings = Figure::paragraph(TextStyle::new("x-ink", 12, false), &heading.settings, width);
     Figure::column(0, [flow.finish(), settings])
 }
@@ -79,10 +84,10 @@ fn heading(style: TextStyle, heading: &Heading, width: u32) -> Figure {
 fn cell((cell, width): (&Cell, u32)) -> (Option<&'static str>, Figure) {
     let (ground, ink) = match cell.tone {
         Tone::Of(severity) => classes(severity),
-        Tone::Rejected => ("x-panel", "x-rejected"),
+        Tone::Rejected => classes(Severity::Warning),
     };
     let value = Figure::paragraph(TextStyle::new(ink, 12, true), &cell.value, width);
-    let notes = (cell.notes.iter()).map(|note| Figure::paragraph(SMALL, note, width));
+    let notes = (cell.notes.iter()).map(|note| Figure::paragraph(TextStyle::BODY, note, width));
     let lines = [value].into_iter().chain(notes);
     (Some(ground), Figure::column(0, lines))
 }

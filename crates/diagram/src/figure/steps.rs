@@ -5,12 +5,12 @@ use std::fmt::Write;
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Text, say};
 
-use super::Figure;
 use super::flow::{Flow, LINE_HEIGHT, TextStyle};
-use crate::steps::{Fill, Heading, KEY, Label, Line, Row, Section, Side, Steps, Tone};
+use super::{Figure, legend};
+use crate::steps::{Fill, Heading, Label, Line, Row, Section, Side, Steps, Tone};
 use crate::view::Panel;
 
-const TIME_WIDTH: u32 = 68;
+const TIME_WIDTH: u32 = 72;
 /// The minimum width of a broker's column. If the columns do not fit, the picture is widened.
 const MIN_LANE: u32 = 64;
 /// The width needed by each broker's column before the table gets a separate "What happens" column or shows runs A and
@@ -25,7 +25,6 @@ const INDENT: u32 = 12;
 const GAP: u32 = 4;
 
 const STRONG: TextStyle = TextStyle::new("x-ink", 12, true);
-const QUIET: TextStyle = TextStyle::new("x-quiet", 11, false);
 pub(super) const HATCH: &str = r#"<defs><pattern id="hw-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="x-hatch" d="M3 0V6"/></pattern></defs>"#;
 
 /// The parts of a picture to emphasize.
@@ -62,7 +61,7 @@ pub fn steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) -> Fi
             tables.push(Table::new(section, sides, left, available, highlight).draw(text));
         }
     }
-    tables.push(key(text, width));
+    tables.push(legend(&steps.legend(text), width));
     let mut figure = Figure::column(3 * GAP, tables);
     figure.markup.push_str(HATCH);
     figure.width = figure.width.max(width);
@@ -192,7 +191,11 @@ impl<'a> Table<'a> {
             }
             let lanes = heading.panels.iter().flat_map(|panel| &panel.lanes);
             for (name, (x, width)) in lanes.zip(columns.lanes()) {
-                subtitles.place(&Figure::paragraph(QUIET, name, width - GAP), x + GAP, 0);
+                subtitles.place(
+                    &Figure::paragraph(TextStyle::NOTE, name, width - GAP),
+                    x + GAP,
+                    0,
+                );
             }
         }
         subtitles.height += GAP;
@@ -218,7 +221,8 @@ impl<'a> Table<'a> {
     fn gap(&self, row: &Row) -> Figure {
         let mut figure = Figure::default();
         if let Some(gap) = &row.gap {
-            let label = Figure::paragraph(QUIET, &gap.text, self.width - TIME_WIDTH - GAP);
+            let label =
+                Figure::paragraph(TextStyle::NOTE, &gap.text, self.width - TIME_WIDTH - GAP);
             figure.rect("x-gap", [0, 1, self.width - GAP, label.height], 4);
             figure.place(&label, TIME_WIDTH, 1);
             figure.height += 2;
@@ -272,9 +276,9 @@ impl<'a> Table<'a> {
         }
         let is_current = self.highlight.playhead == Some(row.at);
         let style = if is_current {
-            TextStyle::chip("x-playhead")
+            TextStyle::chip("mark mark-strong")
         } else {
-            QUIET
+            TextStyle::NOTE
         };
         figure.place(&Figure::paragraph(style, &row.time(), TIME_WIDTH - 2), 0, 0);
         figure.place(&above, 0, 0);
@@ -301,18 +305,12 @@ impl<'a> Table<'a> {
 }
 
 pub(super) fn style(tone: Tone) -> TextStyle {
-    match tone {
-        Tone::Plain => STRONG,
-        Tone::Lag => TextStyle::new("x-behind", 11, true),
-        Tone::Error => TextStyle::new("x-rejected", 11, false),
-        Tone::Record => TextStyle::chip("x-record"),
-        Tone::Leader => TextStyle::chip("x-leader"),
-        Tone::LeaderHw => TextStyle::chip("x-leader-hw"),
-        Tone::Hw => TextStyle::chip("x-hw"),
-        Tone::Acked => TextStyle::chip("x-acked"),
-        Tone::Rejected => TextStyle::chip("x-rejected"),
-        Tone::Unknown => TextStyle::chip("x-unknown"),
-        Tone::Lost => TextStyle::chip("x-lost"),
+    match (tone.box_class(), tone) {
+        (Some(class), _) => TextStyle::chip(class),
+        (None, Tone::Quiet) => TextStyle::NOTE,
+        (None, Tone::Wait | Tone::Error) => TextStyle::new("x-amber", 12, false),
+        (None, Tone::Harm) => TextStyle::new("x-bad", 12, true),
+        (None, _) => STRONG,
     }
 }
 
@@ -338,6 +336,7 @@ pub(super) fn background(
         Some(Line::Leader) => ("x-leads", 0, height),
         Some(Line::InSync) => ("x-in-sync", 0, height),
         Some(Line::OutOfSync) => ("x-out-of-sync", 0, height),
+        Some(Line::Stopped) => ("x-stopped", 0, height),
         Some(Line::WaitStart) => ("x-wait", GAP.min(height), height),
         Some(Line::Wait) => ("x-wait", 0, height),
         Some(Line::WaitEnd) => ("x-wait", 0, (LINE_HEIGHT - GAP).min(height)),
@@ -349,30 +348,4 @@ pub(super) fn background(
         y + top,
         y + bottom
     );
-}
-
-fn key(text: &Text, width: u32) -> Figure {
-    let label = |words: &str| {
-        Figure::paragraph(
-            QUIET,
-            words,
-            QUIET
-                .font
-                .width(words)
-                .min(width.saturating_sub(2 * INDENT)),
-        )
-    };
-    let entries = KEY.map(|(line, fill, meaning)| {
-        let mut entry = Figure::default();
-        background(&mut entry, line, fill, [0, 2, INDENT, LINE_HEIGHT - 4]);
-        entry.place(&label(&text.fill(meaning, &[])), INDENT + GAP, 0);
-        entry
-    });
-    Figure::rows(
-        GAP,
-        width,
-        entries
-            .into_iter()
-            .chain([label(&say!(text, TimelineNotToScale))]),
-    )
 }

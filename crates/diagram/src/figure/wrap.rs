@@ -1,5 +1,10 @@
 //! Line breaking for SVG, which has none of its own.
 
+use crate::steps::labels::is_in_duration;
+
+/// A run of at most this many Chinese characters is kept together like a word.
+const CHINESE_WORD: usize = 4;
+
 /// The size and weight of text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Font {
@@ -52,8 +57,14 @@ fn line_end(text: &str, font: Font, width: u32, may_split_word: bool) -> usize {
     let (mut word, mut punctuation, mut previous) = (None, None, None);
     for (index, c) in text.char_indices() {
         match previous {
-            Some(previous) if can_break(previous, c) => word = Some(index),
-            Some('_' | '.' | '=' | '-' | '–' | '\u{a0}') => punctuation = Some(index),
+            Some(' ') if !is_in_duration(text, index - 1) => word = Some(index),
+            Some(previous) if can_break_chinese(previous, c) => {
+                match is_in_chinese_word(text, index) {
+                    true => punctuation = Some(index),
+                    false => word = Some(index),
+                }
+            }
+            Some('_' | '.' | '=' | '-' | '–' | ' ' | '\u{a0}') => punctuation = Some(index),
             _ => {}
         }
         let end = index + c.len_utf8();
@@ -66,11 +77,19 @@ fn line_end(text: &str, font: Font, width: u32, may_split_word: bool) -> usize {
     text.len()
 }
 
-/// English and Korean break at spaces. Chinese breaks anywhere that keeps punctuation with its text.
-fn can_break(before: char, after: char) -> bool {
+/// Chinese breaks anywhere that keeps punctuation with its text. English and Korean break only at spaces.
+fn can_break_chinese(before: char, after: char) -> bool {
     let chinese = |c| matches!(c, '\u{2e80}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}');
     let attached = "（“".contains(before) || "，。：？！、；）”".contains(after);
-    before == ' ' || ((chinese(before) || chinese(after)) && !attached)
+    (chinese(before) || chinese(after)) && !attached
+}
+
+/// Whether byte `index` is inside a short run of Chinese characters.
+fn is_in_chinese_word(text: &str, index: usize) -> bool {
+    let is_han = |c: &char| matches!(c, '\u{4e00}'..='\u{9fff}');
+    let before = text[..index].chars().rev().take_while(is_han).count();
+    let after = text[index..].chars().take_while(is_han).count();
+    before > 0 && after > 0 && before + after <= CHINESE_WORD
 }
 
 #[cfg(test)]
@@ -92,6 +111,9 @@ mod tests {
             ("three", 40, 50, ["", "three"]),
             ("레코드가 유실됩니다", 0, 70, ["레코드가", "유실됩니다"]),
             ("一条记录，丢了", 0, 40, ["一条记", "录，丢了"]),
+            ("after 10.1 s", 0, 55, ["after", "10.1 s"]),
+            ("✓ m1 已确认", 0, 45, ["✓ m1", "已确认"]),
+            ("跟随者从响应得知", 0, 50, ["跟随者从响", "应得知"]),
             ("NOT_ENOUGH_REPLICAS", 0, 100, ["NOT_ENOUGH_", "REPLICAS"]),
         ] {
             assert_eq!(wrap(text, FONT, indent, width), expected);

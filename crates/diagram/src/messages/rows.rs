@@ -236,7 +236,6 @@ fn arrow(
     }
     if end != End::Arrived {
         label.text = say!(text, ClusterDropped, message = label.text);
-        label.tone = Tone::Bad;
     }
     if at.since(record.sent_at) > NOTICEABLE {
         label.text = say!(

@@ -150,8 +150,9 @@ impl Diagram {
         };
         let tone = match arrow.tone {
             _ if arrow.idle => "seq-idle",
+            _ if arrow.end != End::Arrived => "seq-lost",
             Tone::Good => "seq-good",
-            Tone::Bad => "seq-bad",
+            Tone::Bad | Tone::Warning => "seq-warning",
             Tone::Strong => "seq-records",
             _ => "seq-plain",
         };

@@ -254,7 +254,7 @@ fn heading(run: String, sources: &[Source<'_>], lanes: &[Lane], text: &Text) -> 
             let panel = Panel::of(lanes[0])?;
             Some(PanelHeading {
                 panel,
-                title: panel.title(text),
+                title: panel.heading(text),
                 lanes: lanes.iter().map(subtitle).collect(),
             })
         });

@@ -32,6 +32,24 @@ pub fn duration(time: Millis) -> String {
     highwater_i18n::impact::duration(time).replace(' ', "\u{a0}")
 }
 
+/// Replaces the space in each duration of a sentence with a non-breaking one.
+pub fn keep_durations_whole(sentence: &str) -> String {
+    let keep = |(index, c): (usize, char)| match c {
+        ' ' if is_in_duration(sentence, index) => '\u{a0}',
+        c => c,
+    };
+    sentence.char_indices().map(keep).collect()
+}
+
+/// Whether the space at byte `index` separates a number from a unit of time.
+pub fn is_in_duration(text: &str, index: usize) -> bool {
+    let unit = text[index + 1..]
+        .split(|c: char| !c.is_ascii_alphabetic())
+        .next();
+    text[..index].ends_with(|c: char| c.is_ascii_digit())
+        && matches!(unit, Some("ms" | "s" | "min" | "h"))
+}
+
 fn waits((shortest, longest): Waits) -> String {
     match (duration(shortest), duration(longest)) {
         (a, b) if a == b => a,
@@ -101,7 +119,8 @@ fn label(tone: Tone, strong: String, rest: String) -> Label {
     }
 }
 
-fn strong(tone: Tone, strong: String) -> Label {
+/// A label that is all emphasis.
+pub(crate) fn strong(tone: Tone, strong: String) -> Label {
     label(tone, strong, String::new())
 }
 
@@ -135,7 +154,7 @@ impl<'a> Labeller<'a> {
         };
         Some(match span.kind {
             SpanKind::HwLag(n) => {
-                strong(Tone::Lag, lasting(say!(self.text, TimelineBehind, n = n)))
+                strong(Tone::Quiet, lasting(say!(self.text, TimelineBehind, n = n)))
             }
             kind => plain(lasting(incident(self.text, kind)?)),
         })
@@ -179,18 +198,18 @@ impl<'a> Labeller<'a> {
             MarkKind::NotAcked(outcome, wait) => match Missing::of(outcome) {
                 Missing::NotRequested => plain(say!(text, TimelineNoAck)),
                 Missing::Rejected => label(
-                    Tone::Rejected,
+                    Tone::Warning,
                     say!(text, TimelineRejected, records = records),
                     within(wait),
                 ),
                 _ => label(
-                    Tone::Unknown,
+                    Tone::Warning,
                     say!(text, TimelineUnknown, records = records),
                     say!(text, TimelineAfter, wait = waits(wait)),
                 ),
             },
             MarkKind::Duplicated => strong(
-                Tone::Unknown,
+                Tone::Warning,
                 say!(text, TimelineDuplicated, records = records),
             ),
             MarkKind::Lost => strong(Tone::Lost, say!(text, TimelineLost, records = records)),
@@ -242,10 +261,10 @@ impl<'a> Labeller<'a> {
                 say!(text, TimelineHiddenFor, wait = waits(wait)),
             ),
             MarkKind::Discarded(Blocker::Aborted) => {
-                label(Tone::Rejected, records, say!(text, TimelineAborted))
+                label(Tone::Warning, records, say!(text, TimelineAborted))
             }
             MarkKind::Discarded(_) => {
-                label(Tone::Rejected, records, say!(text, TimelineNeverReadable))
+                label(Tone::Warning, records, say!(text, TimelineNeverReadable))
             }
             MarkKind::Read(from, end) => plain(say!(
                 text,

@@ -9,8 +9,8 @@ use highwater_summary::Service;
 
 use super::frame::Frame;
 use super::{ClientCell, stops};
-use crate::steps::labels::{duration, plain, unnamed_loss, why_hidden};
-use crate::steps::{Label, Tone};
+use crate::steps::labels::{duration, plain, strong, unnamed_loss, why_hidden};
+use crate::steps::{Label, Line, Tone};
 use crate::timeline::{Lane, MarkKind, Missing};
 
 /// A shorter time between an append and its commit is normal replication.
@@ -27,10 +27,15 @@ pub fn cells(frame: &Frame<'_>, was_offline: bool) -> [ClientCell; 2] {
         });
         // A record that becomes readable would otherwise seem to reach a consumer that is stuck.
         let repeats = service == Service::Reads && !is_offline && !labels.is_empty();
-        let stops = stops::phrases(frame, service, repeats, &mut offline);
+        let stops = stops::labels(frame, service, repeats, &mut offline);
         let offline = offline.filter(|_| !was_offline || frame.is_last);
-        labels.extend(stops.into_iter().chain(offline).map(plain));
-        ClientCell { labels, is_offline }
+        labels.extend(stops.into_iter().chain(offline.map(plain)));
+        let line = stops::during(frame, service).next().map(|_| Line::Stopped);
+        ClientCell {
+            labels,
+            line,
+            is_offline,
+        }
     };
     [
         cell(Service::Writes, producer(frame)),
@@ -114,17 +119,21 @@ fn producer(frame: &Frame<'_>) -> Vec<Label> {
             .as_ref()
             .filter(|_| frame.has_happened(record.sent.event))
     });
-    let waits = (!waiting.is_empty())
-        .then(|| plain(say!(text, StoryWaits, records = Arg::RecordList(&waiting))));
+    let waits = (!waiting.is_empty()).then(|| {
+        strong(
+            Tone::Wait,
+            say!(text, StoryWaits, records = Arg::RecordList(&waiting)),
+        )
+    });
     let labels = [
         acked.label(frame, Tone::Acked, Key::StoryAcked, within),
         rejected.label(
             frame,
-            Tone::Rejected,
+            Tone::Warning,
             Key::TimelineRejected,
             after(&rejected),
         ),
-        unknown.label(frame, Tone::Unknown, Key::StoryUnknown, after(&unknown)),
+        unknown.label(frame, Tone::Warning, Key::StoryUnknown, after(&unknown)),
         unconfirmed.label(
             frame,
             Tone::Record,
@@ -171,14 +180,17 @@ fn consumer(frame: &Frame<'_>) -> Vec<Label> {
     });
     let hidden = (!hidden.is_empty()).then(|| {
         let words = say!(text, TimelineHidden, records = Arg::RecordList(&hidden));
-        plain(match by {
-            // The cell says "no leader" by itself.
-            None | Some(Blocker::LeaderDown(_) | Blocker::NoEligibleLeader(_)) => words,
-            Some(by) => {
-                let reason = why_hidden(text, frame.index(), by, frame.end.at);
-                say!(text, TimelineDetail, a = words, b = reason)
-            }
-        })
+        strong(
+            Tone::Wait,
+            match by {
+                // The cell says "no leader" by itself.
+                None | Some(Blocker::LeaderDown(_) | Blocker::NoEligibleLeader(_)) => words,
+                Some(by) => {
+                    let reason = why_hidden(text, frame.index(), by, frame.end.at);
+                    say!(text, TimelineDetail, a = words, b = reason)
+                }
+            },
+        )
     });
     let labels = [
         (read.label(frame, Tone::Hw, Key::StoryReads, delay.clone())).or(readable.label(
@@ -189,13 +201,13 @@ fn consumer(frame: &Frame<'_>) -> Vec<Label> {
         )),
         group(|kind| *kind == MarkKind::Duplicated).label(
             frame,
-            Tone::Unknown,
+            Tone::Warning,
             Key::TimelineDuplicated,
             String::new(),
         ),
         group(|kind| *kind == MarkKind::Lost).label(
             frame,
-            Tone::Error,
+            Tone::Harm,
             Key::StoryGone,
             String::new(),
         ),

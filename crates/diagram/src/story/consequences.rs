@@ -1,4 +1,4 @@
-//! The line under a scene's title: what followed from it.
+//! The line under a scene's title, which says what followed from it.
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
@@ -15,7 +15,7 @@ use highwater_summary::scenes::{LONG_PAUSE, Opening, Scene};
 
 use super::frame::Frame;
 use super::{clients, partition, stops};
-use crate::steps::labels::duration;
+use crate::steps::labels::{duration, keep_durations_whole};
 
 /// The most phrases in one line.
 const MAX_PHRASES: usize = 3;
@@ -47,7 +47,7 @@ pub(super) fn of_frame(frame: &Frame<'_>, scene: &Scene) -> String {
             frame.events.end,
         ));
     }
-    line(frame.text, all)
+    keep_durations_whole(&line(frame.text, all))
 }
 
 fn line(text: &Text, phrases: Vec<String>) -> String {

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use highwater_core::kafka::event::Event;
-use highwater_core::kafka::ids::{EventId, Millis};
+use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::sim::{Instant, Run};
 use highwater_i18n::Text;
 use highwater_summary::{ClusterStatus, RunIndex};
@@ -27,8 +27,8 @@ pub struct Frame<'a> {
     pub limit: Millis,
     /// Whether a question hides the rest of the run.
     pub hides_future: bool,
-    /// The number of each scene up to the limit.
-    pub numbers: &'a [usize],
+    /// The brokers that truncate to their HW on the way to a loss, and when.
+    pub stale_truncations: &'a [(BrokerId, Millis)],
     pub is_last: bool,
     /// The faults, roles and ISR at `end`.
     pub status: &'a ClusterStatus,
@@ -52,12 +52,6 @@ impl<'a> Frame<'a> {
 
     pub fn events(&self) -> &'a [Event] {
         &self.run().events[self.events.start as usize..self.events.end as usize]
-    }
-
-    /// The number of the scene that a time belongs to.
-    pub fn number_at(&self, at: Millis) -> usize {
-        let index = self.of.scenes.index_at(Instant::end_of(at));
-        self.numbers[index.min(self.numbers.len() - 1)]
     }
 
     pub fn has_happened(&self, event: EventId) -> bool {

@@ -7,8 +7,9 @@ use highwater_core::kafka::ids::{EventId, LeaderEpoch, Offset};
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::sim::Run;
 
+use super::Block;
 use super::frame::Frame;
-use super::{Block, BlockKind};
+use crate::marks::{RecordMark, committed_end, shared_end};
 use crate::steps::labels::marker_name;
 
 /// This many consecutive entries in one state become one block.
@@ -20,15 +21,15 @@ const MAX_BLOCKS: usize = 6;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Stretch {
     batch: Batch,
-    kind: BlockKind,
+    mark: RecordMark,
     /// The leader epoch, if it is part of the name.
     epoch: Option<LeaderEpoch>,
 }
 
 impl Stretch {
-    fn new(batch: Batch, kind: BlockKind, with_epochs: bool) -> Stretch {
+    fn new(batch: Batch, mark: RecordMark, with_epochs: bool) -> Stretch {
         let epoch = (with_epochs && batch.payload == Payload::Before).then_some(batch.epoch);
-        Stretch { batch, kind, epoch }
+        Stretch { batch, mark, epoch }
     }
 }
 
@@ -49,7 +50,7 @@ pub fn blocks(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> Vec<Bloc
     for batch in dropped(frame, broker) {
         push(
             &mut stretches,
-            Stretch::new(batch, BlockKind::Dropped, with_epochs),
+            Stretch::new(batch, RecordMark::Dropped, with_epochs),
             None,
         );
     }
@@ -57,7 +58,7 @@ pub fn blocks(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> Vec<Bloc
     if blocks.len() > MAX_BLOCKS {
         let elided = Block {
             name: "…".to_owned(),
-            kind: BlockKind::Elided,
+            mark: None,
             is_initial: false,
             epoch: None,
         };
@@ -68,36 +69,25 @@ pub fn blocks(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> Vec<Bloc
 
 /// The whole log, split where its state changes and where the part that all replicas share ends.
 fn stretches(cluster: &Cluster, broker: &Broker, with_epochs: bool) -> Vec<Stretch> {
-    let agreed = |other: &Broker| {
-        broker
-            .log
-            .first_difference(&other.log)
-            .unwrap_or(other.leo())
-    };
-    let others = cluster.brokers.iter();
-    let committed = others
-        .clone()
-        .map(|other| other.hw().min(agreed(other)))
-        .max();
-    let replicas = others.filter(|other| cluster.controller.partition.replicas.contains(&other.id));
-    let shared = replicas.map(agreed).min().unwrap_or_default();
-    let (hw, committed) = (broker.hw(), committed.unwrap_or_default());
-    let kind = |offset: Offset| match offset {
-        _ if !broker.is_up() => BlockKind::Offline,
-        _ if offset < hw => BlockKind::Committed,
-        _ if offset < committed => BlockKind::Unaware,
-        _ => BlockKind::Uncommitted,
-    };
-    let mut borders = [shared, hw, committed, Offset(u64::MAX)];
+    let replicas = &cluster.controller.partition.replicas;
+    let others = (cluster.brokers.iter()).filter(|other| replicas.contains(&other.id));
+    let shared = others
+        .map(|other| shared_end(broker, other))
+        .min()
+        .unwrap_or_default();
+    let committed = committed_end(cluster, broker);
+    let mut borders = [shared, broker.hw(), committed, Offset(u64::MAX)];
     borders.sort();
     let mut stretches = Vec::new();
     for batch in broker.log.batches() {
         let mut from = batch.base.max(broker.log.log_start());
         for border in borders {
             if let Some(batch) = batch.starting_at(from).and_then(|rest| rest.up_to(border)) {
+                let mark =
+                    RecordMark::of(broker, committed, from).with_transaction(&broker.log, &batch);
                 push(
                     &mut stretches,
-                    Stretch::new(batch, kind(from), with_epochs),
+                    Stretch::new(batch, mark, with_epochs),
                     Some(shared),
                 );
                 from = batch.end();
@@ -117,7 +107,7 @@ fn push(stretches: &mut Vec<Stretch>, next: Stretch, border: Option<Offset>) {
             _ => false,
         };
         is_consecutive
-            && (last.kind, last.epoch) == (next.kind, next.epoch)
+            && (last.mark, last.epoch) == (next.mark, next.epoch)
             && border != Some(next.batch.base)
     };
     match stretches.last_mut() {
@@ -178,13 +168,13 @@ fn is_back(broker: &Broker, batch: &Batch) -> bool {
         .is_some_and(|now| now.agrees_at(batch, last))
 }
 
-fn names(Stretch { batch, kind, epoch }: Stretch) -> Vec<Block> {
+fn names(Stretch { batch, mark, epoch }: Stretch) -> Vec<Block> {
     let block = |name| Block {
         name: match epoch {
             Some(epoch) => format!("{name}\u{a0}e{epoch}"),
             None => name,
         },
-        kind,
+        mark: Some(mark),
         is_initial: batch.payload == Payload::Before,
         epoch,
     };

@@ -61,7 +61,7 @@ fn cell(frame: &Frame<'_>, cluster: &Cluster, broker: &Broker) -> ReplicaCell {
         // Nobody can tell what a silent machine believes.
         Some(_) if status.silent.contains(broker.id) => say!(text, StorySilent),
         Some(fault) if line == Some(Line::InSync) => fault,
-        Some(fault) => say!(text, ListMore, a = role, b = fault),
+        Some(fault) => say!(text, StoryRoleAndFault, a = role, b = fault),
         None => role,
     };
     ReplicaCell {
@@ -98,6 +98,10 @@ fn lag(frame: &Frame<'_>, broker: BrokerId) -> Option<Lag> {
     }
     let began_here =
         |start: Millis| frame.start <= start && start <= frame.end.at && Some(start) != frame.next;
+    let matters = frame.stale_truncations.iter().any(|(id, at)| {
+        let last = periods.iter().rfind(|(start, _)| start <= at);
+        *id == broker && last.is_some_and(|(start, _)| began_here(*start))
+    });
     let lengths = periods.into_iter().filter(|(start, _)| began_here(*start));
     let longest = lengths
         .map(|(start, end)| end.map_or(Millis(u64::MAX), |end| end.since(start)))
@@ -109,5 +113,6 @@ fn lag(frame: &Frame<'_>, broker: BrokerId) -> Option<Lag> {
         },
         // 1 ms fills an eighth of the cell, and 30 s all of it.
         percent: (12 + longest.0.max(1).ilog2() * 6).min(100),
+        matters,
     })
 }

@@ -9,7 +9,7 @@ use highwater_summary::scenes::{LONG_PAUSE, Role, Scene};
 
 use super::frame::Frame;
 use super::{
-    Heading, ReplicaCell, Row, Story, StoryFormat, StorySource, clients, consequences, log,
+    Heading, ReplicaCell, Row, Story, StoryFormat, StorySource, causes, clients, consequences, log,
     partition, replica, title,
 };
 use crate::cluster::history;
@@ -63,7 +63,7 @@ impl Story {
             (a, Some(b)) => line_up(a, b),
             (only, None) => only,
         };
-        let log_title = |&broker: &BrokerId| {
+        let log_name = |&broker: &BrokerId| {
             let mut zones = sources.iter().map(|of| of.placement.zone_of(broker));
             // Compared runs can place a broker differently.
             match zones
@@ -72,17 +72,15 @@ impl Story {
                 .filter(|a| zones.all(|b| b == Some(a)))
             {
                 Some(zone) => say!(text, StoryLogInZone, broker = broker, name = zone),
-                None => say!(text, StoryLog, broker = broker),
+                None => say!(text, TimelineBroker, broker = broker),
             }
         };
-        let logs = Vec::from_iter(brokers.iter().map(log_title));
-        let heading = |log: &String| match format.lateness {
-            true => (Panel::Lag.title(text), log.clone()),
-            false => (log.clone(), String::new()),
-        };
         Story {
-            log_headings: logs.iter().map(heading).collect(),
-            cell_names: if format.lateness { Vec::new() } else { logs },
+            logs_title: match format.lateness {
+                true => Panel::Lag.heading(text),
+                false => say!(text, StoryLogs),
+            },
+            log_names: brokers.iter().map(log_name).collect(),
             rows: rows.into_iter().map(Arc::new).collect(),
             brokers,
         }
@@ -115,6 +113,10 @@ fn rows(
     let first = scenes[..count - 1].partition_point(|scene| scene.end.at < from);
     let has_loss = scenes.iter().any(|scene| scene.role == Role::Loss);
     let (names_epochs, mut last_isr) = (log::initial_logs_diverge(run), None);
+    let stale_truncations = match has_loss && !hides_future {
+        true => causes::stale_truncations(run, scenes),
+        false => Vec::new(),
+    };
 
     let mut rows: Vec<Row> = Vec::new();
     let (mut previous, mut expected) = (None, first);
@@ -145,7 +147,7 @@ fn rows(
             times: opens..next.unwrap_or(limit.at.plus(Millis(1))),
             limit: limit.at,
             hides_future,
-            numbers,
+            stale_truncations: &stale_truncations,
             is_last: index + 1 == count,
             status: (of.source.index).after(history::events(run, end).len() as u32),
             format,
@@ -161,6 +163,10 @@ fn rows(
         } else {
             scene.role
         };
+        let drops_before_loss =
+            role == Role::Cause && has_loss && replicas.iter().any(ReplicaCell::drops_records);
+        let is_cause =
+            drops_before_loss || (!hides_future && causes::is_deciding_fault(run, scene));
         let heading = Heading {
             number: numbers[index],
             run: "",
@@ -169,14 +175,9 @@ fn rows(
             consequences: consequences::of_frame(&frame, scene),
             terms: partition::terms(&frame, scene, &isr),
             isr,
-            role: match role {
-                Role::Cause | Role::AckOfLost if !format.causes => Role::Context,
-                role => role,
-            },
-            is_harmful: role == Role::Loss
-                || (role == Role::Cause
-                    && has_loss
-                    && replicas.iter().any(ReplicaCell::drops_records)),
+            role,
+            is_cause: format.causes && is_cause,
+            is_harmful: role == Role::Loss || drops_before_loss,
         };
         let row = Row {
             heading,
@@ -228,6 +229,7 @@ fn line_up(a: Vec<Row>, b: Vec<Row>) -> Vec<Row> {
         match (in_a, in_b) {
             (Some(mut in_a), Some(in_b)) if looks_same(&in_a, &in_b) => {
                 in_a.heading.role = in_a.heading.role.max(in_b.heading.role);
+                in_a.heading.is_cause |= in_b.heading.is_cause;
                 in_a.heading.is_harmful |= in_b.heading.is_harmful;
                 rows.push(in_a);
             }

@@ -8,29 +8,38 @@ use highwater_summary::scenes::{Opening, Scene};
 use highwater_summary::{Service, ServiceStop};
 
 use super::frame::Frame;
-use crate::steps::labels::duration;
+use crate::steps::labels::{duration, plain, strong};
+use crate::steps::{Label, Tone};
 
-/// The phrases for the stops that begin or end in a row, in order. One that goes on is also named in the last row, or
-/// if `repeats` is set. `offline` says why no leader serves clients, and is left over if no phrase includes it.
-pub fn phrases(
+/// The stops that overlap a row. Before a question, only those that have ended are known.
+pub fn during<'a>(frame: &'a Frame<'_>, service: Service) -> impl Iterator<Item = &'a ServiceStop> {
+    frame.index().stops.long(service).filter(move |stop| {
+        let (period, times) = (&stop.period, &frame.times);
+        let is_known = !frame.hides_future || period.end.is_some_and(|end| end <= frame.limit);
+        is_known
+            && !times.is_empty()
+            && period.start < times.end
+            && period.end.is_none_or(|end| times.start <= end)
+    })
+}
+
+/// The labels of the stops that begin or end in a row, in order. One that goes on is also named in the last row, or
+/// if `repeats` is set. `offline` says why no leader serves clients, and is left over if no label includes it.
+pub fn labels(
     frame: &Frame<'_>,
     service: Service,
     repeats: bool,
     offline: &mut Option<String>,
-) -> Vec<String> {
+) -> Vec<Label> {
     let (text, times) = (frame.text, &frame.times);
     let name = match service {
         Service::Writes => say!(text, StoryWrites),
         Service::Reads => say!(text, StoryReadsName),
     };
-    let phrase = |stop: &ServiceStop| {
+    let label = |stop: &ServiceStop| {
         let (start, length) = (stop.period.start, stop.period.duration().map(duration));
         let begins = times.contains(&start);
         let ends = stop.period.end.is_some_and(|end| end < times.end);
-        // The length of a stop that has not ended would answer a question about it.
-        if frame.hides_future && stop.period.end.is_none_or(|end| end > frame.limit) {
-            return None;
-        }
         let is_real = stop.hypothetical.is_none();
         let words = match (begins, length.filter(|_| ends)) {
             (true, Some(wait)) if is_real => say!(text, StoryStopsFor, name = name, wait = wait),
@@ -45,30 +54,23 @@ pub fn phrases(
             (false, None) if frame.is_last || repeats => say!(text, StoryStillStopped, name = name),
             (false, None) => return None,
         };
-        let words = match begins {
-            true => words,
-            false => say!(text, StorySince, state = words, n = frame.number_at(start)),
-        };
         // Nothing else in a row shows that the consumer is fetching from the wrong broker.
         let stuck = (stop.blocker.as_ref()).filter(|by| {
             service == Service::Reads
                 && matches!(by, Blocker::WrongLeader(_) | Blocker::Unreachable(_))
         });
         let reason = || offline.take().or(stuck.map(|by| blocker(text, by)));
-        Some(match (!ends).then(reason).flatten() {
+        let words = match (!ends).then(reason).flatten() {
             Some(reason) => say!(text, TimelineDetail, a = words, b = reason),
             None => words,
+        };
+        Some(match (begins, ends) {
+            (false, true) => plain(words),
+            (_, false) if frame.is_last && stop.endless => strong(Tone::Harm, words),
+            _ => strong(Tone::Wait, words),
         })
     };
-    let during = |stop: &&ServiceStop| {
-        stop.period.start < times.end && stop.period.end.is_none_or(|end| times.start <= end)
-    };
-    let stops = frame.index().stops.long(service);
-    stops
-        .filter(|_| !times.is_empty())
-        .filter(during)
-        .filter_map(phrase)
-        .collect()
+    during(frame, service).filter_map(label).collect()
 }
 
 /// The cause of the stop whose end opens a scene.

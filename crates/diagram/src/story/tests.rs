@@ -190,7 +190,10 @@ fn only_the_format_decides_whether_a_story_has_offsets() {
     for hide in [&[][..], &[FigurePart::Lateness, FigurePart::Offsets]] {
         let story = story_without(&Text::english(), &[&run], None, hide);
         assert!(!lines_of(&story).concat().contains("LEO"), "{hide:?}");
-        assert_eq!(story.legend(true).terms, [("isr", Key::StoryKeyIsr)]);
+        assert_eq!(
+            story.legend(&Text::english(), true).pop().unwrap().meaning,
+            "ISR: in-sync replicas"
+        );
     }
 }
 
@@ -213,7 +216,7 @@ fn a_committed_transaction_without_its_marker_is_not_called_open() {
     );
     assert_tells(
         &[&run],
-        "m1 hidden: transaction 1 is open … ✕ COMMIT lost … m2 hidden: transaction 1 is committed, but waits for its COMMIT marker",
+        "m1 (in an open transaction) … m1 hidden: transaction 1 is open … ✕ COMMIT lost … m2 hidden: transaction 1 is committed, but waits for its COMMIT marker",
     );
 }
 
@@ -223,21 +226,27 @@ fn a_stuck_consumer_has_a_row_where_it_stops_and_one_where_it_recovers() {
         &[&run(
             "at 0 produce / at 600ms isolate 1 / after 10ms produce / after 50s produce / at 310s check",
         )],
-        "4. … reads stop: broker 1 is not the leader … Send m3 … m3 readable; reads still stopped (since scene 4) \
-         … s later: The consumer can read again … metadata.max.age.ms … reads m3; reads resume after 290.1 s (since scene 4)",
+        "4. … reads stop: broker 1 is not the leader … Send m3 … m3 readable; reads still stopped \
+         … s later: The consumer can read again … metadata.max.age.ms … reads m3; reads resume after 290.1 s",
     );
 }
 
 #[test]
-fn a_row_says_since_which_scene_a_stop_is_counted() {
+fn a_line_joins_the_rows_of_a_stop() {
     let stops = "4. Broker 3 shuts down … writes stop … 6. … reads stop: no leader \
-        … 8. … writes resume after 10.1 s (since scene 4) … reads resume after 10.1 s (since scene 6)";
+        … 8. … writes resume after 10.1 s … reads resume after 10.1 s";
     assert_tells(&[&run("four-toggles")], stops);
+    let rows = story_in(&Text::english(), &[&run("four-toggles")], None).rows;
+    let stopped = |cell: fn(&Row) -> &ClientCell| {
+        let rows = rows
+            .iter()
+            .filter(|row| cell(row).line == Some(Line::Stopped));
+        Vec::from_iter(rows.map(|row| row.heading.number))
+    };
+    assert_eq!(stopped(|row| &row.producer), [4, 5, 6, 7, 8]);
+    assert_eq!(stopped(|row| &row.consumer), [6, 7, 8]);
     let endless = run("stop 2 / then stop 3 / then produce / then produce acks=1");
-    assert_tells(
-        &[&endless],
-        "writes stop … writes stay stopped (since scene 2)",
-    );
+    assert_tells(&[&endless], "writes stop … writes stay stopped");
 }
 
 #[test]
@@ -263,6 +272,32 @@ fn only_a_loss_and_the_truncations_behind_it_are_harmful() {
     assert_eq!(harmful(TRUNCATION), [3, 4]);
     let unacknowledged = "isolate 1 / after 1s produce to=1 / after 20s heal 1";
     assert_eq!(harmful(unacknowledged), [0; 0]);
+}
+
+#[test]
+fn only_faults_are_marked_as_causes() {
+    let rows = story_in(&Text::english(), &[&run("four-toggles")], None).rows;
+    let causes = rows.iter().filter(|row| row.heading.is_cause);
+    assert_eq!(
+        Vec::from_iter(causes.map(|row| row.heading.title.as_str())),
+        [
+            "Broker 2 shuts down",
+            "Broker 3 shuts down",
+            "Broker 1 crashes"
+        ]
+    );
+}
+
+#[test]
+fn hw_lag_matters_only_before_a_truncation_to_the_hw() {
+    let mattering = |script| {
+        let story = story_in(&Text::english(), &[&run(script)], None);
+        let cells = (story.rows.iter()).flat_map(|row| story.brokers.iter().zip(&row.replicas));
+        let lags = cells.filter(|(_, cell)| cell.lag.as_ref().is_some_and(|lag| lag.matters));
+        Vec::from_iter(lags.map(|(broker, _)| broker.to_string()))
+    };
+    assert_eq!(mattering(TRUNCATION), ["3"]);
+    assert!(mattering("four-toggles").is_empty());
 }
 
 #[test]
@@ -413,35 +448,37 @@ fn each_row_shows_the_logs_and_hws_at_the_end_of_its_scene() {
                     continue;
                 }
                 let entries = offsets.filter_map(|offset| {
-                    let name = match log
-                        .batch_at(Offset(offset))?
-                        .starting_at(Offset(offset))?
-                        .payload
-                    {
+                    let batch = log.batch_at(Offset(offset))?.starting_at(Offset(offset))?;
+                    let is_plain = RecordMark::Committed.with_transaction(log, &batch)
+                        == RecordMark::Committed;
+                    let name = match batch.payload {
                         Payload::Records { first } => format!("m{first}"),
                         Payload::Before => format!("#{offset}"),
                         Payload::Marker { commit } => {
                             if commit { "COMMIT" } else { "ABORT" }.to_owned()
                         }
                     };
-                    Some((name, broker.is_up() && Offset(offset) < broker.hw()))
+                    Some((
+                        name,
+                        is_plain && broker.is_up() && Offset(offset) < broker.hw(),
+                    ))
                 });
                 let expected: Vec<_> = entries.collect();
                 let kept = cell
                     .blocks
                     .iter()
-                    .filter(|b| !matches!(b.kind, BlockKind::Dropped | BlockKind::Elided));
+                    .filter(|b| !matches!(b.mark, None | Some(RecordMark::Dropped)));
                 let shown: Vec<_> = kept
                     .flat_map(|b| {
                         expand(b)
                             .into_iter()
-                            .map(|name| (name, b.kind == BlockKind::Committed))
+                            .map(|name| (name, b.mark == Some(RecordMark::Committed)))
                     })
                     .collect();
                 if cell
                     .blocks
                     .first()
-                    .is_some_and(|block| block.kind == BlockKind::Elided)
+                    .is_some_and(|block| block.mark.is_none())
                 {
                     assert!(expected.ends_with(&shown), "seed {seed}");
                 } else {

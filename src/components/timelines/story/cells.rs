@@ -1,7 +1,8 @@
 //! The cells of a scene. Each is updated in place, and flashes when its content changes.
 
+use highwater_diagram::marks::RecordMark;
 use highwater_diagram::steps::Label;
-use highwater_diagram::story::{Block, BlockKind, ClientCell, ReplicaCell};
+use highwater_diagram::story::{Block, ClientCell, ReplicaCell};
 use leptos::prelude::*;
 
 use crate::components::timelines::row::{cell_class, tone_class};
@@ -24,34 +25,54 @@ fn with_flash<T: Clone + PartialEq + Send + Sync + 'static>(
 }
 
 #[component]
-pub fn ClientView(class: &'static str, name: String, cell: Signal<ClientCell>) -> impl IntoView {
+pub fn ClientView(name: String, cell: Signal<ClientCell>) -> impl IntoView {
     let cell = with_flash(cell);
     move || {
-        let (ClientCell { labels, is_offline }, flash) = cell.get();
-        let label = |Label {
-                         tone, strong, rest, ..
-                     }| {
-            view! { <p>{(!strong.is_empty()).then(|| view! { <b class=tone_class(tone)>{strong}</b>" " })}<span>{rest}</span></p> }
+        let (cell, flash) = cell.get();
+        let empty = if cell.labels.is_empty() {
+            "st-empty"
+        } else {
+            ""
         };
-        let offline = if is_offline { "st-offline" } else { "" };
-        view! { <div class=format!("{class} {offline} {flash}") data-name=name.clone() role="cell">{labels.into_iter().map(label).collect_view()}</div> }
+        let class = format!(
+            "st-client {} {empty} {flash}",
+            cell_class(cell.line, cell.fill())
+        );
+        let label = |(index, label): (usize, Label)| {
+            let Label {
+                tone, strong, rest, ..
+            } = label;
+            view! {
+                <p>
+                    {(index == 0).then(|| cell_name(name.clone()))}
+                    {(!strong.is_empty()).then(|| view! { <span class=tone_class(tone)>{strong}</span>" " })}
+                    <span>{rest}</span>
+                </p>
+            }
+        };
+        let labels = cell
+            .labels
+            .into_iter()
+            .enumerate()
+            .map(label)
+            .collect_view();
+        view! { <div class=class role="cell">{labels}</div> }
     }
 }
 
 #[component]
-pub fn ReplicaView(name: Signal<Option<String>>, cell: Signal<ReplicaCell>) -> impl IntoView {
+pub fn ReplicaView(name: Signal<String>, cell: Signal<ReplicaCell>) -> impl IntoView {
     let (cell, text) = (with_flash(cell), use_text());
     move || {
         let (cell, flash) = cell.get();
         let description = cell.describe(text);
-        let lag = cell.lag.map(|lag| view! { <p class="st-lag" style=format!("--lag:{}%", lag.percent)>{lag.text}</p> });
-        let blocks = cell
-            .blocks
-            .into_iter()
-            .map(|Block { name, kind, .. }| block(kind, name));
+        let lag = cell.lag.map(|lag| view! { <p class="st-lag" class:st-lag-matters=lag.matters style=format!("--lag:{}%", lag.percent)>{lag.text}</p> });
+        let blocks = cell.blocks.into_iter().map(
+            |Block { name, mark, .. }| view! { <i class=mark.map(RecordMark::class)>{name}</i> },
+        );
         view! {
             <div class=format!("st-log {} {flash}", cell_class(cell.line, cell.fill)) role="cell" aria-label=description>
-                {name.get().map(|name| view! { <p class="st-name">{name}</p> })}
+                {cell_name(name.get())}
                 <p class="st-blocks">{blocks.collect_view()}</p>
                 {(!cell.offsets.is_empty()).then(|| view! { <p class="st-role st-offsets">{cell.offsets}</p> })}
                 {(!cell.role.is_empty()).then(|| view! { <p class="st-role">{cell.role}</p> })}
@@ -61,6 +82,7 @@ pub fn ReplicaView(name: Signal<Option<String>>, cell: Signal<ReplicaCell>) -> i
     }
 }
 
-pub fn block(kind: BlockKind, name: String) -> impl IntoView {
-    view! { <i class=format!("st-block st-{}", kind.class())>{name}</i> }
+/// The name that a cell shows on a phone. Screen readers have the column's heading instead.
+fn cell_name(name: String) -> impl IntoView {
+    view! { <span class="st-name" data-name=name /> }
 }

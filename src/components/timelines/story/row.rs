@@ -37,19 +37,17 @@ pub(super) fn SceneRow(board: Board, index: usize) -> impl IntoView {
     });
     let class = move || {
         let (heading, current) = (heading.read(), board.current.get());
-        let role = match heading.role {
+        let is_later = current.is_some_and(|current| current < heading.number);
+        let outcome = match heading.role {
+            _ if is_later => "st-pending st-later",
+            _ if is_unfolding.get() => "st-pending",
             Role::Loss => "st-loss",
-            Role::Cause | Role::AckOfLost => "st-cause",
-            Role::Context => "",
-        };
-        let time = match current {
-            Some(current) if current == heading.number => "st-current",
-            Some(current) if current < heading.number => "st-later",
+            _ if heading.is_cause => "st-cause",
             _ => "",
         };
-        let pending = if is_unfolding.get() { "st-pending" } else { "" };
-        format!("st-row {role} {time} {pending}")
+        format!("st-row {outcome}")
     };
+    let is_current = move || board.current.get() == Some(heading.read().number);
     let toggle = move |_| {
         board
             .opened
@@ -58,13 +56,12 @@ pub(super) fn SceneRow(board: Board, index: usize) -> impl IntoView {
     };
     let words = move || {
         let heading = heading.get();
-        let is_cause = heading.role >= Role::Cause;
         view! {
             <span class="st-number">{heading.number}{heading.run}</span>
             <span>
                 <time>{heading.pause}</time>" "<b>{heading.title}</b>" "<small class:st-harm=heading.is_harmful>{heading.consequences}</small>
-                {(!heading.isr.is_empty()).then(|| view! { " "<small class="st-isr">{heading.isr}</small> })}
-                <span class="unseen">{is_cause.then(|| format!(" ({})", say!(text, StoryKeyCause)))}</span>
+                {(!heading.isr.is_empty()).then(|| view! { " "<small class="st-isr mark mark-info">{heading.isr}</small> })}
+                <span class="unseen">{heading.is_cause.then(|| format!(" ({})", say!(text, StoryKeyCause)))}</span>
             </span>
         }
     };
@@ -78,21 +75,21 @@ pub(super) fn SceneRow(board: Board, index: usize) -> impl IntoView {
     });
     view! {
         <FoldedRows board index row />
-        <div class=class role="row" hidden=move || board.folding.hides(index) on:click=toggle>
+        <div class=class role="row" aria-current=move || is_current().then_some("step") hidden=move || board.folding.hides(index) on:click=toggle>
             <div class="st-title" role="rowheader">
                 <button type="button" aria-expanded=move || is_open.get().to_string() on:keydown=move_focus>{words}</button>
             </div>
             <Show when=move || shown(Panel::Acks)>
-                <ClientView class="st-producer" name=say!(text, ClusterProducer) cell=Signal::derive(move || row.read().producer.clone()) />
+                <ClientView name=say!(text, ClusterProducer) cell=Signal::derive(move || row.read().producer.clone()) />
             </Show>
             <For each=move || 0..logs.get() key=|column| *column let:column>
                 <ReplicaView
-                    name=Signal::derive(move || board.log_names.read().get(column).cloned())
+                    name=Signal::derive(move || board.log_names.read().get(column).cloned().unwrap_or_default())
                     cell=Signal::derive(move || row.read().replicas.get(column).cloned().unwrap_or_default())
                 />
             </For>
             <Show when=move || shown(Panel::Visibility)>
-                <ClientView class="st-consumer" name=say!(text, ClusterConsumer) cell=Signal::derive(move || row.read().consumer.clone()) />
+                <ClientView name=say!(text, ClusterConsumer) cell=Signal::derive(move || row.read().consumer.clone()) />
             </Show>
         </div>
         <Show when=move || is_open.get()><SceneSteps board row /></Show>
@@ -120,7 +117,7 @@ fn SceneSteps(board: Board, row: Memo<Arc<Row>>) -> impl IntoView {
     });
     view! {
         <div class="st-steps" role="row">
-            <div role="cell"><StepsView models=board.models options /></div>
+            <div role="cell"><StepsView models=board.models options is_nested=true /></div>
         </div>
     }
 }

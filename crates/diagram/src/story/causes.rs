@@ -1,0 +1,45 @@
+//! Picks the few scenes and HW lags that a story marks as deciding its answer.
+
+use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::scenario::Action;
+use highwater_core::sim::Run;
+use highwater_summary::scenes::{Opening, Role, Scene};
+
+/// Whether a scene is a fault that leads to the answer. The sends and recoveries on the way are not causes.
+pub fn is_deciding_fault(run: &Run, scene: &Scene) -> bool {
+    let is_fault = match scene.opening {
+        Opening::Start | Opening::Recovery(_) => false,
+        Opening::Timer(_) => true,
+        Opening::Step(step) => match &run.scenario.steps[step as usize].action {
+            Action::Produce(call) => {
+                call.retry_of.is_some() || call.lose_request || call.lose_response
+            }
+            Action::Fetch { lose_response, .. } => *lose_response,
+            Action::Start { .. }
+            | Action::StartController
+            | Action::ResumeFetch(_)
+            | Action::CatchUp(_)
+            | Action::Thaw(_)
+            | Action::Heal(_)
+            | Action::HealAll => false,
+            _ => true,
+        },
+    };
+    is_fault && matches!(scene.role, Role::Cause | Role::AckOfLost)
+}
+
+/// The brokers that truncate to their HW in the scenes that lead to the answer, and when.
+pub fn stale_truncations(run: &Run, scenes: &[Scene]) -> Vec<(BrokerId, Millis)> {
+    let involved = scenes.iter().filter(|scene| scene.role != Role::Context);
+    let events = involved
+        .flat_map(|scene| &run.events[scene.events.start as usize..scene.events.end as usize]);
+    let truncation = |event: &Event| match event.kind {
+        EventKind::Truncated {
+            broker, from, to, ..
+        } if to < from && event.cause.rule == Rule::TruncateToHw => Some((broker, event.at)),
+        _ => None,
+    };
+    events.filter_map(truncation).collect()
+}
