@@ -58,13 +58,14 @@ impl Export {
             let sentences;
             (drawing, sentences) = table::figure(text, outcomes, parts, width);
             (title, about) = (name.clone(), sentences.join(" "));
-            alt = alt::join(&with_colon(&name), sentences);
+            alt = alt::join(&with_colon(&name), &options.figure.caption, sentences);
             settings = settings_line(text, outcomes.scenarios(), parts);
         } else {
             let legend;
             (drawing, legend) = figures::draw(&session, text, options, width);
             (title, about) = describe(&session, text, &name, legend, options.figure.answer);
-            alt = alt::of_run(text, &session, &title, options);
+            let sentences = alt::of_run(text, &session, &options.figure);
+            alt = alt::join(&with_colon(&title), &options.figure.caption, sentences);
             let compared = session.compared().map(|b| &b.result.run.scenario);
             settings = settings_line(
                 text,

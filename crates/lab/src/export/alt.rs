@@ -1,78 +1,28 @@
 //! Builds the alt text of an exported picture.
 
-use highwater_core::kafka::event::{Event, EventKind};
-use highwater_diagram::part::{FigurePart, Parts};
-
-use super::{ExportOptions, with_colon};
-use crate::session::{Session, query};
+use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::{Instant, Run};
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
-use highwater_i18n::Text;
+use highwater_diagram::part::{FigurePart, Parts};
+use highwater_diagram::story;
 use highwater_i18n::arg::millis;
-use highwater_i18n::because::Narrator;
-use highwater_i18n::describe::record_line;
-use highwater_i18n::say;
+use highwater_i18n::{Text, say};
+use highwater_summary::scenes::Scene;
+
+use crate::figure::FigureSpec;
+use crate::session::{Session, query};
 
 /// The maximum length of the alt text, in characters. It is short because screen readers read it without a break.
 pub const LONGEST: usize = 500;
+/// More scenes than this cannot fit.
+const MAX_SCENES: usize = 50;
 
-/// Builds the alt text of one run: `title`, the logs at the moment that matters, the main events and each record's
-/// outcome.
-pub(super) fn of_run(
-    text: &Text,
-    session: &Session,
-    title: &str,
-    options: &ExportOptions<'_>,
-) -> String {
-    // Add nothing to the title of an A/B comparison, because it already states the outcome of both runs.
-    if session.compared().is_some() {
-        return title.to_owned();
+/// Appends the author's `caption` to `title`, then as many of the `sentences` as fit the length limit.
+pub(super) fn join(title: &str, caption: &str, sentences: Vec<String>) -> String {
+    let mut alt = format!("{title} {caption}").trim_end().to_owned();
+    if alt.chars().count() > LONGEST {
+        return alt.chars().take(LONGEST - 1).chain(['…']).collect();
     }
-    let result = session.result();
-    let run = &result.run;
-    let narrator = Narrator::new(text, run);
-    // While a question is unanswered, omit later events and the records' outcomes, which would reveal the answer.
-    let (seen, known) = match session.until() {
-        Some(until) => (run.events_before(until), 0),
-        None => (run.events.len(), result.verdict.records.len()),
-    };
-    let marked = result
-        .marked_instant()
-        .filter(|_| session.until().is_none());
-    let moment = options
-        .figure
-        .parts
-        .has(FigurePart::Cluster)
-        .then(|| session.playhead())
-        .or(marked);
-    let parts = query::cluster_parts(session, options.figure.parts);
-    let logs = moment.map(|moment| logs(text, run, moment, parts));
-    // The cluster alone shows nothing of what happens later.
-    let (seen, known) = if !options.figure.answer && !options.figure.has_diagram() {
-        (run.events_before(session.playhead()), 0)
-    } else {
-        (seen, known)
-    };
-    let turns = run
-        .events
-        .iter()
-        .take(seen)
-        .filter(|event| is_turning_point(event));
-    let turns = turns.map(|event| format!("{}: {}", millis(event.at), narrator.caption(event)));
-    let records = result.verdict.records.iter().take(known);
-    let records = records.map(|record| record_line(text, record, &result.impact));
-    let records = records.map(|line| say!(text, FullStop, sentence = line));
-    let title = if options.figure.answer {
-        title
-    } else {
-        &with_colon(title)
-    };
-    join(title, logs.into_iter().chain(turns).chain(records))
-}
-
-/// Appends sentences to `title` while they fit the length limit.
-pub(super) fn join(title: &str, sentences: impl IntoIterator<Item = String>) -> String {
-    let mut alt = title.to_owned();
     for sentence in sentences {
         if alt.chars().count() + sentence.chars().count() >= LONGEST {
             break;
@@ -80,6 +30,38 @@ pub(super) fn join(title: &str, sentences: impl IntoIterator<Item = String>) -> 
         alt.extend([" ", &sentence]);
     }
     alt
+}
+
+/// Describes a run: the offsets that its cluster shows, then its scenes in the words of Story.
+pub(super) fn of_run(text: &Text, session: &Session, figure: &FigureSpec) -> Vec<String> {
+    // The title of a comparison already states the outcome of both runs.
+    if session.compared().is_some() {
+        return Vec::new();
+    }
+    let result = session.result();
+    let (run, index) = (&result.run, &result.summary.index);
+    let (from, to) = session.shown().unwrap_or((Millis(0), Millis(u64::MAX)));
+    // Later scenes would answer an open question, and the cluster alone does not show them.
+    let moment = (!figure.answer && !figure.has_diagram()).then(|| session.playhead());
+    let limit = moment.or(session.until()).unwrap_or(Instant::end_of(to));
+    let describe = |scene: &Scene| {
+        let title = story::title(text, run, index, scene, scene.end);
+        let sentence = match story::consequences(text, run, index, scene) {
+            effects if effects.is_empty() => title,
+            effects => say!(text, TimelineDetail, a = title, b = effects),
+        };
+        say!(text, FullStop, sentence = sentence)
+    };
+    let scenes = result.scenes.all().iter();
+    let shown = scenes.filter(|scene| from <= scene.end.at && scene.end <= limit);
+    let parts = query::cluster_parts(session, figure.parts);
+    let has_offsets = figure.parts.has(FigurePart::Cluster)
+        && (parts.has(FigurePart::Hw) || parts.has(FigurePart::Leo));
+    let offsets = has_offsets.then(|| logs(text, run, session.playhead(), parts));
+    offsets
+        .into_iter()
+        .chain(shown.take(MAX_SCENES).map(describe))
+        .collect()
 }
 
 /// The drawn offsets of each drawn broker at an instant, in one sentence.
@@ -99,16 +81,4 @@ fn logs(text: &Text, run: &Run, instant: Instant, parts: Parts) -> String {
         FullStop,
         sentence = format!("{}: {brokers}", millis(instant.at))
     )
-}
-
-/// Whether a broker stops or starts, the leader changes or a log is truncated.
-fn is_turning_point(event: &Event) -> bool {
-    match &event.kind {
-        EventKind::BrokerStopped { .. }
-        | EventKind::BrokerStarted { .. }
-        | EventKind::BrokerExited { .. }
-        | EventKind::Truncated { .. } => true,
-        EventKind::PartitionChanged { before, after, .. } => before.leader != after.leader,
-        _ => false,
-    }
 }

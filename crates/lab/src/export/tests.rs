@@ -271,7 +271,7 @@ fn hidden_marks_of_a_story_are_not_drawn() {
     for (hide, words) in [
         ("lateness", "ms late"),
         ("lateness", "Follower HW lag"),
-        ("causes", "led to the result"),
+        ("causes", "cause of the result"),
     ] {
         assert!(
             draws(&draw(""), words) && !draws(&draw(hide), words),
@@ -298,14 +298,14 @@ fn a_picture_gives_no_instruction() {
 }
 
 #[test]
-fn a_narrow_story_without_lateness_names_the_logs_in_each_scene() {
+fn a_narrow_story_names_the_logs_in_each_scene() {
     let names = |hide, width| {
         let link = format!("?scenario=four-toggles&view=story&answer=off&hide={hide}");
         let svg = export_widget(&Text::english(), &link, width).svg;
         svg.matches("Broker 3").count() - svg.matches("Broker 3 ").count()
     };
     assert_eq!(names("lateness", 358), 8);
-    assert_eq!((names("", 358), names("lateness", 668)), (1, 1));
+    assert_eq!((names("", 358), names("", 668)), (8, 1));
 }
 
 #[test]
@@ -350,7 +350,7 @@ fn a_storys_legend_has_the_marks_in_use() {
     // The scene of a loss keeps its own mark.
     assert!(!draws(
         &draw("scenario=four-toggles&hide=causes"),
-        "led to the result"
+        "cause of the result"
     ));
 }
 
@@ -411,6 +411,15 @@ fn a_caption_wraps_and_is_part_of_the_text_alternative() {
     );
     assert_eq!(short.about, format!("{} Wait & see", without.about));
     assert!(draws(&short, "Wait & see"));
+    assert!(
+        short
+            .alt
+            .starts_with(&format!("{} Wait & see", short.title)),
+        "{}",
+        short.alt
+    );
+    let endless = super::alt::join("Title:", &"word ".repeat(200), Vec::new());
+    assert_eq!(endless.chars().count(), super::alt::LONGEST);
     assert_eq!(long.size.0, without.size.0);
     assert!(without.size.1 < short.size.1 && short.size.1 < long.size.1);
 }
@@ -449,16 +458,14 @@ fn the_alt_text_is_a_short_summary() {
         Export::of(&session, text, &ExportOptions::default()).alt
     };
     let english = Text::english();
-    assert_eq!(
-        alt_of(&english, "?acks=1&v=1"),
-        "Can acks=1 lose a record? 1 acknowledged record was lost: m3. \
-         530 ms: Broker 1 crashes, but its log is intact (LEO 3, last saved HW 0). \
-         10.125 s: Broker 2 is elected leader (epoch 1, ISR {2, 3}): \
-         broker 1's session expired after 10.124 s without a heartbeat. \
-         10.643 s: Broker 1 restarts after an unclean shutdown (LEO 3, HW 0). \
-         10.647 s: Broker 1 truncates its log from LEO 3 to 2 (HW 0). \
-         m1: sent at 0 ms, appended at offset 0 in epoch 0, acknowledged at 2 ms, committed at 3 ms, visible at 3 ms."
+    let loss = alt_of(&english, "?acks=1&v=1");
+    assert!(
+        loss.starts_with("Can acks=1 lose a record? 1 acknowledged record was lost: m3. Send m1"),
+        "{loss}"
     );
+    assert!(loss.contains("Broker 1 crashes."), "{loss}");
+    let lagging = alt_of(&english, "?scenario=stalled-follower&v=1");
+    assert!(lagging.contains("is removed from the ISR"), "{lagging}");
     for text in every_language() {
         for link in links() {
             let alt = alt_of(&text, link);
