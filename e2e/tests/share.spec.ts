@@ -193,7 +193,7 @@ test("the truncation figure names each log in each scene on a phone @mobile", as
   const figure = page.getByRole("region", { name: /Truncating to the HW/ });
   await figure.scrollIntoViewIfNeeded();
   const loss = figure.frameLocator("iframe").getByRole("row", { name: /elected leader without m2/ });
-  await expect(loss.getByText("Broker 3's log")).toBeVisible();
+  await expect(loss.locator('[data-name="Broker 3"]')).toBeVisible();
   await expect(loss.getByText("down", { exact: true })).toHaveCount(2);
 });
 
