@@ -8,7 +8,7 @@ mod checks;
 
 use std::collections::BTreeSet;
 
-use anyhow::{Context, Result, anyhow};
+use anyhow::{Context, Result, ensure};
 use highwater_i18n::{Arg, Key, Text, keys};
 
 use crate::facts::Facts;
@@ -38,6 +38,12 @@ pub struct Recording<'a> {
     pub replay: &'a Replay,
     /// The derived facts, such as lost records. The recording and the replay agree on them.
     pub facts: Facts,
+}
+
+impl Recording<'_> {
+    fn release(&self) -> &str {
+        &self.replay.trace.kafka
+    }
 }
 
 /// A claim that its recordings confirm.
@@ -103,13 +109,12 @@ pub fn facts(replay: &Replay) -> Result<Facts> {
     let min_isr = replay.trace.settings.min_insync_replicas;
     let recorded = Facts::of(&replay.recorded, min_isr);
     let model = Facts::of(&replay.model, min_isr);
-    if recorded == model {
-        return Ok(recorded);
-    }
-    Err(anyhow!(
-        "{}: the cluster showed {recorded:?}, the model {model:?}",
-        replay.trace.id
-    ))
+    let id = &replay.trace.id;
+    ensure!(
+        recorded == model,
+        "{id}: the cluster showed {recorded:?}, the model {model:?}"
+    );
+    Ok(recorded)
 }
 
 impl Claim {

@@ -15,7 +15,7 @@ use crate::files;
 /// The output of `cargo xtask record --failover`, relative to the repository root.
 pub const FILE: &str = "crates/evidence/failover.json";
 
-/// The model agrees with Kafka's median within this share of it, or within [`TOLERANCE`].
+/// The model's time may differ from Kafka's median by this percentage, or by [`TOLERANCE`] if that is more.
 pub const TOLERANCE_PERCENT: u64 = 20;
 /// The difference that is accepted however short the time is.
 pub const TOLERANCE: Millis = Millis(1_500);
@@ -24,11 +24,11 @@ pub const TOLERANCE: Millis = Millis(1_500);
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FailoverRecording {
-    /// The release.
+    /// The Kafka release that was measured.
     pub kafka: String,
-    /// The machine's processor cores.
+    /// The number of processor cores of the machine that ran the cluster.
     pub cores: u32,
-    /// The machine's highest one-minute load average at the end of a take.
+    /// The machine's highest one-minute load average at the end of a measurement.
     pub load: u32,
     /// The topic's `min.insync.replicas`.
     pub min_isr: u32,
@@ -38,7 +38,7 @@ pub struct FailoverRecording {
     pub takes: Vec<Take>,
 }
 
-/// One measurement.
+/// The result of failing one node once on the real cluster.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Take {
@@ -62,7 +62,7 @@ pub struct Take {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum NodeFault {
-    /// A clean stop, and a start.
+    /// The node shuts down cleanly and is started again.
     Stop,
     /// The process dies.
     Kill,
@@ -86,7 +86,7 @@ impl NodeFault {
     }
 }
 
-/// All takes of one failure, beside the model's times.
+/// All measurements of one failure, with the model's times for it.
 #[derive(Debug)]
 pub struct FailoverCase {
     /// The failure.
@@ -99,20 +99,21 @@ pub struct FailoverCase {
     pub writes: StopTimes,
     /// How long reads stopped.
     pub reads: StopTimes,
-    /// Why the times may differ by more than the tolerance. The page shows it beside them.
+    /// The reason that the times may differ by more than the tolerance, if one is known. The evidence page shows it.
     pub difference: Option<KnownDifference>,
 }
 
-/// A reason for which the model's time is not Kafka's median.
+/// A known reason for the model's time to differ from Kafka's median.
 #[derive(Clone, Copy, Debug)]
 pub enum KnownDifference {
     /// Kafka's clients pause briefly when a stopping leader hands over, and the model's do not.
     Handover,
-    /// The phase of the leader's check for lagging followers decides the time, and the model's is near the worst.
+    /// The time depends on when the leader's periodic check for lagging followers happens to run. The model's timing is
+    /// nearly the worst.
     LagCheck {
-        /// The time if a check comes just as the follower has lagged for long enough.
+        /// The length of the stop if a check runs just after the follower has exceeded the lag limit.
         shortest: Millis,
-        /// The time if a check comes just before that.
+        /// The length of the stop if a check runs just before the follower exceeds the lag limit.
         longest: Millis,
     },
 }
@@ -151,7 +152,7 @@ impl FailoverRecording {
         files::json(&root.join(FILE))
     }
 
-    /// The recorded cluster as What if builds it, with `voters` as in a script.
+    /// Builds the recorded cluster as a script without steps. `voters` is the value of the script's `voters` setting.
     pub fn cluster(&self, voters: &str) -> Result<Script> {
         let query = Query::from_iter([
             ("kafka.version", self.kafka.as_str()),
@@ -162,7 +163,7 @@ impl FailoverRecording {
         Ok(query.cluster()?)
     }
 
-    /// Groups the takes by failure, and runs each failure in the model.
+    /// Groups the measurements by failure, and runs each failure in the model.
     pub fn cases(&self) -> Result<Vec<FailoverCase>> {
         let mut groups = BTreeMap::<_, Vec<Take>>::new();
         for take in &self.takes {

@@ -57,16 +57,16 @@ impl Replay {
             actions: Vec::new(),
             state: without_unknown(&known.state, &known),
         }];
-        let mut told = vec![known.clone()];
+        let mut observed = vec![known.clone()];
         for step in &trace.steps {
             known.after(&trace, step);
             recorded.push(Moment {
                 actions: step.actions.clone(),
                 state: without_unknown(&known.state, &known),
             });
-            told.push(known.clone());
+            observed.push(known.clone());
         }
-        let model = report.steps.iter().zip(&told).zip(&recorded);
+        let model = report.steps.iter().zip(&observed).zip(&recorded);
         let model = model.map(|((comparison, known), moment)| Moment {
             actions: moment.actions.clone(),
             state: as_recorded(&comparison.model, known),
@@ -97,71 +97,64 @@ fn without_unknown(state: &Observation, known: &Known) -> Observation {
     state.epochs.retain(|broker, _| !missing("epochs", broker));
     state.logs.retain(|broker, _| !missing("logs", broker));
     state.acks.retain(|id, _| !missing("acks", id));
-    for (name, gone) in [
-        ("leader", &mut state.leader as &mut dyn Forget),
-        ("leader_epoch", &mut state.leader_epoch),
-        ("partition_epoch", &mut state.partition_epoch),
-        ("isr", &mut state.isr),
-        ("elr", &mut state.elr),
-        ("last_known_elr", &mut state.last_known_elr),
-        ("recovery", &mut state.recovery),
-        ("fenced", &mut state.fenced),
-        ("running", &mut state.running),
-        ("consumed", &mut state.consumed),
-        ("consumer_end", &mut state.consumer_end),
-        ("read_committed_end", &mut state.read_committed_end),
-    ] {
-        if unknown(name) {
-            gone.forget();
-        }
-    }
+    clear_if(&mut state.leader, unknown("leader"));
+    clear_if(&mut state.leader_epoch, unknown("leader_epoch"));
+    clear_if(&mut state.partition_epoch, unknown("partition_epoch"));
+    clear_if(&mut state.isr, unknown("isr"));
+    clear_if(&mut state.elr, unknown("elr"));
+    clear_if(&mut state.last_known_elr, unknown("last_known_elr"));
+    clear_if(&mut state.recovery, unknown("recovery"));
+    clear_if(&mut state.fenced, unknown("fenced"));
+    clear_if(&mut state.running, unknown("running"));
+    clear_if(&mut state.consumed, unknown("consumed"));
+    clear_if(&mut state.consumer_end, unknown("consumer_end"));
+    clear_if(&mut state.read_committed_end, unknown("read_committed_end"));
     state
 }
 
-/// Clears an `Option` of any type, so that fields of different types can be cleared in one loop.
-trait Forget {
-    fn forget(&mut self);
-}
-
-impl<T> Forget for Option<T> {
-    fn forget(&mut self) {
-        *self = None;
-    }
+fn clear_if<T>(value: &mut Option<T>, condition: bool) {
+    value.take_if(|_| condition);
 }
 
 /// Limits the simulator's state to the values that the recording has. Log entries lose their epochs if the recorded log
 /// has none.
 fn as_recorded(model: &Observation, known: &Known) -> Observation {
     let mut state = without_unknown(model, known);
-    let told = &known.state;
-    fn like<T, U>(value: &mut Option<T>, told: &Option<U>) {
-        if told.is_none() {
-            *value = None;
-        }
-    }
-    like(&mut state.leader, &told.leader);
-    like(&mut state.leader_epoch, &told.leader_epoch);
-    like(&mut state.partition_epoch, &told.partition_epoch);
-    like(&mut state.isr, &told.isr);
-    like(&mut state.elr, &told.elr);
-    like(&mut state.last_known_elr, &told.last_known_elr);
-    like(&mut state.recovery, &told.recovery);
-    like(&mut state.fenced, &told.fenced);
-    like(&mut state.running, &told.running);
-    like(&mut state.consumer_end, &told.consumer_end);
-    like(&mut state.consumed, &told.consumed);
-    like(&mut state.read_committed_end, &told.read_committed_end);
-    state.leo.retain(|broker, _| told.leo.contains_key(broker));
-    state.hw.retain(|broker, _| told.hw.contains_key(broker));
+    let observed = &known.state;
+    clear_if(&mut state.leader, observed.leader.is_none());
+    clear_if(&mut state.leader_epoch, observed.leader_epoch.is_none());
+    clear_if(
+        &mut state.partition_epoch,
+        observed.partition_epoch.is_none(),
+    );
+    clear_if(&mut state.isr, observed.isr.is_none());
+    clear_if(&mut state.elr, observed.elr.is_none());
+    clear_if(&mut state.last_known_elr, observed.last_known_elr.is_none());
+    clear_if(&mut state.recovery, observed.recovery.is_none());
+    clear_if(&mut state.fenced, observed.fenced.is_none());
+    clear_if(&mut state.running, observed.running.is_none());
+    clear_if(&mut state.consumed, observed.consumed.is_none());
+    clear_if(&mut state.consumer_end, observed.consumer_end.is_none());
+    clear_if(
+        &mut state.read_committed_end,
+        observed.read_committed_end.is_none(),
+    );
+
+    state
+        .leo
+        .retain(|broker, _| observed.leo.contains_key(broker));
+    state
+        .hw
+        .retain(|broker, _| observed.hw.contains_key(broker));
     state
         .epochs
-        .retain(|broker, _| told.epochs.contains_key(broker));
+        .retain(|broker, _| observed.epochs.contains_key(broker));
     state
         .logs
-        .retain(|broker, _| told.logs.contains_key(broker));
-    state.acks.retain(|id, _| told.acks.contains_key(id));
+        .retain(|broker, _| observed.logs.contains_key(broker));
+    state.acks.retain(|id, _| observed.acks.contains_key(id));
     for (broker, log) in &mut state.logs {
-        let entries = told.logs.get(broker).into_iter().flatten();
+        let entries = observed.logs.get(broker).into_iter().flatten();
         if entries.clone().all(|entry| entry.epoch.is_none()) && entries.count() > 0 {
             log.iter_mut().for_each(|entry| entry.epoch = None);
         }

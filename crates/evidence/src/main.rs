@@ -9,7 +9,7 @@ use highwater_evidence::files;
 use highwater_evidence::measured::{Checked, FILE, Measured};
 
 #[derive(serde::Deserialize)]
-struct Report {
+struct TestReport {
     checked: Vec<Checked>,
 }
 
@@ -18,7 +18,7 @@ fn main() -> Result<()> {
     let commit = arguments.next().context("expected a commit")?;
     let mut checked = Vec::new();
     for path in arguments {
-        checked.extend(files::json::<Report>(Path::new(&path))?.checked);
+        checked.extend(files::json::<TestReport>(Path::new(&path))?.checked);
     }
     let mut digest = fnv::FnvHasher::default();
     for path in files::below(Path::new(files::CASES))? {

@@ -5,13 +5,13 @@ use highwater_core::scenario::Action;
 use highwater_core::scenario::trace::{Ack, Trace};
 use highwater_core::sim;
 
-/// The prefix of the ids of these recordings. Each has a fault, then a send, and then waits for its result.
+/// The prefix of the ids of zone recordings. Each has a fault, then a send, and then waits for the send's result.
 const PREFIX: &str = "zone-";
 
-/// One recording's times. `None` means that the send failed.
+/// The time from a zone's failure to the next ack in one recording. A time is `None` if the send failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ZoneFailure {
-    /// The recording.
+    /// The recording's id.
     pub id: String,
     /// The number of replicas in each zone.
     pub replicas: Vec<usize>,

@@ -37,7 +37,7 @@ pub enum RasterError {
 /// A renderer that loads the system's fonts once.
 pub struct Rasterizer {
     fonts: Arc<Database>,
-    /// The preferred fallbacks, under the same ids.
+    /// The sans-serif fonts, which are tried first for a missing character. They have the same ids as in `fonts`.
     sans_serif: Arc<Database>,
 }
 
@@ -68,7 +68,7 @@ impl Rasterizer {
         Ok(pixmap.encode_png().map_err(std::io::Error::other)?)
     }
 
-    /// Fails on characters that no font has, which resvg would silently leave out.
+    /// Parses an SVG. Fails on characters that no font has, which resvg would silently leave out.
     fn parse(&self, svg: &str) -> Result<Tree, RasterError> {
         let (report_missing, missing) = mpsc::channel();
         let select = FontResolver::default_fallback_selector();

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use anyhow::{Context, Result, anyhow};
+use anyhow::{Context, Result, bail, ensure};
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::trace::Observation;
@@ -62,10 +62,6 @@ pub const CLAIMS: &[Claim] = &[
     },
 ];
 
-fn ensure(holds: bool, what: impl FnOnce() -> String) -> Result<()> {
-    if holds { Ok(()) } else { Err(anyhow!(what())) }
-}
-
 /// Splits the recordings into those whose facts satisfy `shows` and the rest. Fails unless both groups are non-empty
 /// and every Kafka version in the first is older than every version in the second.
 fn split<'r, 'a>(
@@ -73,37 +69,33 @@ fn split<'r, 'a>(
     shows: impl Fn(&Facts) -> bool,
 ) -> Result<(Vec<&'r Recording<'a>>, Vec<&'r Recording<'a>>)> {
     let (old, new): (Vec<_>, Vec<_>) = recordings.iter().partition(|r| shows(&r.facts));
-    ensure(!old.is_empty(), || "no recording shows it".to_owned())?;
-    ensure(!new.is_empty(), || "every recording shows it".to_owned())?;
-    let newest = old.iter().map(|r| version(&r.replay.trace.kafka)).max();
-    let oldest = new.iter().map(|r| version(&r.replay.trace.kafka)).min();
-    ensure(newest < oldest, || {
-        "a version that shows it is newer than one that does not".to_owned()
-    })?;
+    ensure!(!old.is_empty(), "no recording shows it");
+    ensure!(!new.is_empty(), "every recording shows it");
+    let newest = old.iter().map(|r| version(r.release())).max();
+    let oldest = new.iter().map(|r| version(r.release())).min();
+    ensure!(
+        newest < oldest,
+        "a version that shows it is newer than one that does not"
+    );
     Ok((old, new))
 }
 
 fn releases(recordings: &[&Recording<'_>]) -> String {
-    let mut list: Vec<&str> = recordings
-        .iter()
-        .map(|r| r.replay.trace.kafka.as_str())
-        .collect();
+    let mut list = Vec::from_iter(recordings.iter().map(|r| r.release()));
     list.dedup();
     list.join(", ")
 }
 
 fn first_release(recordings: &[&Recording<'_>]) -> String {
-    recordings
-        .first()
-        .map(|r| r.replay.trace.kafka.clone())
-        .unwrap_or_default()
+    recordings.first().map_or("", |r| r.release()).to_owned()
 }
 
 fn last_release(recordings: &[&Recording<'_>]) -> String {
-    recordings
-        .last()
-        .map(|r| r.replay.trace.kafka.clone())
-        .unwrap_or_default()
+    recordings.last().map_or("", |r| r.release()).to_owned()
+}
+
+fn has_elr(recording: &&Recording<'_>) -> bool {
+    recording.replay.trace.settings.elr_enabled()
 }
 
 fn broker_names<'b>(brokers: impl IntoIterator<Item = &'b BrokerId>) -> String {
@@ -116,15 +108,16 @@ fn truncate_to_hw(recordings: &[Recording<'_>]) -> Result<Slots> {
     let mut slots = Vec::new();
     for Recording { replay, facts } in &old {
         let id = &replay.trace.id;
-        ensure(!replay.trace.settings.unclean_leader_election, || {
-            format!("{id}: unclean election is on")
-        })?;
-        ensure(facts.lost_by_all(), || {
-            format!(
-                "{id}: lost {:?}, of which acks=all confirmed {:?}",
-                facts.lost, facts.by_all
-            )
-        })?;
+        ensure!(
+            !replay.trace.settings.unclean_leader_election,
+            "{id}: unclean election is on"
+        );
+        ensure!(
+            facts.lost_by_all(),
+            "{id}: lost {:?}, of which acks=all confirmed {:?}",
+            facts.lost,
+            facts.by_all
+        );
         let to_hw = |cut: &&crate::facts::Truncation| {
             cut.hw == Some(cut.to) && cut.led_later && facts.lost.is_subset(&cut.records)
         };
@@ -142,9 +135,12 @@ fn truncate_to_hw(recordings: &[Recording<'_>]) -> Result<Slots> {
         ];
     }
     for Recording { replay, facts } in &new {
-        ensure(facts.lost.is_empty() && !facts.by_all.is_empty(), || {
-            format!("{}: lost {:?}", replay.trace.id, facts.lost)
-        })?;
+        ensure!(
+            facts.lost.is_empty() && !facts.by_all.is_empty(),
+            "{}: lost {:?}",
+            replay.trace.id,
+            facts.lost
+        );
     }
     slots.push(("old", releases(&old)));
     slots.push(("new", first_release(&new)));
@@ -155,30 +151,29 @@ fn divergence(recordings: &[Recording<'_>]) -> Result<Slots> {
     let (old, new) = split(recordings, |facts| facts.different.is_some())?;
     for Recording { replay, .. } in old.iter().chain(&new) {
         let settings = &replay.trace.settings;
-        ensure(settings.unclean_leader_election, || {
-            format!("{}: unclean election is off", replay.trace.id)
-        })?;
+        ensure!(
+            settings.unclean_leader_election,
+            "{}: unclean election is off",
+            replay.trace.id
+        );
         let power = count(replay, |action| matches!(action, Action::PowerLoss { .. }));
-        ensure(power > 0, || format!("{}: no power loss", replay.trace.id))?;
+        ensure!(power > 0, "{}: no power loss", replay.trace.id);
     }
     for Recording { replay, facts } in &new {
         // Lost records show that the unclean election took place (the ZooKeeper controller and KRaft since 4.0 honour
         // the setting). The returning replica must then have replaced its divergent records with the leader's.
         let elected = !facts.lost.is_empty();
-        ensure(!elected || !facts.replaced.is_empty(), || {
-            format!("{}: no record took the place of another", replay.trace.id)
-        })?;
+        ensure!(
+            !elected || !facts.replaced.is_empty(),
+            "{}: no record took the place of another",
+            replay.trace.id
+        );
     }
     let cut = new.iter().filter(|r| !r.facts.replaced.is_empty());
-    ensure(cut.count() > 0, || {
-        "no log was made to agree with another".to_owned()
-    })?;
+    ensure!(cut.count() > 0, "no log was made to agree with another");
     let last = old.last().and_then(|r| r.facts.different.clone());
     let (offset, records) = last.context("nothing is different")?;
-    let kept: Vec<String> = records
-        .values()
-        .map(|record| format!("m{record}"))
-        .collect();
+    let kept = Vec::from_iter(records.values().map(|record| format!("m{record}")));
     Ok(vec![
         ("old", releases(&old)),
         ("new", first_release(&new)),
@@ -189,57 +184,54 @@ fn divergence(recordings: &[Recording<'_>]) -> Result<Slots> {
 }
 
 /// Fails unless the recording has `min.insync.replicas=2` and unclean election disabled.
-fn safe_settings(replay: &Replay) -> Result<()> {
+fn ensure_safe_settings(replay: &Replay) -> Result<()> {
     let settings = &replay.trace.settings;
-    ensure(
+    ensure!(
         settings.min_insync_replicas == 2 && !settings.unclean_leader_election,
-        || {
-            format!(
-                "{}: other settings than min.insync.replicas 2 without unclean election",
-                replay.trace.id
-            )
-        },
-    )
+        "{}: other settings than min.insync.replicas 2 without unclean election",
+        replay.trace.id
+    );
+    Ok(())
 }
 
-fn led_at_the_end(replay: &Replay) -> Option<BrokerId> {
+fn final_leader(replay: &Replay) -> Option<BrokerId> {
     let last = replay.recorded.moments.last();
     last.and_then(|moment| moment.state.leader.flatten())
 }
 
 fn last_standing(recordings: &[Recording<'_>]) -> Result<Slots> {
-    let with_elr: Vec<&Recording<'_>> = recordings
-        .iter()
-        .filter(|r| r.replay.trace.settings.elr_enabled())
-        .collect();
-    ensure(!with_elr.is_empty(), || "no recording with ELR".to_owned())?;
+    let with_elr = Vec::from_iter(recordings.iter().filter(has_elr));
+    ensure!(!with_elr.is_empty(), "no recording with ELR");
     for Recording { replay, facts } in recordings {
         let (id, settings) = (&replay.trace.id, &replay.trace.settings);
-        safe_settings(replay)?;
-        ensure(!facts.lost.is_empty() && facts.lost_by_all(), || {
-            format!(
-                "{id}: lost {:?}, acks=all confirmed {:?}",
-                facts.lost, facts.by_all
-            )
-        })?;
+        ensure_safe_settings(replay)?;
+        ensure!(
+            !facts.lost.is_empty() && facts.lost_by_all(),
+            "{id}: lost {:?}, acks=all confirmed {:?}",
+            facts.lost,
+            facts.by_all
+        );
         let (killed, power) = (killed(replay), lost_power(replay));
-        ensure(killed.len() == 2 && power.len() == 1, || {
-            format!("{id}: killed {killed:?}, lost power {power:?}")
-        })?;
-        ensure(
+        ensure!(
+            killed.len() == 2 && power.len() == 1,
+            "{id}: killed {killed:?}, lost power {power:?}"
+        );
+        ensure!(
             !settings.elr_enabled() || left_elr_on_return(replay),
-            || format!("{id}: a killed member was in the ELR after it had come back"),
-        )?;
-        let led = led_at_the_end(replay);
-        ensure(led.is_some_and(|leader| power.contains(&leader)), || {
-            format!("{id}: at the end {led:?} leads, power was lost by {power:?}")
-        })?;
+            "{id}: a killed member was in the ELR after it had come back"
+        );
+        let led = final_leader(replay);
+        ensure!(
+            led.is_some_and(|leader| power.contains(&leader)),
+            "{id}: at the end {led:?} leads, power was lost by {power:?}"
+        );
     }
     let newest = with_elr.last().context("no recording with ELR")?;
     let lost = &newest.facts.lost;
-    ensure(recordings.iter().all(|r| r.facts.lost == *lost), || {
-        "the recordings lost different records".to_owned()
-    })?;
+    ensure!(
+        recordings.iter().all(|r| r.facts.lost == *lost),
+        "the recordings lost different records"
+    );
     Ok(vec![
         ("elr", releases(&with_elr)),
         ("records", record_names(lost)),
@@ -256,32 +248,28 @@ fn last_standing(recordings: &[Recording<'_>]) -> Result<Slots> {
 fn last_standing_kept(recordings: &[Recording<'_>]) -> Result<Slots> {
     for Recording { replay, facts } in recordings {
         let (id, settings) = (&replay.trace.id, &replay.trace.settings);
-        safe_settings(replay)?;
+        ensure_safe_settings(replay)?;
         if settings.elr_enabled() {
-            ensure(facts.lost.is_empty() && !facts.by_all.is_empty(), || {
-                format!("{id}: lost {:?}", facts.lost)
-            })?;
-            let led = led_at_the_end(replay);
-            ensure(
+            ensure!(
+                facts.lost.is_empty() && !facts.by_all.is_empty(),
+                "{id}: lost {:?}",
+                facts.lost
+            );
+            let led = final_leader(replay);
+            ensure!(
                 led.is_some_and(|leader| !lost_power(replay).contains(&leader)),
-                || format!("{id}: at the end {led:?} leads"),
-            )?;
+                "{id}: at the end {led:?} leads"
+            );
         }
-        let gentle = count(replay, |a| {
+        let clean_departures = count(replay, |a| {
             matches!(a, Action::Stop(_) | Action::Isolate(_))
         });
-        ensure(gentle > 0 && lost_power(replay).len() == 1, || {
-            format!("{id}: nobody was stopped cleanly or cut off before the power loss")
-        })?;
+        ensure!(
+            clean_departures > 0 && lost_power(replay).len() == 1,
+            "{id}: nobody was stopped cleanly or cut off before the power loss"
+        );
     }
-    let elr: Vec<&Recording<'_>> = recordings
-        .iter()
-        .filter(|r| r.replay.trace.settings.elr_enabled())
-        .collect();
-    let without: Vec<&Recording<'_>> = recordings
-        .iter()
-        .filter(|r| !r.replay.trace.settings.elr_enabled())
-        .collect();
+    let (elr, without): (Vec<_>, Vec<_>) = recordings.iter().partition(has_elr);
     let lost_without = without.iter().filter(|r| !r.facts.lost.is_empty());
     let kept = elr.last().context("no recording with ELR")?;
     Ok(vec![
@@ -296,20 +284,18 @@ fn after_append(recordings: &[Recording<'_>]) -> Result<Slots> {
     let mut first = 0;
     for Recording { replay, facts } in recordings {
         let [refused] = facts.refused_after_append.as_slice() else {
-            return Err(anyhow!(
-                "{}: {:?}",
-                replay.trace.id,
-                facts.refused_after_append
-            ));
+            bail!("{}: {:?}", replay.trace.id, facts.refused_after_append);
         };
-        ensure(refused.isr_fell && refused.kept, || {
-            format!("{}: {refused:?}", replay.trace.id)
-        })?;
+        ensure!(
+            refused.isr_fell && refused.kept,
+            "{}: {refused:?}",
+            replay.trace.id
+        );
         let known = matches!(
             refused.error,
             KafkaError::NotEnoughReplicasAfterAppend | KafkaError::RequestTimedOut
         );
-        ensure(known, || format!("{}: {refused:?}", replay.trace.id))?;
+        ensure!(known, "{}: {refused:?}", replay.trace.id);
         first = refused.first;
     }
     let (old, new) = split(recordings, |facts| {
@@ -334,10 +320,11 @@ fn min_isr_change(recordings: &[Recording<'_>]) -> Result<Slots> {
                 replay.trace.id
             )
         })?;
-        ensure(
+        ensure!(
             !emptied.returned_unelected.is_empty() && emptied.ended_uncleanly,
-            || format!("{}: {emptied:?}", replay.trace.id),
-        )?;
+            "{}: {emptied:?}",
+            replay.trace.id
+        );
         slots = vec![
             ("members", broker_names(&emptied.members)),
             ("back", broker_names(&emptied.returned_unelected)),
@@ -349,11 +336,8 @@ fn min_isr_change(recordings: &[Recording<'_>]) -> Result<Slots> {
 }
 
 fn actions(replay: &Replay) -> impl Iterator<Item = &Action> {
-    replay
-        .recorded
-        .moments
-        .iter()
-        .flat_map(|moment| &moment.actions)
+    let moments = replay.recorded.moments.iter();
+    moments.flat_map(|moment| &moment.actions)
 }
 
 fn count(replay: &Replay, wanted: impl Fn(&Action) -> bool) -> usize {
