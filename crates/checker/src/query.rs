@@ -133,13 +133,9 @@ impl Query {
     /// The custom search.
     pub fn question(&self) -> Result<Question, InvalidParameter> {
         let name = self.raw("property");
-        let property = Property::from_name(name).ok_or_else(|| {
-            invalid(
-                "property",
-                name,
-                Expected::Words(Property::ALL.map(Property::name).into()),
-            )
-        })?;
+        let known = || Expected::Words(Property::ALL.map(Property::name).into());
+        let property =
+            Property::from_name(name).ok_or_else(|| invalid("property", name, known()))?;
         Ok(Question {
             faults: self.faults()?,
             bounds: Bounds {
@@ -197,39 +193,24 @@ impl Query {
 
     fn faults(&self) -> Result<Budget, InvalidParameter> {
         Budget::read(self.raw("faults")).map_err(|error| match error {
-            NoBudget::Kind(kind) => invalid(
-                "faults",
-                &kind,
-                Expected::Words(Fault::ALL.map(Fault::name).into()),
-            ),
-            NoBudget::Times(_, times) => invalid(
-                "faults",
-                &times,
-                Expected::Number {
-                    min: 0,
-                    max: Budget::MOST.into(),
-                },
-            ),
+            NoBudget::Kind(kind) => {
+                let known = Fault::ALL.map(Fault::name).into();
+                invalid("faults", &kind, Expected::Words(known))
+            }
+            NoBudget::Times(_, times) => out_of_range("faults", &times, 0, Budget::MOST),
         })
     }
 
     fn bound(&self, name: &str, max: u8) -> Result<u8, InvalidParameter> {
         let value = self.raw(name);
-        let number = value
-            .parse()
-            .ok()
-            .filter(|number| (1..=max).contains(number));
-        number.ok_or_else(|| {
-            invalid(
-                name,
-                value,
-                Expected::Number {
-                    min: 1,
-                    max: max.into(),
-                },
-            )
-        })
+        let number = value.parse().ok().filter(|n| (1..=max).contains(n));
+        number.ok_or_else(|| out_of_range(name, value, 1, max))
     }
+}
+
+fn out_of_range(name: &str, found: &str, min: u64, max: u8) -> InvalidParameter {
+    let max = max.into();
+    invalid(name, found, Expected::Number { min, max })
 }
 
 fn invalid(name: &str, found: &str, expected: Expected) -> InvalidParameter {

@@ -102,10 +102,6 @@ pub fn caveats(text: &Text, report: &LadderReport) -> String {
 
 /// The bounds of every rung.
 pub fn bounds(text: &Text) -> String {
-    say!(
-        text,
-        LadderBounds,
-        records = u32::from(BOUNDS.records),
-        epochs = u32::from(BOUNDS.epochs)
-    )
+    let (records, epochs) = (u32::from(BOUNDS.records), u32::from(BOUNDS.epochs));
+    say!(text, LadderBounds, records, epochs)
 }

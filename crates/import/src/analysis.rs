@@ -8,7 +8,7 @@ use crate::answer::Assessment;
 use crate::assessment;
 use crate::cluster::Cluster;
 use crate::config::{Config, TYPICAL_REPLICAS};
-use crate::finding::{Effect, PartitionHealth, Status};
+use crate::finding::{Effect, PartitionHealth, Status, described};
 use crate::impacts::impacts;
 use crate::keys::{DEFAULT_REPLICATION_FACTOR, INTERNAL_TOPICS, MIN_ISR};
 use crate::limit::Limit;
@@ -30,12 +30,10 @@ pub fn analyze(
     ignore: &[String],
 ) -> Result<Report, Limit> {
     let mut config = Config::resolve(&mut reading, edits);
-    let examples = examples(&reading, &config)
-        .into_iter()
-        .map(|partition| (None, partition));
-    let read = std::mem::take(&mut reading.partitions)
-        .into_iter()
-        .map(|(at, partition)| (Some(at), partition));
+    let examples = examples(&reading, &config).into_iter();
+    let examples = examples.map(|partition| (None, partition));
+    let read = std::mem::take(&mut reading.partitions).into_iter();
+    let read = read.map(|(at, partition)| (Some(at), partition));
 
     let patterns = Vec::from_iter(ignore.iter().map(|pattern| WildMatch::new(pattern)));
     let mut ignored = BTreeSet::new();
@@ -69,8 +67,7 @@ pub fn analyze(
 
     reading.problems.sort_by_key(|(at, _)| *at);
     reading.problems.dedup();
-    let is_read = |finding: &PartitionHealth| finding.at.is_some();
-    let is_running = findings.iter().any(is_read) || reading.quorum.is_described;
+    let is_running = described(&findings).next().is_some() || reading.quorum.is_described;
     let basis = if !is_running && !findings.is_empty() {
         Basis::Files
     } else if reading.has_files {
@@ -122,10 +119,8 @@ fn examples(reading: &Reading, config: &Config) -> Vec<Partition> {
         topics.remove(partition.topic.as_str());
     }
     let example = |topic| {
-        Partition::healthy(
-            topic,
-            config.replication_factor(topic).unwrap_or(TYPICAL_REPLICAS),
-        )
+        let factor = config.replication_factor(topic);
+        Partition::healthy(topic, factor.unwrap_or(TYPICAL_REPLICAS))
     };
     topics.into_iter().map(example).collect()
 }
@@ -183,12 +178,7 @@ fn assess(finding: &mut PartitionHealth, simulator: &mut Simulator) {
     let (partition, profile) = (&finding.partition, finding.profile);
     let mut crash = |brokers: &[u32]| simulator.run(profile, partition, Outage::Crash, brokers);
     let now = crash(&[]);
-    let crashes = Vec::from_iter(
-        partition
-            .isr
-            .iter()
-            .map(|&broker| (broker, crash(&[broker]))),
-    );
+    let crashes = Vec::from_iter(partition.isr.iter().map(|&id| (id, crash(&[id]))));
     let weakest = |variant: usize| {
         let effects = crashes
             .iter()
@@ -222,28 +212,18 @@ fn brokers(
     simulator: &mut Simulator,
 ) -> Vec<BrokerReport> {
     let mut hosted: BTreeMap<u32, Vec<(usize, &PartitionHealth)>> = BTreeMap::new();
-    for (index, finding) in findings
-        .iter()
-        .enumerate()
-        .filter(|(_, finding)| finding.at.is_some())
-    {
+    for (index, finding) in described(findings) {
         for broker in &finding.partition.replicas {
             hosted.entry(*broker).or_default().push((index, finding));
         }
     }
-    let mut brokers: Vec<BrokerReport> = hosted
-        .into_iter()
-        .map(|(id, hosted)| BrokerReport {
-            id,
-            stop: impacts(
-                hosted.iter().copied(),
-                simulator,
-                cluster.actual(Outage::Stop),
-                &[id],
-            ),
-            crash: impacts(hosted.into_iter(), simulator, Outage::Crash, &[id]),
-        })
-        .collect();
+    let stop = cluster.actual(Outage::Stop);
+    let report = |(id, hosted): (u32, Vec<_>)| BrokerReport {
+        id,
+        stop: impacts(hosted.iter().copied(), simulator, stop, &[id]),
+        crash: impacts(hosted.into_iter(), simulator, Outage::Crash, &[id]),
+    };
+    let mut brokers = Vec::from_iter(hosted.into_iter().map(report));
     // Brokers that can safely go down stay in the order of their ids.
     brokers.sort_by_key(|broker| {
         broker

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use crate::answer::{Answer, Assessment, Reason, Trigger};
-use crate::cluster::Cluster;
-use crate::finding::{Effect, Impact, PartitionHealth, Status};
+
+use crate::finding::{Effect, Impact, PartitionHealth, Status, described};
 use crate::impacts::impacts;
 use crate::keys::{ACKS, CONTROLLED_SHUTDOWN, MIN_ISR, VOTERS};
 use crate::location::Location;
@@ -23,7 +23,7 @@ impl Assessment {
 
     /// Adds what is wrong already. It goes first, so that it precedes what a failure would do.
     fn add_present(&mut self, report: &Report) {
-        if has_problem(report, |problem| *problem == Problem::NoQuorumLeader) {
+        if problems(report).any(|problem| *problem == Problem::NoQuorumLeader) {
             self.add(Reason::Hazard(Problem::NoQuorumLeader));
         }
         self.add_majority(Trigger::Now, report.cluster.quorum.majority_without(&[]));
@@ -38,14 +38,10 @@ impl Assessment {
     }
 
     fn add_input(&mut self, report: &Report) {
-        if has_problem(report, Problem::is_damage) {
+        if problems(report).any(Problem::is_damage) {
             self.add(Reason::Damaged);
         }
-        if report
-            .findings
-            .iter()
-            .any(|finding| finding.partition.from_log)
-        {
+        if report.findings.iter().any(|it| it.partition.from_log) {
             self.add(Reason::OnlyLogs);
         }
         if report.findings.is_empty() {
@@ -60,15 +56,9 @@ impl Assessment {
     }
 
     fn add_not_simulated(&mut self, finding: &PartitionHealth, stopped: &[u32]) {
-        let in_sync = finding
-            .partition
-            .isr
-            .iter()
-            .filter(|id| !stopped.contains(id));
-        self.add(Reason::NotSimulated(
-            finding.partition.name(),
-            in_sync.count(),
-        ));
+        let partition = &finding.partition;
+        let in_sync = partition.isr.iter().filter(|id| !stopped.contains(id));
+        self.add(Reason::NotSimulated(partition.name(), in_sync.count()));
     }
 
     fn add_majority(&mut self, trigger: Trigger, majority: Majority) {
@@ -99,19 +89,16 @@ impl Assessment {
     }
 }
 
+fn problems(report: &Report) -> impl Iterator<Item = &Problem> {
+    report.problems.iter().map(|(_, problem)| problem)
+}
+
 fn nothing_checked(report: &Report) -> Reason {
     if report.ignored.is_empty() {
         Reason::NoPartitions
     } else {
         Reason::AllIgnored
     }
-}
-
-fn has_problem(report: &Report, is_wanted: impl Fn(&Problem) -> bool) -> bool {
-    report
-        .problems
-        .iter()
-        .any(|(_, problem)| is_wanted(problem))
 }
 
 /// What happens if some brokers are stopped together.
@@ -128,11 +115,7 @@ pub struct Stop {
 
 /// Answers "can these zones and brokers be stopped now?".
 pub fn stop_zones(report: &Report, zones: &[String], brokers: &[u32]) -> Stop {
-    let Cluster {
-        racks,
-        without_rack,
-        ..
-    } = &report.cluster;
+    let (racks, without_rack) = (&report.cluster.racks, &report.cluster.without_rack);
     let in_zones = racks.iter().filter(|(_, rack)| zones.contains(rack));
     let others = in_zones
         .map(|(id, _)| id)
@@ -157,25 +140,15 @@ pub fn stop_zones(report: &Report, zones: &[String], brokers: &[u32]) -> Stop {
 /// Answers "can these brokers be stopped now?".
 pub fn stop_together(report: &Report, brokers: &[u32]) -> Stop {
     let mut simulator = Simulator::new(&report.profiles);
-    let read = || {
-        report
-            .findings
-            .iter()
-            .enumerate()
-            .filter(|(_, finding)| finding.at.is_some())
-    };
+
     let mut sorted = brokers.to_vec();
     sorted.sort_unstable();
-    let hosted = read().filter(|(_, finding)| {
+    let hosted = described(&report.findings).filter(|(_, finding)| {
         let mut replicas = finding.partition.replicas.iter();
         replicas.any(|id| sorted.binary_search(id).is_ok())
     });
-    let impacts = impacts(
-        hosted,
-        &mut simulator,
-        report.cluster.actual(Outage::Stop),
-        &sorted,
-    );
+    let outage = report.cluster.actual(Outage::Stop);
+    let impacts = impacts(hosted, &mut simulator, outage, &sorted);
 
     let mut assessment = Assessment::default();
     assessment.add_present(report);
@@ -187,7 +160,7 @@ pub fn stop_together(report: &Report, brokers: &[u32]) -> Stop {
     let majority = report.cluster.quorum.majority_without(brokers);
     assessment.add_quorum(report, Trigger::Stop, majority);
     // This records the unknown settings that decide whether a partition is unavailable already.
-    for (_, finding) in read() {
+    for (_, finding) in described(&report.findings) {
         let now = simulator.run(finding.profile, &finding.partition, Outage::Crash, &[]);
         simulator.agree(finding.profile, now.iter().map(|effect| effect.is_harm()));
     }
@@ -205,13 +178,8 @@ pub fn stop_together(report: &Report, brokers: &[u32]) -> Stop {
         [MIN_ISR, CONTROLLED_SHUTDOWN, VOTERS].contains(name)
             || (*name == ACKS && report.cluster.stops_abruptly)
     };
-    assessment.add_unknown(
-        report
-            .unread_settings
-            .iter()
-            .map(String::as_str)
-            .filter(matters),
-    );
+    let unread = report.unread_settings.iter().map(String::as_str);
+    assessment.add_unknown(unread.filter(matters));
     let mut unverified = report.unverified_settings.iter().map(String::as_str);
     if let Some(at) = report
         .unknown_software
@@ -246,9 +214,7 @@ pub(crate) fn one_failure(
     let quorum = &report.cluster.quorum;
     match quorum.too_few_voters() {
         Some(count) => assessment.add(Reason::Hazard(Problem::FragileQuorum(count))),
-        None if has_problem(report, |problem| {
-            matches!(problem, Problem::FragileQuorum(_))
-        }) => {}
+        None if problems(report).any(|problem| matches!(problem, Problem::FragileQuorum(_))) => {}
         None => assessment.add_quorum(
             report,
             Trigger::Failure,
@@ -259,18 +225,14 @@ pub(crate) fn one_failure(
         assessment.add(Reason::LosesRecord);
     }
     let weak = findings()
-        .filter(|finding| finding.at.is_none() && finding.status <= Status::OneFailureAway);
+        .filter(|finding| finding.is_example() && finding.status <= Status::OneFailureAway);
     assessment.add_count(weak.count(), Reason::WeakTopics);
-    for (_, problem) in report
-        .problems
-        .iter()
-        .filter(|(_, problem)| problem.is_hazard())
-    {
+    for problem in problems(report).filter(|problem| problem.is_hazard()) {
         assessment.add(Reason::Hazard(problem.clone()));
     }
     // A running cluster shows its own state, so an unknown file matters only for the settings that it supplies.
     let rests_on_files =
-        findings().any(|finding| finding.at.is_none()) || !report.unverified_settings.is_empty();
+        findings().any(PartitionHealth::is_example) || !report.unverified_settings.is_empty();
     if let Some(at) = report.unknown_software.filter(|_| rests_on_files) {
         assessment.add_unverified(report, at);
     }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::config::Config;
-use crate::finding::PartitionHealth;
+use crate::finding::{PartitionHealth, described};
 use crate::keys::{self, CONTROLLED_SHUTDOWN, VOTERS};
 use crate::location::Location;
 use crate::problem::Problem;
@@ -40,7 +40,7 @@ impl Cluster {
         config: &Config,
         findings: &[PartitionHealth],
     ) -> Cluster {
-        let examples = findings.iter().filter(|finding| finding.at.is_none());
+        let examples = findings.iter().filter(|finding| finding.is_example());
         let factors = examples.filter_map(|example| {
             let topic = example.partition.topic.as_str();
             Some((config.replication_factor(topic)?, topic))
@@ -72,13 +72,9 @@ impl Cluster {
             .extend(quorum.voters.iter().chain(racks.keys()));
         let racks = racks.into_iter().filter_map(|(id, rack)| Some((id, rack?)));
         let racks: BTreeMap<u32, String> = racks.collect();
-        let read = findings.iter().filter(|finding| finding.at.is_some());
+        let replicas = described(findings).flat_map(|(_, finding)| &finding.partition.replicas);
         let mut without_rack = BTreeSet::new();
-        without_rack.extend(
-            read.flat_map(|finding| &finding.partition.replicas)
-                .chain(&quorum.voters)
-                .filter(|id| !racks.contains_key(id)),
-        );
+        without_rack.extend((replicas.chain(&quorum.voters)).filter(|id| !racks.contains_key(id)));
         Cluster {
             racks,
             without_rack: without_rack.into_iter().collect(),
@@ -114,7 +110,7 @@ fn check_deployment(
             .fold(0, usize::saturating_add);
         pools().map(|pool| pool.at).min().map(|at| (at, count))
     };
-    if let Some(((at, count), (factor, topic))) = total(|pool| pool.is_broker).zip(largest)
+    if let Some(((at, count), (factor, topic))) = total(|pool| pool.roles.is_broker).zip(largest)
         && count < factor
     {
         let problem = if id.may_be_partial(count) {
@@ -127,7 +123,7 @@ fn check_deployment(
         reading.warn(at, problem);
     }
     // A running quorum shows its own voters.
-    if let Some((at, voters @ 1..MIN_VOTERS)) = total(|pool| pool.is_controller)
+    if let Some((at, voters @ 1..MIN_VOTERS)) = total(|pool| pool.roles.is_controller)
         && !reading.quorum.is_described
     {
         reading.quorum.may_be_small = true;

@@ -13,7 +13,7 @@ use crate::keys::{
     IDEMPOTENCE, InternalTopic, MIN_ISR, REPLICATION_FACTOR, SHARE_TOPIC, UNCLEAN, VERSION, VOTERS,
 };
 use crate::location::Location;
-use crate::precedence::{self, Range};
+use crate::precedence;
 use crate::problem::Problem;
 use crate::reading::{Reading, TopicConfigs};
 use crate::setting::{Edit, Origin, SettingRow, Target};
@@ -71,11 +71,9 @@ impl Config {
         config.add_chosen_client();
         config.add_topic_defaults(reading);
         config.add_release_defaults(reading);
-        problems.extend(
-            config
-                .idempotence_conflict()
-                .map(|at| (at, Problem::IdempotenceNeedsAcksAll)),
-        );
+        if let Some(at) = config.idempotence_conflict() {
+            problems.push((at, Problem::IdempotenceNeedsAcksAll));
+        }
         for (at, problem) in problems {
             reading.warn(at, problem);
         }
@@ -84,15 +82,8 @@ impl Config {
 
     fn add_entries(&mut self, reading: &Reading, problems: &mut Vec<(Location, Problem)>) {
         let mut indexes = BTreeMap::new();
-        for (
-            (topic, name),
-            Range {
-                worst,
-                best,
-                is_verified,
-            },
-        ) in precedence::resolve(reading, problems)
-        {
+        for ((topic, name), range) in precedence::resolve(reading, problems) {
+            let (worst, best) = (range.worst, range.best);
             let target = topic.map_or(Target::Cluster, |_| Target::Topics(worst.value.clone()));
             let origin = match worst.layer.scope {
                 Scope::Inferred | Scope::ServiceDefault | Scope::SoftwareDefault
@@ -108,7 +99,7 @@ impl Config {
             let index = *indexes
                 .entry((name, target.clone()))
                 .or_insert_with(|| self.push(name, &worst.value, origin, target));
-            if !is_verified {
+            if !range.is_verified {
                 self.unverified.insert(index);
             }
             if name == MIN_ISR && best.value != worst.value {

@@ -64,6 +64,14 @@ impl From<Scope> for Layer {
 }
 
 impl Layer {
+    /// A layer for the settings of one section.
+    pub fn new(scope: Scope, section: Section) -> Layer {
+        Layer {
+            section,
+            ..scope.into()
+        }
+    }
+
     pub fn topic(&self) -> Option<&str> {
         match &self.scope {
             Scope::Topic(topic) => Some(topic),

@@ -81,6 +81,21 @@ pub struct PartitionHealth {
     pub weakest: Option<(u32, Effect)>,
 }
 
+impl PartitionHealth {
+    /// Whether the partition is invented, to stand in for a topic of which the input has only settings.
+    pub fn is_example(&self) -> bool {
+        self.at.is_none()
+    }
+}
+
+/// The partitions that the input describes, each with its index in `findings`.
+pub(crate) fn described(
+    findings: &[PartitionHealth],
+) -> impl Iterator<Item = (usize, &PartitionHealth)> {
+    let all = findings.iter().enumerate();
+    all.filter(|(_, finding)| !finding.is_example())
+}
+
 /// The partitions on which an outage has one effect.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Impact {

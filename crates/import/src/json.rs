@@ -6,7 +6,7 @@ use highwater_i18n::Text;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
-use crate::finding::{Effect, Impact, Status};
+use crate::finding::{Effect, Impact, Status, described};
 use crate::keys::{self, VERSION};
 use crate::location::Location;
 use crate::quorum::Majority;
@@ -175,11 +175,7 @@ pub fn impacts<'a>(report: &'a Report, impacts: &'a [Impact]) -> Vec<ImpactSumma
 }
 
 fn partitions(report: &Report) -> Vec<PartitionState<'_>> {
-    let read = report
-        .findings
-        .iter()
-        .filter(|finding| finding.at.is_some())
-        .map(|finding| &finding.partition);
+    let read = described(&report.findings).map(|(_, finding)| &finding.partition);
     read.map(|partition| PartitionState {
         topic: &partition.topic,
         partition: partition.number,

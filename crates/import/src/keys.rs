@@ -44,6 +44,15 @@ pub struct InternalTopic {
     pub min_isr: &'static str,
 }
 
+/// The settings of the internal topics alone.
+const INTERNAL_SETTINGS: [&str; 5] = [
+    OFFSETS_FACTOR,
+    TRANSACTIONS_FACTOR,
+    TRANSACTIONS_MIN_ISR,
+    SHARE_FACTOR,
+    SHARE_MIN_ISR,
+];
+
 pub const INTERNAL_TOPICS: [InternalTopic; 3] = [
     InternalTopic {
         name: OFFSETS_TOPIC,
@@ -205,17 +214,7 @@ fn accepts(prefix: &str, name: &str, owner: Owner) -> bool {
 
 /// Whether a setting is handled here rather than by the model of a partition.
 pub fn is_outside_model(name: &str) -> bool {
-    matches!(
-        name,
-        CLIENT
-            | CONTROLLED_SHUTDOWN
-            | VOTERS
-            | OFFSETS_FACTOR
-            | TRANSACTIONS_FACTOR
-            | TRANSACTIONS_MIN_ISR
-            | SHARE_FACTOR
-            | SHARE_MIN_ISR
-    )
+    matches!(name, CLIENT | CONTROLLED_SHUTDOWN | VOTERS) || INTERNAL_SETTINGS.contains(&name)
 }
 
 /// Whether a setting's value can turn "safe" into "at risk".
@@ -276,14 +275,9 @@ pub fn model_value(name: &str, value: &str) -> String {
 /// Checks a value. The replication factor may exceed what the model can simulate.
 pub fn validate(name: &str, value: &str) -> Result<(), SettingError> {
     let canonical = canonical_value(name, value);
+    let is_factor = matches!(name, REPLICATION_FACTOR | DEFAULT_REPLICATION_FACTOR);
     let (is_valid, expected) = match name {
-        REPLICATION_FACTOR
-        | DEFAULT_REPLICATION_FACTOR
-        | OFFSETS_FACTOR
-        | TRANSACTIONS_FACTOR
-        | TRANSACTIONS_MIN_ISR
-        | SHARE_FACTOR
-        | SHARE_MIN_ISR => (
+        _ if is_factor || INTERNAL_SETTINGS.contains(&name) => (
             value
                 .parse()
                 .is_ok_and(|count: usize| (1..=MAX_LISTED_REPLICAS).contains(&count)),
@@ -305,11 +299,8 @@ pub fn validate(name: &str, value: &str) -> Result<(), SettingError> {
             Expected::Words(Client::ALL.iter().map(|client| client.id()).collect()),
         ),
         _ => {
-            return names::set(
-                &mut Settings::default(),
-                name,
-                &model_value(name, &canonical),
-            );
+            let value = model_value(name, &canonical);
+            return names::set(&mut Settings::default(), name, &value);
         }
     };
     if is_valid {

@@ -66,12 +66,8 @@ pub fn import_ignoring(
     edits: &[Edit],
     patterns: &[String],
 ) -> Result<Report, ImportError> {
-    if sources
-        .iter()
-        .map(|source| source.text.len())
-        .sum::<usize>()
-        > MAX_BYTES
-    {
+    let size: usize = sources.iter().map(|source| source.text.len()).sum();
+    if size > MAX_BYTES {
         return Err(ImportError::TooLarge);
     }
     let reading = read::read(sources).map_err(ImportError::Exceeds)?;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::config::Config;
-use crate::finding::PartitionHealth;
+use crate::finding::{PartitionHealth, described};
 use crate::keys::VOTERS;
 use crate::location::Location;
 use crate::node_values::NodeValues;
@@ -169,7 +169,7 @@ fn absent_brokers(
     let mut problems = reading.problems.iter();
     let is_repeated = problems.any(|(_, problem)| matches!(problem, Problem::RepeatedPartition(_)));
     let (mut down, mut in_sync) = (BTreeSet::new(), BTreeMap::new());
-    for finding in findings.iter().filter(|finding| finding.at.is_some()) {
+    for (_, finding) in described(findings) {
         let partition = &finding.partition;
         down.extend(&partition.offline);
         for id in &partition.replicas {

@@ -100,6 +100,11 @@ pub struct MskResource {
 pub struct Pool {
     pub at: Location,
     pub count: usize,
+    pub roles: NodeRoles,
+}
+
+#[derive(Clone, Copy)]
+pub struct NodeRoles {
     pub is_broker: bool,
     pub is_controller: bool,
 }
@@ -242,7 +247,7 @@ impl Reading {
     /// The number of brokers in the smallest deployment that is a whole cluster.
     pub fn fewest_brokers(&self) -> Option<usize> {
         let counts = self.deployments.iter().filter_map(|(id, pools)| {
-            let pools = pools.values().filter(|pool| pool.is_broker);
+            let pools = pools.values().filter(|pool| pool.roles.is_broker);
             let count = pools.map(|pool| pool.count).reduce(usize::saturating_add)?;
             (!id.may_be_partial(count)).then_some(count)
         });
@@ -280,7 +285,8 @@ impl Reading {
 
     /// Of two pools with the same name, the smaller counts.
     pub fn add_pool(&mut self, deployment: DeploymentId, name: &str, pool: Pool) {
-        self.quorum.has_combined_nodes |= pool.is_broker && pool.is_controller && pool.count > 0;
+        self.quorum.has_combined_nodes |=
+            pool.roles.is_broker && pool.roles.is_controller && pool.count > 0;
         let pools = self.deployments.entry(deployment).or_default();
         if pools.get(name).is_none_or(|known| pool.count < known.count) {
             pools.insert(name.to_owned(), pool);
@@ -381,12 +387,7 @@ impl Reading {
                 Format::Properties | Format::Yaml | Format::Terraform
             ) && layer.scope != Scope::ClusterDefault
                 && keys::affects_answer(name);
-            self.add_entry(Entry {
-                name,
-                value,
-                at,
-                layer,
-            });
+            self.add_entry(at, layer, name, &value);
         } else if is_expression(&value) || (is_code && value.starts_with(char::is_alphabetic)) {
             self.formats.insert(format);
             self.warn(at, Problem::Unresolved(name.to_owned()));
@@ -406,28 +407,23 @@ impl Reading {
             && keys::validate(name, value).is_ok()
         {
             self.hints.insert(hint);
-            self.add_entry(Entry {
-                name,
-                value: value.to_owned(),
-                at,
-                layer: scope.into(),
-            });
+            self.add_entry(at, scope.into(), name, value);
         }
     }
 
     /// Records Kafka's default for a node that omits a setting which another node states.
     pub fn add_default(&mut self, at: Location, name: &'static str, value: &str) {
-        self.add_entry(Entry {
-            name,
-            value: value.to_owned(),
-            at,
-            layer: Layer::default(),
-        });
+        self.add_entry(at, Layer::default(), name, value);
     }
 
-    fn add_entry(&mut self, entry: Entry) {
+    fn add_entry(&mut self, at: Location, layer: Layer, name: &'static str, value: &str) {
         if self.allows(Limit::Settings, self.entries.len() + 1) {
-            self.entries.push(entry);
+            self.entries.push(Entry {
+                name,
+                value: value.to_owned(),
+                at,
+                layer,
+            });
         }
     }
 }

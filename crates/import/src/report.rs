@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::answer::Assessment;
 use crate::cluster::Cluster;
-use crate::finding::{Impact, PartitionHealth, Status};
+use crate::finding::{Impact, PartitionHealth, Status, described};
 use crate::location::Location;
 use crate::problem::Problem;
 use crate::profile::Profile;
@@ -111,12 +111,12 @@ impl Report {
     /// The partitions with this status, apart from examples.
     pub fn read_with_status(&self, status: Status) -> impl Iterator<Item = &PartitionHealth> {
         let findings = self.findings.iter();
-        findings.filter(move |finding| finding.at.is_some() && finding.status == status)
+        findings.filter(move |finding| !finding.is_example() && finding.status == status)
     }
 
     /// Whether the input has partition state, as opposed to only settings.
     pub fn has_partitions(&self) -> bool {
-        self.findings.iter().any(|finding| finding.at.is_some())
+        described(&self.findings).next().is_some()
     }
 
     /// The untitled script in which `brokers` go down. With no brokers it shows the partition as it is.

@@ -97,15 +97,11 @@ impl<'a> Simulator<'a> {
 
     /// Whether a crash of the leader at the worst moment can lose a record. `None` if the variants differ.
     pub fn loses_record(&mut self, profile: usize) -> Option<bool> {
-        let Profile {
-            min_isr,
-            lowest_min_isr,
-            ..
-        } = self.profiles[profile];
+        let own = &self.profiles[profile];
         let effects = for_each_variant(&self.settings[profile], |settings| {
             let mut settings = settings.clone();
-            if lowest_min_isr < min_isr {
-                settings.min_insync_replicas = lowest_min_isr;
+            if own.lowest_min_isr < own.min_isr {
+                settings.min_insync_replicas = own.lowest_min_isr;
             }
             worst_leader_crash(settings)
         });
@@ -161,15 +157,11 @@ fn for_each_variant(
 ) -> Rc<[Effect]> {
     let mut effects = Vec::new();
     for (index, settings) in variants.iter().enumerate() {
-        effects.push(
-            match variants[..index]
-                .iter()
-                .position(|earlier| earlier == settings)
-            {
-                Some(same) => effects[same],
-                None => settings.as_ref().map_or(Effect::NotSimulated, &effect),
-            },
-        );
+        let same = variants[..index].iter().position(|other| other == settings);
+        effects.push(match same {
+            Some(same) => effects[same],
+            None => settings.as_ref().map_or(Effect::NotSimulated, &effect),
+        });
     }
     effects.into()
 }

@@ -211,7 +211,7 @@ fn examples(report: &Report, affected: &[usize]) -> Vec<usize> {
     // An example partition of unknown health has nothing to show.
     let candidates = affected.iter().copied().filter(|index| {
         let finding = &report.findings[*index];
-        finding.at.is_some() || finding.status < Status::Unknown
+        !finding.is_example() || finding.status < Status::Unknown
     });
     let mut topics = BTreeSet::new();
     let of_new_topic = |index: &usize| topics.insert(&report.findings[*index].partition.topic);

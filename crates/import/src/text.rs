@@ -23,7 +23,7 @@ pub use next_step::{how_to_find_racks, next_step, next_steps};
 pub use problem::{error, problem};
 pub use quorum::quorum;
 pub use summary::{
-    basis, cause, cause_label, located_reason, some_ids, warnings, warnings_by_kind, zone,
+    cause, cause_label, located_reason, scope, some_ids, warnings, warnings_by_kind, zone,
     zone_coverage,
 };
 
@@ -109,7 +109,7 @@ pub fn remarks(text: &Text, report: &Report, finding: &PartitionHealth) -> Strin
         may_fail_now.then(|| say!(text, ImportMayFailNow, n = in_sync)),
         threat,
         internal,
-        finding.at.is_none().then(|| say!(text, ImportStandIn)),
+        finding.is_example().then(|| say!(text, ImportStandIn)),
         finding
             .partition
             .from_log

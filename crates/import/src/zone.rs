@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::cluster::Cluster;
-use crate::finding::{Effect, Impact, PartitionHealth};
+use crate::finding::{Effect, Impact, PartitionHealth, described};
 use crate::impacts::impacts;
 use crate::profile::Profile;
 use crate::quorum::Majority;
@@ -54,11 +54,7 @@ pub(crate) fn check(
     if zones.is_empty() {
         return Vec::new();
     }
-    for (index, finding) in findings
-        .iter()
-        .enumerate()
-        .filter(|(_, finding)| finding.at.is_some())
-    {
+    for (index, finding) in described(findings) {
         let racks = finding.partition.replicas.iter();
         for rack in racks.filter_map(|id| cluster.racks.get(id)) {
             let (_, hosted) = zones.entry(rack).or_default();

@@ -45,14 +45,8 @@ impl Request {
     pub fn start(self) -> Job {
         match self {
             Request::WhatIf(query) => {
-                let table = WhatIf::new(query, MAX_LADDER_STATES);
-                Box::new(
-                    table
-                        .into_iter()
-                        .flatten()
-                        .map(Box::new)
-                        .map(Update::WhatIf),
-                )
+                let reports = WhatIf::new(query, MAX_LADDER_STATES).into_iter().flatten();
+                Box::new(reports.map(Box::new).map(Update::WhatIf))
             }
             Request::Search(query) => {
                 let search = query

@@ -61,13 +61,7 @@ pub fn Reasons(
     );
     let next = labelled(say!(text, ImportNext), text.sentences(steps));
     let assumptions = words::assumptions(text, &report);
-    let premises = assumptions
-        .is_none()
-        .then(|| words::premises(text, &report));
-    let (basis, quorum) = (
-        words::basis(text, &report),
-        words::quorum(text, &report, &report.assessment),
-    );
+    let scope = words::scope(text, &report, &report.assessment);
     view! {
         <div class="import-reasons">
             <p>{assumptions.unwrap_or(others)}</p>
@@ -75,7 +69,7 @@ pub fn Reasons(
             {next}
             {questions}
             <Zones report />
-            <p class="quiet">{basis}" "{premises}" "{quorum}</p>
+            <p class="quiet">{scope}</p>
         </div>
     }
 }

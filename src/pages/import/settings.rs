@@ -78,11 +78,7 @@ fn Setting(
     // A partition that was read has its own replica list.
     let is_fixed = move || {
         row.read().name.ends_with("replication.factor")
-            && report
-                .get()
-                .findings
-                .iter()
-                .all(|finding| finding.at.is_some())
+            && !report.get().findings.iter().any(|it| it.is_example())
     };
     let source = move || {
         let row = row.read();

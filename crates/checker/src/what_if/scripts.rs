@@ -44,14 +44,11 @@ fn failing_active_voter(text: String) -> String {
 }
 
 fn faults(incident: Incident, cluster: &Script) -> Vec<String> {
-    let of_each = |victims: Vec<BrokerId>, fault: &dyn Fn(BrokerId) -> Vec<String>| {
-        Vec::from_iter(
-            victims
-                .into_iter()
-                .map(|broker| probe(cluster, "", &fault(broker))),
-        )
+    let of_each = |brokers: &[BrokerId], verb: &str| {
+        let script = |broker| probe(cluster, "", &[format!("{verb} {broker}")]);
+        Vec::from_iter(brokers.iter().map(script))
     };
-    let single = |verb| of_each(victims(cluster), &|broker| vec![format!("{verb} {broker}")]);
+    let single = |verb| of_each(&victims(cluster), verb);
     let replicas = &cluster.settings().replicas;
     match incident {
         Incident::Restart => vec![rolling_restart(cluster)],
@@ -61,12 +58,9 @@ fn faults(incident: Incident, cluster: &Script) -> Vec<String> {
         Incident::Hang => {
             let mut followers = victims(cluster);
             followers.retain(|broker| replicas[1..].contains(broker));
-            let hangs = |verb| {
-                of_each(followers.clone(), &|broker| {
-                    vec![format!("{verb} {broker}")]
-                })
-            };
-            [hangs("pause-fetch"), hangs("freeze")].concat()
+            ["pause-fetch", "freeze"]
+                .map(|verb| of_each(&followers, verb))
+                .concat()
         }
         Incident::Two => (pairs(cluster).iter())
             .flat_map(|pair| in_both_orders(cluster, pair, &format!("kill {}", list(pair))))
@@ -75,19 +69,10 @@ fn faults(incident: Incident, cluster: &Script) -> Vec<String> {
         Incident::Split => until_refresh(zone_failures(cluster, "isolate")),
         Incident::NetworkPartition => until_refresh(single("isolate")),
         Incident::CrashesAndPowerLoss => {
-            let crashes = replicas[1..]
-                .iter()
-                .take(2)
-                .map(|broker| format!("kill {broker}"));
-            vec![probe(
-                cluster,
-                "",
-                &[
-                    crashes.collect(),
-                    vec![format!("blackhole {}", replicas[0])],
-                ]
-                .concat(),
-            )]
+            let crashed = replicas[1..].iter().take(2);
+            let mut faults = Vec::from_iter(crashed.map(|broker| format!("kill {broker}")));
+            faults.push(format!("blackhole {}", replicas[0]));
+            vec![probe(cluster, "", &faults)]
         }
     }
 }
@@ -160,11 +145,8 @@ fn in_both_orders(cluster: &Script, brokers: &[BrokerId], fault: &str) -> Vec<St
         let latency = time::print(cluster.settings().link_latency.plus(Millis(1)));
         preludes.push(format!("at 0ms slow {lowest} controller {latency}\n"));
     }
-    Vec::from_iter(
-        preludes
-            .iter()
-            .map(|prelude| probe(cluster, prelude, &[fault.to_owned()])),
-    )
+    let script = |prelude: &String| probe(cluster, prelude, &[fault.to_owned()]);
+    preludes.iter().map(script).collect()
 }
 
 fn until_refresh(scripts: Vec<String>) -> Vec<String> {
@@ -229,11 +211,8 @@ fn pairs(cluster: &Script) -> Vec<Vec<BrokerId>> {
         return vec![brokers];
     }
     let with_later = |place: usize| {
-        Vec::from_iter(
-            brokers[place + 1..]
-                .iter()
-                .map(|b| vec![brokers[place], *b]),
-        )
+        let later = brokers[place + 1..].iter();
+        Vec::from_iter(later.map(|other| vec![brokers[place], *other]))
     };
     let all = (0..brokers.len()).flat_map(with_later).collect();
     distinct(all, |pair: &Vec<BrokerId>| {

@@ -61,10 +61,7 @@ impl Simulated {
 
     /// Whether writes are still stopped at the end.
     pub fn stays_stopped(&self) -> bool {
-        self.answer
-            .writes
-            .stop
-            .is_some_and(|stop| stop.end.is_none())
+        self.answer.writes.is_still_stopped()
     }
 
     /// Whether the voters have no majority at the end. A failure's script stops the controller for no other reason.

@@ -35,11 +35,7 @@ impl Report {
             describe_faults(question.faults)
         );
         for property in question.properties.iter() {
-            out.push_str(&format!(
-                "{:<20}{}\n",
-                property.name(),
-                self.verdict(property)
-            ));
+            out += &format!("{:<20}{}\n", property.name(), self.verdict(property));
         }
         for violation in &self.violations {
             let found = &violation.counterexample;
@@ -113,26 +109,13 @@ impl Report {
     /// The report as JSON.
     pub fn json(&self, overrides: &[(String, String)]) -> Value {
         let question = self.checker.question();
-        let faults: serde_json::Map<String, Value> = Fault::ALL
-            .into_iter()
-            .filter(|fault| question.faults.budget(*fault) != Some(0))
-            .map(|fault| {
-                let budget = match question.faults.budget(fault) {
-                    Some(times) => json!(times),
-                    None => json!("unbounded"),
-                };
-                (fault.name().to_owned(), budget)
-            })
-            .collect();
-        let properties: Vec<Value> = question
-            .properties
-            .iter()
-            .map(|property| self.json_of(property))
-            .collect();
-        let set: serde_json::Map<String, Value> = overrides
-            .iter()
-            .map(|(name, value)| (name.clone(), json!(value)))
-            .collect();
+        let budget = |fault: Fault| match question.faults.budget(fault) {
+            Some(0) => None,
+            times => Some((fault.name(), times.map_or(json!("unbounded"), Value::from))),
+        };
+        let faults = Value::from_iter(Fault::ALL.into_iter().filter_map(budget));
+        let properties = Value::from_iter(question.properties.iter().map(|it| self.json_of(it)));
+        let set = Value::from_iter(overrides.iter().cloned());
         let progress = self.checker.progress();
         json!({
             "set": set,
@@ -166,25 +149,15 @@ impl Report {
                 json!({"name": name, "verdict": "unknown", "none_up_to": none_up_to})
             }
         };
-        let violation = self
-            .violations
-            .iter()
-            .find(|violation| violation.counterexample.property == property);
-        if let (Some(violation), Some(object)) = (violation, result.as_object_mut()) {
-            let events: Vec<String> = violation
-                .counterexample
-                .events
-                .iter()
-                .map(ToString::to_string)
-                .collect();
-            object.insert("fewest_faults".to_owned(), json!(violation.fewest_faults));
-            object.insert("events".to_owned(), json!(events));
+        let mut violations = self.violations.iter();
+        if let Some(violation) = violations.find(|it| it.counterexample.property == property) {
+            let events = violation.counterexample.events.iter();
+            result["fewest_faults"] = json!(violation.fewest_faults);
+            result["events"] = events.map(ToString::to_string).collect();
             match &violation.script {
-                Ok(text) => object.insert("scenario".to_owned(), json!(text)),
-                Err(why) => {
-                    object.insert("no_scenario".to_owned(), json!(describe_difference(why)))
-                }
-            };
+                Ok(text) => result["scenario"] = json!(text),
+                Err(why) => result["no_scenario"] = json!(describe_difference(why)),
+            }
         }
         result
     }

@@ -16,14 +16,12 @@ pub fn print(writer: &mut Writer, results: &Results) {
         writer.impacts(Outage::Stop, &stop.brokers, &stop.impacts);
         writer.line(1, summary::stopped_voters(results).unwrap_or_default());
     }
-    writer.heading(summary::scope(text, results));
+    writer.heading(words::scope(text, report, results.assessment()));
     summary::zones(writer, results, usize::MAX);
     for (at, problem) in words::warnings(report, results.assessment()) {
         let place = words::location(text, report, *at);
-        writer.line(
-            0,
-            format!("warning: {place}: {}", words::problem(text, problem)),
-        );
+        let problem = words::problem(text, problem);
+        writer.line(0, format!("warning: {place}: {problem}"));
     }
     if !report.ignored.is_empty() {
         writer.line(0, format!("Ignored topics: {}", report.ignored.join(", ")));
@@ -78,13 +76,8 @@ impl Writer<'_> {
         let (report, text) = (self.report, self.text);
         for Impact { effect, partitions } in impacts {
             let names = words::some_names(text, report.names(partitions));
-            self.line(
-                1,
-                format!(
-                    "{}: {names}",
-                    words::effect(text, *effect, partitions.len())
-                ),
-            );
+            let effect = words::effect(text, *effect, partitions.len());
+            self.line(1, format!("{effect}: {names}"));
             self.link(|| report.script(&report.findings[*partitions.first()?], outage, brokers));
         }
     }
@@ -99,14 +92,9 @@ impl Writer<'_> {
         self.line(2, ladder_words::headline(text, ladder));
         for failure in Failure::ALL {
             let outcome = ladder.rung(failure).outcome.as_ref();
-            self.line(
-                2,
-                format!(
-                    "{:<28}{}",
-                    ladder_words::failure(text, failure),
-                    ladder_words::outcome(text, outcome)
-                ),
-            );
+            let name = ladder_words::failure(text, failure);
+            let result = ladder_words::outcome(text, outcome);
+            self.line(2, format!("{name:<28}{result}"));
             if let Some(Outcome::Violated { script, .. }) = outcome {
                 self.link(|| script.clone());
             }
@@ -121,13 +109,8 @@ impl Writer<'_> {
         for row in &report.settings {
             let setting = kafka_names::setting(text, &row.name, row.known_value().unwrap_or("?"));
             let topics = words::some_names(text, row.topics.iter().cloned());
-            self.line(
-                1,
-                format!(
-                    "{setting:<42} {}  {topics}",
-                    words::origin(text, report, &row.name, row.origin)
-                ),
-            );
+            let origin = words::origin(text, report, &row.name, row.origin);
+            self.line(1, format!("{setting:<42} {origin}  {topics}"));
         }
         for (name, source) in &report.software {
             self.line(1, format!("Read as {name} ({source})"));

@@ -46,7 +46,7 @@ pub fn print(writer: &mut Writer, results: &Results) {
     }
     examples(writer, &summary, results.stop.as_ref());
 
-    writer.heading(scope(text, results));
+    writer.heading(words::scope(text, report, results.assessment()));
     worse_failure(writer, results);
     zones(writer, results, MAX_ZONES);
     let warnings = words::warnings_by_kind(text, report, results.assessment());
@@ -143,18 +143,6 @@ pub fn stopped_voters(results: &Results) -> Option<String> {
         [] => "No voter of the controller quorum stops.".to_owned(),
         stopped => format!("Voters that stop: {}.", words::ids(stopped)),
     })
-}
-
-/// The evidence, the assumptions that the first line has not stated, and the quorum.
-pub fn scope(text: &Text, results: &Results) -> String {
-    let report = &results.report;
-    let premises = match words::assumptions(text, report) {
-        Some(_) => String::new(),
-        None => words::premises(text, report),
-    };
-    let quorum = words::quorum(text, report, results.assessment());
-    let parts = [words::basis(text, report), premises, quorum];
-    text.sentences(parts.into_iter().filter(|part| !part.is_empty()))
 }
 
 /// What each zone's loss would stop, except for a zone that the stop has described already.

@@ -55,10 +55,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                     || (owner == Owner::Broker && name != keys::REPLICATION_FACTOR))
             {
                 reading.has_client |= owner != Owner::Broker;
-                let layer = Layer {
-                    section: line.section,
-                    ..block.scope.clone().into()
-                };
+                let layer = Layer::new(block.scope.clone(), line.section);
                 reading.add_setting(block.format, line.at, layer, name, value);
             }
         }

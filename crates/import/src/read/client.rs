@@ -92,10 +92,7 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
             reading.has_python_version |=
                 matches!(client, Client::KafkaPython | Client::KafkaPython2);
             if previous.replace((line.section, mark)) != Some((line.section, mark)) {
-                let layer = Layer {
-                    section: line.section,
-                    ..Scope::SoftwareDefault.into()
-                };
+                let layer = Layer::new(Scope::SoftwareDefault, line.section);
                 for (name, value) in keys::client_defaults(client) {
                     let waits_for_all = name == ACKS && mark == WRITER_CONFIG;
                     let value = if waits_for_all { "all" } else { &value };

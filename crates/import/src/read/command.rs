@@ -100,10 +100,7 @@ fn run_container(
     }
     reading.broker_sections.insert(context.layer.section);
     for (name, value) in software.defaults {
-        let layer = Layer {
-            section: context.layer.section,
-            ..Scope::SoftwareDefault.into()
-        };
+        let layer = Layer::new(Scope::SoftwareDefault, context.layer.section);
         reading.add_setting(context.format, at, layer, name, value);
     }
 }

@@ -14,19 +14,14 @@ use crate::entry::{Layer, Scope};
 use crate::keys::{DECIDED_BY_CONTROLLER, MIN_ISR, VERSION};
 use crate::location::Location;
 use crate::problem::{Problem, UnreadForm};
-use crate::reading::{DeploymentId, Pool, Reading};
+use crate::reading::{DeploymentId, NodeRoles, Pool, Reading};
 use crate::software::{
     CONFLUENT_OPERATOR, CP_HELM, KAFKA, OWN_CONFIG, PLATFORM, Software, TOOLS,
     confluent_operator_defaults,
 };
 pub use msk::MSK_CONFIGURATION;
 
-struct Roles {
-    is_broker: bool,
-    is_controller: bool,
-}
-
-const BROKER: Roles = Roles {
+const BROKER: NodeRoles = NodeRoles {
     is_broker: true,
     is_controller: false,
 };
@@ -98,10 +93,7 @@ impl Deployment<'_> {
     }
 
     fn add_default(&mut self, node: &Node, scope: Scope, name: &'static str, value: &str) {
-        let layer = Layer {
-            section: self.context.layer.section,
-            ..scope.into()
-        };
+        let layer = Layer::new(scope, self.context.layer.section);
         self.reading
             .add_setting(self.context.format, (self.locate)(node), layer, name, value);
     }
@@ -134,8 +126,7 @@ impl Deployment<'_> {
 
     /// Settings come from a file that is not in the input.
     fn unseen_file(&mut self, node: &Node) {
-        self.reading
-            .warn((self.locate)(node), Problem::Unresolved(MIN_ISR.to_owned()));
+        self.warn(node, Problem::Unresolved(MIN_ISR.to_owned()));
     }
 
     /// Strimzi's or Confluent's `Kafka`.
@@ -175,7 +166,7 @@ impl Deployment<'_> {
     fn controller_resource(&mut self, node: &Node) {
         self.recognize(node);
         let at = (self.locate)(node);
-        let roles = Roles {
+        let roles = NodeRoles {
             is_broker: false,
             is_controller: true,
         };
@@ -194,21 +185,15 @@ impl Deployment<'_> {
                 .iter()
                 .any(|role| role.scalar() == Some(name))
         };
-        let roles = Roles {
+        let roles = NodeRoles {
             is_broker: has_role("broker"),
             is_controller: has_role("controller"),
         };
         self.reading.quorum.has_combined_nodes |= roles.is_broker && roles.is_controller;
-        let labels = node
+        let label = node
             .get("metadata/labels")
-            .map(Node::entries)
-            .unwrap_or_default();
-        let cluster = labels
-            .iter()
-            .find(|(key, _)| &**key == "strimzi.io/cluster");
-        let cluster = cluster
-            .and_then(|(_, name)| name.scalar())
-            .unwrap_or_default();
+            .and_then(|labels| labels.child("strimzi.io/cluster"));
+        let cluster = label.and_then(Node::scalar).unwrap_or_default();
         let id = DeploymentId::NodePools(namespace(node), cluster.to_owned());
         self.add_pool(id, &self.name(node), node.get("spec/replicas"), roles);
         self.storage(node.get("spec/storage"));
@@ -271,26 +256,20 @@ impl Deployment<'_> {
                 self.ephemeral(compose::data_on_tmpfs(file, service, image));
             }
             if let Some(count) = compose::broker_count(service, image.is_some()) {
-                let pool = Pool {
-                    at: (self.locate)(service),
-                    count,
-                    is_broker: true,
-                    is_controller: false,
-                };
-                self.reading.add_pool(id.clone(), name, pool);
+                self.add_nodes(id.clone(), service, name, count, BROKER);
             }
         }
     }
 
     fn release(&mut self, node: Option<&Node>) {
         if let Some((node, version)) = node.zip(node.and_then(Node::scalar)) {
-            self.reading.add_hint(
-                (self.locate)(node),
-                Scope::Static,
-                VERSION,
-                leading_version(version),
-            );
+            let (at, version) = ((self.locate)(node), leading_version(version));
+            self.reading.add_hint(at, Scope::Static, VERSION, version);
         }
+    }
+
+    fn warn(&mut self, node: &Node, problem: Problem) {
+        self.reading.warn((self.locate)(node), problem);
     }
 
     fn single(&self, node: &Node) -> DeploymentId {
@@ -303,26 +282,27 @@ impl Deployment<'_> {
             .map_or_else(|| self.context.layer.section.to_string(), str::to_owned)
     }
 
-    fn add_pool(&mut self, id: DeploymentId, name: &str, count: Option<&Node>, roles: Roles) {
+    fn add_pool(&mut self, id: DeploymentId, name: &str, count: Option<&Node>, roles: NodeRoles) {
         if let Some((node, count)) = count.zip(count.and_then(|node| node.scalar()?.parse().ok())) {
             self.add_nodes(id, node, name, count, roles);
         }
     }
 
-    fn add_nodes(&mut self, id: DeploymentId, node: &Node, name: &str, count: usize, roles: Roles) {
-        let pool = Pool {
-            at: (self.locate)(node),
-            count,
-            is_broker: roles.is_broker,
-            is_controller: roles.is_controller,
-        };
-        self.reading.add_pool(id, name, pool);
+    fn add_nodes(
+        &mut self,
+        id: DeploymentId,
+        node: &Node,
+        name: &str,
+        count: usize,
+        roles: NodeRoles,
+    ) {
+        let at = (self.locate)(node);
+        self.reading.add_pool(id, name, Pool { at, count, roles });
     }
 
     fn ephemeral(&mut self, node: Option<&Node>) {
         if let Some(node) = node {
-            self.reading
-                .warn((self.locate)(node), Problem::EphemeralStorage);
+            self.warn(node, Problem::EphemeralStorage);
         }
     }
 }

@@ -188,14 +188,11 @@ fn cp_helm(node: &Node) -> Option<&'static Software> {
 fn bitnami(node: &Node) -> Option<&'static Software> {
     let tag = node.text("image/tag").map(leading_version);
     let release = tag.and_then(Version::of_release);
-    let groups = || {
-        [Some(node), node.get("controller"), node.get("broker")]
-            .into_iter()
-            .flatten()
-    };
-    let has_own_file = groups().any(|group| group.text("config").is_some_and(is_set));
+
+    let has_own_file = chart_groups(node).any(|group| group.text("config").is_some_and(is_set));
     let software = if release >= Some(Version::V4_0)
-        || groups().any(|group| group.has_any(&["overrideConfiguration", "defaultInitContainers"]))
+        || chart_groups(node)
+            .any(|group| group.has_any(&["overrideConfiguration", "defaultInitContainers"]))
     {
         &known::BITNAMI_CHART_32
     } else if has_own_file {
@@ -212,6 +209,12 @@ fn bitnami(node: &Node) -> Option<&'static Software> {
         && !node.has_any(&["controller", "broker", "image"])
         && node.has_any(&["overrideConfiguration", "extraConfig", "extraConfigYaml"]);
     (runs(node, Image::Bitnami) && !is_in_doubt).then_some(software)
+}
+
+/// A Bitnami chart's values for all nodes, and for each group of nodes.
+pub fn chart_groups(node: &Node) -> impl Iterator<Item = &Node> {
+    let groups = [Some(node), node.get("controller"), node.get("broker")];
+    groups.into_iter().flatten()
 }
 
 /// Whether a chart's value is not empty.

@@ -63,11 +63,8 @@ fn check_software(reading: &mut Reading) {
         .filter(|_| reading.has_broker_file)
         .or(reading.other_workload.filter(|_| reading.has_config_map))
         .filter(|_| !reading.has_known_image);
-    for at in unverified
-        .map(|entry| entry.at)
-        .into_iter()
-        .chain(reader_of_file)
-    {
+    let unverified = unverified.map(|entry| entry.at);
+    for at in unverified.into_iter().chain(reader_of_file) {
         reading.add_unknown_software(at);
     }
     if let Some(at) = reading.mounted_config.filter(|_| !reading.has_broker_file) {

@@ -37,12 +37,13 @@ impl Node {
 
     /// The descendant at a path such as `spec/replicas`.
     pub fn get(&self, path: &str) -> Option<&Node> {
-        path.split('/').try_fold(self, |node, name| {
-            node.entries()
-                .iter()
-                .find(|(key, _)| &**key == name)
-                .map(|(_, value)| value)
-        })
+        path.split('/').try_fold(self, Node::child)
+    }
+
+    /// The value of one key of a map. Unlike a path, the key may contain `/`.
+    pub fn child(&self, name: &str) -> Option<&Node> {
+        let (_, value) = self.entries().iter().find(|(key, _)| &**key == name)?;
+        Some(value)
     }
 
     /// The scalar at a path.

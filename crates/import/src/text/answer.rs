@@ -7,7 +7,7 @@ use super::problem::problem;
 use super::summary::{located_reason, some_ids, weak_acks};
 use super::{quorum, some_names};
 use crate::answer::{Answer, Reason};
-use crate::finding::Status;
+use crate::finding::{Status, described};
 use crate::keys::{
     ACKS, CONTROLLED_SHUTDOWN, CONTROLLER, ELR, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, VERSION,
     VOTERS,
@@ -37,7 +37,7 @@ pub fn headline(text: &Text, report: &Report) -> String {
     }
 }
 
-/// The assumptions behind finding no risk in files. They follow that headline, and include the [`premises`].
+/// The assumptions behind finding no risk in files. They follow that headline, and include the premises.
 pub fn assumptions(text: &Text, report: &Report) -> Option<String> {
     let applies = report.assessment.reasons.is_empty() && !report.has_partitions();
     let parts = [premises(text, report), say!(text, ImportFilesAssumed)];
@@ -61,11 +61,7 @@ pub fn question(text: &Text, name: &str) -> String {
 
 /// One reason why the answer is not "safe".
 pub fn reason(text: &Text, report: &Report, reason: &Reason) -> String {
-    let total = report
-        .findings
-        .iter()
-        .filter(|finding| finding.at.is_some())
-        .count();
+    let total = described(&report.findings).count();
     let names = |status| {
         let findings = Vec::from_iter(report.read_with_status(status));
         some_names(text, findings.iter().map(|it| it.partition.name()))
@@ -75,23 +71,11 @@ pub fn reason(text: &Text, report: &Report, reason: &Reason) -> String {
         Reason::Quorum(trigger, majority) => {
             quorum::reason(text, &report.cluster.quorum, *trigger, *majority)
         }
-        Reason::Partitions(Status::Offline, n) => {
-            say!(
-                text,
-                ImportHeadOffline,
-                names = names(Status::Offline),
-                n,
-                total
-            )
+        Reason::Partitions(status @ Status::Offline, n) => {
+            say!(text, ImportHeadOffline, names = names(*status), n, total)
         }
-        Reason::Partitions(Status::BelowMinIsr, n) => {
-            say!(
-                text,
-                ImportHeadBelow,
-                names = names(Status::BelowMinIsr),
-                n,
-                total
-            )
+        Reason::Partitions(status @ Status::BelowMinIsr, n) => {
+            say!(text, ImportHeadBelow, names = names(*status), n, total)
         }
         Reason::Partitions(_, n) => say!(text, ImportHeadAway, n, total),
         Reason::WeakTopics(n) => say!(text, ImportWeakTopics, n),

@@ -117,11 +117,11 @@ fn replication<'a>(
     for finding in findings {
         let (topic, profile) = (&finding.partition.topic, &report.profiles[finding.profile]);
         // The brokers' settings decide only for the topics that they have yet to create.
-        let internal = keys::internal_topic(topic).filter(|_| finding.at.is_none());
+        let internal = keys::internal_topic(topic).filter(|_| finding.is_example());
         match internal {
             _ if profile.replicas >= 3 => {}
             Some(internal) => _ = changes.insert((internal.factor, 3)),
-            None if topic.is_empty() && finding.at.is_none() => {
+            None if topic.is_empty() && finding.is_example() => {
                 let mut rows = report.settings.iter();
                 let own = rows.find(|row| row.name == keys::REPLICATION_FACTOR);
                 changes.insert((own.map_or(DEFAULT_REPLICATION_FACTOR, |row| &row.name), 3));

@@ -4,9 +4,9 @@ use std::mem::discriminant;
 
 use highwater_i18n::{Text, say};
 
-use super::answer::depends_on;
+use super::answer::{assumptions, depends_on, premises};
 use super::location::location;
-use super::{effect, problem, reason, some_names};
+use super::{effect, problem, quorum, reason, some_names};
 use crate::answer::{Answer, Assessment, Reason};
 use crate::finding::Status;
 use crate::keys::{ACKS, VOTERS};
@@ -104,13 +104,19 @@ pub fn warnings_by_kind(text: &Text, report: &Report, assessment: &Assessment) -
     kinds.into_iter().map(line).collect()
 }
 
-/// Whether the answer rests on a running cluster or on files.
-pub fn basis(text: &Text, report: &Report) -> String {
-    match report.basis {
+/// States the answer's evidence, the premises that its headline has not stated, and how far the quorum was checked.
+pub fn scope(text: &Text, report: &Report, assessment: &Assessment) -> String {
+    let basis = match report.basis {
         Basis::Cluster => say!(text, ImportBasisCluster),
         Basis::Files => say!(text, ImportBasisFiles),
         Basis::Both => say!(text, ImportBasisBoth),
-    }
+    };
+    let premises = match assumptions(text, report) {
+        Some(_) => String::new(),
+        None => premises(text, report),
+    };
+    let parts = [basis, premises, quorum(text, report, assessment)];
+    text.sentences(parts.into_iter().filter(|part| !part.is_empty()))
 }
 
 /// What the loss of a zone would stop.

@@ -1,11 +1,10 @@
 //! Advice as the steps that an operator takes on a real cluster.
 
-use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::scenario::names::VOTERS;
 use highwater_core::scenario::{Script, Voter};
 use highwater_i18n::arg::list;
-use highwater_i18n::{Text, kafka_names, say};
+use highwater_i18n::{Key, Text, kafka_names, say};
 
 use super::{effect_sentences, name};
 use crate::layout::broker_zones;
@@ -13,6 +12,8 @@ use crate::query::Query;
 use crate::what_if::{Advice, Incident, Problem, Report, cluster};
 
 const ELR: &str = "eligible.leader.replicas";
+const MIN_ISR: &str = "min.insync.replicas";
+const UNCLEAN: &str = "unclean.leader.election.enable";
 
 /// A piece of advice in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,12 +29,7 @@ pub struct AdviceText {
 impl AdviceText {
     /// All of it in one paragraph.
     pub fn paragraph(self, text: &Text) -> String {
-        text.sentences(
-            [self.goal]
-                .into_iter()
-                .chain(self.steps)
-                .chain([self.costs]),
-        )
+        text.sentences([vec![self.goal], self.steps, vec![self.costs]].concat())
     }
 }
 
@@ -64,11 +60,8 @@ pub fn no_fix(text: &Text, report: &Report) -> Option<String> {
     let failure = ladder
         .first_loss()
         .filter(|_| ladder.done && ladder.fix.is_none() && !ladder.fix_unfinished)?;
-    Some(say!(
-        text,
-        LadderNoFix,
-        failure = name(text, failure.into())
-    ))
+    let failure = name(text, failure.into());
+    Some(say!(text, LadderNoFix, failure))
 }
 
 fn steps(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
@@ -94,13 +87,13 @@ fn steps(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<St
         });
     }
     if new.replicas != old.replicas {
-        let (brokers, n) = (ids(text, &new.replicas), new.replicas.len());
-        steps.push(say!(text, WhatIfStepReassign, list = brokers, n));
+        let n = new.replicas.len();
+        steps.push(say!(text, WhatIfStepReassign, list = new.replicas, n));
     }
     if change.has(VOTERS) {
         steps.push(voters(text, after));
     }
-    for name in ["min.insync.replicas", "unclean.leader.election.enable"] {
+    for name in [MIN_ISR, UNCLEAN] {
         if change.has(name) {
             steps.push(say!(text, WhatIfStepTopic, setting = setting(name)));
         }
@@ -113,7 +106,7 @@ fn steps(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<St
         steps.push(say!(
             text,
             WhatIfStepClusterMinIsr,
-            setting = setting("min.insync.replicas")
+            setting = setting(MIN_ISR)
         ));
         steps.push(say!(text, WhatIfStepElr, feature = setting(ELR)));
     }
@@ -129,7 +122,7 @@ fn voters(text: &Text, cluster: &Script) -> String {
         }
     }
     let places = match zones.is_empty() {
-        true => say!(text, WhatIfOnBrokers, list = ids(text, &brokers)),
+        true => say!(text, WhatIfOnBrokers, list = brokers),
         false => say!(text, WhatIfInZones, list = list(text, zones)),
     };
     match cluster.settings().rules.controller {
@@ -138,37 +131,21 @@ fn voters(text: &Text, cluster: &Script) -> String {
     }
 }
 
-fn ids(text: &Text, brokers: &[BrokerId]) -> String {
-    list(text, brokers.iter().map(ToString::to_string).collect())
-}
-
 /// The costs that no row of the table shows.
 fn standing_costs(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
     let (old, new) = (before.settings(), after.settings());
+    let (factor, old_factor) = (new.replicas.len(), old.replicas.len());
+    let lowers_min_isr = new.min_insync_replicas < old.min_insync_replicas;
+    let adds_zone = broker_zones(after).len() > broker_zones(before).len();
     let costs = [
-        (change.has("acks"), say!(text, WhatIfCostAcks)),
-        (
-            change.has("unclean.leader.election.enable"),
-            say!(text, WhatIfCostUnclean),
-        ),
-        (change.has(ELR), say!(text, WhatIfCostElr)),
-        (
-            new.replicas.len() > old.replicas.len(),
-            say!(text, WhatIfCostReplica),
-        ),
-        (
-            new.replicas.len() < old.replicas.len(),
-            say!(text, WhatIfCostFewerReplicas),
-        ),
-        (
-            new.min_insync_replicas < old.min_insync_replicas,
-            say!(text, WhatIfCostFewerCopies),
-        ),
-        (
-            broker_zones(after).len() > broker_zones(before).len(),
-            say!(text, WhatIfCostZone),
-        ),
+        (change.has("acks"), Key::WhatIfCostAcks),
+        (change.has(UNCLEAN), Key::WhatIfCostUnclean),
+        (change.has(ELR), Key::WhatIfCostElr),
+        (factor > old_factor, Key::WhatIfCostReplica),
+        (factor < old_factor, Key::WhatIfCostFewerReplicas),
+        (lowers_min_isr, Key::WhatIfCostFewerCopies),
+        (adds_zone, Key::WhatIfCostZone),
     ];
     let applicable = costs.into_iter().filter(|(applies, _)| *applies);
-    applicable.map(|(_, cost)| cost).collect()
+    applicable.map(|(_, key)| text.fill(key, &[])).collect()
 }

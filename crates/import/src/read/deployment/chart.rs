@@ -1,12 +1,13 @@
 //! The values of Bitnami's and Confluent's charts.
 
-use super::{BROKER, Deployment, Roles};
+use super::{BROKER, Deployment};
 use crate::keys::DECIDED_BY_CONTROLLER;
 use crate::problem::Problem;
-use crate::read::identify::is_set;
+use crate::read::identify::{chart_groups, is_set};
 use crate::read::image::Image;
 use crate::read::release;
 use crate::read::tree::Node;
+use crate::reading::NodeRoles;
 use crate::software::{BITNAMI_CHART_23, BITNAMI_CHART_24, BITNAMI_CHART_32, CP_HELM};
 
 /// Values that name a file of settings outside the chart.
@@ -27,7 +28,7 @@ impl Deployment<'_> {
         } else {
             self.add_pool(self.single(node), "", count, BROKER);
         }
-        for group in groups(node) {
+        for group in chart_groups(node) {
             let enabled = group.get("persistence/enabled");
             self.ephemeral(enabled.filter(|enabled| enabled.scalar() == Some("false")));
         }
@@ -42,7 +43,8 @@ impl Deployment<'_> {
             .iter()
             .filter(|_| self.context.is(&BITNAMI_CHART_23));
         let file = OTHER_FILES.iter().chain(variables).find_map(|key| {
-            groups(node).find_map(|group| group.get(key).filter(|n| n.scalar().is_some_and(is_set)))
+            chart_groups(node)
+                .find_map(|group| group.get(key).filter(|n| n.scalar().is_some_and(is_set)))
         });
         match file {
             Some(file) => self.unseen_file(file),
@@ -65,7 +67,7 @@ impl Deployment<'_> {
 
     /// Since version 24, Bitnami's chart has three controllers that are brokers too, and no other brokers.
     fn node_groups(&mut self, node: &Node) {
-        let roles = Roles {
+        let roles = NodeRoles {
             is_broker: node.text("controller/controllerOnly") != Some("true"),
             is_controller: true,
         };
@@ -96,18 +98,10 @@ impl Deployment<'_> {
             };
             if omits && !is_shared && self.identified.is_some() {
                 if controller_omits {
-                    let problem = Problem::ControllerOmits(name.to_owned());
-                    self.reading.warn((self.locate)(node), problem);
+                    self.warn(node, Problem::ControllerOmits(name.to_owned()));
                 }
                 self.reading.add_default((self.locate)(node), name, "1");
             }
         }
     }
-}
-
-/// The chart's values for all nodes, and for each group of nodes.
-fn groups(node: &Node) -> impl Iterator<Item = &Node> {
-    [Some(node), node.get("controller"), node.get("broker")]
-        .into_iter()
-        .flatten()
 }
