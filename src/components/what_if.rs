@@ -4,7 +4,7 @@ mod advice;
 mod row;
 
 use highwater_checker::what_if::text::{self as words, RowText};
-use highwater_checker::what_if::{self, Incident, Report};
+use highwater_checker::what_if::{self, Incident, WhatIfReport};
 use highwater_checker::{Query, text as ladder_words};
 use highwater_i18n::{Text, say};
 use highwater_jobs::{Request, Update};
@@ -27,13 +27,13 @@ pub fn WhatIfTable(
 ) -> impl IntoView {
     let text = use_text();
     let cluster = Memo::new(move |_| what_if::cluster(&settings.read()).unwrap_or_default());
-    let report = RwSignal::new(Report::default());
+    let report = RwSignal::new(WhatIfReport::default());
     let worded = RwSignal::new(Vec::<RowText>::new());
-    let last_finished = StoredValue::new(None::<(Query, Report)>);
+    let last_finished = StoredValue::new(None::<(Query, WhatIfReport)>);
     let change = RwSignal::new(None::<String>);
     let job = use_job(
         move || {
-            report.set(Report::default());
+            report.set(WhatIfReport::default());
             worded.set(Vec::new());
             change.set(None);
             Some(Request::WhatIf(settings.get()))
@@ -123,7 +123,11 @@ pub fn WhatIfTable(
 }
 
 /// Says which settings differ between two finished tables, and what they changed.
-fn describe_change(text: &Text, old: &(Query, Report), new: &(Query, Report)) -> Option<String> {
+fn describe_change(
+    text: &Text,
+    old: &(Query, WhatIfReport),
+    new: &(Query, WhatIfReport),
+) -> Option<String> {
     let [before, after] = [&old.0, &new.0].map(|query| what_if::cluster(query).ok());
     let either = old.0.with(&new.0);
     let names = either.pairs().map(|(name, _)| name);

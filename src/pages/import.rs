@@ -12,7 +12,7 @@ mod settings;
 use std::sync::Arc;
 
 use highwater_i18n::say;
-use highwater_import::{Report, text as words};
+use highwater_import::{ImportReport, text as words};
 use highwater_jobs::{Request, Update};
 use leptos::prelude::*;
 use leptos::{ev, html};
@@ -33,10 +33,10 @@ use settings::SettingsPanel;
 pub fn ImportPage() -> impl IntoView {
     let text = use_text();
     let draft = Draft::new(text);
-    let report = RwSignal::new(None::<Arc<Report>>);
+    let report = RwSignal::new(None::<Arc<ImportReport>>);
     let answer = NodeRef::<html::Div>::new();
     Effect::new(move || {
-        // Load the worker while the user is still copying.
+        // The worker starts early, so that it has loaded by the time the user pastes.
         worker::start();
         match import_handover::take() {
             Some(content) => draft.add(say!(text, ImportPasted), &content),
@@ -89,7 +89,7 @@ pub fn ImportPage() -> impl IntoView {
         Some(view! { <AnswerLabel answer label /> })
     };
     let on_answer = Callback::new(move |edit| {
-        // The button is about to disappear.
+        // The answered question's buttons are about to disappear, so the focus moves to the answer.
         if let Some(answer) = answer.get() {
             let _ = answer.focus();
         }
@@ -122,7 +122,7 @@ pub fn ImportPage() -> impl IntoView {
     }
 }
 
-/// On a phone the answer is below the input.
+/// Scrolls the answer into view, because on a phone it is below the input.
 fn reveal(answer: NodeRef<html::Div>) {
     if let Some(answer) = answer.get_untracked() {
         let options = web_sys::ScrollIntoViewOptions::new();

@@ -39,11 +39,12 @@ pub fn run(program: &Path, arguments: &[OsString]) -> Result<()> {
     let Some((input, output)) = files(arguments) else {
         return bind();
     };
-    // Cargo relinks a module even if an edit does not affect it, so the content decides.
+    // Cargo relinks a module even if an edit does not affect it, so contents are compared instead of times.
     let module = fs::read(input).with_context(|| format!("cannot read {}", input.display()))?;
     let last_input = output.with_extension("input");
     let modified = |path: &Path| fs::metadata(path).and_then(|file| file.modified()).ok();
-    // A plain `trunk build` writes the same output, and leaves it newer than the saved input.
+    // A plain `trunk build` overwrites the output without updating the saved input, so a newer output cannot be
+    // trusted.
     let is_ours = modified(&output).is_some_and(|time| Some(time) <= modified(&last_input));
     if !(is_ours && fs::read(&last_input)? == module) {
         bind()?;

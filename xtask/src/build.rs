@@ -31,7 +31,8 @@ pub fn keep_erased_components(sh: &Shell) {
 
 /// Builds the site into `dist/`.
 ///
-/// Trunk would compile everything itself, but one binary after another. Each ends with a long stretch on one core, so
+/// Builds the release site. Trunk would compile one binary after another, and each ends with a long stretch on one
+/// core, so
 /// they are compiled side by side first.
 pub fn release(sh: &Shell) -> Result<()> {
     tools::wasm_target(sh)?;
@@ -55,7 +56,7 @@ pub fn release(sh: &Shell) -> Result<()> {
     Ok(())
 }
 
-/// Two Cargo processes would draw their progress bars over each other.
+/// Returns a shell in which Cargo shows no progress bar, because two processes would draw theirs over each other.
 fn without_progress_bar(sh: &Shell) -> Shell {
     let sh = sh.clone();
     sh.set_var("CARGO_TERM_PROGRESS_WHEN", "never");

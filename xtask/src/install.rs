@@ -55,7 +55,8 @@ impl Tool<'_> {
         ];
         for (manager, download) in downloads {
             let Some(download) = download else { continue };
-            // A failed download is no error, so its output is dropped. Only a program that runs counts as success.
+            // A failed download falls back to the next installer, so its output is dropped. Only a program that runs
+            // counts as success.
             let _ = download.output();
             if let Some(found) = installed() {
                 println!("Installed {package} {version} with {manager}");

@@ -6,7 +6,7 @@ use xshell::{Shell, cmd};
 use crate::report::Counts;
 use crate::{paths, tools};
 
-/// The last release. The API stays compatible with it.
+/// The commit of the last release, with which the core's API must stay compatible.
 const RELEASE: &str = "bd2b9009";
 
 /// Fails if a program written against the last release could stop compiling.

@@ -34,7 +34,7 @@ impl Phases {
         Ok(value)
     }
 
-    /// The total time and that of each phase, which Cargo's output has scrolled away by now.
+    /// Lists the total time and each phase's time again, because Cargo's output has scrolled the earlier lines away.
     pub fn summary(&self) -> String {
         let mut finished = self.finished.lock().unwrap_or_else(PoisonError::into_inner);
         finished.sort();

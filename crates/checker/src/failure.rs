@@ -1,4 +1,4 @@
-//! The rungs of the failure ladder.
+//! The combinations of faults that the ladder checks settings against. Each is one rung.
 
 use highwater_core::check::{Budget, Fault};
 use serde::{Deserialize, Serialize};

@@ -18,16 +18,16 @@ pub const BOUNDS: Bounds = Bounds {
     epochs: 6,
 };
 
-/// The results so far.
+/// The ladder's results so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LadderReport {
     /// The rungs, in the order of [`Failure::ALL`].
     pub rungs: [SearchReport; Failure::ALL.len()],
     /// The smallest change that makes the first losing rung safe.
     pub fix: Option<Query>,
-    /// Whether a change could not be checked completely, so that it may help although it is not suggested.
+    /// Whether the search for some change was cut short, so that it may help although it is not suggested.
     pub fix_unfinished: bool,
-    /// Whether acks=0, so that the rungs are about sent records.
+    /// Whether the producer uses acks=0. The rungs then ask about sent records instead of acknowledged ones.
     pub unacknowledged: bool,
     /// Whether the KRaft controller stood in for ZooKeeper, which the search does not model.
     pub approximate: bool,
@@ -56,16 +56,16 @@ pub struct Ladder {
     report: LadderReport,
     /// The changes that are left to try, each with the settings that it gives.
     candidates: std::vec::IntoIter<(Query, Settings)>,
-    /// See [`Ladder::or_with`].
+    /// The changes that give the most durable plausible settings. See [`Ladder::or_with`].
     alternative: Query,
-    /// A loss that is not reported until it has been searched for with the alternative too.
+    /// A loss that is held back until a search with `alternative` has found one too.
     unconfirmed: Option<SearchReport>,
     current: Option<(Task, Search)>,
 }
 
 /// One search of the ladder.
 struct Task {
-    goal: Goal,
+    purpose: Purpose,
     failure: Failure,
     settings: Settings,
 }
@@ -73,10 +73,11 @@ struct Task {
 impl Task {
     /// The length of the longest counterexample worth searching for, if there is a limit.
     ///
-    /// A loss by one fault that does not depend on the unknown settings is about as short with their other values.
-    /// Searching on would rarely change the result, which is "unknown" even if those values turn out safe.
+    /// If one fault loses a record whatever the unknown settings are, the counterexample is about as short with their
+    /// other values. A longer search would rarely matter, because the result is "unknown" even if those values are
+    /// safe.
     fn max_events(&self) -> Option<u32> {
-        let Goal::Confirm(loss) = &self.goal else {
+        let Purpose::Confirm(loss) = &self.purpose else {
             return None;
         };
         let is_one_fault = !matches!(
@@ -91,7 +92,7 @@ impl Task {
 }
 
 #[derive(PartialEq)]
-enum Goal {
+enum Purpose {
     Rung,
     Confirm(SearchReport),
     Fix(Query),
@@ -102,7 +103,7 @@ impl Ladder {
     pub fn new(settings: Settings, max_states: u64) -> Ladder {
         let unacknowledged = settings.acks == Acks::None;
         let candidates = (fix::candidates(&settings).into_iter())
-            .filter_map(|change| changed(&settings, &change).map(|new| (change, new)));
+            .filter_map(|change| with_change(&settings, &change).map(|new| (change, new)));
         Ladder {
             report: LadderReport {
                 unacknowledged,
@@ -129,7 +130,7 @@ impl Ladder {
         }
     }
 
-    /// Replaces the changes to try. Each has the settings that it gives.
+    /// Replaces the changes to try as fixes. Each comes with the settings that result from it.
     pub(crate) fn with_candidates(self, candidates: Vec<(Query, Settings)>) -> Ladder {
         Ladder {
             candidates: candidates.into_iter(),
@@ -149,8 +150,8 @@ impl Ladder {
                     search()
                 })
                 .clone();
-            // The replay needs this ladder's broker ids.
-            if !is_own && task.goal == Goal::Rung && result.is_violated() {
+            // A shared counterexample has another ladder's broker ids, so it is searched for again.
+            if !is_own && task.purpose == Purpose::Rung && result.is_violated() {
                 result = search();
             }
             self.record(task, result);
@@ -165,11 +166,11 @@ impl Ladder {
         let open = Failure::ALL
             .into_iter()
             .find(|failure| self.report.rung(*failure).outcome.is_none());
-        let (goal, failure, settings) = match (open, self.unconfirmed.take()) {
-            (Some(failure), None) => (Goal::Rung, failure, self.settings.clone()),
+        let (purpose, failure, settings) = match (open, self.unconfirmed.take()) {
+            (Some(failure), None) => (Purpose::Rung, failure, self.settings.clone()),
             (Some(failure), Some(loss)) => {
-                let most_durable = changed(&self.settings, &self.alternative)?;
-                (Goal::Confirm(loss), failure, most_durable)
+                let most_durable = with_change(&self.settings, &self.alternative)?;
+                (Purpose::Confirm(loss), failure, most_durable)
             }
             (None, _) => {
                 let failure = self
@@ -177,11 +178,11 @@ impl Ladder {
                     .first_loss()
                     .filter(|_| self.report.fix.is_none())?;
                 let (change, settings) = self.candidates.next()?;
-                (Goal::Fix(change), failure, settings)
+                (Purpose::Fix(change), failure, settings)
             }
         };
         Some(Task {
-            goal,
+            purpose,
             failure,
             settings,
         })
@@ -190,17 +191,17 @@ impl Ladder {
     fn record(&mut self, task: Task, result: SearchReport) {
         let rung = &mut self.report.rungs[task.failure as usize];
         let unknown = Vec::from_iter(self.alternative.pairs().map(|(name, _)| name.to_owned()));
-        match task.goal {
-            Goal::Rung if result.is_violated() && !unknown.is_empty() => {
+        match task.purpose {
+            Purpose::Rung if result.is_violated() && !unknown.is_empty() => {
                 self.unconfirmed = Some(result)
             }
-            Goal::Rung => *rung = result,
-            Goal::Confirm(loss) if result.is_violated() => *rung = loss,
-            Goal::Confirm(_) => rung.outcome = Some(Outcome::DependsOn(unknown)),
-            Goal::Fix(change) if result.outcome == Some(Outcome::Safe) => {
+            Purpose::Rung => *rung = result,
+            Purpose::Confirm(loss) if result.is_violated() => *rung = loss,
+            Purpose::Confirm(_) => rung.outcome = Some(Outcome::DependsOn(unknown)),
+            Purpose::Fix(change) if result.outcome == Some(Outcome::Safe) => {
                 self.report.fix = Some(change)
             }
-            Goal::Fix(_) => {
+            Purpose::Fix(_) => {
                 self.report.fix_unfinished |= matches!(result.outcome, Some(Outcome::Unknown(_)))
             }
         }
@@ -227,7 +228,7 @@ impl Ladder {
             ..Question::of(settings)
         };
         let search = Search::new(question, if is_large { self.max_states } else { u64::MAX });
-        if task.goal == Goal::Rung {
+        if task.purpose == Purpose::Rung {
             search
         } else {
             search.without_script().up_to(task.max_events())
@@ -235,7 +236,7 @@ impl Ladder {
     }
 }
 
-fn changed(settings: &Settings, change: &Query) -> Option<Settings> {
+fn with_change(settings: &Settings, change: &Query) -> Option<Settings> {
     let mut settings = settings.clone();
     names::set_all(&mut settings, &Vec::from_iter(change.pairs())).ok()?;
     Some(settings)
@@ -261,7 +262,7 @@ impl Iterator for Ladder {
         if progress.outcome.is_some() {
             self.record(task, progress);
         } else {
-            if !matches!(task.goal, Goal::Fix(_)) {
+            if !matches!(task.purpose, Purpose::Fix(_)) {
                 self.report.rungs[task.failure as usize] = progress;
             }
             self.current = Some((task, search));

@@ -41,7 +41,7 @@ pub(crate) fn broker_zones(cluster: &Script) -> Vec<&str> {
     zones
 }
 
-/// The brokers' zones. If there are fewer than three, the voters' zones and then new ones make up the number.
+/// Returns the brokers' zones, padded to three with the voters' zones and then with new ones.
 fn three_zones(cluster: &Script) -> Vec<&str> {
     let mut zones = cluster.placement().zones();
     let mut unused = Vec::from_iter(ZONES.into_iter().filter(|zone| !zones.contains(zone)));
@@ -60,7 +60,8 @@ pub(crate) fn without_rack(cluster: &Script) -> Vec<BrokerId> {
     Vec::from_iter(settings.brokers.iter().copied().filter(lacks_rack))
 }
 
-/// The racks to offer, each with a label such as "2 + 1". The cluster's own replace the usual ones with that label.
+/// The values of `broker.rack` that the form offers, each with a label such as "2 + 1". The cluster's current value
+/// replaces the usual one that has the same label.
 pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
     let choice = |placed: &Script| {
         let mut counts = replicas_per_zone(placed);
@@ -92,7 +93,7 @@ fn replicas_per_zone(cluster: &Script) -> Vec<usize> {
     counts.filter(|count| *count > 0).collect()
 }
 
-/// Voters on three brokers, in different zones where possible.
+/// A value for `voters` that puts them on three brokers, in different zones where possible.
 pub fn voters_on_brokers(cluster: &Script) -> String {
     let placement = cluster.placement();
     let is_first_in_zone = |broker: BrokerId| {
@@ -105,7 +106,7 @@ pub fn voters_on_brokers(cluster: &Script) -> String {
     list(&brokers)
 }
 
-/// Three separate controllers, spread over `sites` zones. The brokers' zones are used first.
+/// A value for `voters` with three dedicated controllers, spread over `sites` zones. The brokers' zones are used first.
 pub fn separate_voters(cluster: &Script, sites: usize) -> String {
     let zones = three_zones(cluster);
     Vec::from_iter((0..3).map(|place| format!("zone:{}", zones[place * sites / 3]))).join(",")

@@ -20,9 +20,9 @@ const SEARCH_PARAMETERS: [(&str, &str); 4] = [
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{name}: {error}")]
 pub struct InvalidParameter {
-    /// The parameter.
+    /// The parameter's name.
     pub name: String,
-    /// What was found and what was expected.
+    /// The value that was found, and the values that were expected.
     pub error: SettingError,
 }
 
@@ -48,7 +48,7 @@ impl Query {
             .map(|(name, value)| (name.as_str(), value.as_str()))
     }
 
-    /// Only the settings.
+    /// The parameters that are settings, without those of a custom search.
     pub fn setting_pairs(&self) -> impl Iterator<Item = (&str, &str)> {
         self.pairs()
             .filter(|(name, _)| SEARCH_PARAMETERS.iter().all(|(other, _)| other != name))
@@ -130,7 +130,7 @@ impl Query {
         error.map_or(Ok(cluster), Err)
     }
 
-    /// The custom search.
+    /// The question that a custom search asks.
     pub fn question(&self) -> Result<Question, InvalidParameter> {
         let name = self.raw("property");
         let known = || Expected::Words(Property::ALL.map(Property::name).into());
@@ -147,7 +147,7 @@ impl Query {
         })
     }
 
-    /// The valid settings, and the first invalid one.
+    /// Returns a cluster with every valid setting, and the error of the first invalid one.
     pub(crate) fn resolve(&self) -> (Script, Option<InvalidParameter>) {
         let (cluster, error) = self.valid_settings();
         match error.as_ref().and_then(|_| self.with_implied_brokers()) {
@@ -156,7 +156,8 @@ impl Query {
         }
     }
 
-    /// Adds the brokers that only vote or have a rack, as in `rf=2 voters=1,2,3`. A gap in the ids is likelier a mistake.
+    /// Adds the brokers that only vote or have a rack, as in `rf=2 voters=1,2,3`. Returns `None` if that leaves a gap
+    /// in the ids, which is more likely a mistake.
     fn with_implied_brokers(&self) -> Option<Script> {
         let with_count = |count| {
             let brokers = Vec::from_iter((1..).map(BrokerId).take(count));

@@ -37,7 +37,7 @@ enum Restarts {
 
 fn story(replay: &Scenario, settings: &Settings, restarts: Restarts) -> Scenario {
     let mut postponed = Vec::new();
-    let mut story = Story {
+    let mut story = RetoldScript {
         scenario: Scenario {
             settings: Settings {
                 replicas: replay.settings.replicas.clone(),
@@ -45,7 +45,7 @@ fn story(replay: &Scenario, settings: &Settings, restarts: Restarts) -> Scenario
             },
             ..Scenario::default()
         },
-        ..Story::default()
+        ..RetoldScript::default()
     };
     let run = sim::run(replay);
     for (index, step) in replay.steps.iter().enumerate() {
@@ -57,7 +57,7 @@ fn story(replay: &Scenario, settings: &Settings, restarts: Restarts) -> Scenario
         match step.action.clone() {
             Action::Produce(call) => {
                 let leader = call.to.or(partition.leader);
-                let mut behind = lagging(replay, index);
+                let mut behind = idle_replicas(replay, index);
                 behind.retain(|broker| Some(*broker) != leader);
                 story.send(&behind);
             }
@@ -81,7 +81,7 @@ fn story(replay: &Scenario, settings: &Settings, restarts: Restarts) -> Scenario
                     continue;
                 }
                 story.down.remove(broker);
-                if lagging(replay, index).contains(&broker) {
+                if idle_replicas(replay, index).contains(&broker) {
                     story.pause(&[broker]);
                 }
                 story.then(start);
@@ -94,7 +94,7 @@ fn story(replay: &Scenario, settings: &Settings, restarts: Restarts) -> Scenario
 }
 
 /// The replicas that do not fetch between the step at `index` and the next fault.
-fn lagging(replay: &Scenario, index: usize) -> Vec<BrokerId> {
+fn idle_replicas(replay: &Scenario, index: usize) -> Vec<BrokerId> {
     let mut idle = replay.settings.replicas.clone();
     for step in &replay.steps[index..] {
         match step.action {
@@ -107,15 +107,15 @@ fn lagging(replay: &Scenario, index: usize) -> Vec<BrokerId> {
 }
 
 #[derive(Default)]
-struct Story {
+struct RetoldScript {
     scenario: Scenario,
     paused: BrokerSet,
     down: BrokerSet,
-    /// Whether the paused followers lack a record, without which they would stay in the ISR.
+    /// Whether a record was sent after the followers were paused. Until then they are caught up, and stay in the ISR.
     is_behind: bool,
 }
 
-impl Story {
+impl RetoldScript {
     fn add(&mut self, when: When, action: Action) {
         self.scenario.steps.push(Step { when, action });
     }
@@ -128,7 +128,7 @@ impl Story {
         let mut when = When::Settled;
         for &broker in brokers {
             if !self.down.contains(broker) && self.paused.insert(broker) {
-                // The first fetches must have reached the leader.
+                // The script's first pause waits until each follower's first fetch has reached the leader.
                 let start = self
                     .scenario
                     .steps
@@ -167,7 +167,7 @@ impl Story {
             Action::AwaitIsr(isr.minus(&self.paused)),
         );
         if !leaving.is_empty() {
-            // The send that waited for the shrink may have timed out.
+            // The send that waited for the shrink may have timed out, so another is needed for an ack.
             self.send(&[]);
         }
     }

@@ -25,9 +25,9 @@ pub enum Outcome {
     Unknown(u32),
     /// The settings never acknowledge a record, so a property about acknowledged records says nothing.
     NothingAcknowledged,
-    /// The question is outside the checker's limits, for this reason.
+    /// The checker cannot answer the question, for this reason.
     Unsupported(String),
-    /// A rung loses a record with some plausible values of these settings, but was not shown to with all.
+    /// These settings are unknown, and a record was lost with some of their plausible values but not with all.
     DependsOn(Vec<String>),
 }
 
@@ -36,9 +36,9 @@ pub enum Outcome {
 pub enum LossCondition {
     /// Running followers fell behind and left the ISR.
     LeftIsr {
-        /// How many left.
+        /// The number of followers that left the ISR.
         count: usize,
-        /// How many the partition has.
+        /// The number of followers that the partition has.
         followers: usize,
     },
     /// The leader acknowledged the record before the followers had fetched it.
@@ -75,9 +75,9 @@ pub struct SearchReport {
     pub queued: u64,
     /// Memory in use.
     pub bytes: u64,
-    /// Set in the last report.
+    /// The result. Only the last report has one.
     pub outcome: Option<Outcome>,
-    /// What else the shortest violation needs, if anything.
+    /// The state of the followers that the shortest violation needs besides its faults, if any.
     pub condition: Option<LossCondition>,
 }
 
@@ -88,9 +88,9 @@ impl SearchReport {
 }
 
 /// A search that yields a report after each slice.
-pub struct Search(State);
+pub struct Search(SearchState);
 
-enum State {
+enum SearchState {
     Running {
         checker: Box<Checker>,
         property: Property,
@@ -113,7 +113,7 @@ impl Search {
             return Search::decided(Outcome::NothingAcknowledged);
         }
         match Checker::new(question) {
-            Ok(checker) => Search(State::Running {
+            Ok(checker) => Search(SearchState::Running {
                 checker: Box::new(checker),
                 property,
                 max_states,
@@ -126,22 +126,22 @@ impl Search {
 
     /// Skips the replay script, which often takes longer than finding the violation.
     pub(crate) fn without_script(mut self) -> Search {
-        if let State::Running { with_script, .. } = &mut self.0 {
+        if let SearchState::Running { with_script, .. } = &mut self.0 {
             *with_script = false;
         }
         self
     }
 
-    /// Gives up once there is no counterexample of this many events.
+    /// Makes the search give up once it has ruled out every counterexample of up to `events` events.
     pub(crate) fn up_to(mut self, events: Option<u32>) -> Search {
-        if let State::Running { max_depth, .. } = &mut self.0 {
+        if let SearchState::Running { max_depth, .. } = &mut self.0 {
             *max_depth = events;
         }
         self
     }
 
     pub(crate) fn decided(outcome: Outcome) -> Search {
-        Search(State::Decided(outcome))
+        Search(SearchState::Decided(outcome))
     }
 }
 
@@ -150,19 +150,19 @@ impl Iterator for Search {
 
     fn next(&mut self) -> Option<SearchReport> {
         let report = match &mut self.0 {
-            State::Finished => return None,
-            State::Decided(outcome) => SearchReport {
+            SearchState::Finished => return None,
+            SearchState::Decided(outcome) => SearchReport {
                 outcome: Some(outcome.clone()),
                 ..SearchReport::default()
             },
-            State::Running {
+            SearchState::Running {
                 checker,
                 property,
                 max_states,
                 with_script,
                 max_depth,
             } => {
-                // A shallow search is smaller than a usual slice.
+                // A depth-limited search takes smaller slices, because a usual one would run far past its limit.
                 let progress = checker.advance(max_depth.map_or(SLICE, |_| SLICE / 20));
                 let is_deep_enough = max_depth.is_some_and(|depth| progress.depth >= depth);
                 let has_ended = progress.done || is_deep_enough || progress.states >= *max_states;
@@ -181,7 +181,7 @@ impl Iterator for Search {
             }
         };
         if report.outcome.is_some() {
-            self.0 = State::Finished;
+            self.0 = SearchState::Finished;
         }
         Some(report)
     }

@@ -9,14 +9,14 @@ use highwater_core::kafka::settings::Settings;
 use crate::failure::Failure;
 use crate::search::SearchReport;
 
-/// The rung, the limit on events, and the settings.
-type Key = (Failure, Option<u32>, Settings);
-/// Empty while a thread is searching.
+/// Identifies a search by its rung, its limit on events and its settings.
+type SearchKey = (Failure, Option<u32>, Settings);
+/// The result of one search. It is empty while a thread is still searching.
 type Slot = Arc<OnceLock<SearchReport>>;
 
 /// The results of finished searches, for ladders that have the same limit on states.
 #[derive(Default)]
-pub struct SharedSearches(Mutex<BTreeMap<Key, Slot>>);
+pub struct SharedSearches(Mutex<BTreeMap<SearchKey, Slot>>);
 
 impl SharedSearches {
     /// Returns the slot that equivalent settings share. Broker ids and settings without effect make no difference.

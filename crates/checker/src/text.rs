@@ -33,7 +33,7 @@ pub fn outcome(text: &Text, outcome: Option<&Outcome>) -> String {
     }
 }
 
-/// Words what else the shortest loss of a rung needs, such as "if both followers have already left the ISR".
+/// Words the condition of a rung's shortest loss, such as "if both followers have already left the ISR".
 pub fn loss_condition(text: &Text, report: &LadderReport, failure: Failure) -> Option<String> {
     let rung = report.rung(failure);
     Some(match rung.condition.filter(|_| rung.is_violated())? {
@@ -46,7 +46,7 @@ pub fn loss_condition(text: &Text, report: &LadderReport, failure: Failure) -> O
     })
 }
 
-/// The answer, and what else the first loss needs.
+/// Says which failure first loses a record, and under what condition.
 pub fn headline(text: &Text, report: &LadderReport) -> String {
     let all = |outcome: Outcome| {
         report
@@ -91,7 +91,7 @@ pub fn advice(text: &Text, report: &LadderReport) -> Option<String> {
     })
 }
 
-/// The limits of the answer.
+/// States the limits of the ladder's answer, such as its bounds.
 pub fn caveats(text: &Text, report: &LadderReport) -> String {
     if report.unacknowledged {
         return say!(text, LadderSentRecords);
@@ -100,7 +100,7 @@ pub fn caveats(text: &Text, report: &LadderReport) -> String {
     text.sentences([bounds(text)].into_iter().chain(zookeeper))
 }
 
-/// The bounds of every rung.
+/// States how many records and epochs each search covers.
 pub fn bounds(text: &Text) -> String {
     let (records, epochs) = (u32::from(BOUNDS.records), u32::from(BOUNDS.epochs));
     say!(text, LadderBounds, records, epochs)

@@ -15,9 +15,9 @@ use highwater_core::scenario::Script;
 use highwater_summary::Part;
 use serde::{Deserialize, Serialize};
 
-pub use advice::{Advice, Problem};
+pub use advice::{Advice, AdviceGoal};
 pub use defaults::cluster;
-pub use effect::{Effect, effects};
+pub use effect::{RowChange, effects};
 pub use incident::Incident;
 pub use lagging::Lagging;
 pub use simulated::Simulated;
@@ -27,32 +27,32 @@ use crate::query::{InvalidParameter, Query};
 use crate::retell::retell;
 use crate::search::Outcome;
 
-/// One failure. It holds scripts and not their results, because it crosses from the worker to the page.
+/// The table's row for one failure. It holds scripts rather than their runs, because the worker sends it to the page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Row {
-    /// The failure.
+pub struct WhatIfRow {
+    /// The failure that the row is about.
     pub incident: Incident,
-    /// The untitled script of its worst run.
+    /// The script of the failure's worst run, without a title.
     pub script: String,
-    /// The run that is worst for writes, if that is another one.
+    /// The script of the run that is worst for writes, if that is not `script`.
     pub worst_writes: Option<String>,
-    /// The run that is worst for reads, if that is another one.
+    /// The script of the run that is worst for reads, if that is not `script`.
     pub worst_reads: Option<String>,
     /// For the loss of a zone, the worst run in which the zone goes silent instead of crashing.
     pub silent: Option<String>,
-    /// For a failure of a zone, what changes if the other zones' followers had left the ISR.
+    /// For a failure of a zone, the outcome if the followers in the other zones had left the ISR.
     pub lagging: Option<Lagging>,
 }
 
-impl Row {
+impl WhatIfRow {
     /// Runs the variants of a failure. Returns `None` if it cannot happen in this cluster.
-    pub fn new(incident: Incident, cluster: &Script) -> Option<Row> {
+    pub fn new(incident: Incident, cluster: &Script) -> Option<WhatIfRow> {
         let (script, [worst_writes, worst_reads]) =
             simulated::worst(scripts::variants(incident, cluster))?;
         let silent = (incident == Incident::Zone)
             .then(|| simulated::worst(scripts::silent_zones(cluster)))
             .flatten();
-        Some(Row {
+        Some(WhatIfRow {
             incident,
             script,
             worst_writes,
@@ -72,12 +72,12 @@ impl Row {
     }
 }
 
-/// The results so far.
+/// The part of the table that has been computed so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Report {
+pub struct WhatIfReport {
     /// The finished rows, in the order of [`Incident::ALL`].
-    pub rows: Vec<Row>,
-    /// The searches.
+    pub rows: Vec<WhatIfRow>,
+    /// The results of the searches for a lost record.
     pub ladder: LadderReport,
     /// The smallest changes that help: one against an outage or an exposed zone, and one against a loss.
     pub advice: Vec<Advice>,
@@ -85,13 +85,13 @@ pub struct Report {
     pub done: bool,
 }
 
-/// Yields a [`Report`] after each row, and then after each slice of the searches.
+/// Yields a [`WhatIfReport`] after each row, and then after each slice of the searches.
 pub struct WhatIf {
     query: Query,
     cluster: Script,
     incidents: std::vec::IntoIter<Incident>,
     ladder: Ladder,
-    report: Report,
+    report: WhatIfReport,
 }
 
 impl WhatIf {
@@ -101,8 +101,8 @@ impl WhatIf {
         let ladder = Ladder::new(cluster.settings().clone(), max_states);
         Ok(WhatIf {
             incidents: Incident::possible_in(&cluster).into_iter(),
-            ladder: ladder.with_candidates(advice::against_loss(&query, &cluster)),
-            report: Report::default(),
+            ladder: ladder.with_candidates(advice::loss_candidates(&query, &cluster)),
+            report: WhatIfReport::default(),
             cluster,
             query,
         })
@@ -127,14 +127,16 @@ impl WhatIf {
 }
 
 impl Iterator for WhatIf {
-    type Item = Report;
+    type Item = WhatIfReport;
 
-    fn next(&mut self) -> Option<Report> {
+    fn next(&mut self) -> Option<WhatIfReport> {
         if self.report.done {
             return None;
         }
         if let Some(incident) = self.incidents.next() {
-            self.report.rows.extend(Row::new(incident, &self.cluster));
+            self.report
+                .rows
+                .extend(WhatIfRow::new(incident, &self.cluster));
         } else if let Some(ladder) = self.ladder.next() {
             self.record(ladder);
         } else {

@@ -14,7 +14,7 @@ use highwater_core::scenario::print;
 use crate::error::{Error, Result};
 use crate::overrides::Overrides;
 use crate::terminal::{self, ProgressLine};
-use report::{Report, Violation};
+use report::{CheckReport, Violation};
 
 /// The number of states expanded between progress updates.
 const SLICE: u64 = 20_000;
@@ -58,7 +58,7 @@ impl Args {
         let question = self.question()?;
         let start = Instant::now();
         let checker = search(question, self.states)?;
-        let report = Report {
+        let report = CheckReport {
             seconds: start.elapsed().as_secs_f64(),
             violations: self.violations(&checker),
             checker,

@@ -10,16 +10,16 @@ mod writer;
 
 use highwater_core::scenario::normalize;
 use highwater_i18n::Text;
-use highwater_import::{Answer, Edit, ImportError, MAX_BYTES, Source, Target, text as words};
+use highwater_import::{Edit, ImportAnswer, ImportError, MAX_BYTES, Source, Target, text as words};
 
 use crate::error::{Error, Result};
 use crate::input::Input;
 use crate::link::Site;
 use crate::overrides::{Overrides, parse_pair};
 use crate::terminal;
-use results::Results;
+use results::ImportResults;
 use stop::StopTarget;
-use writer::Writer;
+use writer::ReportWriter;
 
 #[derive(clap::Args)]
 pub struct Args {
@@ -66,14 +66,14 @@ impl Args {
         let edits = self.edits()?;
         let report =
             highwater_import::import_ignoring(&self.sources()?, &edits, &self.ignore_topic)
-                .map_err(refusal)?;
+                .map_err(input_error)?;
         let stop = stop::simulate(&self.stop, &report)?;
-        let results = Results::new(report, stop, !self.no_ladders);
+        let results = ImportResults::new(report, stop, !self.no_ladders);
         if self.json {
             terminal::print_json(&json::document(&results))?;
         } else {
             let (text, site) = (Text::english(), self.links.then(|| self.site.address()));
-            let mut writer = Writer::new(&results.report, &text, site);
+            let mut writer = ReportWriter::new(&results.report, &text, site);
             let print = if self.all {
                 lists::print
             } else {
@@ -91,7 +91,7 @@ impl Args {
             return Ok(());
         };
         let message = summary::reason(&results.report, reason);
-        Err(if reason.answer() == Answer::Risk {
+        Err(if reason.answer() == ImportAnswer::Risk {
             Error::Risk(message)
         } else {
             Error::Unknown(message)
@@ -107,7 +107,7 @@ impl Args {
             };
             total += source.text.len();
             if total > MAX_BYTES {
-                return Err(refusal(ImportError::TooLarge));
+                return Err(input_error(ImportError::TooLarge));
             }
             Ok(source)
         };
@@ -135,6 +135,6 @@ impl Args {
     }
 }
 
-fn refusal(error: ImportError) -> Error {
+fn input_error(error: ImportError) -> Error {
     Error::Input(words::error(&Text::english(), &error))
 }

@@ -101,7 +101,7 @@ impl Args {
         )
     }
 
-    /// The scenes or the transcript with its full verdict, then the answer.
+    /// Formats the scenes or the transcript with its full verdict, followed by the answer.
     fn transcript(&self, script: &Script, run: &sim::Run) -> String {
         let text = Text::bundled(self.lang);
         let title = &run.scenario.title;

@@ -1,7 +1,9 @@
 //! `highwater what-if`: what each failure does to data, writes and reads.
 
-use highwater_checker::what_if::text::{self as words, Cell, RowText};
-use highwater_checker::what_if::{self, Advice, Lagging, Report, Row, Simulated, WhatIf};
+use highwater_checker::what_if::text::{self as words, CellText, RowText};
+use highwater_checker::what_if::{
+    self, Advice, Lagging, Simulated, WhatIf, WhatIfReport, WhatIfRow,
+};
 use highwater_checker::{InvalidParameter, Outcome, Query, text as ladder_words};
 use highwater_core::scenario::Script;
 use highwater_i18n::{Text, say};
@@ -24,12 +26,12 @@ pub struct Args {
     json: bool,
 }
 
-/// A finished table.
-struct Table {
+/// The What if table after its last search, with everything needed to print it.
+struct FinishedTable {
     text: Text,
     query: Query,
     cluster: Script,
-    report: Report,
+    report: WhatIfReport,
     rows: Vec<RowText>,
 }
 
@@ -38,7 +40,7 @@ impl Args {
         // A later `--set` replaces an earlier one, so that advice can be appended to the command.
         let query = Query::from_iter(self.overrides.pairs.iter().cloned());
         if query.is_custom() || query.cluster().is_err() {
-            // This reports every mistake, as the user spelled it.
+            // Applying the pairs to a script reports every invalid one in the user's own spelling.
             (self.overrides).apply_to_script(&mut Script::default(), &"what-if")?;
         }
         let invalid = |error: InvalidParameter| Error::Input(format!("--set {error}"));
@@ -54,7 +56,7 @@ impl Args {
         });
         let report = reports.last().unwrap_or_default();
         let rows = (report.rows.iter()).filter_map(|row| RowText::new(&text, &cluster, row));
-        let table = Table {
+        let table = FinishedTable {
             rows: rows.collect(),
             text,
             query,
@@ -69,7 +71,7 @@ impl Args {
     }
 }
 
-impl Table {
+impl FinishedTable {
     fn lines(&self) -> Vec<String> {
         let (text, ladder) = (&self.text, &self.report.ladder);
         let mut lines = vec![
@@ -145,7 +147,7 @@ impl Table {
         })
     }
 
-    fn failure_json(&self, row: &Row, words: &RowText) -> Value {
+    fn failure_json(&self, row: &WhatIfRow, words: &RowText) -> Value {
         let ladder = &self.report.ladder;
         let search = row.incident.deciding_search(ladder).map(|rung| {
             let (result, scenario) = match &ladder.rung(rung).outcome {
@@ -185,7 +187,7 @@ impl Table {
     }
 }
 
-fn with_note(cell: &Cell) -> String {
+fn with_note(cell: &CellText) -> String {
     match cell.note.as_str() {
         "" => cell.value.clone(),
         note => format!("{} ({note})", cell.value),

@@ -8,16 +8,16 @@ use crate::answer::Assessment;
 use crate::assessment;
 use crate::cluster::Cluster;
 use crate::config::{Config, TYPICAL_REPLICAS};
-use crate::finding::{Effect, PartitionHealth, Status, described};
+use crate::finding::{OutageEffect, PartitionHealth, Status, described};
 use crate::impacts::impacts;
 use crate::keys::{DEFAULT_REPLICATION_FACTOR, INTERNAL_TOPICS, MIN_ISR};
-use crate::limit::Limit;
+use crate::limit::InputLimit;
 use crate::location::Location;
 use crate::partition::Partition;
 use crate::problem::Problem;
 use crate::profile::Profile;
 use crate::reading::Reading;
-use crate::report::{Basis, BrokerReport, Report};
+use crate::report::{Basis, BrokerReport, ImportReport};
 use crate::scenario::Outage;
 use crate::setting::Edit;
 use crate::simulator::Simulator;
@@ -28,7 +28,7 @@ pub fn analyze(
     sources: Vec<String>,
     edits: &[Edit],
     ignore: &[String],
-) -> Result<Report, Limit> {
+) -> Result<ImportReport, InputLimit> {
     let mut config = Config::resolve(&mut reading, edits);
     let examples = examples(&reading, &config).into_iter();
     let examples = examples.map(|partition| (None, partition));
@@ -76,7 +76,7 @@ pub fn analyze(
         Basis::Cluster
     };
     let software = reading.software.iter();
-    let mut report = Report {
+    let mut report = ImportReport {
         basis,
         software: software
             .map(|(name, source)| ((*name).to_owned(), (*source).to_owned()))
@@ -100,10 +100,11 @@ pub fn analyze(
         findings,
     };
     report.assessment = assessment::one_failure(&report, loses_record, deciding);
-    Ok(Report { profiles, ..report })
+    Ok(ImportReport { profiles, ..report })
 }
 
-/// A healthy partition for each topic that has settings but no partitions, or one if there is no topic at all.
+/// Invents a healthy partition for each topic of which the input has only settings. If it names no topic at all,
+/// invents one for a new topic.
 fn examples(reading: &Reading, config: &Config) -> Vec<Partition> {
     let mut topics: BTreeSet<&str> = reading.topics.keys().map(|topic| &**topic).collect();
     let has_only_quorum = reading.quorum.is_described
@@ -129,7 +130,7 @@ fn group(
     partitions: impl Iterator<Item = (Option<Location>, Partition)>,
     config: &Config,
     reading: &Reading,
-) -> Result<(Vec<PartitionHealth>, Vec<Profile>), Limit> {
+) -> Result<(Vec<PartitionHealth>, Vec<Profile>), InputLimit> {
     let mut profiles: Vec<Profile> = Vec::new();
     let mut findings = Vec::with_capacity(partitions.size_hint().1.unwrap_or_default());
     let mut indexes = BTreeMap::new();
@@ -141,8 +142,8 @@ fn group(
                 profiles.push(Profile::new(config, topic, &partition));
                 profiles.len() - 1
             });
-        if profiles.len() > Limit::Profiles.max() {
-            return Err(Limit::Profiles);
+        if profiles.len() > InputLimit::Profiles.max() {
+            return Err(InputLimit::Profiles);
         }
         let topics = &mut profiles[index].topics;
         if !partition.topic.is_empty() && topics.last() != Some(&partition.topic) {
@@ -184,24 +185,26 @@ fn assess(finding: &mut PartitionHealth, simulator: &mut Simulator) {
             .iter()
             .map(|(broker, effects)| (*broker, effects[variant]));
         effects
-            .filter(|(_, effect)| effect.is_risk() && *effect != Effect::LosesLatest)
+            .filter(|(_, effect)| effect.is_risk() && *effect != OutageEffect::LosesLatest)
             .min_by_key(|(_, effect)| *effect)
     };
     let status = |variant: usize| match (now[variant], weakest(variant)) {
         _ if partition.leader.is_none() => Status::Offline,
-        (Effect::Offline | Effect::LosesCommitted, _) => Status::Offline,
-        (Effect::BelowMinIsr, _) => Status::BelowMinIsr,
-        (Effect::NotSimulated, _) | (_, Some((_, Effect::NotSimulated))) => Status::NotSimulated,
+        (OutageEffect::Offline | OutageEffect::LosesCommitted, _) => Status::Offline,
+        (OutageEffect::BelowMinIsr, _) => Status::BelowMinIsr,
+        (OutageEffect::NotSimulated, _) | (_, Some((_, OutageEffect::NotSimulated))) => {
+            Status::NotSimulated
+        }
         (_, Some(_)) => Status::OneFailureAway,
         _ if partition.isr.len() < partition.replicas.len() => Status::UnderReplicated,
         _ => Status::Healthy,
     };
     let risks = (0..now.len()).map(|variant| status(variant).is_risk());
     finding.status = simulator
-        .agree(profile, risks)
+        .common_result(profile, risks)
         .map_or(Status::Unknown, |_| status(0));
     finding.weakest = weakest(0).filter(|(_, effect)| match finding.status {
-        Status::BelowMinIsr => *effect < Effect::BelowMinIsr,
+        Status::BelowMinIsr => *effect < OutageEffect::BelowMinIsr,
         status => status == Status::OneFailureAway,
     });
 }
@@ -217,19 +220,19 @@ fn brokers(
             hosted.entry(*broker).or_default().push((index, finding));
         }
     }
-    let stop = cluster.actual(Outage::Stop);
+    let stop = cluster.effective_outage(Outage::Stop);
     let report = |(id, hosted): (u32, Vec<_>)| BrokerReport {
         id,
         stop: impacts(hosted.iter().copied(), simulator, stop, &[id]),
         crash: impacts(hosted.into_iter(), simulator, Outage::Crash, &[id]),
     };
     let mut brokers = Vec::from_iter(hosted.into_iter().map(report));
-    // Brokers that can safely go down stay in the order of their ids.
+    // The worst crash comes first. Harmless effects rank equally, so those brokers stay in the order of their ids.
     brokers.sort_by_key(|broker| {
         broker
             .crash
             .first()
-            .map(|impact| impact.effect.min(Effect::LeaderMoves))
+            .map(|impact| impact.effect.min(OutageEffect::LeaderMoves))
     });
     brokers
 }

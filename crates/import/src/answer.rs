@@ -1,4 +1,4 @@
-//! The three answers, and the reasons for them.
+//! The import's answer (safe, at risk or unknown), and the reasons for it.
 
 use serde::{Deserialize, Serialize};
 
@@ -10,10 +10,10 @@ use crate::quorum::Majority;
 /// The answer to a question, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Answer {
+pub enum ImportAnswer {
     /// There is a risk under every plausible value of the unknown settings.
     Risk,
-    /// The input does not decide.
+    /// The input does not show enough to decide.
     Unknown,
     /// The input is complete, and no plausible value gives a risk.
     Safe,
@@ -22,7 +22,7 @@ pub enum Answer {
 /// The event that costs the controller quorum its majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Trigger {
-    /// None: this is its present state.
+    /// No event: the quorum is in this state already.
     Now,
     /// The stop that was asked about.
     Stop,
@@ -39,7 +39,7 @@ pub enum Reason {
     Quorum(Trigger, Majority),
     /// This many of the partitions that were read have this status.
     Partitions(Status, usize),
-    /// This many topics, known only by their settings, cannot spare a broker.
+    /// This many topics, of which the input has only settings, would not survive the loss of one broker.
     WeakTopics(usize),
     /// One crash or network partition can lose a record.
     LosesRecord,
@@ -69,30 +69,32 @@ pub enum Reason {
 
 impl Reason {
     /// The answer that this reason alone leads to.
-    pub fn answer(&self) -> Answer {
+    pub fn answer(&self) -> ImportAnswer {
         match self {
             Reason::StopHarms(_)
             | Reason::Quorum(_, Majority::Lost)
             | Reason::Partitions(..)
             | Reason::WeakTopics(_)
             | Reason::LosesRecord
-            | Reason::Hazard(_) => Answer::Risk,
-            _ => Answer::Unknown,
+            | Reason::Hazard(_) => ImportAnswer::Risk,
+            _ => ImportAnswer::Unknown,
         }
     }
 }
 
-/// An answer and its reasons.
+/// The reasons that decide an answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assessment {
-    /// Risks first. Empty if the answer is "safe".
+    /// The reasons, with risks before unknowns. Empty if the answer is "safe".
     pub reasons: Vec<Reason>,
 }
 
 impl Assessment {
-    /// The answer. A known risk outweighs anything unknown.
-    pub fn answer(&self) -> Answer {
-        self.reasons.first().map_or(Answer::Safe, Reason::answer)
+    /// The answer that the reasons lead to. A known risk outweighs anything unknown.
+    pub fn answer(&self) -> ImportAnswer {
+        self.reasons
+            .first()
+            .map_or(ImportAnswer::Safe, Reason::answer)
     }
 
     /// Adds a reason after the others of its kind, unless it is already there.

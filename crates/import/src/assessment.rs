@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use crate::answer::{Answer, Assessment, Reason, Trigger};
+use crate::answer::{Assessment, ImportAnswer, Reason, Trigger};
 
-use crate::finding::{Effect, Impact, PartitionHealth, Status, described};
+use crate::finding::{Impact, OutageEffect, PartitionHealth, Status, described};
 use crate::impacts::impacts;
 use crate::keys::{ACKS, CONTROLLED_SHUTDOWN, MIN_ISR, VOTERS};
 use crate::location::Location;
 use crate::problem::Problem;
 use crate::quorum::Majority;
-use crate::report::Report;
+use crate::report::ImportReport;
 use crate::scenario::Outage;
 use crate::simulator::Simulator;
 
@@ -21,8 +21,9 @@ impl Assessment {
         }
     }
 
-    /// Adds what is wrong already. It goes first, so that it precedes what a failure would do.
-    fn add_present(&mut self, report: &Report) {
+    /// Adds the problems that the cluster has now. Callers add them first, so that they precede the effects of a
+    /// failure.
+    fn add_present(&mut self, report: &ImportReport) {
         if problems(report).any(|problem| *problem == Problem::NoQuorumLeader) {
             self.add(Reason::Hazard(Problem::NoQuorumLeader));
         }
@@ -32,12 +33,12 @@ impl Assessment {
         }
     }
 
-    fn add_partitions(&mut self, report: &Report, status: Status) {
+    fn add_partitions(&mut self, report: &ImportReport, status: Status) {
         let count = report.read_with_status(status).count();
         self.add_count(count, |n| Reason::Partitions(status, n));
     }
 
-    fn add_input(&mut self, report: &Report) {
+    fn add_input(&mut self, report: &ImportReport) {
         if problems(report).any(Problem::is_damage) {
             self.add(Reason::Damaged);
         }
@@ -69,15 +70,16 @@ impl Assessment {
         }
     }
 
-    /// Adds the majority that an event leaves, if that is worse than the present one.
-    fn add_quorum(&mut self, report: &Report, trigger: Trigger, majority: Majority) {
+    /// Adds a reason if `trigger` leaves the quorum's majority in a worse state than it is in now.
+    fn add_quorum(&mut self, report: &ImportReport, trigger: Trigger, majority: Majority) {
         if majority < report.cluster.quorum.majority_without(&[]) {
             self.add_majority(trigger, majority);
         }
     }
 
-    /// Adds the line of a file whose settings may have no effect. A form that is not known explains it best.
-    fn add_unverified(&mut self, report: &Report, at: Location) {
+    /// Adds the reason that a file's settings may have no effect. An unsupported form is more specific than unknown
+    /// software, so it is preferred.
+    fn add_unverified(&mut self, report: &ImportReport, at: Location) {
         let form = report
             .problems
             .iter()
@@ -89,11 +91,11 @@ impl Assessment {
     }
 }
 
-fn problems(report: &Report) -> impl Iterator<Item = &Problem> {
+fn problems(report: &ImportReport) -> impl Iterator<Item = &Problem> {
     report.problems.iter().map(|(_, problem)| problem)
 }
 
-fn nothing_checked(report: &Report) -> Reason {
+fn nothing_checked(report: &ImportReport) -> Reason {
     if report.ignored.is_empty() {
         Reason::NoPartitions
     } else {
@@ -101,11 +103,11 @@ fn nothing_checked(report: &Report) -> Reason {
     }
 }
 
-/// What happens if some brokers are stopped together.
-pub struct Stop {
-    /// The zones that were named.
+/// The result of stopping several brokers together.
+pub struct PlannedStop {
+    /// The zones that the user asked to stop.
     pub zones: Vec<String>,
-    /// The brokers, with those of the zones.
+    /// The brokers to stop, including every node of `zones`.
     pub brokers: Vec<u32>,
     /// The effects on their partitions, worst first.
     pub impacts: Vec<Impact>,
@@ -114,7 +116,7 @@ pub struct Stop {
 }
 
 /// Answers "can these zones and brokers be stopped now?".
-pub fn stop_zones(report: &Report, zones: &[String], brokers: &[u32]) -> Stop {
+pub fn stop_zones(report: &ImportReport, zones: &[String], brokers: &[u32]) -> PlannedStop {
     let (racks, without_rack) = (&report.cluster.racks, &report.cluster.without_rack);
     let in_zones = racks.iter().filter(|(_, rack)| zones.contains(rack));
     let others = in_zones
@@ -123,11 +125,11 @@ pub fn stop_zones(report: &Report, zones: &[String], brokers: &[u32]) -> Stop {
     let nodes = Vec::from_iter(brokers.iter().chain(others).copied());
     let mut stop = stop_together(report, &nodes);
     stop.zones = zones.to_vec();
-    if zones.is_empty() || stop.assessment.answer() != Answer::Safe {
+    if zones.is_empty() || stop.assessment.answer() != ImportAnswer::Safe {
         return stop;
     }
     let worst = || stop_together(report, &[&nodes[..], without_rack].concat());
-    if !without_rack.is_empty() && worst().assessment.answer() != Answer::Safe {
+    if !without_rack.is_empty() && worst().assessment.answer() != ImportAnswer::Safe {
         stop.assessment
             .add(Reason::UnknownRacks(without_rack.clone()));
     }
@@ -138,7 +140,7 @@ pub fn stop_zones(report: &Report, zones: &[String], brokers: &[u32]) -> Stop {
 }
 
 /// Answers "can these brokers be stopped now?".
-pub fn stop_together(report: &Report, brokers: &[u32]) -> Stop {
+pub fn stop_together(report: &ImportReport, brokers: &[u32]) -> PlannedStop {
     let mut simulator = Simulator::new(&report.profiles);
 
     let mut sorted = brokers.to_vec();
@@ -147,7 +149,7 @@ pub fn stop_together(report: &Report, brokers: &[u32]) -> Stop {
         let mut replicas = finding.partition.replicas.iter();
         replicas.any(|id| sorted.binary_search(id).is_ok())
     });
-    let outage = report.cluster.actual(Outage::Stop);
+    let outage = report.cluster.effective_outage(Outage::Stop);
     let impacts = impacts(hosted, &mut simulator, outage, &sorted);
 
     let mut assessment = Assessment::default();
@@ -162,7 +164,7 @@ pub fn stop_together(report: &Report, brokers: &[u32]) -> Stop {
     // This records the unknown settings that decide whether a partition is unavailable already.
     for (_, finding) in described(&report.findings) {
         let now = simulator.run(finding.profile, &finding.partition, Outage::Crash, &[]);
-        simulator.agree(finding.profile, now.iter().map(|effect| effect.is_harm()));
+        simulator.common_result(finding.profile, now.iter().map(|effect| effect.is_harm()));
     }
 
     assessment.add_input(report);
@@ -189,11 +191,11 @@ pub fn stop_together(report: &Report, brokers: &[u32]) -> Stop {
     }
     if let Some(impact) = impacts
         .iter()
-        .find(|impact| impact.effect == Effect::NotSimulated)
+        .find(|impact| impact.effect == OutageEffect::NotSimulated)
     {
         assessment.add_not_simulated(&report.findings[impact.partitions[0]], brokers);
     }
-    Stop {
+    PlannedStop {
         zones: Vec::new(),
         brokers: brokers.to_vec(),
         impacts,
@@ -203,7 +205,7 @@ pub fn stop_together(report: &Report, brokers: &[u32]) -> Stop {
 
 /// Answers "does the cluster withstand the crash of any one node?".
 pub(crate) fn one_failure(
-    report: &Report,
+    report: &ImportReport,
     loses_record: bool,
     deciding: BTreeSet<&str>,
 ) -> Assessment {
@@ -230,7 +232,7 @@ pub(crate) fn one_failure(
     for problem in problems(report).filter(|problem| problem.is_hazard()) {
         assessment.add(Reason::Hazard(problem.clone()));
     }
-    // A running cluster shows its own state, so an unknown file matters only for the settings that it supplies.
+    // A running cluster reports its own state, so a file of unknown software matters only if a setting comes from it.
     let rests_on_files =
         findings().any(PartitionHealth::is_example) || !report.unverified_settings.is_empty();
     if let Some(at) = report.unknown_software.filter(|_| rests_on_files) {
@@ -239,7 +241,7 @@ pub(crate) fn one_failure(
     assessment.add_input(report);
     assessment.add_unknown(deciding);
     let unread = report.unread_settings.iter().map(String::as_str);
-    // These decide only whether a node of a running cluster can be stopped.
+    // Controlled shutdown and the voters matter only for stopping a node, which needs a running cluster.
     let matters =
         |name: &&str| report.has_partitions() || ![CONTROLLED_SHUTDOWN, VOTERS].contains(name);
     assessment.add_unknown(unread.filter(matters));

@@ -19,13 +19,13 @@ use crate::setting::Origin;
 pub struct Cluster {
     /// Every node id that the input mentions, ascending.
     pub nodes: Vec<u32>,
-    /// The controller quorum.
+    /// The voters of the controller quorum and their state.
     pub quorum: Quorum,
     /// The rack of each node whose rack is known.
     pub racks: BTreeMap<u32, String>,
     /// The replicas' brokers and the voters whose rack is not known, ascending.
     pub without_rack: Vec<u32>,
-    /// A rack that was read from a file of unknown software.
+    /// The line of a rack that was read from a file of unknown software, and so may have no effect.
     pub unverified_rack: Option<Location>,
     /// Whether controlled shutdown is disabled.
     pub stops_abruptly: bool,
@@ -34,7 +34,7 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Collects the facts, and warns about the dangerous ones.
+    /// Collects the facts about the cluster, and warns about dangers such as a quorum that cannot lose a voter.
     pub(crate) fn inspect(
         reading: &mut Reading,
         config: &Config,
@@ -86,8 +86,8 @@ impl Cluster {
         }
     }
 
-    /// Without controlled shutdown, a stop is a crash to the rest of the cluster.
-    pub(crate) fn actual(&self, outage: Outage) -> Outage {
+    /// Returns the outage that the other nodes would see. Without controlled shutdown, a stop looks like a crash.
+    pub(crate) fn effective_outage(&self, outage: Outage) -> Outage {
         if self.stops_abruptly {
             Outage::Crash
         } else {
@@ -122,7 +122,7 @@ fn check_deployment(
         };
         reading.warn(at, problem);
     }
-    // A running quorum shows its own voters.
+    // If a tool has listed the real voters, the deployment's number of controllers is ignored.
     if let Some((at, voters @ 1..MIN_VOTERS)) = total(|pool| pool.roles.is_controller)
         && !reading.quorum.is_described
     {

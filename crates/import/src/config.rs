@@ -27,17 +27,17 @@ pub const TYPICAL_REPLICAS: usize = 3;
 #[derive(Default)]
 pub struct Config {
     rows: Vec<SettingRow>,
-    /// The cluster-wide rows by name, as indexes.
+    /// The index in `rows` of each cluster-wide setting, by its name.
     shared: BTreeMap<String, usize>,
-    /// Each topic's own rows, as indexes.
+    /// The indexes in `rows` of the settings that each topic overrides.
     topics: BTreeMap<String, Vec<usize>>,
-    /// For each row of min ISR on which the input disagrees, the lowest value.
+    /// The lowest value of each min ISR row for which the input has several, by the row's index.
     lowest_min_isr: BTreeMap<usize, u32>,
-    /// The rows that only unknown software states.
+    /// The indexes of the rows whose values come only from unknown software.
     unverified: BTreeSet<usize>,
     /// The oldest plausible release, unless the release is stated.
     pub oldest_release: Option<Version>,
-    /// See `Report::unread_settings`.
+    /// The settings that can change the answer, but whose value in the input could not be read.
     pub unread: Vec<String>,
 }
 
@@ -130,7 +130,7 @@ impl Config {
         }
     }
 
-    /// Gives the producer settings that nobody stated the defaults of the client that the user named.
+    /// Applies the defaults of the client that the user chose to every producer setting without a stated value.
     fn add_chosen_client(&mut self) {
         let client = self.row(CLIENT).and_then(|row| Client::from_id(&row.value));
         for (name, value) in client.into_iter().flat_map(keys::client_defaults) {
@@ -158,7 +158,7 @@ impl Config {
             _ => (TYPICAL_REPLICAS, Origin::Unknown),
         };
         self.assume(DEFAULT_REPLICATION_FACTOR, &factor.to_string(), origin);
-        // With neither a topic nor a producer, every part of the answer would be a guess.
+        // An unrecognized client without a topic gives nothing to rely on, so not even its `acks` is assumed.
         if only_clients
             && !reading.has_standard_client
             && self.row(IDEMPOTENCE).is_none_or(|row| row.value != "true")
@@ -182,7 +182,7 @@ impl Config {
         let defaults = self.shared_query();
         let is_guessed = self.row(VERSION).is_none_or(SettingRow::is_assumed);
         let oldest = match reading.protocol_version {
-            version if reading.is_recent => {
+            version if reading.reports_elr => {
                 version.map_or(Version::V3_9, |version| version.max(Version::V3_9))
             }
             version => version.unwrap_or(Version::V2_8),
@@ -194,7 +194,7 @@ impl Config {
         // These releases run with ZooKeeper or with KRaft. Only KRaft reports an ELR.
         let release = Version::of_release(&defaults.value(VERSION));
         if release.is_some_and(|release| (Version::V2_8..Version::V4_0).contains(&release))
-            && !reading.is_recent
+            && !reading.reports_elr
         {
             self.assume(CONTROLLER, &defaults.value(CONTROLLER), Origin::Unknown);
         }
@@ -326,18 +326,19 @@ impl Config {
         }
     }
 
-    /// Whether an internal topic would have fewer replicas to spare than by default, or more than there are brokers.
+    /// Whether an internal topic would tolerate fewer failures than with Kafka's defaults, or need more brokers than
+    /// exist.
     pub fn is_weak(&self, topic: InternalTopic, reading: &Reading) -> bool {
         let Some(factor) = self.replication_factor(topic.name) else {
             return false;
         };
         let min_isr = self.row(topic.min_isr);
         let is_stated = self.row(topic.factor).is_some();
-        // Most clusters never create this one.
+        // Most clusters never create the share topic, so it counts only if it is configured.
         if topic.name == SHARE_TOPIC && !is_stated && min_isr.is_none() {
             return false;
         }
-        // An operator or a service may fit the factor to the cluster.
+        // A Kubernetes operator or a managed service may lower an unstated factor to fit the cluster.
         let is_certain = is_stated || !reading.broker_sections.is_empty();
         let min_isr = min_isr.and_then(|row| row.value.parse().ok());
         factor <= min_isr.unwrap_or(0).max(2)

@@ -1,4 +1,4 @@
-//! Tells Kafka text from scenarios without linking the readers, so that the lab stays small.
+//! Distinguishes Kafka's output and configs from scripts. It uses none of the readers, so that the lab stays small.
 
 use highwater_core::scenario::{normalize, parse};
 
@@ -44,7 +44,7 @@ pub fn looks_like_kafka_text(text: &str) -> bool {
         .map(str::trim)
         .filter(|line| !line.is_empty() && !line.starts_with('#'))
         .collect();
-    // JSON scenarios, recordings and exported pictures.
+    // These marks identify JSON scenarios, recordings and exported pictures, which the lab opens itself.
     if ["\"steps\"", "<svg", "\0"]
         .iter()
         .any(|mark| sample.contains(mark))

@@ -18,7 +18,7 @@ pub struct Entry {
 /// Where a setting applies, lowest precedence first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Scope {
-    /// Guessed from the look of the input.
+    /// The value is inferred from the input's format or content, not stated in it.
     Inferred,
     /// The default of a managed cluster, whose settings may be in another file.
     ServiceDefault,
@@ -38,7 +38,7 @@ pub enum Scope {
 pub struct Layer {
     pub scope: Scope,
     pub section: Section,
-    /// The key as written, if a later line with the same key replaces this one.
+    /// The key as written. It is set only in formats where a later line with the same key replaces this one.
     pub key: Option<Rc<str>>,
     /// The Spring or Quarkus profiles in which the value applies.
     pub profile: Option<Rc<str>>,
@@ -50,7 +50,7 @@ pub struct Layer {
     pub unknown_to_broker: bool,
     /// Whether no known software reads the key, so that it may have no effect.
     pub is_unverified: bool,
-    /// Whether the value is the least safe of several that a default has had.
+    /// Whether the default has changed between versions, and the value is the least safe of them.
     pub is_uncertain: bool,
 }
 

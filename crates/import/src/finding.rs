@@ -9,9 +9,9 @@ use crate::partition::Partition;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Status {
-    /// It has no working leader.
+    /// The partition has no working leader.
     Offline,
-    /// It rejects acks=all writes.
+    /// The partition rejects acks=all writes.
     BelowMinIsr,
     /// One crash would take it offline or below min ISR, or lose committed records.
     OneFailureAway,
@@ -21,7 +21,7 @@ pub enum Status {
     NotSimulated,
     /// A replica is out of sync, but it would survive a crash.
     UnderReplicated,
-    /// None of the above.
+    /// Every replica is in sync, and the partition would survive a crash.
     Healthy,
 }
 
@@ -35,7 +35,7 @@ impl Status {
 /// The effect of an outage on a partition, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Effect {
+pub enum OutageEffect {
     /// An out-of-sync replica is elected.
     LosesCommitted,
     /// No replica can lead.
@@ -54,31 +54,31 @@ pub enum Effect {
     Unchanged,
 }
 
-impl Effect {
+impl OutageEffect {
     /// Whether the outage is known to do harm.
     pub fn is_harm(self) -> bool {
-        self <= Effect::LosesLatest
+        self <= OutageEffect::LosesLatest
     }
 
     /// Whether the outage does, or may do, harm.
     pub fn is_risk(self) -> bool {
-        self <= Effect::NotSimulated
+        self <= OutageEffect::NotSimulated
     }
 }
 
 /// A partition and its health.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PartitionHealth {
-    /// The state that was read.
+    /// The partition's state, as the input describes it.
     pub partition: Partition,
-    /// Its line. `None` for a healthy example that stands in for a topic of which only settings were given.
+    /// The line that describes the partition. `None` for an [example](PartitionHealth::is_example).
     pub at: Option<Location>,
-    /// Its index in [`crate::Report::profiles`].
+    /// The index of the partition's settings in [`crate::ImportReport::profiles`].
     pub profile: usize,
-    /// Its health.
+    /// The partition's health now.
     pub status: Status,
     /// The broker whose crash does the most harm, if one would make an unhealthy partition worse.
-    pub weakest: Option<(u32, Effect)>,
+    pub weakest: Option<(u32, OutageEffect)>,
 }
 
 impl PartitionHealth {
@@ -99,8 +99,8 @@ pub(crate) fn described(
 /// The partitions on which an outage has one effect.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Impact {
-    /// The effect.
-    pub effect: Effect,
-    /// Indexes in [`crate::Report::findings`]; never empty.
+    /// The effect that all of `partitions` share.
+    pub effect: OutageEffect,
+    /// Indexes in [`crate::ImportReport::findings`]; never empty.
     pub partitions: Vec<usize>,
 }

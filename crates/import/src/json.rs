@@ -6,49 +6,49 @@ use highwater_i18n::Text;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
-use crate::finding::{Effect, Impact, Status, described};
+use crate::finding::{Impact, OutageEffect, Status, described};
 use crate::keys::{self, VERSION};
 use crate::location::Location;
 use crate::quorum::Majority;
 use crate::reading::Format;
-use crate::report::{Basis, Report};
+use crate::report::{Basis, ImportReport};
 use crate::setting::{Origin, SettingRow};
 use crate::text;
 
-/// The serializable form of a [`Report`].
+/// The serializable form of a [`ImportReport`].
 #[derive(Serialize)]
-pub struct Document<'a> {
+pub struct ReportJson<'a> {
     form: &'static str,
     formats: &'a [Format],
     kafka_version: Option<&'a str>,
-    partitions: Vec<PartitionState<'a>>,
+    partitions: Vec<PartitionJson<'a>>,
     settings: BTreeMap<&'a str, &'a str>,
     assumed: BTreeMap<&'a str, &'a str>,
     setting_sources: Vec<Value>,
     epochs: &'a [(u32, u64)],
     warnings: Vec<Value>,
-    findings: Vec<PartitionFinding<'a>>,
-    brokers: Vec<Broker<'a>>,
+    findings: Vec<FindingJson<'a>>,
+    brokers: Vec<BrokerJson<'a>>,
     ignored_topics: &'a [String],
     basis: Basis,
     software: Vec<Value>,
-    zones: Vec<ZoneLoss<'a>>,
+    zones: Vec<ZoneJson<'a>>,
     nodes_without_zone: &'a [u32],
     quorum: Option<Value>,
 }
 
 #[derive(Serialize)]
-struct ZoneLoss<'a> {
+struct ZoneJson<'a> {
     zone: &'a str,
     nodes: &'a [u32],
-    impacts: Vec<ImpactSummary<'a>>,
+    impacts: Vec<ImpactJson<'a>>,
     voters: &'a [u32],
     loses_quorum: bool,
     may_lose_quorum: bool,
 }
 
 #[derive(Serialize)]
-struct PartitionState<'a> {
+struct PartitionJson<'a> {
     topic: &'a str,
     partition: u32,
     leader: Option<u32>,
@@ -60,7 +60,7 @@ struct PartitionState<'a> {
 }
 
 #[derive(Serialize)]
-struct PartitionFinding<'a> {
+struct FindingJson<'a> {
     status: Status,
     topic: &'a str,
     partition: u32,
@@ -70,23 +70,23 @@ struct PartitionFinding<'a> {
 }
 
 #[derive(Serialize)]
-struct Broker<'a> {
+struct BrokerJson<'a> {
     broker: u32,
-    stop: Vec<ImpactSummary<'a>>,
-    crash: Vec<ImpactSummary<'a>>,
+    stop: Vec<ImpactJson<'a>>,
+    crash: Vec<ImpactJson<'a>>,
 }
 
 /// The serializable form of an [`Impact`]. Only partitions at risk are named.
 #[derive(Serialize)]
-pub struct ImpactSummary<'a> {
-    effect: Effect,
+pub struct ImpactJson<'a> {
+    effect: OutageEffect,
     count: usize,
     #[serde(skip_serializing_if = "Option::is_none")]
     partitions: Option<Names<'a>>,
 }
 
 /// The names of partitions, formatted one at a time because a large cluster has millions.
-struct Names<'a>(&'a Report, &'a [usize]);
+struct Names<'a>(&'a ImportReport, &'a [usize]);
 
 impl Serialize for Names<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
@@ -94,9 +94,9 @@ impl Serialize for Names<'_> {
     }
 }
 
-impl<'a> Document<'a> {
-    /// Borrows the report.
-    pub fn new(report: &'a Report) -> Self {
+impl<'a> ReportJson<'a> {
+    /// Builds the JSON form of a report. It borrows the report's lists instead of copying them.
+    pub fn new(report: &'a ImportReport) -> Self {
         let english = Text::english();
         let rows = || report.settings.iter();
         let pair = |row: &'a SettingRow| (row.name.as_str(), row.value.as_str());
@@ -108,7 +108,7 @@ impl<'a> Document<'a> {
             .collect();
         stated.sort_by_key(|row| row.topics.len());
         let quorum = &report.cluster.quorum;
-        Document {
+        ReportJson {
             form: "highwater-import/1",
             formats: &report.formats,
             kafka_version: rows()
@@ -135,7 +135,7 @@ impl<'a> Document<'a> {
             zones: report
                 .zones
                 .iter()
-                .map(|zone| ZoneLoss {
+                .map(|zone| ZoneJson {
                     zone: &zone.name,
                     nodes: &zone.nodes,
                     impacts: impacts(report, &zone.impacts),
@@ -151,7 +151,7 @@ may_lose_quorum: zone.majority != Majority::Kept,
             brokers: report
                 .brokers
                 .iter()
-                .map(|broker| Broker {
+                .map(|broker| BrokerJson {
                     broker: broker.id,
                     stop: impacts(report, &broker.stop),
                     crash: impacts(report, &broker.crash),
@@ -162,8 +162,8 @@ may_lose_quorum: zone.majority != Majority::Kept,
 }
 
 /// Summarizes the impacts of one outage.
-pub fn impacts<'a>(report: &'a Report, impacts: &'a [Impact]) -> Vec<ImpactSummary<'a>> {
-    let summary = |impact: &'a Impact| ImpactSummary {
+pub fn impacts<'a>(report: &'a ImportReport, impacts: &'a [Impact]) -> Vec<ImpactJson<'a>> {
+    let summary = |impact: &'a Impact| ImpactJson {
         effect: impact.effect,
         count: impact.partitions.len(),
         partitions: impact
@@ -174,9 +174,9 @@ pub fn impacts<'a>(report: &'a Report, impacts: &'a [Impact]) -> Vec<ImpactSumma
     impacts.iter().map(summary).collect()
 }
 
-fn partitions(report: &Report) -> Vec<PartitionState<'_>> {
+fn partitions(report: &ImportReport) -> Vec<PartitionJson<'_>> {
     let read = described(&report.findings).map(|(_, finding)| &finding.partition);
-    read.map(|partition| PartitionState {
+    read.map(|partition| PartitionJson {
         topic: &partition.topic,
         partition: partition.number,
         leader: partition.leader,
@@ -187,7 +187,7 @@ fn partitions(report: &Report) -> Vec<PartitionState<'_>> {
     .collect()
 }
 
-fn findings(report: &Report) -> Vec<PartitionFinding<'_>> {
+fn findings(report: &ImportReport) -> Vec<FindingJson<'_>> {
     let unhealthy = report
         .by_status()
         .into_iter()
@@ -195,7 +195,7 @@ fn findings(report: &Report) -> Vec<PartitionFinding<'_>> {
     unhealthy
         .flat_map(|(_, indexes)| indexes)
         .map(|index| &report.findings[index])
-        .map(|finding| PartitionFinding {
+        .map(|finding| FindingJson {
             status: finding.status,
             topic: &finding.partition.topic,
             partition: finding.partition.number,

@@ -40,7 +40,7 @@ pub struct InternalTopic {
     pub name: &'static str,
     /// The setting for its replication factor, which defaults to 3.
     pub factor: &'static str,
-    /// The setting for its min ISR. One of its own defaults to 2.
+    /// The setting for its min ISR. A setting that is specific to the topic defaults to 2.
     pub min_isr: &'static str,
 }
 
@@ -136,7 +136,8 @@ const ALIASES: [(&str, &str); 4] = [
     ("message.timeout.ms", "delivery.timeout.ms"),
 ];
 
-/// The words that may precede a name. After any other it is a different setting (`config.storage.replication.factor`).
+/// The words that may precede a setting's name in a key. After any other word the key is a different setting, such as
+/// `config.storage.replication.factor`.
 const CONTAINERS: [&str; 14] = [
     "streams",
     "kafka",
@@ -192,7 +193,7 @@ fn accepts(prefix: &str, name: &str, owner: Owner) -> bool {
     let in_container = words()
         .next()
         .is_some_and(|last| CONTAINERS.contains(&last));
-    // The nearest one counts: a service called "consumer" may configure a producer.
+    // The word nearest to the name decides, because a service called "consumer" may configure a producer.
     let client = words()
         .find(|word| ["producer", "outgoing", "consumer", "incoming", "admin"].contains(word));
     match (owner, client) {
@@ -264,7 +265,7 @@ pub fn canonical_value(name: &str, value: &str) -> String {
     }
 }
 
-/// Kafka accepts longer timeouts than the model, and `Integer.MAX_VALUE` is common.
+/// Caps a timeout at the model's limit. Kafka accepts longer ones, and `Integer.MAX_VALUE` is common.
 pub fn model_value(name: &str, value: &str) -> String {
     match value.parse::<u64>() {
         Ok(millis) if name.ends_with(".ms") => millis.min(LONGEST.0).to_string(),

@@ -36,27 +36,27 @@ mod summary;
 pub mod text;
 mod zone;
 
-pub use answer::{Answer, Assessment, Reason, Trigger};
-pub use assessment::{Stop, stop_together, stop_zones};
+pub use answer::{Assessment, ImportAnswer, Reason, Trigger};
+pub use assessment::{PlannedStop, stop_together, stop_zones};
 pub use cluster::Cluster;
 pub use detect::looks_like_kafka_text;
-pub use finding::{Effect, Impact, PartitionHealth, Status};
-pub use limit::Limit;
+pub use finding::{Impact, OutageEffect, PartitionHealth, Status};
+pub use limit::InputLimit;
 pub use location::Location;
 pub use partition::Partition;
 pub use problem::{Problem, UnreadForm};
 pub use profile::Profile;
 pub use quorum::{Majority, Quorum};
 pub use reading::Format;
-pub use report::{Basis, BrokerReport, Report};
+pub use report::{Basis, BrokerReport, ImportReport};
 pub use scenario::Outage;
 pub use setting::{Edit, Origin, SettingRow, Target};
 pub use source::{ImportError, MAX_BYTES, Source};
-pub use summary::{Cause, Summary};
+pub use summary::{CommonCause, ImportSummary};
 pub use zone::Zone;
 
 /// Reads the sources as one cluster, applies the edits and simulates failures. Edits must pass [`Edit::validate`].
-pub fn import(sources: &[Source], edits: &[Edit]) -> Result<Report, ImportError> {
+pub fn import(sources: &[Source], edits: &[Edit]) -> Result<ImportReport, ImportError> {
     import_ignoring(sources, edits, &[])
 }
 
@@ -65,7 +65,7 @@ pub fn import_ignoring(
     sources: &[Source],
     edits: &[Edit],
     patterns: &[String],
-) -> Result<Report, ImportError> {
+) -> Result<ImportReport, ImportError> {
     let size: usize = sources.iter().map(|source| source.text.len()).sum();
     if size > MAX_BYTES {
         return Err(ImportError::TooLarge);

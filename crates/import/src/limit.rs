@@ -2,9 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-/// Something that an input can have too much of.
+/// A quantity that is limited in the input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Limit {
+pub enum InputLimit {
     /// Lines of one source that are not blank.
     Lines,
     /// Partitions, or topics.
@@ -23,17 +23,17 @@ pub enum Limit {
     ItemLength,
 }
 
-impl Limit {
-    /// The most that is accepted.
+impl InputLimit {
+    /// The largest accepted count.
     pub fn max(self) -> usize {
         match self {
-            Limit::Lines => 2_000_000,
-            Limit::Partitions | Limit::Settings => 500_000,
-            Limit::Replicas => 2_000_000,
-            Limit::Brokers => 10_000,
-            Limit::Profiles => 200,
-            Limit::Values => 2_500_000,
-            Limit::ItemLength => 1_000_000,
+            InputLimit::Lines => 2_000_000,
+            InputLimit::Partitions | InputLimit::Settings => 500_000,
+            InputLimit::Replicas => 2_000_000,
+            InputLimit::Brokers => 10_000,
+            InputLimit::Profiles => 200,
+            InputLimit::Values => 2_500_000,
+            InputLimit::ItemLength => 1_000_000,
         }
     }
 }

@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 
 use crate::entry::Section;
 
-/// A longer value is not taken for a name.
+/// A longer value is treated as garbled input rather than as the name of a rack or a role.
 const MAX_NAME_BYTES: usize = 100;
 
 #[derive(Default)]
 pub struct NodeValues {
     /// The values that a running cluster reports. `None` for a node without one, or with several.
     listed: BTreeMap<u32, Option<String>>,
-    /// The ids and the values in each section, in their order.
+    /// The node ids and the values that each section of a config file states, in input order.
     configured: BTreeMap<Section, (Vec<u32>, Vec<Option<String>>)>,
 }
 
@@ -44,7 +44,7 @@ impl NodeValues {
             if nodes.len() == 1 {
                 values = Vec::from_iter(values.pop());
             }
-            // In files that were joined, a missing line would shift the values to other nodes.
+            // Ids and values are paired by position, which is reliable only if their counts match.
             if nodes.len() == values.len() {
                 for (node, value) in nodes.into_iter().zip(values) {
                     insert(&mut all, node, value);

@@ -1,4 +1,5 @@
-//! Chooses among the values that the input gives one setting. Where Kafka and Spring do not decide, the worst counts.
+//! Chooses among the values that the input gives one setting. If neither Kafka's nor Spring's precedence decides, the
+//! least safe value counts.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,8 +11,8 @@ use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::Reading;
 
-/// The two extremes among the values in force. They are the same entry if nothing disagrees.
-pub struct Range<'a> {
+/// The least and the most safe of the values in force. They are the same entry if all values agree.
+pub struct ValueRange<'a> {
     pub worst: &'a Entry,
     pub best: &'a Entry,
     /// Whether known software reads any of the values.
@@ -22,7 +23,7 @@ pub struct Range<'a> {
 pub fn resolve<'a>(
     reading: &'a Reading,
     problems: &mut Vec<(Location, Problem)>,
-) -> BTreeMap<(Option<&'a str>, &'static str), Range<'a>> {
+) -> BTreeMap<(Option<&'a str>, &'static str), ValueRange<'a>> {
     let mut groups = BTreeMap::<_, Vec<&Entry>>::new();
     for entry in reading
         .entries
@@ -60,7 +61,7 @@ pub fn resolve<'a>(
         let is_verified = entries().any(|entry| !entry.layer.is_unverified);
         ranges.insert(
             key,
-            Range {
+            ValueRange {
                 worst,
                 best,
                 is_verified,
@@ -68,7 +69,7 @@ pub fn resolve<'a>(
         );
     }
     // One producer's idempotence must not be combined with another's acks=1.
-    if let Some(Range { worst, best, .. }) = ranges.get(&(None, ACKS))
+    if let Some(ValueRange { worst, best, .. }) = ranges.get(&(None, ACKS))
         && safety(worst) != safety(best)
         && ranges
             .get(&(None, IDEMPOTENCE))

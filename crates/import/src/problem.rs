@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::keys::{ACKS, MIN_ISR};
 
-/// A form of known software whose effect is not known, so that the settings in it may not apply.
+/// A way of configuring known software whose effect is not known, so that the settings in it may not apply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum UnreadForm {
     /// Settings as a string, a list or a map, where the software expects another of these.
@@ -34,7 +34,7 @@ pub enum Problem {
     Unresolved(String),
     /// A container takes its settings from a file that is not in the input.
     MountedConfig,
-    /// See [`UnreadForm`].
+    /// Known software is configured in a way whose effect is not known.
     UnreadForm(UnreadForm),
     /// The line seems to be about this setting, but was not understood.
     NotUnderstood(String),
@@ -98,7 +98,7 @@ pub enum Problem {
     NoQuorumLeader,
     /// The controller quorum has this many voters, and cannot spare one.
     FragileQuorum(usize),
-    /// `controlled.shutdown.enable=false`.
+    /// The brokers have `controlled.shutdown.enable=false`.
     NoControlledShutdown,
 }
 
@@ -137,7 +137,7 @@ impl Problem {
         )
     }
 
-    /// The setting that the input seems to give a value that could not be read.
+    /// The setting whose value this problem made unreadable, if there is one.
     pub(crate) fn unread_setting(&self) -> Option<&str> {
         match self {
             Problem::Unresolved(name)

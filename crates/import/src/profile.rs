@@ -107,7 +107,8 @@ impl Profile {
             .then(|| (weakest, changes.collect()))
     }
 
-    /// The settings of [`Profile::ladder`], with those spelled out for which What if has defaults of its own.
+    /// The settings for a link to What if: those of [`Profile::ladder`], with `acks` and ELR stated because What if has
+    /// other defaults for them.
     pub fn what_if(&self) -> Option<Query> {
         let (mut query, _) = self.ladder()?;
         for name in [ACKS, ELR] {

@@ -18,13 +18,13 @@ pub const MIN_VOTERS: usize = 3;
 /// Whether more than half of the voters run, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Majority {
-    /// Too few run.
+    /// No more than half of the voters run.
     Lost,
     /// A majority needs a voter that is behind, and may be down.
     InDoubt,
-    /// It depends on which brokers vote, and the input does not name them.
+    /// The majority depends on which brokers vote, and the input does not name them.
     Uncounted,
-    /// Enough run, or the input says nothing about the quorum.
+    /// Enough voters run, or the input says nothing about the quorum.
     Kept,
 }
 
@@ -36,7 +36,8 @@ pub struct QuorumReading {
     /// The voters that `--replication` shows as behind.
     pub lagging: BTreeSet<u32>,
     pub fenced: BTreeSet<u32>,
-    /// For each `--status` that shows a follower's lag, the leader if it is named.
+    /// The quorum's leader in each `--status` output that reports a lagging follower. `None` if the output does not
+    /// name it.
     pub leaders_with_lag: BTreeSet<Option<u32>>,
     /// The longest `controller.quorum.bootstrap.servers`, and its number of addresses.
     pub bootstrap: Option<(Location, usize)>,
@@ -51,7 +52,7 @@ pub struct QuorumReading {
 /// The voters and their state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quorum {
-    /// Empty if the input does not name them.
+    /// The voters' node ids. Empty if the input does not name them.
     pub voters: Vec<u32>,
     /// The voters that are down.
     pub down: Vec<u32>,
@@ -61,7 +62,7 @@ pub struct Quorum {
     pub suspects: Vec<u32>,
     /// Whether the input shows the voters' lag.
     pub shows_lag: bool,
-    /// If the voters are brokers but are not named, the brokers that are down or behind.
+    /// The brokers that are down or behind. It is set only if some brokers vote but the input does not say which.
     absent_brokers: Option<Vec<u32>>,
     /// Whether the voters are not named, and may be too few to spare one.
     may_be_small: bool,
@@ -92,7 +93,7 @@ impl Quorum {
             quorum.absent_brokers = Some(down.union(&behind).copied().collect());
             return quorum;
         }
-        // `--replication` names every voter that lags, which settles the lag in `--status`.
+        // `--replication` names every voter that lags, so the unnamed lag in `--status` then adds no suspect.
         let is_explained = !facts.lagging.is_empty();
         let follows = |id: &u32| {
             let mut leaders = facts.leaders_with_lag.iter();
@@ -132,7 +133,8 @@ impl Quorum {
         }
     }
 
-    /// Any broker may be a voter, and a quorum of the usual size can spare only one.
+    /// Judges the majority when the voters are not named. Any broker may be one, and a quorum of three can lose only
+    /// one.
     fn unnamed_majority_without(&self, nodes: &[u32]) -> Majority {
         let (Some(absent), [first, ..]) = (&self.absent_brokers, nodes) else {
             return Majority::Kept;
@@ -165,7 +167,8 @@ fn absent_brokers(
     reading: &Reading,
     findings: &[PartitionHealth],
 ) -> (BTreeSet<u32>, BTreeSet<u32>) {
-    // With several states of a partition, one ISR that has the broker may be out of date.
+    // If a partition was described more than once, some of its ISRs may be out of date, so a broker must be in all of
+    // them.
     let mut problems = reading.problems.iter();
     let is_repeated = problems.any(|(_, problem)| matches!(problem, Problem::RepeatedPartition(_)));
     let (mut down, mut in_sync) = (BTreeSet::new(), BTreeMap::new());

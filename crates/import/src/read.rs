@@ -38,14 +38,14 @@ mod yaml;
 
 use std::mem::take;
 
-use crate::limit::Limit;
+use crate::limit::InputLimit;
 use crate::location::Location;
 use crate::problem::Problem;
 use crate::reading::Reading;
 use crate::source::Source;
 use context::Context;
 
-pub fn read(sources: &[Source]) -> Result<Reading, Limit> {
+pub fn read(sources: &[Source]) -> Result<Reading, InputLimit> {
     let mut reading = Reading::default();
     for (index, source) in sources.iter().enumerate() {
         let earlier_formats = take(&mut reading.formats);

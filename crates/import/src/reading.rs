@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::entry::{Entry, Layer, Scope, Section};
 use crate::keys;
-use crate::limit::Limit;
+use crate::limit::InputLimit;
 use crate::location::Location;
 use crate::node_values::NodeValues;
 use crate::partition::Partition;
@@ -17,7 +17,7 @@ use crate::problem::{Problem, UnreadForm};
 use crate::quorum::QuorumReading;
 use crate::software::Software;
 
-/// More warnings of one kind would tell the user nothing new.
+/// The most warnings of one kind that are kept. More would tell the user nothing new.
 const MAX_WARNINGS: usize = 1_000;
 
 /// A supported format.
@@ -144,13 +144,14 @@ pub struct Reading {
     pub broker_sections: BTreeSet<Section>,
     /// The sections that hold several blocks, or several files without a separator.
     pub joined_sections: BTreeSet<Section>,
-    /// The keys that a file has only once, by the sections in which they were seen.
+    /// The keys that occur once per file, such as `broker.id`, with their sections. A repeat shows that files were
+    /// joined.
     pub signatures: BTreeSet<(Section, &'static str)>,
     /// The containers that run a broker and have all of its settings in their environment.
     pub containers: BTreeMap<Section, Location>,
     /// The sections that configure a controller which is not a broker.
     pub controllers: BTreeMap<Section, Location>,
-    /// The settings that a controller omits, where its software has unknown defaults.
+    /// The settings that a controller's resource omits although its software's defaults are unknown.
     pub controller_omissions: BTreeMap<&'static str, Location>,
     /// Keys that resemble a broker setting. A broker would ignore them, but another program may read them.
     pub stray_keys: Vec<(Section, Location, &'static str)>,
@@ -166,9 +167,10 @@ pub struct Reading {
     pub empty_volumes: BTreeSet<String>,
     /// Where a container mounts a `server.properties`.
     pub mounted_config: Option<Location>,
-    /// A StatefulSet without a known image. It may be what reads a `server.properties`.
+    /// The first StatefulSet without a known image. It may be the program that reads a `server.properties` in the
+    /// input.
     pub other_stateful_set: Option<Location>,
-    /// Any workload without a known image. It may be what reads a `server.properties` in a ConfigMap.
+    /// The first workload without a known image. It may be the program that reads a `server.properties` in a ConfigMap.
     pub other_workload: Option<Location>,
     pub has_config_map: bool,
     pub has_known_image: bool,
@@ -179,7 +181,7 @@ pub struct Reading {
     /// The lowest `inter.broker.protocol.version`. The brokers' release is at least this.
     pub protocol_version: Option<Version>,
     pub racks: NodeValues,
-    /// A rack in a file of unknown software.
+    /// The line of the first rack that was read from a file of unknown software.
     pub unverified_rack: Option<Location>,
     pub brokers: BTreeSet<u32>,
     /// The nodes that each deployment asks for, by the name of their pool.
@@ -196,10 +198,10 @@ pub struct Reading {
     /// The producers in code that seem to leave `acks` at a default which may not be `all`.
     pub default_producers: Vec<Location>,
     /// Whether the brokers report an ELR, even an empty one.
-    pub is_recent: bool,
+    pub reports_elr: bool,
     /// The first limit that was exceeded. Nothing more is stored after that.
-    pub exceeded: Option<Limit>,
-    /// Counts towards [`Limit::Values`].
+    pub exceeded: Option<InputLimit>,
+    /// The number of values parsed so far, for [`InputLimit::Values`].
     pub values: usize,
     replicas: usize,
     sections: Section,
@@ -209,7 +211,7 @@ pub struct Reading {
 
 impl Reading {
     /// Whether `count` is within the limit, and no other limit has been exceeded.
-    pub fn allows(&mut self, limit: Limit, count: usize) -> bool {
+    pub fn allows(&mut self, limit: InputLimit, count: usize) -> bool {
         if count > limit.max() {
             self.exceeded.get_or_insert(limit);
         }
@@ -256,7 +258,7 @@ impl Reading {
 
     /// Records the rack that a tool printed for a node.
     pub fn add_listed_rack(&mut self, node: u32, rack: &str) {
-        if self.allows(Limit::Brokers, self.racks.listed_count()) {
+        if self.allows(InputLimit::Brokers, self.racks.listed_count()) {
             self.racks.add_listed(node, rack);
         }
     }
@@ -267,7 +269,7 @@ impl Reading {
             || format!("unnamed{}", self.topics.len() + 1).into(),
             Rc::from,
         );
-        if self.allows(Limit::Partitions, self.topics.len() + 1) {
+        if self.allows(InputLimit::Partitions, self.topics.len() + 1) {
             let topic = self.topics.entry(name.clone()).or_default();
             topic.configs = topic.configs.max(configs);
         }
@@ -283,7 +285,7 @@ impl Reading {
         scope
     }
 
-    /// Of two pools with the same name, the smaller counts.
+    /// Adds a pool of nodes to a deployment. Of two pools with the same name, the smaller counts.
     pub fn add_pool(&mut self, deployment: DeploymentId, name: &str, pool: Pool) {
         self.quorum.has_combined_nodes |=
             pool.roles.is_broker && pool.roles.is_controller && pool.count > 0;
@@ -317,7 +319,7 @@ impl Reading {
 
     pub fn add_broker(&mut self, id: u32) {
         if self.exceeded.is_none() && self.brokers.insert(id) {
-            self.allows(Limit::Brokers, self.brokers.len());
+            self.allows(InputLimit::Brokers, self.brokers.len());
         }
     }
 
@@ -326,8 +328,8 @@ impl Reading {
     pub fn add_partition(&mut self, format: Format, at: Location, mut partition: Partition) {
         self.formats.insert(format);
         self.replicas += partition.replicas.len();
-        if !self.allows(Limit::Partitions, self.partitions.len() + 1)
-            || !self.allows(Limit::Replicas, self.replicas)
+        if !self.allows(InputLimit::Partitions, self.partitions.len() + 1)
+            || !self.allows(InputLimit::Replicas, self.replicas)
         {
             return;
         }
@@ -347,7 +349,7 @@ impl Reading {
             } else if partition.from_log {
                 return;
             } else if known.has_same_state(&partition) {
-                // Not every tool shows these.
+                // Not every tool prints these columns, so the two descriptions are merged.
                 known.offline = union(&known.offline, &partition.offline);
                 known.elr = union(&known.elr, &partition.elr);
                 known.last_known_elr = union(&known.last_known_elr, &partition.last_known_elr);
@@ -417,7 +419,7 @@ impl Reading {
     }
 
     fn add_entry(&mut self, at: Location, layer: Layer, name: &'static str, value: &str) {
-        if self.allows(Limit::Settings, self.entries.len() + 1) {
+        if self.allows(InputLimit::Settings, self.entries.len() + 1) {
             self.entries.push(Entry {
                 name,
                 value: value.to_owned(),

@@ -20,21 +20,21 @@ use crate::zone::Zone;
 pub enum Basis {
     /// The state of a running cluster.
     Cluster,
-    /// Only settings.
+    /// Config files, without the state of a running cluster.
     #[default]
     Files,
     /// The state of a running cluster, and settings from files.
     Both,
 }
 
-/// What happens if one broker goes down now. Impacts are sorted worst first.
+/// The effects of one broker going down now. Each list is sorted worst first.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BrokerReport {
-    /// The broker.
+    /// The broker's id.
     pub id: u32,
-    /// After a controlled shutdown.
+    /// The effects of a controlled shutdown.
     pub stop: Vec<Impact>,
-    /// After a crash.
+    /// The effects of a crash.
     pub crash: Vec<Impact>,
 }
 
@@ -45,14 +45,14 @@ impl BrokerReport {
     }
 }
 
-/// What was read and assumed, and what the simulator found.
+/// The result of an import: the facts that were read or assumed, and the simulator's findings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Report {
+pub struct ImportReport {
     /// The names of the sources.
     pub sources: Vec<String>,
     /// The formats that were recognized.
     pub formats: Vec<Format>,
-    /// What was skipped or is doubtful, in the order of the input.
+    /// Warnings about lines that were skipped or are doubtful, in the order of the input.
     pub problems: Vec<(Location, Problem)>,
     /// The settings in force.
     pub settings: Vec<SettingRow>,
@@ -72,7 +72,7 @@ pub struct Report {
     pub ignored: Vec<String>,
     /// The settings that can change the answer, have an unreadable value in the input, and were not set by the user.
     pub unread_settings: Vec<String>,
-    /// The evidence.
+    /// Whether the answer rests on a running cluster, on files or on both.
     pub basis: Basis,
     /// The known software in the input, and where its behaviour was read.
     pub software: Vec<(String, String)>,
@@ -80,15 +80,15 @@ pub struct Report {
     pub unknown_software: Option<Location>,
     /// The indexes of the sources that may be a Helm chart's values.
     pub chart_sources: Vec<usize>,
-    /// The settings in use whose values come only from such software.
+    /// The settings in use whose values come only from unknown software.
     pub unverified_settings: Vec<String>,
-    /// Every zone, worst first. They do not affect the assessment.
+    /// The effect of losing each zone, worst first. Zones do not affect the assessment.
     pub zones: Vec<Zone>,
     /// Whether the cluster withstands the crash of any one node.
     pub assessment: Assessment,
 }
 
-impl Report {
+impl ImportReport {
     /// The indexes of the findings, grouped by status, worst first.
     pub fn by_status(&self) -> Vec<(Status, Vec<usize>)> {
         let mut groups = std::collections::BTreeMap::<_, Vec<_>>::new();
@@ -133,7 +133,7 @@ impl Report {
             .as_ref()
             .filter(|_| self.findings.len() == 1)
             .map_or(&[][..], |(_, epochs)| epochs);
-        let outage = self.cluster.actual(outage);
+        let outage = self.cluster.effective_outage(outage);
         let build =
             |epochs| scenario::build(&finding.partition, &settings, epochs, outage, brokers);
         Some(print(&build(epochs).or_else(|| build(&[]))?))

@@ -13,14 +13,14 @@ pub enum Target {
     Cluster,
     /// The value of every topic whose own value was read as this.
     Topics(String),
-    /// All of them.
+    /// The cluster-wide value and every topic's own.
     Everywhere,
 }
 
 /// The user's correction of a setting.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Edit {
-    /// Where it applies.
+    /// The values that the edit replaces.
     pub target: Target,
     /// Kafka's name for the setting.
     pub name: String,
@@ -70,9 +70,9 @@ pub enum Origin {
 pub struct SettingRow {
     /// Kafka's name for the setting.
     pub name: String,
-    /// The value.
+    /// The value in force, as Kafka spells it.
     pub value: String,
-    /// Where it comes from; for several topics, where the first one's does.
+    /// The source of the value. If several topics share the row, it is that of the first.
     pub origin: Origin,
     /// The target of an edit that changes this row.
     pub target: Target,

@@ -8,7 +8,7 @@ use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_core::scenario::Scenario;
 use highwater_core::sim::{self, verdict::Unavailable};
 
-use crate::finding::Effect;
+use crate::finding::OutageEffect;
 use crate::keys::ACKS;
 use crate::partition::{Partition, Role};
 use crate::profile::Profile;
@@ -19,14 +19,14 @@ const WRITE_TIMEOUT: Millis = Millis(2_000);
 
 /// Everything that an effect depends on. Broker ids and their order only decide which of two equal replicas leads.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct Shape {
+struct OutageShape {
     profile: usize,
     outage: Outage,
-    replicas: Vec<Replica>,
+    replicas: Vec<ReplicaShape>,
 }
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct Replica {
+struct ReplicaShape {
     role: Role,
     offline: bool,
     last_known: bool,
@@ -37,7 +37,7 @@ pub struct Simulator<'a> {
     profiles: &'a [Profile],
     /// For each profile, the settings of each variant, if the model supports them.
     settings: Vec<Vec<Option<Settings>>>,
-    effects: BTreeMap<Shape, Rc<[Effect]>>,
+    effects: BTreeMap<OutageShape, Rc<[OutageEffect]>>,
     /// The results on which the variants of a profile differed.
     disagreements: BTreeSet<(usize, Vec<bool>)>,
 }
@@ -63,22 +63,22 @@ impl<'a> Simulator<'a> {
         partition: &Partition,
         outage: Outage,
         brokers: &[u32],
-    ) -> Rc<[Effect]> {
+    ) -> Rc<[OutageEffect]> {
         let variants = &self.settings[profile];
         if variants[0].is_none() || !partition.is_consistent() {
-            return vec![Effect::NotSimulated; variants.len()].into();
+            return vec![OutageEffect::NotSimulated; variants.len()].into();
         }
-        let replica = |broker: &u32| Replica {
+        let replica = |broker: &u32| ReplicaShape {
             role: partition.role(*broker),
             offline: partition.offline.contains(broker),
             last_known: partition.last_known_elr.contains(broker),
             failing: brokers.contains(broker),
         };
-        let mut replicas: Vec<Replica> = partition.replicas.iter().map(replica).collect();
+        let mut replicas: Vec<ReplicaShape> = partition.replicas.iter().map(replica).collect();
         replicas.sort_unstable();
         let effects = self
             .effects
-            .entry(Shape {
+            .entry(OutageShape {
                 profile,
                 outage,
                 replicas,
@@ -105,14 +105,21 @@ impl<'a> Simulator<'a> {
             }
             worst_leader_crash(settings)
         });
-        let losses = effects
-            .iter()
-            .map(|effect| matches!(effect, Effect::LosesCommitted | Effect::LosesLatest));
-        self.agree(profile, losses)
+        let losses = effects.iter().map(|effect| {
+            matches!(
+                effect,
+                OutageEffect::LosesCommitted | OutageEffect::LosesLatest
+            )
+        });
+        self.common_result(profile, losses)
     }
 
     /// The result that all variants of a profile share. If there is none, remembers how they differ.
-    pub fn agree(&mut self, profile: usize, results: impl Iterator<Item = bool>) -> Option<bool> {
+    pub fn common_result(
+        &mut self,
+        profile: usize,
+        results: impl Iterator<Item = bool>,
+    ) -> Option<bool> {
         let results: Vec<bool> = results.collect();
         if results.iter().all(|result| *result == results[0]) {
             return Some(results[0]);
@@ -153,21 +160,23 @@ fn variant_settings(profile: &Profile) -> Vec<Option<Settings>> {
 
 fn for_each_variant(
     variants: &[Option<Settings>],
-    effect: impl Fn(&Settings) -> Effect,
-) -> Rc<[Effect]> {
+    effect: impl Fn(&Settings) -> OutageEffect,
+) -> Rc<[OutageEffect]> {
     let mut effects = Vec::new();
     for (index, settings) in variants.iter().enumerate() {
         let same = variants[..index].iter().position(|other| other == settings);
         effects.push(match same {
             Some(same) => effects[same],
-            None => settings.as_ref().map_or(Effect::NotSimulated, &effect),
+            None => settings
+                .as_ref()
+                .map_or(OutageEffect::NotSimulated, &effect),
         });
     }
     effects.into()
 }
 
 /// Crashes the leader when the fewest replicas have an acknowledged record.
-fn worst_leader_crash(mut settings: Settings) -> Effect {
+fn worst_leader_crash(mut settings: Settings) -> OutageEffect {
     let mut partition = Partition::healthy("", settings.replicas.len());
     if settings.acks == Acks::All {
         // Just enough followers got the record before they left the ISR, and an unclean election tries them last.
@@ -182,35 +191,40 @@ fn worst_leader_crash(mut settings: Settings) -> Effect {
     simulate(&partition, &settings, Outage::Crash, &[1])
 }
 
-fn simulate(partition: &Partition, settings: &Settings, outage: Outage, brokers: &[u32]) -> Effect {
+fn simulate(
+    partition: &Partition,
+    settings: &Settings,
+    outage: Outage,
+    brokers: &[u32],
+) -> OutageEffect {
     let leader_fails = partition
         .leader
         .is_some_and(|leader| brokers.contains(&leader));
     scenario::build(partition, settings, &[], outage, brokers)
-        .map_or(Effect::NotSimulated, |scenario| {
+        .map_or(OutageEffect::NotSimulated, |scenario| {
             judge(&scenario, leader_fails)
         })
 }
 
-fn judge(scenario: &Scenario, leader_fails: bool) -> Effect {
+fn judge(scenario: &Scenario, leader_fails: bool) -> OutageEffect {
     let verdict = sim::verdict(&sim::run(scenario));
     let unacknowledged = scenario.settings.acks == Acks::None;
     let mut missing = verdict.records.iter().filter(|record| !record.in_final_log);
     match verdict.unavailable {
-        _ if verdict.cut_off.is_some() => Effect::NotSimulated,
+        _ if verdict.cut_off.is_some() => OutageEffect::NotSimulated,
         None | Some(Unavailable::BelowMinIsr { .. }) if !verdict.lost_initial.is_empty() => {
-            Effect::LosesCommitted
+            OutageEffect::LosesCommitted
         }
-        Some(Unavailable::BelowMinIsr { .. }) => Effect::BelowMinIsr,
-        Some(_) => Effect::Offline,
+        Some(Unavailable::BelowMinIsr { .. }) => OutageEffect::BelowMinIsr,
+        Some(_) => OutageEffect::Offline,
         None if scenario.settings.acks != Acks::All && rejects_acks_all(scenario) => {
-            Effect::BelowMinIsr
+            OutageEffect::BelowMinIsr
         }
         None if missing.any(|record| unacknowledged || record.acknowledged.is_some()) => {
-            Effect::LosesLatest
+            OutageEffect::LosesLatest
         }
-        None if leader_fails => Effect::LeaderMoves,
-        None => Effect::Unchanged,
+        None if leader_fails => OutageEffect::LeaderMoves,
+        None => OutageEffect::Unchanged,
     }
 }
 

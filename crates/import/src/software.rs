@@ -15,13 +15,13 @@ type Paths = &'static [&'static str];
 #[derive(Debug, PartialEq, Eq)]
 pub struct Software {
     pub name: &'static str,
-    /// Where its behaviour was read.
+    /// The source code or documentation in which the software's behaviour was looked up.
     pub source: &'static str,
     /// The maps and strings that hold settings under Kafka's own names.
     configs: Paths,
-    /// Those of them that are strings.
+    /// The members of `configs` that are strings.
     texts: Paths,
-    /// Those of them that are lists of lines.
+    /// The members of `configs` that are lists of lines.
     lists: Paths,
     /// Its own keys for broker and topic settings.
     keys: Paths,
@@ -33,7 +33,7 @@ pub struct Software {
     topics: Paths,
     /// The lists of environment variables that become broker settings.
     variables: Paths,
-    /// What follows `KAFKA_` in those variables, before the setting's name.
+    /// The text between `KAFKA_` and the setting's name in those variables, such as `CFG_`.
     infix: &'static str,
     /// The settings that need no infix.
     aliases: &'static [&'static str],
@@ -47,7 +47,7 @@ pub struct Software {
     markers: &'static [&'static str],
 }
 
-/// What a piece of software does with a key.
+/// The way in which a piece of software treats a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Usage {
     Read,
@@ -219,7 +219,7 @@ pub const STRIMZI_TOPIC: Software = Software {
     ..STRIMZI
 };
 
-/// Its resources for Connect and MirrorMaker 2.
+/// Strimzi's resources for Connect and MirrorMaker 2.
 pub const STRIMZI_CONNECT: Software = Software {
     name: "Strimzi's Connect",
     source: "strimzi/strimzi-kafka-operator: KafkaConnectSpec, examples/mirror-maker",
@@ -239,7 +239,7 @@ pub const STRIMZI_BRIDGE: Software = Software {
     ..NOTHING
 };
 
-/// It generates settings of its own, so those that a resource omits are unknown.
+/// Confluent's operator generates settings of its own, so those that a resource omits are unknown.
 pub const CONFLUENT_OPERATOR: Software = Software {
     name: "Confluent for Kubernetes",
     source: "confluentinc/confluent-kubernetes-examples",
@@ -250,7 +250,7 @@ pub const CONFLUENT_OPERATOR: Software = Software {
     ..NOTHING
 };
 
-/// What Confluent's operator sets in a cluster of so many brokers.
+/// The defaults that Confluent's operator applies to a cluster with this many brokers.
 pub fn confluent_operator_defaults(brokers: usize) -> &'static [(&'static str, &'static str)] {
     match brokers {
         ..3 => &[
@@ -358,7 +358,7 @@ pub const CP_HELM: Software = Software {
 
 // Terraform and CloudFormation
 
-/// Its defaults depend on the cluster: see [`msk_defaults`].
+/// MSK's defaults depend on the cluster: see [`msk_defaults`].
 pub const MSK: Software = Software {
     name: "Amazon MSK",
     source: "AWS: \"Default Amazon MSK configuration\"",
@@ -446,7 +446,7 @@ const SPRING: Software = Software {
     ..NOTHING
 };
 
-/// Its default `acks` was 1 up to 5.0.1 and is `all` since, and its files do not show the version.
+/// Cloud Stream's default `acks` was 1 up to 5.0.1 and has been `all` since, and its files do not show the version.
 /// A named binder's `environment` is left out, because it says nothing about the other binders.
 const CLOUD_STREAM: Software = Software {
     name: "Spring Cloud Stream",
@@ -481,7 +481,7 @@ pub const QUARKUS: Software = Software {
     ..NOTHING
 };
 
-/// A worker's file or a connector's. Its producers default to `acks=all`.
+/// The config of a Connect worker or of a connector. Connect's producers default to `acks=all`.
 const CONNECT: Software = Software {
     name: "Kafka Connect",
     source: "apache/kafka: Worker.baseProducerConfigs",
@@ -498,7 +498,7 @@ const STREAMS: Software = Software {
     ..NOTHING
 };
 
-/// The default is for the topics that it copies.
+/// MirrorMaker's default replication factor applies to the topics that it copies.
 pub const MIRROR_MAKER: Software = Software {
     name: "MirrorMaker",
     source: "apache/kafka: MirrorMakerConfig, MirrorSourceConfig",
@@ -510,7 +510,7 @@ pub const MIRROR_MAKER: Software = Software {
     ..NOTHING
 };
 
-/// Their defaults are in `highwater_core::clients`.
+/// The client libraries' defaults are in `highwater_core::clients`.
 pub const LIBRARIES: Software = Software {
     name: "Client libraries",
     source: "docs/clients.md",
@@ -527,7 +527,7 @@ pub const LIBRARIES: Software = Software {
 pub struct Key<'a> {
     /// The path of the map or string that holds it.
     pub parent: &'a str,
-    /// As written.
+    /// The key as the input spells it.
     pub text: &'a str,
     pub setting: &'a str,
     pub is_for_client: bool,
@@ -560,7 +560,7 @@ fn matches(patterns: Paths, path: &str) -> bool {
 impl Software {
     pub fn usage(&self, key: &Key) -> Usage {
         if is_variable(key.text) && matches(self.variables, key.parent) {
-            return if !key.is_for_client && self.maps(key.text, key.setting) {
+            return if !key.is_for_client && self.maps_variable(key.text, key.setting) {
                 Usage::Read
             } else {
                 Usage::Ignored
@@ -615,7 +615,7 @@ impl Software {
     }
 
     /// Whether this environment variable becomes the broker setting.
-    fn maps(&self, variable: &str, setting: &str) -> bool {
+    fn maps_variable(&self, variable: &str, setting: &str) -> bool {
         let names_setting = |rest: &str| rest.replace('_', ".").eq_ignore_ascii_case(setting);
         variable.strip_prefix("KAFKA_").is_some_and(|rest| {
             rest.strip_prefix(self.infix).is_some_and(names_setting)

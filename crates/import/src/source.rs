@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::limit::Limit;
+use crate::limit::InputLimit;
 use crate::location::Location;
 use crate::problem::Problem;
 
@@ -26,7 +26,7 @@ pub enum ImportError {
     TooLarge,
     /// The sources exceed another limit.
     #[error("the input exceeds the limit on {0:?}")]
-    Exceeds(Limit),
+    Exceeds(InputLimit),
     /// The text contains no supported format.
     #[error("no supported format was recognized")]
     Unrecognized,

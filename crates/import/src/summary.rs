@@ -1,23 +1,23 @@
-//! What the findings behind an answer have in common, and a few of them as examples.
+//! Summarizes the findings behind an answer as their common causes and a few examples.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::answer::Reason;
-use crate::assessment::Stop;
-use crate::finding::{Effect, PartitionHealth, Status};
+use crate::assessment::PlannedStop;
+use crate::finding::{OutageEffect, PartitionHealth, Status};
 use crate::keys::{MIN_ISR, REPLICATION_FACTOR, UNCLEAN};
 use crate::partition::Partition;
-use crate::report::Report;
+use crate::report::ImportReport;
 use crate::setting::Origin;
 
 const MAX_EXAMPLES: usize = 3;
-/// More brokers than this are named together.
+/// The most brokers that get a sentence each. More are listed in one sentence.
 const MAX_BROKERS: usize = 2;
 
-/// Something that several findings share.
+/// A cause that several findings share.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Cause {
+pub enum CommonCause {
     /// A broker that is down, and the number of partitions that lack it.
     Down(u32, usize),
     /// A broker, and the number of ISRs that it is missing from.
@@ -40,16 +40,16 @@ pub enum Cause {
 
 /// The short form of a report.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Summary {
-    /// The most important first.
-    pub causes: Vec<Cause>,
-    /// The worst partitions, of different topics where possible, as indexes in [`Report::findings`].
+pub struct ImportSummary {
+    /// The causes that the findings share, the most important first.
+    pub causes: Vec<CommonCause>,
+    /// The worst partitions, of different topics where possible, as indexes in [`ImportReport::findings`].
     pub examples: Vec<usize>,
 }
 
-impl Summary {
+impl ImportSummary {
     /// Summarizes the answer about a stop, or else about any one failure.
-    pub fn new(report: &Report, stop: Option<&Stop>) -> Summary {
+    pub fn new(report: &ImportReport, stop: Option<&PlannedStop>) -> ImportSummary {
         let affected = affected(report, stop);
         let findings = Vec::from_iter(affected.iter().map(|index| &report.findings[*index]));
         let mut causes = missing_brokers(report, &findings);
@@ -57,7 +57,10 @@ impl Summary {
         match stop {
             Some(stop) => {
                 causes.extend(stop_causes(stop, &findings));
-                let explains_most = |cause: &Cause| matches!(cause, Cause::StoppedTogether(count) if 2 * count > findings.len());
+                let explains_most = |cause: &CommonCause| match cause {
+                    CommonCause::StoppedTogether(count) => 2 * count > findings.len(),
+                    _ => false,
+                };
                 causes.sort_by_key(|cause| !explains_most(cause));
             }
             None if report.assessment.reasons.contains(&Reason::LosesRecord) => {
@@ -65,30 +68,30 @@ impl Summary {
             }
             None => {}
         }
-        Summary {
+        ImportSummary {
             causes,
             examples: examples(report, &affected),
         }
     }
 }
 
-pub(crate) fn has_unclean_election(report: &Report) -> bool {
+pub(crate) fn has_unclean_election(report: &ImportReport) -> bool {
     let mut profiles = report.profiles.iter();
     profiles.any(|profile| profile.query.value(UNCLEAN) == "true")
 }
 
-fn unclean_cause(report: &Report) -> Cause {
+fn unclean_cause(report: &ImportReport) -> CommonCause {
     let rows = report.settings.iter();
     let mut rows = rows.filter(|row| row.name == UNCLEAN && row.value == "true");
     if rows.any(|row| matches!(row.origin, Origin::SoftwareDefault(_) | Origin::Inferred(_))) {
-        Cause::UncleanByDefault
+        CommonCause::UncleanByDefault
     } else {
-        Cause::UncleanElection
+        CommonCause::UncleanElection
     }
 }
 
 /// The partitions that are, or may be, at risk, worst first.
-fn affected(report: &Report, stop: Option<&Stop>) -> Vec<usize> {
+fn affected(report: &ImportReport, stop: Option<&PlannedStop>) -> Vec<usize> {
     let with_status = |is_wanted: fn(Status) -> bool| {
         let groups = report.by_status().into_iter();
         groups
@@ -120,7 +123,7 @@ fn missing(partition: &Partition) -> impl Iterator<Item = (u32, bool)> {
     })
 }
 
-fn missing_brokers(report: &Report, affected: &[&PartitionHealth]) -> Vec<Cause> {
+fn missing_brokers(report: &ImportReport, affected: &[&PartitionHealth]) -> Vec<CommonCause> {
     #[derive(Default)]
     struct Count {
         affected: usize,
@@ -157,16 +160,19 @@ fn missing_brokers(report: &Report, affected: &[&PartitionHealth]) -> Vec<Cause>
     let others = Vec::from_iter(brokers.drain(named..).map(|(id, _)| id));
     let cause = |(id, count): (u32, Count)| {
         if count.is_down {
-            Cause::Down(id, count.all)
+            CommonCause::Down(id, count.all)
         } else {
-            Cause::Behind(id, count.all)
+            CommonCause::Behind(id, count.all)
         }
     };
-    let others = (!others.is_empty()).then_some(Cause::ManyBehind(others));
+    let others = (!others.is_empty()).then_some(CommonCause::ManyBehind(others));
     brokers.into_iter().map(cause).chain(others).collect()
 }
 
-fn weak_topics(report: &Report, affected: &[&PartitionHealth]) -> impl Iterator<Item = Cause> {
+fn weak_topics(
+    report: &ImportReport,
+    affected: &[&PartitionHealth],
+) -> impl Iterator<Item = CommonCause> {
     let (mut single, mut no_spare) = (BTreeSet::new(), BTreeSet::new());
     for PartitionHealth {
         partition, profile, ..
@@ -184,13 +190,16 @@ fn weak_topics(report: &Report, affected: &[&PartitionHealth]) -> impl Iterator<
     let names = |topics: BTreeSet<&String>| {
         (!topics.is_empty()).then(|| Vec::from_iter(topics.into_iter().cloned()))
     };
-    let single = names(single).map(Cause::SingleReplica);
+    let single = names(single).map(CommonCause::SingleReplica);
     single
         .into_iter()
-        .chain(names(no_spare).map(Cause::NoSpareReplica))
+        .chain(names(no_spare).map(CommonCause::NoSpareReplica))
 }
 
-fn stop_causes(stop: &Stop, affected: &[&PartitionHealth]) -> impl Iterator<Item = Cause> {
+fn stop_causes(
+    stop: &PlannedStop,
+    affected: &[&PartitionHealth],
+) -> impl Iterator<Item = CommonCause> {
     let stopped = BTreeSet::from_iter(&stop.brokers);
     let loses_several = |finding: &&&PartitionHealth| {
         let isr = finding.partition.isr.iter();
@@ -200,15 +209,15 @@ fn stop_causes(stop: &Stop, affected: &[&PartitionHealth]) -> impl Iterator<Item
     let loses_latest = stop
         .impacts
         .iter()
-        .any(|impact| impact.effect == Effect::LosesLatest);
-    let together = (count > 0).then_some(Cause::StoppedTogether(count));
+        .any(|impact| impact.effect == OutageEffect::LosesLatest);
+    let together = (count > 0).then_some(CommonCause::StoppedTogether(count));
     together
         .into_iter()
-        .chain(loses_latest.then_some(Cause::AbruptStop))
+        .chain(loses_latest.then_some(CommonCause::AbruptStop))
 }
 
-fn examples(report: &Report, affected: &[usize]) -> Vec<usize> {
-    // An example partition of unknown health has nothing to show.
+fn examples(report: &ImportReport, affected: &[usize]) -> Vec<usize> {
+    // An invented partition is worth showing only if it is known to be at risk.
     let candidates = affected.iter().copied().filter(|index| {
         let finding = &report.findings[*index];
         !finding.is_example() || finding.status < Status::Unknown

@@ -10,12 +10,12 @@ mod summary;
 use highwater_core::scenario::names::MAX_REPLICAS;
 use highwater_i18n::{Text, kafka_names, say};
 
-use crate::finding::{Effect, PartitionHealth, Status};
+use crate::finding::{OutageEffect, PartitionHealth, Status};
 use crate::keys;
 pub use crate::partition::ids;
 use crate::profile::Profile;
 use crate::reading::Format;
-use crate::report::Report;
+use crate::report::ImportReport;
 use crate::setting::Origin;
 pub use answer::{answer, assumptions, choices, headline, how_to_find, premises, question, reason};
 pub use location::location;
@@ -47,21 +47,21 @@ pub fn status(text: &Text, status: Status) -> (String, String) {
 }
 
 /// The effect of an outage on `n` partitions.
-pub fn effect(text: &Text, effect: Effect, n: usize) -> String {
+pub fn effect(text: &Text, effect: OutageEffect, n: usize) -> String {
     match effect {
-        Effect::LosesCommitted => say!(text, ImpactLosesCommitted, n),
-        Effect::Offline => say!(text, ImpactOffline, n),
-        Effect::BelowMinIsr => say!(text, ImpactBelow, n),
-        Effect::LosesLatest => say!(text, ImpactLosesLatest, n),
-        Effect::Unknown => say!(text, ImportEffectDepends, n),
-        Effect::NotSimulated => say!(text, ImpactUnknown, n),
-        Effect::LeaderMoves => say!(text, ImpactLeaderMoves, n),
-        Effect::Unchanged => say!(text, ImpactUnchanged, n),
+        OutageEffect::LosesCommitted => say!(text, ImpactLosesCommitted, n),
+        OutageEffect::Offline => say!(text, ImpactOffline, n),
+        OutageEffect::BelowMinIsr => say!(text, ImpactBelow, n),
+        OutageEffect::LosesLatest => say!(text, ImpactLosesLatest, n),
+        OutageEffect::Unknown => say!(text, ImportEffectDepends, n),
+        OutageEffect::NotSimulated => say!(text, ImpactUnknown, n),
+        OutageEffect::LeaderMoves => say!(text, ImpactLeaderMoves, n),
+        OutageEffect::Unchanged => say!(text, ImpactUnchanged, n),
     }
 }
 
 /// A partition's state in the notation of `kafka-topics.sh`.
-pub fn state(report: &Report, finding: &PartitionHealth) -> String {
+pub fn state(report: &ImportReport, finding: &PartitionHealth) -> String {
     let list = |brokers: &[u32]| match brokers {
         [] => "none".to_owned(),
         _ => ids(brokers),
@@ -77,19 +77,19 @@ pub fn state(report: &Report, finding: &PartitionHealth) -> String {
         list(partition.leader.as_slice()),
         list(&partition.replicas),
         list(&partition.isr),
-        known(profile, keys::MIN_ISR, profile.min_isr.to_string())
+        value_if_known(profile, keys::MIN_ISR, profile.min_isr.to_string())
     )
 }
 
-/// What threatens a partition, and what was assumed about it. May be empty.
-pub fn remarks(text: &Text, report: &Report, finding: &PartitionHealth) -> String {
+/// Describes the threat to a partition and the assumptions about it. May be empty.
+pub fn remarks(text: &Text, report: &ImportReport, finding: &PartitionHealth) -> String {
     let in_sync = finding.partition.isr.len();
     let may_fail_now = report.profiles[finding.profile].is_unknown(keys::MIN_ISR)
         && finding.status > Status::BelowMinIsr
         && in_sync < finding.partition.replicas.len();
     let threat = finding.weakest.map(|(broker, effect)| match effect {
-        Effect::LosesCommitted => say!(text, ThreatLoss, broker),
-        Effect::Offline => say!(text, ThreatOffline, broker),
+        OutageEffect::LosesCommitted => say!(text, ThreatLoss, broker),
+        OutageEffect::Offline => say!(text, ThreatOffline, broker),
         _ => say!(text, ThreatBelow, broker),
     });
     let internal = match finding.partition.topic.as_str() {
@@ -131,7 +131,9 @@ pub fn profile(text: &Text, profile: &Profile) -> String {
         (keys::UNCLEAN, profile.query.value(keys::UNCLEAN)),
     ];
     settings
-        .map(|(name, value)| kafka_names::setting(text, name, &known(profile, name, value)))
+        .map(|(name, value)| {
+            kafka_names::setting(text, name, &value_if_known(profile, name, value))
+        })
         .join(", ")
 }
 
@@ -145,7 +147,7 @@ pub fn some_names(text: &Text, mut names: impl ExactSizeIterator<Item = String>)
 }
 
 /// The formats that were recognized.
-pub fn formats(text: &Text, report: &Report) -> String {
+pub fn formats(text: &Text, report: &ImportReport) -> String {
     let name = |format: &Format| match format {
         Format::Describe => "kafka-topics.sh --describe".to_owned(),
         Format::Kcat => "kcat -L".to_owned(),
@@ -166,7 +168,7 @@ pub fn formats(text: &Text, report: &Report) -> String {
 }
 
 /// The entries of the checkpoint file, newest first.
-pub fn epochs(text: &Text, report: &Report) -> Option<String> {
+pub fn epochs(text: &Text, report: &ImportReport) -> Option<String> {
     let (at, epochs) = report.epochs.as_ref()?;
     let entries = some_names(
         text,
@@ -183,8 +185,8 @@ pub fn epochs(text: &Text, report: &Report) -> Option<String> {
     ))
 }
 
-/// Where a value comes from.
-pub fn origin(text: &Text, report: &Report, name: &str, origin: Origin) -> String {
+/// Describes where a setting's value comes from.
+pub fn origin(text: &Text, report: &ImportReport, name: &str, origin: Origin) -> String {
     match origin {
         Origin::Read(at) => location(text, report, at),
         Origin::Inferred(at) => say!(text, ImportInferred, place = location(text, report, at)),
@@ -201,7 +203,7 @@ pub fn origin(text: &Text, report: &Report, name: &str, origin: Origin) -> Strin
     }
 }
 
-/// Why a profile has no failure ladder.
+/// Explains why a profile has no failure ladder.
 pub fn no_ladder(text: &Text, profile: &Profile) -> String {
     if profile.is_unknown(keys::REPLICATION_FACTOR) {
         answer::depends_on(text, keys::REPLICATION_FACTOR)
@@ -210,7 +212,7 @@ pub fn no_ladder(text: &Text, profile: &Profile) -> String {
     }
 }
 
-fn known(profile: &Profile, name: &str, value: String) -> String {
+fn value_if_known(profile: &Profile, name: &str, value: String) -> String {
     if profile.is_unknown(name) {
         "?".to_owned()
     } else {

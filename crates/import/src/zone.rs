@@ -1,11 +1,11 @@
-//! What the loss of each zone would do. A zone is the nodes with one value of `broker.rack`.
+//! Simulates the loss of each zone. A zone is the nodes with one value of `broker.rack`.
 
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
 use crate::cluster::Cluster;
-use crate::finding::{Effect, Impact, PartitionHealth, described};
+use crate::finding::{Impact, OutageEffect, PartitionHealth, described};
 use crate::impacts::impacts;
 use crate::profile::Profile;
 use crate::quorum::Majority;
@@ -15,29 +15,30 @@ use crate::simulator::Simulator;
 /// The effect of a crash of all nodes in one zone.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Zone {
-    /// The rack.
+    /// The zone's value of `broker.rack`.
     pub name: String,
-    /// Its nodes, ascending.
+    /// The zone's nodes, in ascending order.
     pub nodes: Vec<u32>,
     /// The effects on their partitions, worst first.
     pub impacts: Vec<Impact>,
-    /// Its voters of the controller quorum.
+    /// The zone's nodes that vote in the controller quorum.
     pub voters: Vec<u32>,
     /// Whether the voters that remain are a majority.
     pub majority: Majority,
 }
 
 impl Zone {
-    /// Whether its loss stops a partition or the quorum, or may.
+    /// Whether the zone's loss would or might stop a partition or the quorum.
     pub fn stops_anything(&self) -> bool {
         self.majority != Majority::Kept || self.outages().next().is_some()
     }
 
-    /// The impacts that stop partitions, or may. Losing the latest writes takes no zone, only one crash.
+    /// The impacts that would or might stop partitions. A loss of the latest writes is left out, because one crash
+    /// causes it too.
     pub fn outages(&self) -> impl Iterator<Item = &Impact> {
         self.impacts
             .iter()
-            .filter(|impact| impact.effect.is_risk() && impact.effect != Effect::LosesLatest)
+            .filter(|impact| impact.effect.is_risk() && impact.effect != OutageEffect::LosesLatest)
     }
 }
 
@@ -64,7 +65,7 @@ pub(crate) fn check(
         }
     }
 
-    // A simulator of its own, so that a setting which matters only here does not change the answer.
+    // Zones use their own simulator, so that an unknown setting which matters only to them does not change the answer.
     let mut simulator = Simulator::new(profiles);
     let zone = |(name, (nodes, hosted)): (&str, (Vec<u32>, Vec<usize>))| {
         let hosted = hosted.into_iter().map(|index| (index, &findings[index]));
@@ -80,7 +81,7 @@ pub(crate) fn check(
     let mut zones = Vec::from_iter(zones.into_iter().map(zone));
     zones.sort_by_key(|zone| {
         let worst = zone.outages().next().map(|impact| impact.effect);
-        (zone.majority, worst.unwrap_or(Effect::Unchanged))
+        (zone.majority, worst.unwrap_or(OutageEffect::Unchanged))
     });
     zones
 }

@@ -5,9 +5,9 @@
 
 use std::iter;
 
-use highwater_checker::what_if::{self, WhatIf};
+use highwater_checker::what_if::{WhatIf, WhatIfReport};
 use highwater_checker::{Query, Search, SearchReport};
-use highwater_import::{Edit, ImportError, Report, Source};
+use highwater_import::{Edit, ImportError, ImportReport, Source};
 use serde::{Deserialize, Serialize};
 
 /// Keeps a rung with four or five replicas to several seconds.
@@ -30,11 +30,11 @@ pub enum Request {
 #[derive(Serialize, Deserialize)]
 pub enum Update {
     /// The What if table so far.
-    WhatIf(Box<what_if::Report>),
+    WhatIf(Box<WhatIfReport>),
     /// The search so far.
     Search(SearchReport),
     /// The finished import.
-    Import(Result<Box<Report>, ImportError>),
+    Import(Result<Box<ImportReport>, ImportError>),
 }
 
 /// A running job.

@@ -1,7 +1,7 @@
 //! The changes that the What if table suggests.
 
 use highwater_checker::Query;
-use highwater_checker::what_if::Report;
+use highwater_checker::what_if::WhatIfReport;
 use highwater_checker::what_if::text::{self as words, AdviceText};
 use highwater_i18n::say;
 use leptos::prelude::*;
@@ -11,7 +11,7 @@ use crate::i18n::use_text;
 #[component]
 pub fn AdviceList(
     settings: Signal<Query>,
-    report: ReadSignal<Report>,
+    report: ReadSignal<WhatIfReport>,
     on_apply: Callback<Query>,
 ) -> impl IntoView {
     let text = use_text();

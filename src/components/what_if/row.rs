@@ -1,7 +1,7 @@
 //! One failure of the What if table.
 
-use highwater_checker::what_if::text::{self as words, Cell, Note, RowText};
-use highwater_checker::what_if::{Incident, Report};
+use highwater_checker::what_if::text::{self as words, CellText, NoteText, RowText};
+use highwater_checker::what_if::{Incident, WhatIfReport};
 use highwater_checker::{Query, layout};
 use highwater_core::scenario::Script;
 use highwater_i18n::answer::Severity;
@@ -15,7 +15,7 @@ use crate::i18n::use_text;
 pub fn FailureRow(
     incident: Incident,
     cluster: Memo<Script>,
-    report: ReadSignal<Report>,
+    report: ReadSignal<WhatIfReport>,
     worded: ReadSignal<Vec<RowText>>,
 ) -> impl IntoView {
     let text = use_text();
@@ -38,7 +38,7 @@ pub fn FailureRow(
         (!row.timeouts.is_empty() || !notes.is_empty()).then_some((row.timeouts, notes))
     });
     let link = move |script, label| view! { <ScriptLink script title=words::name(text, incident) label plays=true /> };
-    let cell = move |cell: Signal<Option<Cell>>, label: String| {
+    let cell = move |cell: Signal<Option<CellText>>, label: String| {
         let severity = move || match cell.get().and_then(|cell| cell.severity) {
             None => "pending",
             Some(Severity::Good) => "good",
@@ -55,7 +55,7 @@ pub fn FailureRow(
     };
     let notes = move || {
         let (timeouts, notes) = notes.get()?;
-        let note = |note: Note| {
+        let note = |note: NoteText| {
             view! { <p>{note.text}" "{note.script.map(|script| link(script, say!(text, WhatIfWatch)))}</p> }
         };
         Some(view! {

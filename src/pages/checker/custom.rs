@@ -62,7 +62,7 @@ pub fn CustomSearch(query: RwSignal<Query>) -> impl IntoView {
     };
     let answer = move || {
         let (outcome, property) = (report.get()?.outcome?, query.read().value("property"));
-        Some(view! { <Answer outcome property /> })
+        Some(view! { <SearchResult  outcome property /> })
     };
     let open = query.read_untracked().is_custom();
     view! {
@@ -86,7 +86,7 @@ pub fn CustomSearch(query: RwSignal<Query>) -> impl IntoView {
 }
 
 #[component]
-fn Answer(outcome: Outcome, property: String) -> impl IntoView {
+fn SearchResult(outcome: Outcome, property: String) -> impl IntoView {
     let text = use_text();
     let (sentence, script) = match outcome {
         Outcome::Safe => (say!(text, CustomHolds, name = property), None),

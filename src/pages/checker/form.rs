@@ -29,8 +29,8 @@ const SETTINGS: [(&str, &str, &[&str]); 5] = [
     ("eligible.leader.replicas", "elr", &["off", "on"]),
 ];
 
-/// Values with their labels.
-pub type Options = Vec<(String, String)>;
+/// The values that a control offers, each with its label.
+pub type Choices = Vec<(String, String)>;
 
 #[component]
 pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
@@ -49,7 +49,7 @@ pub fn SettingsForm(query: RwSignal<Query>) -> impl IntoView {
         view! {
             <div class="checker-setting">
                 <Term id=term>{heading}</Term>
-                <Segmented label options=including(value, choices) value on_change />
+                <Segmented label options=with_current(value, choices) value on_change />
             </div>
         }
     });
@@ -137,7 +137,7 @@ fn FaultBudget(query: RwSignal<Query>, fault: Fault) -> impl IntoView {
 fn Parameter(
     query: RwSignal<Query>,
     name: &'static str,
-    options: Options,
+    options: Choices,
     #[prop(optional)] label: Option<String>,
 ) -> impl IntoView {
     let (value, on_change) = bind(query, name);
@@ -147,11 +147,11 @@ fn Parameter(
 #[component]
 pub fn Select(
     label: String,
-    #[prop(into)] options: Signal<Options>,
+    #[prop(into)] options: Signal<Choices>,
     value: Signal<String>,
     on_change: Callback<String>,
 ) -> impl IntoView {
-    let options = including(value, options);
+    let options = with_current(value, options);
     let option = move |(option, label): (String, String)| {
         let attribute = option.clone();
         view! { <option value=attribute prop:selected=move || value.get() == option>{label}</option> }
@@ -176,15 +176,16 @@ fn bind(query: RwSignal<Query>, name: &'static str) -> (Signal<String>, Callback
     )
 }
 
-fn options(values: impl IntoIterator<Item = impl ToString>) -> Options {
+fn options(values: impl IntoIterator<Item = impl ToString>) -> Choices {
     values
         .into_iter()
         .map(|value| (value.to_string(), value.to_string()))
         .collect()
 }
 
-/// A link may hold a value that the form does not offer.
-fn including(value: Signal<String>, options: Signal<Options>) -> Signal<Options> {
+/// Adds the current value to the options if it is missing, because a link may hold a value that the form does not
+/// offer.
+fn with_current(value: Signal<String>, options: Signal<Choices>) -> Signal<Choices> {
     Signal::derive(move || {
         let (value, options) = (value.get(), options.get());
         let extra = options

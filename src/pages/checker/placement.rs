@@ -7,7 +7,7 @@ use highwater_core::scenario::names::{CLIENT, VOTERS};
 use highwater_i18n::say;
 use leptos::prelude::*;
 
-use super::form::{Options, Select};
+use super::form::{Choices, Select};
 use crate::i18n::use_text;
 
 /// The settings that these controls edit.
@@ -54,9 +54,9 @@ pub fn PlacementControls(query: RwSignal<Query>) -> impl IntoView {
             _ => (client.id().to_owned(), client.name().to_owned()),
         };
         let lab = is_lab.then(|| (NONE.to_owned(), say!(text, WhatIfLabClient)));
-        Options::from_iter(lab.into_iter().chain(Client::ALL.iter().map(option)))
+        Choices::from_iter(lab.into_iter().chain(Client::ALL.iter().map(option)))
     });
-    let control = move |name: &'static str, label: String, options: Signal<Options>| {
+    let control = move |name: &'static str, label: String, options: Signal<Choices>| {
         let value =
             Signal::derive(move || cluster.read().get(name).unwrap_or_else(|| NONE.to_owned()));
         let on_change = Callback::new(move |value: String| match value.as_str() {

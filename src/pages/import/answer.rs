@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use highwater_i18n::say;
-use highwater_import::{Answer, Cause, Edit, Reason, Report, Target, text as words};
+use highwater_import::{
+    CommonCause, Edit, ImportAnswer, ImportReport, Reason, Target, text as words,
+};
 use leptos::prelude::*;
 
 use super::paged::Paged;
@@ -11,11 +13,11 @@ use crate::i18n::use_text;
 
 /// "Safe", "At risk" or "Unknown".
 #[component]
-pub fn AnswerLabel(answer: Answer, label: String) -> impl IntoView {
+pub fn AnswerLabel(answer: ImportAnswer, label: String) -> impl IntoView {
     let severity = match answer {
-        Answer::Risk => "bad",
-        Answer::Unknown => "warning",
-        Answer::Safe => "good",
+        ImportAnswer::Risk => "bad",
+        ImportAnswer::Unknown => "warning",
+        ImportAnswer::Safe => "good",
     };
     view! {
         <p class="import-label" data-severity=severity>
@@ -28,8 +30,8 @@ pub fn AnswerLabel(answer: Answer, label: String) -> impl IntoView {
 /// Everything about the answer except its first reason, which is the headline.
 #[component]
 pub fn Reasons(
-    report: Arc<Report>,
-    causes: Vec<Cause>,
+    report: Arc<ImportReport>,
+    causes: Vec<CommonCause>,
     on_answer: Callback<Edit>,
 ) -> impl IntoView {
     let text = use_text();
@@ -40,8 +42,8 @@ pub fn Reasons(
             .skip(1)
             .map(|reason| words::located_reason(text, &report, reason)),
     );
-    // No setting could undo a known risk.
-    let is_open = report.assessment.answer() == Answer::Unknown;
+    // Questions are asked only while the answer is unknown, because no setting could undo a known risk.
+    let is_open = report.assessment.answer() == ImportAnswer::Unknown;
     let questions = reasons.filter_map(|reason| match reason {
         Reason::UnknownSetting(name) if is_open => Some(name.clone()),
         _ => None,
@@ -74,12 +76,12 @@ pub fn Reasons(
     }
 }
 
-/// What the loss of each zone would stop.
+/// Lists the zones whose loss would stop something.
 #[component]
-fn Zones(report: Arc<Report>) -> impl IntoView {
+fn Zones(report: Arc<ImportReport>) -> impl IntoView {
     let text = use_text();
     let coverage = words::zone_coverage(text, &report);
-    // They are sorted worst first.
+    // Zones are sorted worst first, so those that stop something are the first `total`.
     let total = report
         .zones
         .iter()

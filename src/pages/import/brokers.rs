@@ -1,9 +1,9 @@
-//! What happens if each broker is stopped or crashes.
+//! The table of the effects of stopping or crashing each broker.
 
 use std::sync::Arc;
 
 use highwater_i18n::say;
-use highwater_import::{BrokerReport, Effect, Impact, Outage, Report, text as words};
+use highwater_import::{BrokerReport, Impact, ImportReport, Outage, OutageEffect, text as words};
 use leptos::prelude::*;
 
 use super::paged::{Disclosure, Paged, ShowMore};
@@ -11,7 +11,7 @@ use super::partitions::PartitionLink;
 use crate::i18n::use_text;
 
 #[component]
-pub fn Brokers(report: StoredValue<Arc<Report>>) -> impl IntoView {
+pub fn Brokers(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();
     let total = report.get_value().brokers.len();
     // If a stop and a crash agree for every broker, one column is enough.
@@ -62,14 +62,14 @@ pub fn Brokers(report: StoredValue<Arc<Report>>) -> impl IntoView {
 
 #[component]
 fn ImpactList(
-    report: StoredValue<Arc<Report>>,
+    report: StoredValue<Arc<ImportReport>>,
     broker: u32,
     outage: Outage,
     impact: Impact,
 ) -> impl IntoView {
     let (total, indexes) = (impact.partitions.len(), StoredValue::new(impact.partitions));
     let severity = match impact.effect {
-        Effect::Unknown | Effect::NotSimulated => Some("warning"),
+        OutageEffect::Unknown | OutageEffect::NotSimulated => Some("warning"),
         effect => effect.is_risk().then_some("bad"),
     };
     let summary = words::effect(use_text(), impact.effect, total).into_any();

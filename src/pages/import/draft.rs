@@ -41,7 +41,7 @@ impl Draft {
         }
     }
 
-    /// Everything to import. Reactive.
+    /// The text box and the attachments, as the import's sources. Reading them tracks their signals.
     pub fn sources(self) -> Vec<Source> {
         let content = self.content.read();
         let typed = (!content.trim().is_empty()).then(|| Source {
@@ -133,7 +133,7 @@ impl Draft {
         }
     }
 
-    /// Asks for the next result to be scrolled into view. Typing does not.
+    /// Asks for the next result to be scrolled into view. Pasting calls this, but typing does not.
     pub fn request_reveal(self) {
         self.reveal.set_value(true);
     }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use highwater_i18n::say;
-use highwater_import::{Edit, Profile, Report, Summary, text as words};
+use highwater_import::{Edit, ImportReport, ImportSummary, Profile, text as words};
 use highwater_lab::link::query::encode;
 use leptos::prelude::*;
 
@@ -15,14 +15,14 @@ use crate::i18n::use_text;
 use crate::route::Route;
 
 #[component]
-pub fn Findings(report: Arc<Report>, on_answer: Callback<Edit>) -> impl IntoView {
+pub fn Findings(report: Arc<ImportReport>, on_answer: Callback<Edit>) -> impl IntoView {
     let has_problems = words::warnings(&report, &report.assessment)
         .next()
         .is_some();
     let has_partitions = report.has_partitions();
-    // An example partition has a list of its own only for the log that a checkpoint file gives it.
+    // Without real partitions, the list is shown only if a checkpoint file gives the example partition a log to open.
     let lists_partitions = has_partitions || report.epochs.is_some();
-    let Summary { causes, examples } = Summary::new(&report, None);
+    let ImportSummary { causes, examples } = ImportSummary::new(&report, None);
     let report = StoredValue::new(report);
     view! {
         <Reasons report=report.get_value() causes on_answer />
@@ -35,7 +35,7 @@ pub fn Findings(report: Arc<Report>, on_answer: Callback<Edit>) -> impl IntoView
 }
 
 #[component]
-fn Problems(report: StoredValue<Arc<Report>>) -> impl IntoView {
+fn Problems(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();
     let report = report.get_value();
     let warnings = Vec::from_iter(words::warnings(&report, &report.assessment).cloned());
@@ -54,9 +54,9 @@ fn Problems(report: StoredValue<Arc<Report>>) -> impl IntoView {
 
 /// A link to What if for each combination of settings.
 #[component]
-fn WhatIfLinks(report: StoredValue<Arc<Report>>) -> impl IntoView {
+fn WhatIfLinks(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();
-    // The fewer copies a write needs, the sooner it is lost.
+    // The riskiest settings come first: unclean election, then the fewest required copies.
     let mut profiles = report.get_value().profiles.clone();
     profiles.sort_by_cached_key(|profile| {
         let is_clean = profile.query.value("unclean.leader.election.enable") == "false";
@@ -85,7 +85,7 @@ fn ProfileLink(profile: Profile) -> impl IntoView {
                 href.push(if index == 0 { '?' } else { '&' });
                 encode(&mut href, &format!("{name}={value}"));
             }
-            // An import is not in the URL, so its page stays open.
+            // The link opens a new tab, because leaving this page would lose the import, which is not in the URL.
             view! { <a href=href target="_blank">{settings}</a> }.into_any()
         }
         None => text

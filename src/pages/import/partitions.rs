@@ -3,21 +3,21 @@
 use std::sync::Arc;
 
 use highwater_i18n::say;
-use highwater_import::{Outage, Report, Status, text as words};
+use highwater_import::{ImportReport, Outage, Status, text as words};
 use leptos::prelude::*;
 
 use super::paged::{Disclosure, Paged};
 use crate::components::script_link::ScriptLink;
 use crate::i18n::use_text;
 
-/// Smaller clusters need no filter.
+/// The fewest partitions for which a filter box is shown.
 const MIN_FILTERED: usize = 20;
 
 /// The few partitions that the summary shows.
 #[component]
-pub fn Examples(report: StoredValue<Arc<Report>>, indexes: Vec<usize>) -> impl IntoView {
+pub fn Examples(report: StoredValue<Arc<ImportReport>>, indexes: Vec<usize>) -> impl IntoView {
     let worst = report.get_value().findings[*indexes.first()?].status;
-    let row = |index| view! { <Row report=report.get_value() index /> };
+    let row = |index| view! { <PartitionRow report=report.get_value() index /> };
     Some(view! {
         <div class="import-group" data-severity=severity(worst)>
             <ul class="import-list" aria-label=say!(use_text(), ImportWorstPartitions)>
@@ -36,7 +36,7 @@ fn severity(status: Status) -> &'static str {
 }
 
 #[component]
-pub fn Partitions(report: StoredValue<Arc<Report>>) -> impl IntoView {
+pub fn Partitions(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
     let text = use_text();
     let filter = RwSignal::new(String::new());
     let groups = Memo::new(move |_| {
@@ -58,9 +58,9 @@ pub fn Partitions(report: StoredValue<Arc<Report>>) -> impl IntoView {
         view! { <input class="field" type="search" aria-label=label placeholder=label bind:value=filter /> }
     });
     let group = move |(status, indexes): (Status, Vec<usize>)| {
-        // The summary has shown the worst ones already.
+        // Groups start closed unless the user filters, because the summary already shows the worst partitions.
         let open = !filter.read_untracked().is_empty() || !report.get_value().has_partitions();
-        view! { <Group report status indexes open /> }
+        view! { <StatusGroup report status indexes open /> }
     };
     view! {
         <h2>{say!(text, ImportPartitions)}</h2>
@@ -72,8 +72,8 @@ pub fn Partitions(report: StoredValue<Arc<Report>>) -> impl IntoView {
 }
 
 #[component]
-fn Group(
-    report: StoredValue<Arc<Report>>,
+fn StatusGroup(
+    report: StoredValue<Arc<ImportReport>>,
     status: Status,
     indexes: Vec<usize>,
     open: bool,
@@ -83,7 +83,7 @@ fn Group(
     let summary = view! { <strong>{format!("{name} ({total})")}</strong> <span class="quiet">{meaning}</span> };
     let item = move |position: usize| {
         let index = indexes.read_value()[position];
-        view! { <Row report=report.get_value() index /> }
+        view! { <PartitionRow report=report.get_value() index /> }
     };
     view! {
         <div class="import-group" data-severity=severity(status)>
@@ -93,7 +93,7 @@ fn Group(
 }
 
 #[component]
-fn Row(report: Arc<Report>, index: usize) -> impl IntoView {
+fn PartitionRow(report: Arc<ImportReport>, index: usize) -> impl IntoView {
     let text = use_text();
     let finding = &report.findings[index];
     let broker = finding.weakest.map(|(broker, _)| broker);
@@ -115,7 +115,7 @@ fn Row(report: Arc<Report>, index: usize) -> impl IntoView {
 /// A partition's name. It opens the outage in the lab, unless the partition is beyond the model's limits.
 #[component]
 pub fn PartitionLink(
-    report: Arc<Report>,
+    report: Arc<ImportReport>,
     index: usize,
     outage: Outage,
     broker: Option<u32>,

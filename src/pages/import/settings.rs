@@ -4,13 +4,16 @@ use std::sync::Arc;
 
 use highwater_i18n::mistake::expected;
 use highwater_i18n::{kafka_names, say};
-use highwater_import::{Edit, Report, SettingRow, text as words};
+use highwater_import::{Edit, ImportReport, SettingRow, text as words};
 use leptos::prelude::*;
 
 use crate::i18n::use_text;
 
 #[component]
-pub fn SettingsPanel(report: Signal<Arc<Report>>, edits: RwSignal<Vec<Edit>>) -> impl IntoView {
+pub fn SettingsPanel(
+    report: Signal<Arc<ImportReport>>,
+    edits: RwSignal<Vec<Edit>>,
+) -> impl IntoView {
     let text = use_text();
     let rows = move || report.read().settings.clone();
     view! {
@@ -32,11 +35,11 @@ pub fn SettingsPanel(report: Signal<Arc<Report>>, edits: RwSignal<Vec<Edit>>) ->
     }
 }
 
-/// The row outlives each report, so that its field keeps the focus.
+/// One setting's row. It stays mounted when a new report arrives, so that its field keeps the focus.
 #[component]
 fn Setting(
     initial: SettingRow,
-    report: Signal<Arc<Report>>,
+    report: Signal<Arc<ImportReport>>,
     edits: RwSignal<Vec<Edit>>,
 ) -> impl IntoView {
     let text = use_text();
@@ -75,7 +78,7 @@ fn Setting(
             }
         }
     };
-    // A partition that was read has its own replica list.
+    // The replication factor cannot be edited if every partition has a replica list from the input.
     let is_fixed = move || {
         row.read().name.ends_with("replication.factor")
             && !report.get().findings.iter().any(|it| it.is_example())

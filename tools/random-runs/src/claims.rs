@@ -13,28 +13,28 @@ use highwater_summary::{LONG_WAIT, Limit, Summary, UnmetSend};
 use crate::MOST_EVENTS;
 use crate::incidents::SEND_INTERVAL;
 
-/// Longer than `metadata.max.age.ms`, the longest of the clients' timers.
+/// A wait that outlasts `metadata.max.age.ms`, the longest of the clients' timers.
 const PAST_EVERY_TIMER: Millis = Millis(310_000);
 
-/// A probe is sent this often, as an application would retry, with a minute between attempts.
+/// The number of probe sends. They are a minute apart, like an application's retries.
 const PROBE_ATTEMPTS: usize = 3;
 
 /// The most by which a retrying send can outlast a stop: one back-off, and the round trips.
 const RETRY_SLACK: Millis = Millis(1_200);
 
-struct Observed {
+struct SummarizedRun {
     run: Run,
     verdict: Verdict,
     impact: Impact,
     summary: Summary,
 }
 
-impl Observed {
-    fn of(scenario: &Scenario) -> Option<Observed> {
-        Observed::within(scenario, 5 * MOST_EVENTS)
+impl SummarizedRun {
+    fn of(scenario: &Scenario) -> Option<SummarizedRun> {
+        SummarizedRun::within(scenario, 5 * MOST_EVENTS)
     }
 
-    fn within(scenario: &Scenario, most_events: u32) -> Option<Observed> {
+    fn within(scenario: &Scenario, most_events: u32) -> Option<SummarizedRun> {
         let settings = &scenario.settings;
         if settings.fetch_mode == FetchMode::Manual || settings.isr_mode == IsrMode::Manual {
             return None;
@@ -42,7 +42,7 @@ impl Observed {
         let run = sim::run_watched(scenario, most_events, &mut |_, _| {});
         let verdict = Some(sim::verdict(&run)).filter(|_| !run.cut_off)?;
         let impact = Impact::new(&run, &verdict);
-        Some(Observed {
+        Some(SummarizedRun {
             summary: Summary::new(&run, &verdict, &impact),
             run,
             verdict,
@@ -93,7 +93,7 @@ pub fn stops_end(scenario: &Scenario) -> Result<u64, String> {
     if settings.request_timeout.min(settings.delivery_timeout) < LONG_WAIT {
         return Ok(0);
     }
-    let Some(before) = Observed::of(scenario) else {
+    let Some(before) = SummarizedRun::of(scenario) else {
         return Ok(0);
     };
     let mut longer = scenario.clone();
@@ -106,8 +106,8 @@ pub fn stops_end(scenario: &Scenario) -> Result<u64, String> {
         when: When::After(Millis(60_000)),
         action: Action::Check,
     });
-    // Retries fill an endless stop with events, and those runs matter most.
-    let Some(after) = Observed::within(&longer, 15 * MOST_EVENTS) else {
+    // The limit is raised because retries fill an endless stop with events, and those runs matter most.
+    let Some(after) = SummarizedRun::within(&longer, 15 * MOST_EVENTS) else {
         return Ok(0);
     };
     let answer = &before.summary.answer;
@@ -125,7 +125,7 @@ pub fn stops_end(scenario: &Scenario) -> Result<u64, String> {
 
     let received: Vec<u64> = after.run.last().cluster().consumer.received().collect();
     let is_read = probes.iter().any(|probe| received.contains(&probe.record));
-    // A fault of the read replica shows only in a record that waits for it.
+    // The answer cannot know of a stalled read replica until a record waits for it, so such probes do not count.
     let is_readable = |probe: &RecordVerdict| {
         let wait = (after.impact.record(probe.record)).and_then(|write| write.hidden.as_ref());
         probe.committed.is_some()
@@ -151,13 +151,13 @@ pub fn stops_end(scenario: &Scenario) -> Result<u64, String> {
 ///
 /// Both durations, if they differ by more than the time between two sends.
 pub fn stop_lengths(scenario: &Scenario) -> Result<u64, String> {
-    let Some(Observed {
+    let Some(SummarizedRun {
         verdict, summary, ..
-    }) = Observed::of(scenario)
+    }) = SummarizedRun::of(scenario)
     else {
         return Ok(0);
     };
-    // Shrinking a failure can remove sends, and the claim is about steady ones.
+    // The claim holds only under steady traffic, and shrinking a failed case can remove sends.
     let is_steady = (verdict.records.windows(2))
         .all(|pair| pair[1].sent.at.since(pair[0].sent.at) <= SEND_INTERVAL);
     let Some(last) = verdict
@@ -194,7 +194,8 @@ pub fn stop_lengths(scenario: &Scenario) -> Result<u64, String> {
 ///
 /// The longer wait of that send.
 pub fn hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
-    let Some(before) = Observed::of(scenario).filter(|found| found.acks() != Acks::None) else {
+    let Some(before) = SummarizedRun::of(scenario).filter(|found| found.acks() != Acks::None)
+    else {
         return Ok(0);
     };
     let writes = before.summary.answer.writes;
@@ -216,7 +217,7 @@ pub fn hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     let sent = start.plus(Millis(1));
     let place = (before.run.steps).partition_point(|step| step.began.is_some_and(|at| at <= sent));
     changed.steps.insert(place, before.probe(When::At(sent)));
-    let Some(after) = Observed::of(&changed) else {
+    let Some(after) = SummarizedRun::of(&changed) else {
         return Ok(0);
     };
     let probe = after
@@ -239,15 +240,15 @@ pub fn hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
 ///
 /// A setting that moves nothing, or that has another value than the one named.
 pub fn named_settings(scenario: &Scenario) -> Result<u64, String> {
-    let Some(before) = Observed::of(scenario) else {
+    let Some(before) = SummarizedRun::of(scenario) else {
         return Ok(0);
     };
-    let times = |found: &Observed| {
+    let times = |found: &SummarizedRun| {
         let answer = &found.summary.answer;
         [answer.writes, answer.reads].map(|part| (part.stop, part.longest_wait))
     };
     let answer = &before.summary.answer;
-    // A timer that fires after the run can move nothing in it.
+    // A stop that outlasts the run is skipped, because changing its timeout would move no time within the run.
     if [answer.writes, answer.reads]
         .iter()
         .any(|part| part.delay() == Millis(u64::MAX))
@@ -273,7 +274,7 @@ pub fn named_settings(scenario: &Scenario) -> Result<u64, String> {
         };
         let moves = |value| {
             with(value)
-                .and_then(|changed| Observed::of(&changed))
+                .and_then(|changed| SummarizedRun::of(&changed))
                 .is_none_or(|after| times(&after) != times(&before))
         };
         match with(value.0) {

@@ -1,6 +1,6 @@
 //! Generates scripts like those that people write: a few faults and repairs in a cluster with ordinary settings.
 //!
-//! The core's generator covers every step and rule. This one adds what only a script can say, such as voters.
+//! The core's generator covers every step and rule. This one adds script syntax that it lacks, such as voters.
 
 use std::fmt::Write;
 

@@ -23,9 +23,9 @@ const TWICE: u64 = 8;
 
 /// A check of what the product says about a run. Most take several more runs, so they use only some seeds.
 pub struct Experiment {
-    /// Its name in reports.
+    /// The experiment's name in reports.
     pub name: &'static str,
-    /// It runs for the seeds that are multiples of this number.
+    /// The experiment runs for the seeds that are multiples of this number.
     pub every: u64,
     script: fn(u64) -> Scenario,
     /// Returns how many claims it checked, or the one that is false.
@@ -48,7 +48,7 @@ const fn experiment(
     }
 }
 
-/// Every experiment.
+/// The experiments, each with its generator of scripts and its check.
 pub const EXPERIMENTS: &[Experiment] = &[
     experiment("ends of stops", 17, random::scenario, claims::stops_end),
     experiment(
@@ -114,7 +114,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
 pub struct Failed {
     /// The seed of the scenario.
     pub seed: u64,
-    /// The index in [`EXPERIMENTS`] of the one that failed, or `None` for a check of the model.
+    /// The index in [`EXPERIMENTS`] of the experiment that failed, or `None` for a check of the model.
     pub experiment: Option<usize>,
     /// The failure message.
     pub why: String,

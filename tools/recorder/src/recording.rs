@@ -36,7 +36,7 @@ pub fn to_json(id: &str, release: &str, scenario: &Scenario, observed: &Observed
     ])
 }
 
-/// Formats failover times as JSON, with each take on its own line.
+/// Formats failover times as JSON, with each measurement on its own line.
 pub fn failovers_to_json(release: &str, output: &FailoverOutput) -> String {
     let mut fields = vec![("kafka", Value::from(release).to_string())];
     fields.extend((output.method.iter()).map(|(key, value)| (key.as_str(), value.to_string())));

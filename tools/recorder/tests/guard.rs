@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use highwater_import::{Answer, Source, import, stop_together};
+use highwater_import::{ImportAnswer, Source, import, stop_together};
 use serde_json::Value;
 
 const SCRIPT: &str = "
@@ -50,8 +50,8 @@ fn the_guard_passes_the_first_stop_and_refuses_the_second() {
     let mut steps = recording["steps"].as_array().unwrap().iter().rev();
     let writes = &steps.find_map(|step| step.get("observed")).unwrap()["acks"];
 
-    assert_eq!(guard("describe-1.txt", 1), Answer::Safe);
+    assert_eq!(guard("describe-1.txt", 1), ImportAnswer::Safe);
     assert_eq!(writes["first"], "NONE@0");
-    assert_eq!(guard("describe-2.txt", 2), Answer::Risk);
+    assert_eq!(guard("describe-2.txt", 2), ImportAnswer::Risk);
     assert_eq!(writes["second"], "NOT_ENOUGH_REPLICAS");
 }

@@ -9,14 +9,14 @@ use serde::{Deserialize, Serialize};
 
 use super::defaults::{self, MAIN_SETTINGS};
 use super::lagging::exposed_zones;
-use super::{Effect, Incident, Report, Row, Simulated, effects, scripts};
+use super::{Incident, RowChange, Simulated, WhatIfReport, WhatIfRow, effects, scripts};
 use crate::query::Query;
 use crate::{fix, layout};
 
-/// What a change prevents.
+/// The problem that a piece of advice prevents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Problem {
+pub enum AdviceGoal {
     /// The failure can lose a record.
     Loss,
     /// Writes stay stopped, or one zone can hold every copy of a record.
@@ -28,34 +28,34 @@ pub enum Problem {
 pub struct Advice {
     /// The failure that the change helps with.
     pub incident: Incident,
-    /// What it prevents.
-    pub problem: Problem,
-    /// Every setting that it was tried with.
+    /// The problem that the change prevents.
+    pub problem: AdviceGoal,
+    /// The settings to change. The advice was tried with exactly these.
     pub change: Query,
     /// The rows whose writes or reads get worse.
-    pub costs: Vec<(Effect, Incident)>,
+    pub costs: Vec<(RowChange, Incident)>,
 }
 
-pub(super) fn all(query: &Query, cluster: &Script, report: &Report) -> Vec<Advice> {
+pub(super) fn all(query: &Query, cluster: &Script, report: &WhatIfReport) -> Vec<Advice> {
     let loss = report.ladder.first_loss().zip(report.ladder.fix.clone());
-    let loss = loss.map(|(failure, change)| (failure.into(), Problem::Loss, change));
+    let loss = loss.map(|(failure, change)| (failure.into(), AdviceGoal::Loss, change));
     let outage = [Incident::Zone, Incident::Crash]
         .into_iter()
-        // The zones cannot be judged while a broker's is unknown.
+        // No advice about zones is given while some broker's zone is unknown.
         .filter(|incident| !incident.is_of_zone() || layout::without_rack(cluster).is_empty())
         .find_map(|incident| {
             let is_listed = report.rows.iter().any(|row| row.incident == incident);
-            (is_listed && !copes(cluster, incident)).then_some(())?;
-            let mut candidates = against_outage(query, cluster, incident).into_iter();
-            let (change, _) = candidates.find(|(_, new)| copes(new, incident))?;
-            Some((incident, Problem::Outage, change))
+            (is_listed && !withstands(cluster, incident)).then_some(())?;
+            let mut candidates = outage_candidates(query, cluster, incident).into_iter();
+            let (change, _) = candidates.find(|(_, new)| withstands(new, incident))?;
+            Some((incident, AdviceGoal::Outage, change))
         });
-    let priced = |(incident, problem, change)| {
+    let with_costs = |(incident, problem, change)| {
         let new = defaults::cluster(&query.with(&change)).ok()?;
-        let rows = (report.rows.iter()).filter_map(|row| Row::new(row.incident, &new));
-        let after = Report {
+        let rows = (report.rows.iter()).filter_map(|row| WhatIfRow::new(row.incident, &new));
+        let after = WhatIfReport {
             rows: rows.collect(),
-            ..Report::default()
+            ..WhatIfReport::default()
         };
         let mut costs = effects(report, &after);
         costs.retain(|(effect, _)| effect.is_cost());
@@ -66,24 +66,27 @@ pub(super) fn all(query: &Query, cluster: &Script, report: &Report) -> Vec<Advic
             costs,
         })
     };
-    loss.into_iter().chain(outage).filter_map(priced).collect()
+    loss.into_iter()
+        .chain(outage)
+        .filter_map(with_costs)
+        .collect()
 }
 
 /// Whether writes resume after the failure, and no failed zone can hold every copy of a record.
-fn copes(cluster: &Script, incident: Incident) -> bool {
+fn withstands(cluster: &Script, incident: Incident) -> bool {
     let resumes = |script: &String| Simulated::of(script).is_some_and(|run| !run.stays_stopped());
     (incident != Incident::Zone || exposed_zones(cluster).is_empty())
         && scripts::variants(incident, cluster).iter().all(resumes)
 }
 
 /// The ladder's candidates, with a broker and a rack for each new replica.
-pub(super) fn against_loss(query: &Query, cluster: &Script) -> Vec<(Query, Settings)> {
+pub(super) fn loss_candidates(query: &Query, cluster: &Script) -> Vec<(Query, Settings)> {
     let placed = |mut change: Query| {
         if change.has("replication.factor") {
             change.remove("replication.factor");
             change = change.with(&layout::reassignment(cluster, 3, false));
         }
-        let (change, new) = spell_out(query, cluster, change)?;
+        let (change, new) = make_explicit(query, cluster, change)?;
         Some((change, new.settings().clone()))
     };
     let candidates = fix::candidates(cluster.settings()).into_iter();
@@ -91,15 +94,15 @@ pub(super) fn against_loss(query: &Query, cluster: &Script) -> Vec<(Query, Setti
 }
 
 /// Every combination of the applicable changes, smallest first, each with the cluster that it gives.
-fn against_outage(query: &Query, cluster: &Script, incident: Incident) -> Vec<(Query, Script)> {
+fn outage_candidates(query: &Query, cluster: &Script, incident: Incident) -> Vec<(Query, Script)> {
     let (settings, is_zone) = (cluster.settings(), incident == Incident::Zone);
-    let one = |name: &str, value: &str| Query::from_iter([(name, value)]);
+    let single_change = |name: &str, value: &str| Query::from_iter([(name, value)]);
     let mut all = vec![(Query::default(), cluster.clone())];
-    // The options of one call exclude each other, and may depend on the earlier changes.
+    // Each call adds one dimension of alternatives. They are computed from the cluster that the earlier changes give.
     let mut combine = |options: &dyn Fn(&Script) -> Vec<Query>| {
         for (change, new) in all.clone() {
             for option in options(&new) {
-                let found = spell_out(query, cluster, change.with(&option));
+                let found = make_explicit(query, cluster, change.with(&option));
                 let is_new = |(_, new): &(Query, Script)| all.iter().all(|(_, old)| old != new);
                 if let Some(found) = found.filter(is_new) {
                     all.push(found);
@@ -108,9 +111,13 @@ fn against_outage(query: &Query, cluster: &Script, incident: Incident) -> Vec<(Q
         }
     };
     if is_zone && settings.acks != Acks::All {
-        combine(&|_| vec![one("acks", "all")]);
+        combine(&|_| vec![single_change("acks", "all")]);
     }
-    combine(&|_| ["2", "3"].map(|n| one("min.insync.replicas", n)).into());
+    combine(&|_| {
+        ["2", "3"]
+            .map(|n| single_change("min.insync.replicas", n))
+            .into()
+    });
     combine(&|_| {
         let mut options = vec![layout::reassignment(cluster, 3, false)];
         if is_zone {
@@ -125,7 +132,7 @@ fn against_outage(query: &Query, cluster: &Script, incident: Incident) -> Vec<(Q
                 layout::voters_on_brokers(new),
                 layout::separate_voters(new, 3),
             ];
-            places.map(|voters| one(VOTERS, &voters)).into()
+            places.map(|voters| single_change(VOTERS, &voters)).into()
         });
     }
     // Dropping replicas is the last resort.
@@ -136,8 +143,9 @@ fn against_outage(query: &Query, cluster: &Script, incident: Incident) -> Vec<(Q
     all.split_off(1)
 }
 
-/// Makes a change say exactly what differs, and returns it with the cluster that it gives. `None` if that is invalid.
-fn spell_out(query: &Query, before: &Script, mut change: Query) -> Option<(Query, Script)> {
+/// Rewrites a change to list exactly the settings that differ, and returns it with the resulting cluster. Returns
+/// `None` if that cluster is invalid.
+fn make_explicit(query: &Query, before: &Script, mut change: Query) -> Option<(Query, Script)> {
     let apply = |change: &Query| defaults::cluster(&query.with(change)).ok();
     let after = apply(&change)?;
     if change.has("brokers") {

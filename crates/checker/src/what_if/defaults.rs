@@ -5,7 +5,7 @@ use highwater_core::scenario::{Script, names};
 
 use crate::query::{InvalidParameter, Query};
 
-/// The settings that decide what can be lost. They default to the usual advice on every release.
+/// The settings that decide what can be lost. On every release they default to the commonly recommended values.
 pub(super) const MAIN_SETTINGS: [&str; 5] = [
     "acks",
     "min.insync.replicas",
@@ -30,7 +30,8 @@ pub fn cluster(query: &Query) -> Result<Script, InvalidParameter> {
     defaults.with(query).cluster()
 }
 
-/// The release's own defaults for the main settings that were not given and have another value here.
+/// The release's defaults for those main settings that the user did not give and for which the table uses another
+/// value.
 pub(super) fn overridden(query: &Query, cluster: &Script) -> Query {
     let settings = cluster.settings();
     let own = Settings::kafka_defaults(settings.release());
@@ -40,7 +41,7 @@ pub(super) fn overridden(query: &Query, cluster: &Script) -> Query {
         _ => query.has(name),
     };
     let mut names = Vec::from(MAIN_SETTINGS);
-    // A topic names its replication factor, so the release's default says little.
+    // Topics usually state their replication factor, so the release's default is not worth mentioning.
     names.retain(|name| *name != "replication.factor" && !is_chosen(name));
     let differing = names.into_iter().filter_map(|name| {
         let default = names::get(&own, name)?;

@@ -5,14 +5,14 @@ use highwater_summary::Part;
 use highwater_summary::trial::PartChange;
 use serde::{Deserialize, Serialize};
 
-use super::{Incident, Lagging, Report, Row, Simulated};
+use super::{Incident, Lagging, Simulated, WhatIfReport, WhatIfRow};
 use crate::ladder::LadderReport;
 use crate::search::Outcome;
 
 /// One way in which a row can change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Effect {
+pub enum RowChange {
     /// A record could be lost, and no loss is found now.
     PreventsLoss,
     /// A record can now be lost.
@@ -31,10 +31,10 @@ pub enum Effect {
     ReadsSlower,
 }
 
-impl Effect {
+impl RowChange {
     /// Whether the row gets worse.
     pub fn is_cost(self) -> bool {
-        use Effect::*;
+        use RowChange::*;
         matches!(
             self,
             AllowsLoss | WritesStayStopped | WritesSlower | ReadsSlower
@@ -43,26 +43,26 @@ impl Effect {
 }
 
 /// The changes of the rows that both tables have, ordered by effect. A search without a result counts as unchanged.
-pub fn effects(before: &Report, after: &Report) -> Vec<(Effect, Incident)> {
+pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, Incident)> {
     let mut effects = Vec::new();
     for old in &before.rows {
         let Some(new) = after.rows.iter().find(|row| row.incident == old.incident) else {
             continue;
         };
         let of_data = match (can_lose(old, &before.ladder), can_lose(new, &after.ladder)) {
-            (Some(true), Some(false)) => Some(Effect::PreventsLoss),
-            (Some(false), Some(true)) => Some(Effect::AllowsLoss),
+            (Some(true), Some(false)) => Some(RowChange::PreventsLoss),
+            (Some(false), Some(true)) => Some(RowChange::AllowsLoss),
             _ => None,
         };
-        let all = of_data.into_iter().chain(of_service(old, new));
+        let all = of_data.into_iter().chain(service_changes(old, new));
         effects.extend(all.map(|effect| (effect, old.incident)));
     }
     effects.sort_by_key(|(effect, _)| *effect);
     effects
 }
 
-/// `None` if the search has no result, or if no search covers the row.
-fn can_lose(row: &Row, ladder: &LadderReport) -> Option<bool> {
+/// Whether a row's failure can lose a record. `None` if its search has no result, or if no search covers the row.
+fn can_lose(row: &WhatIfRow, ladder: &LadderReport) -> Option<bool> {
     if matches!(row.lagging, Some(Lagging::Lost(_))) {
         return Some(true);
     }
@@ -76,28 +76,28 @@ fn can_lose(row: &Row, ladder: &LadderReport) -> Option<bool> {
     }
 }
 
-fn of_service(old: &Row, new: &Row) -> Vec<Effect> {
+fn service_changes(old: &WhatIfRow, new: &WhatIfRow) -> Vec<RowChange> {
     let (Some([old_writes, old_reads]), Some([writes, reads])) = (delays(old), delays(new)) else {
         return Vec::new();
     };
     let is_endless = |delay: Millis| delay.0 == u64::MAX;
     let of_writes = match PartChange::of_durations(old_writes, writes) {
         PartChange::Same => None,
-        PartChange::Better if is_endless(old_writes) => Some(Effect::WritesResume),
-        PartChange::Better => Some(Effect::WritesFaster),
-        PartChange::Worse if is_endless(writes) => Some(Effect::WritesStayStopped),
-        PartChange::Worse => Some(Effect::WritesSlower),
+        PartChange::Better if is_endless(old_writes) => Some(RowChange::WritesResume),
+        PartChange::Better => Some(RowChange::WritesFaster),
+        PartChange::Worse if is_endless(writes) => Some(RowChange::WritesStayStopped),
+        PartChange::Worse => Some(RowChange::WritesSlower),
     };
     let of_reads = match PartChange::of_durations(old_reads, reads) {
         PartChange::Same => None,
-        PartChange::Better => Some(Effect::ReadsFaster),
-        PartChange::Worse => Some(Effect::ReadsSlower),
+        PartChange::Better => Some(RowChange::ReadsFaster),
+        PartChange::Worse => Some(RowChange::ReadsSlower),
     };
     of_writes.into_iter().chain(of_reads).collect()
 }
 
-/// The times of the Writes and Reads cells.
-fn delays(row: &Row) -> Option<[Millis; 2]> {
+/// The times that a row's Writes and Reads cells show.
+fn delays(row: &WhatIfRow) -> Option<[Millis; 2]> {
     let run = Simulated::of(&row.script)?;
     Some([Part::Writes, Part::Reads].map(|part| {
         let other = row.worst_for(part).and_then(Simulated::of);

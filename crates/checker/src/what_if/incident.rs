@@ -15,7 +15,7 @@ pub enum Incident {
     Restart,
     /// A broker's process dies.
     Crash,
-    /// A machine goes silent, so no connection closes.
+    /// A machine stops responding without closing its connections.
     Silent,
     /// A follower hangs.
     Hang,
@@ -66,9 +66,11 @@ impl Incident {
         matches!(self, Incident::Zone | Incident::Split)
     }
 
-    /// The search that decides what this failure can lose: the first that is not safe.
+    /// The search that decides whether this failure can lose a record. If several apply, it is the one with the worst
+    /// result.
     ///
-    /// A zone can lose whatever one of its brokers can, but a search that finds nothing does not clear it.
+    /// A loss by one broker is also a loss by its zone. A safe search says nothing about a whole zone, so it gives
+    /// `None`.
     pub fn deciding_search(self, ladder: &LadderReport) -> Option<Failure> {
         let rungs: &[Failure] = match self {
             Incident::Crash | Incident::Zone => &[Failure::OneCrash],

@@ -1,4 +1,4 @@
-//! What the failure of a zone does if the followers in the other zones had already left the ISR.
+//! Simulates the failure of a zone after the followers in the other zones have left the ISR.
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::settings::Acks;
@@ -10,7 +10,8 @@ use super::scripts::{led_by, recovery_time};
 use super::simulated::Simulated;
 use crate::layout::{list, without_rack};
 
-/// Where the copies of an acknowledged record can be.
+/// The fate of a record that is acknowledged while the followers in other zones lag. A variant's text is a script that
+/// shows it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Lagging {
@@ -23,7 +24,7 @@ pub enum Lagging {
 }
 
 impl Lagging {
-    /// `None` unless `incident` is a failure of a zone to which this makes a difference.
+    /// Returns `None` unless `incident` is the failure of a zone, and lagging followers make a difference to it.
     pub(super) fn new(incident: Incident, cluster: &Script) -> Option<Lagging> {
         let verb = match incident {
             Incident::Zone => "kill",

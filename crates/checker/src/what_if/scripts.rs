@@ -1,4 +1,4 @@
-//! The scripts that play each failure.
+//! Writes the scripts that simulate each failure.
 //!
 //! A fault comes soon after a heartbeat, so that it takes long to notice. Three sends are enough to measure a
 //! stop, and too few for their retries to cut a run off. Only a rolling restart brings its brokers back.
@@ -14,23 +14,24 @@ use crate::layout::list;
 
 /// How long each broker is down in a rolling restart.
 pub const RESTART_TIME: Millis = Millis(10_000);
-/// Clients leave a leader that does not know of its replacement only when their metadata is five minutes old.
+/// A last step that outlasts `metadata.max.age.ms`. Only then do clients leave a leader that does not know it was
+/// replaced.
 const METADATA_REFRESH: &str = "at 310s check\n";
 
-/// The scripts among which the worst answers for `incident`.
+/// The scripts for the variants of a failure. The table shows the worst of them.
 pub fn variants(incident: Incident, cluster: &Script) -> Vec<String> {
     let scripts = faults(incident, cluster).into_iter();
-    scripts.map(failing_active_voter).collect()
+    scripts.map(activate_failed_voter).collect()
 }
 
 /// The scripts in which a zone goes silent instead of crashing.
 pub fn silent_zones(cluster: &Script) -> Vec<String> {
     let scripts = zone_failures(cluster, "blackhole").into_iter();
-    scripts.map(failing_active_voter).collect()
+    scripts.map(activate_failed_voter).collect()
 }
 
-/// If the script fails a voter, makes that one the active controller, whose loss takes longest.
-fn failing_active_voter(text: String) -> String {
+/// If the script fails a voter, makes that voter the active controller, whose loss takes longest to recover from.
+fn activate_failed_voter(text: String) -> String {
     let changed = Script::parse(&text).ok().and_then(|mut script| {
         (script.settings().rules.controller == ControllerKind::KRaft).then_some(())?;
         let voters = 0..script.placement().voters().len();
@@ -48,15 +49,16 @@ fn faults(incident: Incident, cluster: &Script) -> Vec<String> {
         let script = |broker| probe(cluster, "", &[format!("{verb} {broker}")]);
         Vec::from_iter(brokers.iter().map(script))
     };
-    let single = |verb| of_each(&victims(cluster), verb);
+    let single = |verb| of_each(&representative_brokers(cluster), verb);
     let replicas = &cluster.settings().replicas;
     match incident {
         Incident::Restart => vec![rolling_restart(cluster)],
         Incident::Crash => single("kill"),
-        // A machine without power is silent. What its log lost matters only once it returns, which the searches cover.
+        // A machine without power does not respond. Its lost log end matters only after a restart, which the searches
+        // cover.
         Incident::Silent | Incident::PowerLoss => single("blackhole"),
         Incident::Hang => {
-            let mut followers = victims(cluster);
+            let mut followers = representative_brokers(cluster);
             followers.retain(|broker| replicas[1..].contains(broker));
             ["pause-fetch", "freeze"]
                 .map(|verb| of_each(&followers, verb))
@@ -66,8 +68,8 @@ fn faults(incident: Incident, cluster: &Script) -> Vec<String> {
             .flat_map(|pair| in_both_orders(cluster, pair, &format!("kill {}", list(pair))))
             .collect(),
         Incident::Zone => zone_failures(cluster, "kill"),
-        Incident::Split => until_refresh(zone_failures(cluster, "isolate")),
-        Incident::NetworkPartition => until_refresh(single("isolate")),
+        Incident::Split => extend_to_refresh(zone_failures(cluster, "isolate")),
+        Incident::NetworkPartition => extend_to_refresh(single("isolate")),
         Incident::CrashesAndPowerLoss => {
             let crashed = replicas[1..].iter().take(2);
             let mut faults = Vec::from_iter(crashed.map(|broker| format!("kill {broker}")));
@@ -79,7 +81,7 @@ fn faults(incident: Incident, cluster: &Script) -> Vec<String> {
 
 /// Fails each zone with `verb`, once with the leader inside it and once with the leader elsewhere.
 ///
-/// A zone's failure may begin with any one of its brokers, so those failures are among the scripts too.
+/// A zone's failure may begin with any one of its brokers, so the failures of single brokers are included too.
 fn zone_failures(cluster: &Script, verb: &str) -> Vec<String> {
     let mut scripts = Vec::new();
     for zone in cluster.placement().zones() {
@@ -92,7 +94,7 @@ fn zone_failures(cluster: &Script, verb: &str) -> Vec<String> {
             }
         }
     }
-    let mut in_zones = involved(cluster);
+    let mut in_zones = brokers_with_roles(cluster);
     in_zones.retain(|broker| cluster.placement().zone_of(*broker).is_some());
     for broker in distinct(in_zones, |broker| roles(cluster, *broker)) {
         scripts.push(probe(cluster, "", &[format!("{verb} {broker}")]));
@@ -137,8 +139,9 @@ pub fn probe(cluster: &Script, prelude: &str, faults: &[String]) -> String {
     )
 }
 
-/// Sessions that expire together do so in either order on Kafka. In the model the lowest id goes first, unless its
-/// heartbeats arrive later.
+/// Returns a script for each order in which the sessions of `brokers` can expire. Kafka has no fixed order. In the
+/// model
+/// the lowest id expires first, so the second script delays its heartbeats.
 fn in_both_orders(cluster: &Script, brokers: &[BrokerId], fault: &str) -> Vec<String> {
     let mut preludes = vec![String::new()];
     if let (Some(lowest), 2..) = (brokers.iter().min(), brokers.len()) {
@@ -149,10 +152,10 @@ fn in_both_orders(cluster: &Script, brokers: &[BrokerId], fault: &str) -> Vec<St
     preludes.iter().map(script).collect()
 }
 
-fn until_refresh(scripts: Vec<String>) -> Vec<String> {
+fn extend_to_refresh(scripts: Vec<String>) -> Vec<String> {
     let extended = |script: String| {
         let longer = format!("{script}{METADATA_REFRESH}");
-        // With very long timeouts the script already lasts longer.
+        // With very long timeouts the script already lasts longer, which makes the added step invalid.
         if Script::parse(&longer).is_ok() {
             longer
         } else {
@@ -174,7 +177,7 @@ fn rolling_restart(cluster: &Script) -> String {
     format!("{cluster}at 0ms produce\n{restarts}then produce\n")
 }
 
-/// Whether a broker leads, holds a replica and votes. Brokers with the same roles fail alike.
+/// Whether a broker leads, holds a replica, votes and serves the consumer. Brokers with the same roles fail alike.
 fn roles(cluster: &Script, broker: BrokerId) -> [bool; 4] {
     let settings = cluster.settings();
     [
@@ -189,7 +192,7 @@ fn roles(cluster: &Script, broker: BrokerId) -> [bool; 4] {
 }
 
 /// The brokers with any role, replicas first.
-fn involved(cluster: &Script) -> Vec<BrokerId> {
+fn brokers_with_roles(cluster: &Script) -> Vec<BrokerId> {
     let settings = cluster.settings();
     let spare = settings
         .brokers
@@ -200,13 +203,15 @@ fn involved(cluster: &Script) -> Vec<BrokerId> {
 }
 
 /// One broker for each combination of roles.
-fn victims(cluster: &Script) -> Vec<BrokerId> {
-    distinct(involved(cluster), |broker| roles(cluster, *broker))
+fn representative_brokers(cluster: &Script) -> Vec<BrokerId> {
+    distinct(brokers_with_roles(cluster), |broker| {
+        roles(cluster, *broker)
+    })
 }
 
 /// One pair for each combination of roles, or the only broker.
 fn pairs(cluster: &Script) -> Vec<Vec<BrokerId>> {
-    let brokers = involved(cluster);
+    let brokers = brokers_with_roles(cluster);
     if brokers.len() == 1 {
         return vec![brokers];
     }

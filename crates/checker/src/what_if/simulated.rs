@@ -7,16 +7,16 @@ use highwater_core::sim::{self, Run};
 use highwater_summary::trial::PartChange;
 use highwater_summary::{Answer, Part};
 
-/// Ranks records that stay hidden below reads that stay stopped, and above any stop that ends.
+/// The delay that stands for records that stay hidden. It ranks above any stop that ends, and below one that does not.
 const ALMOST_ENDLESS: Millis = Millis(u64::MAX / 2);
 
 /// A script that has been run.
 pub struct Simulated {
     /// The script's text.
     pub script: String,
-    /// Its run.
+    /// The simulator's output for the script.
     pub run: Run,
-    /// What the run meant for the application.
+    /// The outcome of the run for the application.
     pub answer: Answer,
     /// Why the partition is unavailable at the end, if it is.
     pub unavailable: Option<Unavailable>,
@@ -47,7 +47,8 @@ impl Simulated {
         match part {
             Part::Writes => self.answer.writes.delay(),
             _ if self.hides_new_records() => stop.max(ALMOST_ENDLESS),
-            // A record that was never acknowledged stays hidden whenever writes stay stopped.
+            // While writes stay stopped, an unacknowledged record stays hidden too, which says nothing more about
+            // reads.
             _ if self.stays_stopped() => stop,
             _ => reads.delay(),
         }
@@ -70,15 +71,15 @@ impl Simulated {
     }
 }
 
-/// The script with the worst answer: a loss, then the longest stop of writes, then of reads. With it come the scripts that
-/// are worse than that one for writes and for reads, if any are.
+/// Returns the script with the worst answer, ranked by loss, then by the delay of writes, then by that of reads. Also
+/// returns the scripts that are worse than it for writes alone and for reads alone, if there are any.
 pub(super) fn worst(scripts: Vec<String>) -> Option<(String, [Option<String>; 2])> {
     let measure = |script: &String| {
         let run = Simulated::of(script)?;
         let delays = [Part::Writes, Part::Reads].map(|part| run.delay(part));
         Some((!run.answer.data.lost().is_empty(), delays, run.script))
     };
-    // Of the runs that are equal to a tenth of a second, the first has the plainest script.
+    // Delays are compared to a tenth of a second, and a tie goes to the first script, which is the simplest.
     let runs = Vec::from_iter(scripts.iter().rev().filter_map(measure));
     let tenths = |time: Millis| time.0.saturating_add(50) / 100;
     let (_, own, script) =

@@ -10,11 +10,11 @@ use highwater_i18n::impact::duration;
 use highwater_i18n::{Text, kafka_names, say};
 
 pub use advice::{AdviceText, advice, no_fix};
-pub use row::{Cell, Note, RowText};
+pub use row::{CellText, NoteText, RowText};
 pub use scope::{caveats, defaults, settings, warnings};
 
 use super::scripts::RESTART_TIME;
-use super::{Effect, Incident};
+use super::{Incident, RowChange};
 
 /// The name of a failure.
 pub fn name(text: &Text, incident: Incident) -> String {
@@ -56,11 +56,11 @@ pub fn change<'a>(
     text: &Text,
     names: impl Iterator<Item = &'a str>,
     [before, after]: [&Script; 2],
-    effects: &[(Effect, Incident)],
+    effects: &[(RowChange, Incident)],
 ) -> Option<String> {
     let changed = Vec::from_iter(names.filter_map(|name| {
         let value = after.get(name);
-        // Only the client can be absent, and Java's is the default.
+        // `client` is the only setting that can lack a value, which means the Java client.
         (before.get(name) != value).then(|| setting(text, name, value.as_deref().unwrap_or("java")))
     }));
     (!changed.is_empty()).then_some(())?;
@@ -72,7 +72,7 @@ pub fn change<'a>(
     Some(text.sentences(sentences))
 }
 
-/// A setting in Kafka's terms. ELR is better known by that name than by its feature's.
+/// Words a setting in Kafka's terms. ELR gets its familiar name as well as that of its feature.
 fn setting(text: &Text, name: &str, value: &str) -> String {
     let words = kafka_names::setting(text, name, value);
     match (name, value) {
@@ -83,20 +83,20 @@ fn setting(text: &Text, name: &str, value: &str) -> String {
 }
 
 /// One sentence for each effect, with its rows.
-fn effect_sentences(text: &Text, effects: &[(Effect, Incident)]) -> Vec<String> {
-    let sentence = |rows: &[(Effect, Incident)]| {
+fn effect_sentences(text: &Text, effects: &[(RowChange, Incident)]) -> Vec<String> {
+    let sentence = |rows: &[(RowChange, Incident)]| {
         let quoted =
-            |(_, row): &(Effect, Incident)| say!(text, WhatIfQuoted, name = name(text, *row));
+            |(_, row): &(RowChange, Incident)| say!(text, WhatIfQuoted, name = name(text, *row));
         let list = list(text, rows.iter().map(quoted).collect());
         match rows[0].0 {
-            Effect::PreventsLoss => say!(text, WhatIfPreventsLoss, list),
-            Effect::AllowsLoss => say!(text, WhatIfAllowsLoss, list),
-            Effect::WritesResume => say!(text, WhatIfWritesResume, list),
-            Effect::WritesStayStopped => say!(text, WhatIfCostStops, list),
-            Effect::WritesFaster => say!(text, WhatIfWritesFaster, list),
-            Effect::WritesSlower => say!(text, WhatIfCostSlows, list),
-            Effect::ReadsFaster => say!(text, WhatIfReadsFaster, list),
-            Effect::ReadsSlower => say!(text, WhatIfReadsSlower, list),
+            RowChange::PreventsLoss => say!(text, WhatIfPreventsLoss, list),
+            RowChange::AllowsLoss => say!(text, WhatIfAllowsLoss, list),
+            RowChange::WritesResume => say!(text, WhatIfWritesResume, list),
+            RowChange::WritesStayStopped => say!(text, WhatIfCostStops, list),
+            RowChange::WritesFaster => say!(text, WhatIfWritesFaster, list),
+            RowChange::WritesSlower => say!(text, WhatIfCostSlows, list),
+            RowChange::ReadsFaster => say!(text, WhatIfReadsFaster, list),
+            RowChange::ReadsSlower => say!(text, WhatIfReadsSlower, list),
         }
     };
     effects.chunk_by(|a, b| a.0 == b.0).map(sentence).collect()

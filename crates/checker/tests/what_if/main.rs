@@ -5,7 +5,7 @@ mod words;
 
 use highwater_checker::what_if::text::RowText;
 use highwater_checker::what_if::{
-    self, Effect, Incident, Lagging, Problem, Report, Row, Simulated, WhatIf,
+    self, AdviceGoal, Incident, Lagging, RowChange, Simulated, WhatIf, WhatIfReport, WhatIfRow,
 };
 use highwater_checker::{LadderReport, Outcome, Query, layout};
 use highwater_core::scenario::Script;
@@ -26,8 +26,8 @@ fn cluster(settings: &str) -> Script {
     what_if::cluster(&query(settings)).expect("valid settings")
 }
 
-fn row(incident: Incident, settings: &str) -> (Row, Simulated) {
-    let row = Row::new(incident, &cluster(settings)).expect("a row");
+fn row(incident: Incident, settings: &str) -> (WhatIfRow, Simulated) {
+    let row = WhatIfRow::new(incident, &cluster(settings)).expect("a row");
     let run = Simulated::of(&row.script).expect("a valid script");
     assert!(!run.answer.cut_off, "{}", row.script);
     (row, run)
@@ -41,7 +41,7 @@ fn stops(run: &Simulated) -> [Option<u64>; 2] {
     })
 }
 
-fn table(settings: &str) -> Report {
+fn table(settings: &str) -> WhatIfReport {
     let table = WhatIf::new(query(settings), 1).expect("valid settings");
     table.last().expect("a report")
 }
@@ -211,9 +211,9 @@ fn advice_is_the_smallest_change_and_names_its_cost() {
     let advice = table("min.isr=1").advice.remove(0);
     assert_eq!(
         (advice.problem, advice.change),
-        (Problem::Loss, query("min.isr=2"))
+        (AdviceGoal::Loss, query("min.isr=2"))
     );
-    let stop = (Effect::WritesStayStopped, Incident::Two);
+    let stop = (RowChange::WritesStayStopped, Incident::Two);
     assert!(advice.costs.contains(&stop), "{:?}", advice.costs);
 
     let outage = |settings: &str| table(settings).advice.pop().expect("advice").change;

@@ -2,7 +2,8 @@
 
 use highwater_checker::what_if::text::{self, RowText};
 use highwater_checker::what_if::{
-    self, Advice, Effect, Incident, Lagging, Problem, Report, Row, Simulated, WhatIf,
+    self, Advice, AdviceGoal, Incident, Lagging, RowChange, Simulated, WhatIf, WhatIfReport,
+    WhatIfRow,
 };
 use highwater_checker::{Outcome, Query};
 use highwater_core::kafka::ids::Millis;
@@ -90,39 +91,40 @@ fn reports(query: &Query) -> WhatIf {
     WhatIf::new(query.clone(), MAX_STATES).expect("valid settings")
 }
 
-fn row(report: &Report, incident: Incident) -> Option<&Row> {
+fn row(report: &WhatIfReport, incident: Incident) -> Option<&WhatIfRow> {
     report.rows.iter().find(|row| row.incident == incident)
 }
 
 /// The time in a Writes or Reads cell.
-fn delay(row: &Row, part: Part) -> Millis {
+fn delay(row: &WhatIfRow, part: Part) -> Millis {
     let script = row.worst_for(part).unwrap_or(&row.script);
     Simulated::of(script).expect("a valid script").delay(part)
 }
 
-fn stays_stopped(row: &Row) -> bool {
+fn stays_stopped(row: &WhatIfRow) -> bool {
     delay(row, Part::Writes) == Millis(u64::MAX)
 }
 
-/// Builds the table for the user's settings and the advice's `change`, and holds it against the promise.
-fn assert_kept(given: &Query, before: &Report, advice: &Advice) {
-    let is_decided = |report: &Report| {
+/// Builds the table for the user's settings with the advice's `change`, and checks that it shows what the advice
+/// promised.
+fn assert_kept(given: &Query, before: &WhatIfReport, advice: &Advice) {
+    let is_decided = |report: &WhatIfReport| {
         let rung = advice.incident.deciding_search(&report.ladder);
         let has_rows = row(report, Incident::CrashesAndPowerLoss).is_some();
         has_rows
-            && (advice.problem == Problem::Outage
+            && (advice.problem == AdviceGoal::Outage
                 || rung.is_some_and(|rung| report.ladder.rung(rung).outcome.is_some()))
     };
     let applied: Query = given.pairs().chain(advice.change.pairs()).collect();
     let after = reports(&applied).find(is_decided).expect("a table");
     let promised = row(&after, advice.incident).expect("the row");
     match advice.problem {
-        Problem::Loss => {
+        AdviceGoal::Loss => {
             let rung = advice.incident.deciding_search(&after.ladder);
             let outcome = &after.ladder.rung(rung.expect("a search")).outcome;
             assert_eq!(*outcome, Some(Outcome::Safe), "{advice:?}");
         }
-        Problem::Outage => {
+        AdviceGoal::Outage => {
             assert!(!stays_stopped(promised), "{advice:?}");
             let is_spread = promised.lagging == Some(Lagging::Spread);
             assert_eq!(is_spread, advice.incident == Incident::Zone, "{advice:?}");
@@ -137,12 +139,12 @@ fn assert_kept(given: &Query, before: &Report, advice: &Advice) {
             PartChange::of_durations(delay(old, part), delay(new, part)) == PartChange::Worse
         };
         let of_writes = match stays_stopped(new) {
-            true => Effect::WritesStayStopped,
-            false => Effect::WritesSlower,
+            true => RowChange::WritesStayStopped,
+            false => RowChange::WritesSlower,
         };
         assert_eq!(is_listed(of_writes), is_worse(Part::Writes), "{advice:?}");
         assert_eq!(
-            is_listed(Effect::ReadsSlower),
+            is_listed(RowChange::ReadsSlower),
             is_worse(Part::Reads),
             "{advice:?}"
         );
@@ -256,7 +258,7 @@ proptest! {
         let cluster = what_if::cluster(&query(&settings)).expect("valid settings");
         let possible = Incident::possible_in(&cluster);
         for (zone, broker) in ZONE_AND_BROKER.into_iter().filter(|(zone, _)| possible.contains(zone)) {
-            let [of_zone, of_broker] = [zone, broker].map(|of| Row::new(of, &cluster).expect("a row"));
+            let [of_zone, of_broker] = [zone, broker].map(|of| WhatIfRow::new(of, &cluster).expect("a row"));
             for part in [Part::Writes, Part::Reads] {
                 let change = PartChange::of_durations(delay(&of_broker, part), delay(&of_zone, part));
                 prop_assert_ne!(change, PartChange::Better, "{:?} {:?}", zone, part);

@@ -10,7 +10,7 @@ const PROFILE: &str = if cfg!(debug_assertions) {
 };
 
 /// A finished search.
-pub struct Report {
+pub struct CheckReport {
     pub checker: Checker,
     pub seconds: f64,
     pub violations: Vec<Violation>,
@@ -23,7 +23,7 @@ pub struct Violation {
     pub script: Result<String, Difference>,
 }
 
-impl Report {
+impl CheckReport {
     /// The report for people.
     pub fn text(&self, with_script: bool) -> String {
         let question = self.checker.question();

@@ -3,34 +3,34 @@
 use std::collections::BTreeMap;
 
 use highwater_checker::{Failure, LadderReport, Outcome, Query};
-use highwater_import::json::{Document, ImpactSummary, impacts};
-use highwater_import::{Answer, Profile, Reason};
+use highwater_import::json::{ImpactJson, ReportJson, impacts};
+use highwater_import::{ImportAnswer, Profile, Reason};
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::results::Results;
+use super::results::ImportResults;
 use super::summary;
 
 #[derive(Serialize)]
-pub struct Output<'a> {
+pub struct ImportJson<'a> {
     #[serde(flatten)]
-    report: Document<'a>,
+    report: ReportJson<'a>,
     durability: Vec<Value>,
-    stop: Option<Stop<'a>>,
+    stop: Option<StopJson<'a>>,
     risk: bool,
-    answer: Answer,
+    answer: ImportAnswer,
     reasons: Vec<Value>,
 }
 
 #[derive(Serialize)]
-struct Stop<'a> {
+struct StopJson<'a> {
     brokers: &'a [u32],
     zones: &'a [String],
-    impacts: Vec<ImpactSummary<'a>>,
+    impacts: Vec<ImpactJson<'a>>,
     voters: Option<Vec<u32>>,
 }
 
-pub fn document(results: &Results) -> Output<'_> {
+pub fn document(results: &ImportResults) -> ImportJson<'_> {
     let (report, assessment) = (&results.report, results.assessment());
     let reason = |reason: &Reason| {
         let setting = match reason {
@@ -39,16 +39,16 @@ pub fn document(results: &Results) -> Output<'_> {
         };
         json!({"answer": reason.answer(), "message": summary::reason(report, reason), "setting": setting})
     };
-    Output {
-        report: Document::new(report),
+    ImportJson {
+        report: ReportJson::new(report),
         durability: results.durability().into_iter().map(durability).collect(),
-        stop: results.stop.as_ref().map(|stop| Stop {
+        stop: results.stop.as_ref().map(|stop| StopJson {
             brokers: &stop.brokers,
             zones: &stop.zones,
             impacts: impacts(report, &stop.impacts),
             voters: results.stopped_voters(),
         }),
-        risk: assessment.answer() != Answer::Safe,
+        risk: assessment.answer() != ImportAnswer::Safe,
         answer: assessment.answer(),
         reasons: assessment.reasons.iter().map(reason).collect(),
     }

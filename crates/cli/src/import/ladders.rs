@@ -12,7 +12,8 @@ use crate::terminal::ProgressLine;
 
 /// Keeps a topic with four or five replicas from delaying the report. `highwater check` has no such limit.
 const MAX_STATES: u64 = 80_000;
-/// Under `ulimit -v`, each thread gets this much: glibc reserves up to 128 MB for its heap, and the report needs room too.
+/// The address space to allow for each thread under `ulimit -v`. glibc reserves up to 128 MB for a thread's heap, and
+/// the report needs room too.
 const BYTES_PER_THREAD: usize = 400_000_000;
 
 /// Returns one report per profile, or `None` where it has no ladder.

@@ -4,11 +4,11 @@ use highwater_checker::{Failure, LadderReport, Outcome, text as ladder_words};
 use highwater_i18n::{kafka_names, say};
 use highwater_import::{Impact, Outage, Profile, Status, text as words};
 
-use super::results::Results;
+use super::results::ImportResults;
 use super::summary;
-use super::writer::Writer;
+use super::writer::ReportWriter;
 
-pub fn print(writer: &mut Writer, results: &Results) {
+pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     let (report, text) = (writer.report, writer.text);
     summary::answer(writer, results, true);
     if let Some(stop) = &results.stop {
@@ -40,7 +40,7 @@ pub fn print(writer: &mut Writer, results: &Results) {
     writer.settings();
 }
 
-impl Writer<'_> {
+impl ReportWriter<'_> {
     fn partitions(&mut self) {
         let (report, text) = (self.report, self.text);
         for (status, indexes) in report.by_status() {

@@ -1,19 +1,23 @@
 //! Completes an import with `--stop` and the failure ladders.
 
 use highwater_checker::{Failure, LadderReport, Outcome};
-use highwater_import::{Assessment, Profile, Reason, Report, Stop};
+use highwater_import::{Assessment, ImportReport, PlannedStop, Profile, Reason};
 
 use super::ladders;
 
-pub struct Results {
-    pub report: Report,
-    pub stop: Option<Stop>,
-    /// One per profile, or none with `--no-ladders`.
+pub struct ImportResults {
+    pub report: ImportReport,
+    pub stop: Option<PlannedStop>,
+    /// The ladder's report for each profile. The list is empty with `--no-ladders`.
     ladders: Vec<Option<LadderReport>>,
 }
 
-impl Results {
-    pub fn new(mut report: Report, stop: Option<Stop>, with_ladders: bool) -> Results {
+impl ImportResults {
+    pub fn new(
+        mut report: ImportReport,
+        stop: Option<PlannedStop>,
+        with_ladders: bool,
+    ) -> ImportResults {
         let ladders = if with_ladders {
             ladders::run(&report.profiles)
         } else {
@@ -33,14 +37,14 @@ impl Results {
                 }
             }
         }
-        Results {
+        ImportResults {
             report,
             stop,
             ladders,
         }
     }
 
-    /// The answer about the stop, or else about any one failure.
+    /// The assessment of `--stop` if it was given, or else that of any one failure.
     pub fn assessment(&self) -> &Assessment {
         self.stop
             .as_ref()

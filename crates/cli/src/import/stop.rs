@@ -3,7 +3,7 @@
 use std::str::FromStr;
 
 use highwater_i18n::Text;
-use highwater_import::{Report, Stop, text as words};
+use highwater_import::{ImportReport, PlannedStop, text as words};
 
 use crate::error::{Error, Result, reject};
 
@@ -28,8 +28,8 @@ impl FromStr for StopTarget {
     }
 }
 
-/// Simulates the stop, if there is one. A mistyped id or zone must not pass as safe to stop.
-pub fn simulate(targets: &[StopTarget], report: &Report) -> Result<Option<Stop>> {
+/// Simulates `--stop`, if it was given. An unknown id or zone is an error, so that a typo cannot pass as safe to stop.
+pub fn simulate(targets: &[StopTarget], report: &ImportReport) -> Result<Option<PlannedStop>> {
     let (mut brokers, mut zones) = (Vec::new(), Vec::new());
     for target in targets {
         match target {
@@ -54,7 +54,7 @@ pub fn simulate(targets: &[StopTarget], report: &Report) -> Result<Option<Stop>>
     Ok(Some(highwater_import::stop_zones(report, &zones, &brokers)))
 }
 
-fn zone_error(name: &str, report: &Report) -> Option<String> {
+fn zone_error(name: &str, report: &ImportReport) -> Option<String> {
     let mut known = Vec::from_iter(report.zones.iter().map(|zone| zone.name.as_str()));
     known.sort_unstable();
     if known.is_empty() {

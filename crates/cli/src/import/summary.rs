@@ -2,24 +2,26 @@
 
 use highwater_checker::{Outcome, text as ladder_words};
 use highwater_i18n::{Text, say};
-use highwater_import::{Answer, Outage, Reason, Report, Stop, Summary, text as words};
+use highwater_import::{
+    ImportAnswer, ImportReport, ImportSummary, Outage, PlannedStop, Reason, text as words,
+};
 
-use super::results::Results;
-use super::writer::Writer;
+use super::results::ImportResults;
+use super::writer::ReportWriter;
 
 const MAX_OTHER_REASONS: usize = 2;
 const MAX_STEPS: usize = 2;
 const MAX_WARNINGS: usize = 3;
 const MAX_ZONES: usize = 2;
 
-/// A reason for the answer, with the step that settles it.
-pub fn reason(report: &Report, reason: &Reason) -> String {
+/// Words a reason for the answer, followed by the next step that resolves it.
+pub fn reason(report: &ImportReport, reason: &Reason) -> String {
     let text = &Text::english();
     let sentence = words::reason(text, report, reason);
     text.sentences([sentence].into_iter().chain(next_step(report, reason)))
 }
 
-fn next_step(report: &Report, reason: &Reason) -> Option<String> {
+fn next_step(report: &ImportReport, reason: &Reason) -> Option<String> {
     let text = &Text::english();
     match reason {
         Reason::UnknownSetting(name) => Some(format!(
@@ -31,7 +33,7 @@ fn next_step(report: &Report, reason: &Reason) -> Option<String> {
     }
 }
 
-pub fn print(writer: &mut Writer, results: &Results) {
+pub fn print(writer: &mut ReportWriter, results: &ImportResults) {
     let (report, text) = (writer.report, writer.text);
     let summary = answer(writer, results, false);
     if let Some(stop) = &results.stop {
@@ -65,8 +67,8 @@ pub fn print(writer: &mut Writer, results: &Results) {
     );
 }
 
-/// The answer, its reasons, their causes and the next steps.
-pub fn answer(writer: &mut Writer, results: &Results, is_full: bool) -> Summary {
+/// Prints the answer, its reasons, their causes and the next steps. Unless `is_full`, the lists are shortened.
+pub fn answer(writer: &mut ReportWriter, results: &ImportResults, is_full: bool) -> ImportSummary {
     let (report, text, assessment) = (writer.report, writer.text, results.assessment());
     let limit = |max| if is_full { usize::MAX } else { max };
     let label = words::answer(text, report, assessment.answer()).map(|label| label + ".");
@@ -88,7 +90,7 @@ pub fn answer(writer: &mut Writer, results: &Results, is_full: bool) -> Summary 
         writer.line(1, format!("Other reasons: {}", reasons.len()));
     }
 
-    let summary = Summary::new(report, results.stop.as_ref());
+    let summary = ImportSummary::new(report, results.stop.as_ref());
     let causes = text.sentences(summary.causes.iter().map(|cause| words::cause(text, cause)));
     if !causes.is_empty() {
         let label = words::cause_label(text, assessment.answer());
@@ -103,7 +105,7 @@ pub fn answer(writer: &mut Writer, results: &Results, is_full: bool) -> Summary 
     summary
 }
 
-fn examples(writer: &mut Writer, summary: &Summary, stop: Option<&Stop>) {
+fn examples(writer: &mut ReportWriter, summary: &ImportSummary, stop: Option<&PlannedStop>) {
     let (report, text) = (writer.report, writer.text);
     let mut previous = String::new();
     for finding in summary
@@ -126,7 +128,7 @@ fn examples(writer: &mut Writer, summary: &Summary, stop: Option<&Stop>) {
     }
 }
 
-pub fn stop_title(text: &Text, stop: &Stop) -> String {
+pub fn stop_title(text: &Text, stop: &PlannedStop) -> String {
     let ids = words::some_ids(text, &stop.brokers);
     let zones = match &stop.zones[..] {
         [] => String::new(),
@@ -138,15 +140,15 @@ pub fn stop_title(text: &Text, stop: &Stop) -> String {
     }
 }
 
-pub fn stopped_voters(results: &Results) -> Option<String> {
+pub fn stopped_voters(results: &ImportResults) -> Option<String> {
     Some(match &results.stopped_voters()?[..] {
         [] => "No voter of the controller quorum stops.".to_owned(),
         stopped => format!("Voters that stop: {}.", words::ids(stopped)),
     })
 }
 
-/// What each zone's loss would stop, except for a zone that the stop has described already.
-pub fn zones(writer: &mut Writer, results: &Results, limit: usize) {
+/// Prints the effect of losing each zone, except for a zone that `--stop` has already covered.
+pub fn zones(writer: &mut ReportWriter, results: &ImportResults, limit: usize) {
     let (report, text) = (writer.report, writer.text);
     let stopped = results.stop.as_ref().map_or(&[][..], |stop| &stop.zones);
     let losses = report.zones.iter();
@@ -162,16 +164,16 @@ pub fn zones(writer: &mut Writer, results: &Results, limit: usize) {
     writer.line(0, more + &words::zone_coverage(text, report));
 }
 
-/// The question that a ladder's headline answers.
-pub fn loss_question(text: &Text, results: &Results) -> String {
+/// Words the question that precedes a ladder's headline.
+pub fn loss_question(text: &Text, results: &ImportResults) -> String {
     match results.assessment().answer() {
-        Answer::Safe => say!(text, ImportWorseFailures),
+        ImportAnswer::Safe => say!(text, ImportWorseFailures),
         _ => say!(text, ImportFailures),
     }
 }
 
-/// The mildest failure that loses a record, unless the answer has said so already.
-fn worse_failure(writer: &mut Writer, results: &Results) {
+/// Prints the mildest failure that loses a record, unless the answer has already reported a loss.
+fn worse_failure(writer: &mut ReportWriter, results: &ImportResults) {
     let text = writer.text;
     let durability = results.durability();
     let Some((_, Some(ladder))) = durability.first() else {

@@ -1,14 +1,14 @@
 //! Prints the lines of a plain-text report.
 
 use highwater_i18n::Text;
-use highwater_import::{Outage, PartitionHealth, Report, text as words};
+use highwater_import::{ImportReport, Outage, PartitionHealth, text as words};
 use highwater_lab::link::{self, Content, View};
 
 use crate::error::Result;
 use crate::terminal;
 
-pub struct Writer<'a> {
-    pub report: &'a Report,
+pub struct ReportWriter<'a> {
+    pub report: &'a ImportReport,
     pub text: &'a Text,
     /// The address for links, if they are wanted.
     site: Option<String>,
@@ -16,9 +16,9 @@ pub struct Writer<'a> {
     written: Result,
 }
 
-impl<'a> Writer<'a> {
-    pub fn new(report: &'a Report, text: &'a Text, site: Option<String>) -> Self {
-        Writer {
+impl<'a> ReportWriter<'a> {
+    pub fn new(report: &'a ImportReport, text: &'a Text, site: Option<String>) -> Self {
+        ReportWriter {
             report,
             text,
             site,
@@ -54,7 +54,7 @@ impl<'a> Writer<'a> {
         }
     }
 
-    /// A partition's name, state and line.
+    /// Prints a partition's name, its state and the line of the input that describes it.
     pub fn partition(&mut self, finding: &PartitionHealth) {
         let (report, text) = (self.report, self.text);
         let place = finding
@@ -65,7 +65,7 @@ impl<'a> Writer<'a> {
         self.line(1, format!("{name}  {state}  {place}"));
     }
 
-    /// The link to the crash that harms a partition most.
+    /// Prints the link to the crash that would harm a partition most.
     pub fn link_to_threat(&mut self, finding: &PartitionHealth) {
         let (report, broker) = (self.report, finding.weakest.map(|(broker, _)| broker));
         self.link(|| report.script(finding, Outage::Crash, broker.as_slice()));

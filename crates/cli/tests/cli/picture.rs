@@ -28,7 +28,7 @@ fn drawn(link: &str, name: &str, more: &[&str]) -> Vec<u8> {
     std::fs::read(out).expect("a picture")
 }
 
-/// What is refused says so, ends with status 2 and writes no file.
+/// Invalid input prints an error, exits with status 2 and writes no file.
 fn refused(arguments: &[&str]) -> String {
     let out = place("refused.svg");
     drop(std::fs::remove_file(&out));

@@ -7,7 +7,8 @@ use crate::entry::Scope;
 use crate::problem::UnreadForm;
 use crate::reading::Reading;
 
-/// Demotes the settings, and drops the defaults, that may not apply. A configuration without any cluster counts as it is written.
+/// Marks the settings of an unmatched configuration or cluster as unverified, and drops their defaults. If the input
+/// has no cluster at all, a configuration counts as written.
 pub fn check(reading: &mut Reading) {
     let clusters = take(&mut reading.msk_clusters);
     let configurations = take(&mut reading.msk_configurations);
@@ -31,9 +32,9 @@ pub fn check(reading: &mut Reading) {
     }
     // Another cluster's configuration would hide the defaults of a cluster that has none.
     if used.iter().flatten().any(|name| defined.contains(name))
-        && let Some(bare) = clusters.iter().find(|it| it.configuration.is_none())
+        && let Some(unconfigured) = clusters.iter().find(|it| it.configuration.is_none())
     {
-        reading.add_unread_form(bare.at, UnreadForm::Unattached);
+        reading.add_unread_form(unconfigured.at, UnreadForm::Unattached);
     }
     reading.entries.retain_mut(|entry| {
         let layer = &mut entry.layer;
@@ -41,7 +42,7 @@ pub fn check(reading: &mut Reading) {
             return true;
         }
         layer.is_unverified = true;
-        // As a guess, a stated value yields to the cluster's defaults.
+        // A stated value is kept, but with the lowest precedence, so that the cluster's defaults override it.
         replace(&mut layer.scope, Scope::Inferred) == Scope::Static
     });
 }

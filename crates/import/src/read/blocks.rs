@@ -9,14 +9,14 @@ use crate::keys::{self, Owner, RACK};
 use crate::location::Location;
 use crate::reading::{Format, Reading};
 
-/// A heading is near the start of its line, after a logger's prefix.
+/// The number of words searched for a heading, which follows at most a logger's prefix.
 const MAX_HEADING_WORDS: usize = 200;
 
 /// The meaning that a heading gives to the lines below it.
 struct Block {
     format: Format,
     scope: Scope,
-    /// `None` for components whose settings do not matter, such as an admin client.
+    /// The component that the block configures. `None` if its settings do not matter, as for an admin client.
     owner: Option<Owner>,
 }
 
@@ -49,7 +49,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 }
                 _ => {}
             }
-            // No client has a broker's settings: those belong to a file that was pasted right below the block.
+            // A broker's setting is accepted in a client's block too, because it must come from a file pasted right
+            // below.
             if let Some((name, owner)) = keys::find(&key)
                 && (block.owner == Some(owner)
                     || (owner == Owner::Broker && name != keys::REPLICATION_FACTOR))

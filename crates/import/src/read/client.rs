@@ -84,7 +84,9 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
         .iter()
         .filter(|line| !line.text.is_empty() && !line.is_comment())
     {
-        let library = LIBRARIES.iter().find(|(mark, _)| names(line.text, mark));
+        let library = LIBRARIES
+            .iter()
+            .find(|(mark, _)| mentions_library(line.text, mark));
         // kcat's log lines name its library.
         if let Some(&(mark, client)) = library.filter(|_| !line.text.contains("rdkafka#")) {
             reading.has_client = true;
@@ -100,7 +102,7 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
                 }
             }
         } else if line.text.contains("KafkaProducer(") {
-            // Python: kafka-python 2 and 3 differ.
+            // This is kafka-python, whose default `acks` differs between versions 2 and 3.
             reading.formats.insert(Format::Properties);
             reading.has_client = true;
             reading.has_ambiguous_client = true;
@@ -111,13 +113,14 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-/// Whether a text has the mark, and not only a longer name such as `confluent_kafka_topic`.
-fn names(text: &str, mark: &str) -> bool {
+/// Whether a line mentions a library's `mark`, other than as the start of a longer name such as
+/// `confluent_kafka_topic`.
+fn mentions_library(text: &str, mark: &str) -> bool {
     // `contains` is several times faster than `split` on the many lines without the mark.
     text.contains(mark) && text.split(mark).skip(1).any(|rest| !rest.starts_with('_'))
 }
 
-/// Drops the `RequiredAcks: 0` of each [`WRITER_CONFIG`], which leaves the default.
+/// Blanks each `RequiredAcks: 0` inside a [`WRITER_CONFIG`], where zero means "use the default".
 fn skip_unset_acks(lines: &mut [Line]) {
     let mut depth = 0_usize;
     for line in lines {
@@ -245,7 +248,8 @@ pub fn read_framework(
     reading.has_client = true;
     reading.formats.insert(format);
     if has_default {
-        // What Quarkus's own profiles set is missing in production.
+        // A value in Quarkus's `dev` or `test` profile does not apply in production, so the default is recorded for
+        // `prod`.
         let profile = match layer.profile.as_deref() {
             Some("dev" | "test") if layer.spring_rank.is_none() => Some("prod".into()),
             _ => layer.profile.clone(),
@@ -264,7 +268,7 @@ pub fn read_framework(
     }
 }
 
-/// Returns whether the key activates profiles.
+/// Records a key that activates or declares profiles. Returns whether it activates them.
 fn read_profiles(path: &str, value: &str, layer: &Layer, reading: &mut Reading) -> bool {
     /// A longer list of profiles is not evaluated.
     const MAX_BYTES: usize = 200;
@@ -272,7 +276,7 @@ fn read_profiles(path: &str, value: &str, layer: &Layer, reading: &mut Reading) 
     let is_plain = value.len() <= MAX_BYTES && !value.contains(['$', '@', '{', '(']);
     match path {
         "spring.profiles.active" | "quarkus.profile" => {
-            // With a second choice, either may apply.
+            // If profiles are activated twice, the input does not show which activation wins.
             profiles.undecided |= !is_plain || !profiles.activated.is_empty();
             if !profiles.undecided {
                 profiles

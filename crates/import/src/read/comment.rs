@@ -51,7 +51,7 @@ fn find_start(text: &str) -> Option<(&str, &'static str)> {
             let (start, end) = DELIMITERS
                 .into_iter()
                 .find(|(start, _)| rest.starts_with(start))?;
-            // As in `libs/*` or `"/*"`.
+            // A `/*` inside a path or a string, as in `libs/*`, starts no comment.
             let is_glob = start == "/*"
                 && before.ends_with(|c: char| !c.is_whitespace() && !";,(){".contains(c));
             (!is_glob).then_some((&rest[start.len()..], end))

@@ -6,7 +6,7 @@ use super::line::Line;
 use crate::problem::Problem;
 use crate::reading::Reading;
 
-/// How errors of Kafka's tools, kcat, the JVM, kubectl, Docker and ssh begin.
+/// The beginnings of error messages from Kafka's tools, kcat, the JVM, kubectl, Docker and ssh.
 const ERROR_STARTS: [&str; 13] = [
     "^C",
     "Error ",
@@ -40,7 +40,8 @@ const PASS_THROUGH: [&str; 7] = ["tee", "cat", "less", "more", "pbcopy", "xclip"
 
 /// Finds the `--describe` commands that list only part of a cluster.
 pub fn read_filters(lines: &mut [Line], reading: &mut Reading) {
-    // A filter by state prints no headers. If it prints no partitions either, none of the input is its output.
+    // An option such as `--under-replicated-partitions` may print nothing, so it counts only once a partition follows
+    // it.
     let mut state_filter = None;
     let mut lines = lines.iter().peekable();
     while let Some(line) = lines.next() {

@@ -58,7 +58,7 @@ pub fn volume_name(mount: &Node) -> Option<&str> {
     short.or(mount.text("source"))
 }
 
-/// The volumes that the file creates, and that only brokers mount. They start without a config of the user's.
+/// The volumes that the file creates and that only brokers mount. They start empty, so they cannot hold a config file.
 pub fn empty_volumes(file: &Node, services: &Node) -> BTreeSet<String> {
     let declared = file.get("volumes").map(Node::entries).unwrap_or_default();
     let plain = declared.iter().filter(|(_, it)| it.entries().is_empty());

@@ -1,4 +1,4 @@
-//! What a Compose service, a Kubernetes container or a chart runs.
+//! Recognizes the program that a Compose service, a Kubernetes container or a chart runs.
 
 use super::image::Image;
 use super::tree::Node;
@@ -40,7 +40,7 @@ fn name_node(node: &Node) -> Option<&Node> {
     Some(name.unwrap_or(image))
 }
 
-/// The name of the image, known or not.
+/// The name of a container's image, whether or not the import knows that image.
 pub fn image_name(node: &Node) -> Option<&str> {
     name_node(node)?.scalar().filter(|name| !name.is_empty())
 }

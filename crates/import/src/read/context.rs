@@ -14,11 +14,12 @@ use crate::software::{
 pub struct Context {
     pub format: Format,
     pub layer: Layer,
-    /// The software that this text configures, if it is known. A file starts as one of Kafka's or an application's.
+    /// The software that this text configures, if it is known. A file is assumed to be Kafka's until it shows
+    /// otherwise.
     pub software: Option<&'static Software>,
     /// The length of the part of a key's path that leads to the software's own document.
     pub root: usize,
-    /// For a string inside a document, its path from that root.
+    /// If this text is a string inside a document, the string's path from `root`.
     pub prefix: Option<Rc<str>>,
     /// Whether this text is a string inside a document.
     pub embedded: bool,
@@ -58,7 +59,8 @@ impl Context {
         self.relative(path.strip_suffix(&keys::dotted(key)).unwrap_or(path))
     }
 
-    /// The parent of a key as an application sees it, if one can: at the top of a file, or as a container's variable.
+    /// The parent path of a key as an application would see it. `None` unless the key is in a plain file or is a
+    /// container's variable.
     pub fn application_parent<'a>(&self, parent: &'a str, key: &str) -> Option<&'a str> {
         let is_passed = is_variable(key) && ["environment", "env", "data"].contains(&parent);
         if self.is(&PLATFORM) {
@@ -68,7 +70,7 @@ impl Context {
         }
     }
 
-    /// What happens to a key, and the software that decides it.
+    /// Decides whether a key is read or ignored, and by which software.
     pub fn usage(&self, key: &Key) -> (Usage, Option<&'static Software>) {
         let own = self
             .software

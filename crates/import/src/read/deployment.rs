@@ -49,7 +49,7 @@ impl Deployment<'_> {
         if let Some((image, tag, source)) = image {
             image.read_tag(tag, (self.locate)(source), self.reading);
         }
-        // The images and sidecars inside a known resource or chart are that software's business.
+        // A known resource or chart manages its own images and sidecars, so they are not read as separate deployments.
         let is_inside = !self.context.is(&KAFKA) && !self.context.is(&PLATFORM);
         if self.identified.is_none() && self.context.software.is_some() && is_inside {
             return;
@@ -109,7 +109,7 @@ impl Deployment<'_> {
                 .is_none_or(|name| !self.reading.empty_volumes.contains(name))
         });
         if let Some(file) = node.get("env_file").or(node.get("envFrom")) {
-            self.unseen_file(file);
+            self.warn_unseen_file(file);
         } else if mount.is_some() || self.context.is(&OWN_CONFIG) {
             let at = (self.locate)(mount.unwrap_or(image));
             self.reading.mounted_config.get_or_insert(at);
@@ -124,12 +124,12 @@ impl Deployment<'_> {
         }
     }
 
-    /// Settings come from a file that is not in the input.
-    fn unseen_file(&mut self, node: &Node) {
+    /// Warns that settings come from a file that is not in the input.
+    fn warn_unseen_file(&mut self, node: &Node) {
         self.warn(node, Problem::Unresolved(MIN_ISR.to_owned()));
     }
 
-    /// Strimzi's or Confluent's `Kafka`.
+    /// Reads a `Kafka` resource of Strimzi or Confluent.
     fn kafka_resource(&mut self, node: &Node) {
         if let Some(software) = self.recognize(node) {
             self.add_defaults(node, software);
@@ -157,12 +157,12 @@ impl Deployment<'_> {
             let count = node
                 .get("spec/kafka/replicas")
                 .or(node.get("spec/replicas"));
-            self.add_pool(self.single(node), "", count, BROKER);
+            self.add_pool(self.standalone_id(node), "", count, BROKER);
             self.storage(node.get("spec/kafka/storage"));
         }
     }
 
-    /// Confluent's `KRaftController`.
+    /// Reads Confluent's `KRaftController` resource.
     fn controller_resource(&mut self, node: &Node) {
         self.recognize(node);
         let at = (self.locate)(node);
@@ -170,7 +170,12 @@ impl Deployment<'_> {
             is_broker: false,
             is_controller: true,
         };
-        self.add_pool(self.single(node), "", node.get("spec/replicas"), roles);
+        self.add_pool(
+            self.standalone_id(node),
+            "",
+            node.get("spec/replicas"),
+            roles,
+        );
         let names = DECIDED_BY_CONTROLLER.into_iter();
         let omitted = names.filter(|name| !node.states(name));
         self.reading
@@ -204,7 +209,7 @@ impl Deployment<'_> {
             .into_iter()
             .flat_map(|storage| storage.items("volumes").iter().chain([storage]));
         let mut types = volumes.filter_map(|volume| volume.get("type"));
-        self.ephemeral(types.find(|kind| kind.scalar() == Some("ephemeral")));
+        self.warn_ephemeral(types.find(|kind| kind.scalar() == Some("ephemeral")));
     }
 
     fn workload(&mut self, node: &Node) {
@@ -230,7 +235,7 @@ impl Deployment<'_> {
         let volumes = || pod.items("volumes").iter();
         let persists = node.get("spec/volumeClaimTemplates").is_some()
             || volumes().any(|volume| volume.has_any(&["persistentVolumeClaim", "hostPath"]));
-        self.ephemeral(
+        self.warn_ephemeral(
             volumes()
                 .find_map(|volume| volume.get("emptyDir"))
                 .filter(|_| !persists),
@@ -253,7 +258,7 @@ impl Deployment<'_> {
         for (name, service) in services.entries() {
             let image = container::broker_image(service).map(|(image, ..)| image);
             if let Some(image) = image {
-                self.ephemeral(compose::data_on_tmpfs(file, service, image));
+                self.warn_ephemeral(compose::data_on_tmpfs(file, service, image));
             }
             if let Some(count) = compose::broker_count(service, image.is_some()) {
                 self.add_nodes(id.clone(), service, name, count, BROKER);
@@ -272,11 +277,11 @@ impl Deployment<'_> {
         self.reading.warn((self.locate)(node), problem);
     }
 
-    fn single(&self, node: &Node) -> DeploymentId {
+    fn standalone_id(&self, node: &Node) -> DeploymentId {
         DeploymentId::Single((self.locate)(node))
     }
 
-    /// A resource's name. One without a name differs from all others.
+    /// A resource's name. An unnamed resource gets its section's number, so that it differs from all others.
     fn name(&self, node: &Node) -> String {
         node.text("metadata/name")
             .map_or_else(|| self.context.layer.section.to_string(), str::to_owned)
@@ -300,7 +305,7 @@ impl Deployment<'_> {
         self.reading.add_pool(id, name, Pool { at, count, roles });
     }
 
-    fn ephemeral(&mut self, node: Option<&Node>) {
+    fn warn_ephemeral(&mut self, node: Option<&Node>) {
         if let Some(node) = node {
             self.warn(node, Problem::EphemeralStorage);
         }

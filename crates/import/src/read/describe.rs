@@ -187,7 +187,7 @@ fn read_partition(
     asks_brokers: bool,
     reading: &mut Reading,
 ) {
-    // Without a number it would replace the topic's first partition.
+    // A record without a number counts as partition 0, so it must not replace one that was already read.
     if record.get(Field::Partition).is_none()
         && !topic.is_empty()
         && reading.index.contains_key(&(topic.to_owned(), 0))
@@ -236,9 +236,9 @@ fn is_whole(configs: &str) -> bool {
 }
 
 fn infer_release(record: &Fields, at: Location, reading: &mut Reading) {
-    reading.is_recent |= record.get(Field::Elr).is_some_and(|elr| elr != "N/A");
+    reading.reports_elr |= record.get(Field::Elr).is_some_and(|elr| elr != "N/A");
     match record.get(Field::Elr) {
-        // The newest release without ELR.
+        // Output without an ELR implies at most 3.9, the newest release that lacks it.
         None | Some("N/A") => reading.add_hint(at, Scope::Inferred, keys::VERSION, "3.9"),
         Some(elr) if elr.starts_with(|c: char| c.is_ascii_digit()) => {
             reading.add_hint(at, Scope::Inferred, keys::ELR, "on")

@@ -15,7 +15,7 @@ use crate::problem::Problem;
 use crate::reading::{Format, Reading, TopicConfigs};
 use crate::software::{KAFKA, PLATFORM, join};
 
-/// Aliases can nest deeper than the syntax does.
+/// The limit on nesting. The parser has its own, but aliases can nest deeper than the syntax does.
 const MAX_DEPTH: usize = 60;
 /// No setting has a longer key.
 const MAX_KEY_BYTES: usize = 250;
@@ -100,7 +100,7 @@ struct Visitor<'a> {
     reading: &'a mut Reading,
     /// The keys from the root to the current node. A list's items repeat its key.
     keys: Vec<&'a str>,
-    /// The same keys, dotted and without repeats.
+    /// `keys` joined by dots, without the repeats for list items.
     path: String,
 }
 
@@ -117,7 +117,7 @@ impl<'a> Visitor<'a> {
                 self.reading.warn(at, Problem::UnreadPartition);
             }
             Value::Scalar(value) => self.scalar(value, node.line, context),
-            // An assignment, as in a reassignment plan.
+            // A list of replicas is a partition's assignment, as in a reassignment plan, which is not read.
             Value::List(_) if key == "replicas" => self.reading.warn(at, Problem::UnreadPartition),
             Value::List(items)
                 if items
@@ -204,7 +204,7 @@ impl<'a> Visitor<'a> {
                 Identity::Unknown => context.software = None,
             }
         }
-        // A value with a structure of its own, such as CloudFormation's `{Ref: X}`.
+        // A setting whose value is a map, such as CloudFormation's `{Ref: X}`, cannot be read.
         if let Some(name) =
             keys::find(&keys::dotted(self.key(0))).and_then(|(name, _)| mention::in_key(name))
         {
@@ -237,7 +237,7 @@ impl<'a> Visitor<'a> {
         let (is_resource, is_compose) = (node.has_any(&["kind"]), node.has_any(&["services"]));
         for (key, child) in node.entries() {
             match &**key {
-                // These hold earlier versions of the resource.
+                // A resource's metadata and status can hold copies of its earlier versions.
                 "metadata" | "status" if is_resource => {}
                 // Compose ignores extensions, except through their aliases.
                 key if is_compose && key.starts_with("x-") => {}

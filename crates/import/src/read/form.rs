@@ -1,4 +1,4 @@
-//! Finds the forms of known software whose effect is not known.
+//! Finds the ways of configuring known software whose effect is not known.
 
 use std::collections::BTreeSet;
 
@@ -44,7 +44,7 @@ pub fn find<'a>(map: &'a Node, path: &str, context: &Context) -> Option<(&'a Nod
         })
 }
 
-/// The type of a value that holds anything.
+/// The type of a value, or `None` if it is empty or an expression.
 fn value_type(node: &Node) -> Option<ValueType> {
     match &node.value {
         Value::Scalar(text) => (is_set(text) && &**text != EXPRESSION).then_some(ValueType::Text),
@@ -66,7 +66,8 @@ fn wrong_type<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&'a No
     })
 }
 
-/// Parsers keep the last of two blocks with one key, or reject the file. Terraform repeats blocks on purpose.
+/// Finds a YAML block whose key is repeated, because parsers either keep the last or reject the file. Terraform repeats
+/// blocks on purpose.
 fn repeated_key<'a>(map: &'a Node, context: &Context) -> Option<&'a Node> {
     let mut seen = BTreeSet::new();
     let entries = map.entries().iter();
@@ -93,7 +94,7 @@ pub fn unready_status(resource: &Node) -> Option<&Node> {
         let values = resource.text(wanted).zip(status.text(found));
         values.is_some_and(|(wanted, found)| wanted != found)
     };
-    // Confluent's operator reports a state.
+    // Confluent's operator reports a state or a phase instead of conditions.
     let state = status.text("state").or(status.text("phase"));
     let is_unready = status.items("conditions").iter().any(is_failure)
         || status.has_any(&["replicasChange"])

@@ -12,7 +12,7 @@ use super::deployment::MSK_CONFIGURATION;
 use super::document;
 use super::line::{Line, mark_used};
 use super::tree::{EXPRESSION, Node, Value};
-use crate::limit::Limit;
+use crate::limit::InputLimit;
 use crate::problem::Problem;
 use crate::reading::{Format, Reading};
 
@@ -53,7 +53,7 @@ pub fn read(lines: &mut [Line], context: &Context, reading: &mut Reading) {
 
 fn read_file(lines: &mut [Line], context: &Context, reading: &mut Reading) {
     let text: String = lines.iter().flat_map(|line| [line.text, "\n"]).collect();
-    if !reading.allows(Limit::ItemLength, text.len()) {
+    if !reading.allows(InputLimit::ItemLength, text.len()) {
         return;
     }
     match hcl_edit::parser::parse_body(&text) {
@@ -81,7 +81,7 @@ fn read_file(lines: &mut [Line], context: &Context, reading: &mut Reading) {
 struct Converter<'a> {
     text: &'a str,
     line_ends: Vec<usize>,
-    /// The value of each `var.NAME` and `local.NAME`, and its size for [`Limit::Values`].
+    /// The value of each `var.NAME` and `local.NAME`, and its size for [`InputLimit::Values`].
     variables: BTreeMap<String, (Node, usize)>,
     reading: &'a mut Reading,
 }
@@ -112,7 +112,7 @@ impl Converter<'_> {
                 attribute.key.as_str().into(),
                 self.expression(&attribute.value),
             )),
-            // Their values are read where they are used.
+            // The values of variables and locals are read where they are used.
             Structure::Block(block)
                 if ["variable", "locals", "output"].contains(&block.ident.as_str()) =>
             {
@@ -178,7 +178,7 @@ impl Converter<'_> {
                 Some((node, size))
                     if self
                         .reading
-                        .allows(Limit::Values, self.reading.values + size) =>
+                        .allows(InputLimit::Values, self.reading.values + size) =>
                 {
                     self.reading.values += size;
                     return node.clone();

@@ -37,7 +37,7 @@ impl From<Option<&'static Software>> for Identity {
 
 /// `keys` lead from the top of the file to the map. A list's items repeat its key.
 pub fn identify(keys: &[&str], node: &Node) -> Identity {
-    // The `kind: List` that kubectl prints.
+    // kubectl wraps several resources in the `items` of a `kind: List`, which is skipped.
     match keys.strip_prefix(&["items", "items"]).unwrap_or(keys) {
         [] if node.has_any(&["kind"]) => resource(node),
         [] if is_chart(node) => chart(node).into(),
@@ -91,10 +91,10 @@ fn resource(node: &Node) -> Identity {
             let is_known = ["Kafka", "KafkaTopic", "KRaftController"].contains(&kind)
                 && node
                     .get("spec")
-                    .is_none_or(|spec| runs(spec, Image::Confluent));
+                    .is_none_or(|spec| uses_image(spec, Image::Confluent));
             is_known.then_some(&known::CONFLUENT_OPERATOR).into()
         }
-        // The group of a custom resource is a domain.
+        // Only a custom resource has a domain as its group, and this one belongs to an unknown operator.
         Some(group) if group.contains('.') => Identity::Unknown,
         _ => Identity::Inherited,
     }
@@ -114,7 +114,7 @@ fn strimzi(kind: &str, node: &Node) -> Option<&'static Software> {
         "KafkaTopic" => Some(&known::STRIMZI_TOPIC),
         "Kafka" => node
             .get("spec/kafka")
-            .is_none_or(|kafka| runs(kafka, Image::Strimzi))
+            .is_none_or(|kafka| uses_image(kafka, Image::Strimzi))
             .then_some(&known::STRIMZI),
         "KafkaNodePool" => Some(&known::STRIMZI_NODE_POOL),
         "KafkaConnect" | "KafkaConnector" | "KafkaMirrorMaker2" => Some(&known::STRIMZI_CONNECT),
@@ -123,7 +123,7 @@ fn strimzi(kind: &str, node: &Node) -> Option<&'static Software> {
     }
 }
 
-/// A Compose service or a Kubernetes container.
+/// Identifies the software of a Compose service or a Kubernetes container.
 fn service(node: &Node) -> Identity {
     if container::runs_tool(node) {
         return Identity::Known(&known::TOOLS);
@@ -174,17 +174,18 @@ fn chart(node: &Node) -> Option<&'static Software> {
     }
 }
 
-/// Whether a chart or a resource keeps its own image.
-fn runs(node: &Node, wanted: Image) -> bool {
+/// Whether a chart or a resource names no image, or names the `wanted` one that it was made for.
+fn uses_image(node: &Node, wanted: Image) -> bool {
     container::image_name(node)
         .is_none_or(|name| Image::parse(name).is_some_and(|(image, _)| image == wanted))
 }
 
 fn cp_helm(node: &Node) -> Option<&'static Software> {
-    runs(node, Image::Confluent).then_some(&known::CP_HELM)
+    uses_image(node, Image::Confluent).then_some(&known::CP_HELM)
 }
 
-/// The generation of Bitnami's chart. Where the keys of several are mixed, the newest counts, which ignores the others.
+/// Identifies the generation of Bitnami's chart. If the keys of several are mixed, the newest counts, because it
+/// ignores older keys.
 fn bitnami(node: &Node) -> Option<&'static Software> {
     let tag = node.text("image/tag").map(leading_version);
     let release = tag.and_then(Version::of_release);
@@ -208,7 +209,7 @@ fn bitnami(node: &Node) -> Option<&'static Software> {
     let is_in_doubt = node.has_any(&["replicaCount"])
         && !node.has_any(&["controller", "broker", "image"])
         && node.has_any(&["overrideConfiguration", "extraConfig", "extraConfigYaml"]);
-    (runs(node, Image::Bitnami) && !is_in_doubt).then_some(software)
+    (uses_image(node, Image::Bitnami) && !is_in_doubt).then_some(software)
 }
 
 /// A Bitnami chart's values for all nodes, and for each group of nodes.

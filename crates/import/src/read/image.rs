@@ -73,9 +73,9 @@ impl Image {
         }
     }
 
-    /// Records what a tag shows, above all the Kafka release.
+    /// Records the Kafka release that an image's tag implies, and warns about tags with unknown behaviour.
     pub fn read_tag(self, tag: &str, at: Location, reading: &mut Reading) {
-        // `${TAG:-7.6.1}`
+        // A variable such as `${TAG:-7.6.1}` counts as its default.
         let tag = tag.split_once(":-").map_or(tag, |(_, default)| default);
         if self == Image::Debezium && !reads_voters(tag) {
             reading.add_unread_form(at, UnreadForm::OwnQuorum);
@@ -91,7 +91,7 @@ impl Image {
             }
         };
         match release.as_deref() {
-            // A major version follows its newest release.
+            // A tag with only a major version points to the newest release of that version.
             Some("1") => reading.add_hint(at, Scope::Inferred, VERSION, "1.1"),
             Some("2") => reading.add_hint(at, Scope::Inferred, VERSION, "2.8"),
             Some("3") => reading.add_hint(at, Scope::Inferred, VERSION, "3.9"),

@@ -3,7 +3,7 @@
 use highwater_core::scenario::normalize;
 
 use crate::entry::Section;
-use crate::limit::Limit;
+use crate::limit::InputLimit;
 use crate::location::Location;
 use crate::reading::Reading;
 
@@ -74,7 +74,7 @@ pub fn split<'a>(
         .filter(|(_, text)| !text.trim().is_empty())
     {
         let text = without_prefix(text);
-        if !reading.allows(Limit::Lines, lines.len() + 1) {
+        if !reading.allows(InputLimit::Lines, lines.len() + 1) {
             return Vec::new();
         }
         if starts_section(text.trim()) {

@@ -23,7 +23,7 @@ const BROKER_SIGNATURES: [&str; 5] = [
 ];
 const CLIENT_SIGNATURES: [&str; 2] = ["bootstrap.servers", "metadata.broker.list"];
 
-/// How the broker settings that are imported begin.
+/// The prefixes of the imported broker settings, used to guess which one a misspelt key meant.
 const BROKER_PREFIXES: [(&str, &str); 7] = [
     ("offset", keys::OFFSETS_FACTOR),
     ("transaction", keys::TRANSACTIONS_FACTOR),
@@ -38,7 +38,7 @@ const BROKER_PREFIXES: [(&str, &str); 7] = [
 struct Pair<'a> {
     /// The dotted key with its parents.
     path: &'a str,
-    /// As written.
+    /// The key as the input spells it.
     key: &'a str,
     value: &'a str,
     at: Location,
@@ -63,7 +63,7 @@ impl Pair<'_> {
         profile.or(field).map_or(self.key, |(_, key)| key)
     }
 
-    /// What the surrounding software does with the key, which resembles `setting`.
+    /// Decides whether the surrounding software reads or ignores this key, which resembles `setting`.
     fn usage(&self, setting: &str, owner: Owner, reading: &mut Reading) -> Usage {
         let (usage, software) = self.context.usage(&Key {
             parent: &self.parent(),
@@ -104,7 +104,7 @@ pub fn read(
         at,
         context,
     };
-    // A variable means the same whatever its service is called.
+    // An environment variable's parents, such as its service's name, do not change its meaning.
     let path = if is_variable { &own_key } else { path };
     let mut layer = context.layer.clone();
     release::read_setting(&own_key, value, at, reading);
@@ -247,7 +247,7 @@ fn read_signature(key: &str, pair: &Pair, reading: &mut Reading) {
             }
             // Tools connect to ZooKeeper too.
             Usage::Unknown if signature == "zookeeper.connect" => {}
-            // A startup script tests or computes the value.
+            // An empty or computed value suggests a startup script rather than a config.
             Usage::Unknown if value.is_empty() || value.contains('$') => {}
             // Other programs have a `NODE_ID` or a `brokerId`.
             Usage::Unknown if bare != key || pair.key == signature => {

@@ -1,4 +1,4 @@
-//! Finds producers in code that another producer's `acks` would hide.
+//! Finds producers in source code that do not set `acks`, so that another producer's value is not assumed for them.
 
 use super::client::WRITER_CONFIG;
 use super::line::{Line, trailing_comment};
@@ -8,7 +8,7 @@ use crate::keys::ACKS;
 use crate::problem::Problem;
 use crate::reading::Reading;
 
-/// Creates a producer in kafka-python, whose default depends on its version, and in aiokafka.
+/// The constructor of kafka-python and aiokafka. In kafka-python, the default `acks` depends on the version.
 const PYTHON: &str = "KafkaProducer(";
 /// Text that creates a producer or a config whose default may not be `acks=all`.
 const CONSTRUCTORS: [&str; 4] = [PYTHON, "kafka.Writer{", WRITER_CONFIG, "sarama.NewConfig("];
@@ -24,7 +24,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         let mut has_acks = false;
         for line in code {
             let text = &line.text[..trailing_comment(line.text).unwrap_or(line.text.len())];
-            // A second one on a line is enough to leave the first without `acks`.
+            // Counting two producers on a line is enough to show that the first lacks `acks`.
             producers.extend(std::iter::repeat_n(
                 (line, text.contains(WRITER_CONFIG)),
                 count_producers(text).min(2),
@@ -36,7 +36,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 }
             }
         }
-        // The config of an only producer may precede it. Without any `acks`, the Go libraries' defaults apply.
+        // If there is only one producer, its `acks` may be set before it. If no `acks` is set at all, only Python's
+        // default is in doubt.
         let hidden = producers.iter().find(|(line, is_set)| {
             if has_acks {
                 !is_set && producers.len() > 1

@@ -32,7 +32,7 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
         context.layer.section = line.section;
         let comment = trailing_comment(&text);
         let text = text[..comment.unwrap_or(text.len())].trim_end();
-        if nesting.encloses(text, line.section) {
+        if nesting.advance(text, line.section) {
             context.software = None;
         }
 
@@ -44,7 +44,7 @@ pub fn read(lines: &[Line], outer: &Context, reading: &mut Reading) {
         if let Some((key, value)) = pair.filter(|_| !builds_topic) {
             context.layer.key = Some(key.into());
             let name = pair::read(&keys::dotted(key), key, value, line.at, &context, reading);
-            // Shells and most languages do have such comments.
+            // A trailing comment is an error only in a properties file. Shells and most languages allow one.
             let is_property = !key.contains('_')
                 && !value.contains(['"', '\''])
                 && (key.contains('.') || line.indent() == 0);
@@ -68,8 +68,9 @@ struct Nesting {
 }
 
 impl Nesting {
-    /// Whether a line is a key of some other program's config.
-    fn encloses(&mut self, line: &str, section: Section) -> bool {
+    /// Advances past a line, and returns whether it is inside a heading or a block, and so configures some other
+    /// program.
+    fn advance(&mut self, line: &str, section: Section) -> bool {
         if self.section != section {
             *self = Nesting {
                 section,
@@ -96,7 +97,7 @@ impl Nesting {
 fn read_statement(text: &str, at: Location, mut context: Context, reading: &mut Reading) {
     let mut unread = mention::settings(text);
     let is_partition = unread.is_empty() && mention::is_partition(text);
-    // A row of a tool's table only repeats what the lists of replicas show.
+    // A tool's "Replication factor" row adds nothing to the partitions that were read, so it needs no warning.
     let repeats_factor = !unread.is_empty()
         && !reading.partitions.is_empty()
         && keys::dotted(text).starts_with(keys::REPLICATION_FACTOR);
@@ -171,7 +172,8 @@ pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
                 return None;
             }
             let key = &left[before.len()..];
-            // A logged list has spaces, and `kafka-configs.sh` prints nothing for an empty value.
+            // Two values need their own rules: a logged list contains spaces, and `kafka-configs.sh` prints nothing for
+            // an empty value.
             if let Some((list, _)) = right
                 .trim_start()
                 .strip_prefix('[')

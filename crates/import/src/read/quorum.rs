@@ -38,7 +38,7 @@ fn is_behind(lag: Option<&str>, delay: Option<i64>) -> bool {
     delay.map_or(lag != Some("0"), |delay| delay > FETCH_TIMEOUT_MS)
 }
 
-/// `--status` shows the lag of the voter that is furthest behind, without naming it.
+/// Reads the lag that `--status` reports for the slowest voter, which it does not name.
 fn read_status_lag(lines: &[Line], reading: &mut Reading) {
     let value = |index: usize, label: &str| {
         let text = lines.get(index)?.text.trim_start();
@@ -155,7 +155,7 @@ pub fn read_bootstrap(key: &str, value: &str, at: Location, reading: &mut Readin
     let addresses = BTreeSet::from_iter(addresses.filter(|it| !["", "null"].contains(it)));
     let count = match addresses.len() {
         0 => return true,
-        // A variable may hold any number of them.
+        // A variable may hold any number of addresses, so the count is unknown.
         1 if value.starts_with(['$', '{']) && value.ends_with('}') => 0,
         count => count,
     };
@@ -167,7 +167,7 @@ pub fn read_bootstrap(key: &str, value: &str, at: Location, reading: &mut Readin
     true
 }
 
-/// Takes the controllers of a dynamic quorum for its voters, if the input seems to have them all.
+/// Assumes that the controllers of a dynamic quorum are its voters, if the input seems to include all of them.
 pub fn count_controllers(reading: &mut Reading) {
     let Some((at, addresses)) = reading.quorum.bootstrap else {
         return;
@@ -177,7 +177,7 @@ pub fn count_controllers(reading: &mut Reading) {
         .iter()
         .filter_map(|(id, roles)| roles.as_ref()?.contains("controller").then_some(*id));
     let controllers = Vec::from_iter(controllers);
-    // Fewer nodes than this may be one host's part of a cluster.
+    // An input with fewer nodes than a quorum needs may be just one host's part of the cluster.
     let seems_whole = roles.len() >= MIN_VOTERS && !controllers.is_empty();
     if seems_whole && controllers.len() >= addresses {
         reading.add_hint(at, Scope::Inferred, VOTERS, &ids(&controllers));

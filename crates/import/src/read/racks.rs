@@ -36,7 +36,7 @@ fn add(node: u32, rack: &str, is_fenced: bool, reading: &mut Reading) {
     reading.add_listed_rack(node, rack);
 }
 
-/// `1  host  9092  az1  unfenced  broker`. A rack may contain spaces.
+/// Parses a row such as `1  host  9092  az1  unfenced  broker` into the node and its rack. A rack may contain spaces.
 fn endpoint(words: &[&str], trailing_columns: usize) -> Option<(u32, String)> {
     let [node, _host, port, rest @ ..] = words else {
         return None;
@@ -45,13 +45,15 @@ fn endpoint(words: &[&str], trailing_columns: usize) -> Option<(u32, String)> {
     id(port).and(id(node)).zip(Some(rack.join(" ")))
 }
 
-/// `host:9092 (id: 1 rack: az1 isFenced: false) -> (`. Releases before 4.0 end after the rack.
+/// Parses `host:9092 (id: 1 rack: az1 isFenced: false) -> (` into the node and its rack. Releases before 4.0 end after
+/// the rack.
 fn api_heading(text: &str) -> Option<(u32, &str)> {
     if !text.contains("(id: ") {
         return None;
     }
     let (address, node) = text.split_once("(id: ")?;
-    // Runbooks cut off the arrow. Clients log nodes in the same way, but after other words.
+    // Runbooks often omit the arrow. Client logs have the same form without it, but they have other words before the
+    // address.
     let bare = node
         .strip_suffix(')')
         .filter(|_| !address.trim().contains(' '));

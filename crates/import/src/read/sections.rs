@@ -1,4 +1,4 @@
-//! Applies what is known only after whole sections have been read: their profiles, their roles and their software.
+//! Applies the facts that are known only after whole sections have been read: their profiles, roles and software.
 
 use std::collections::BTreeSet;
 use std::mem::take;
@@ -72,7 +72,7 @@ fn check_software(reading: &mut Reading) {
     }
 }
 
-/// A container or a controller that omits a setting disagrees with a node that states it.
+/// Adds Kafka's default for a container or a controller that omits a setting which another node states.
 fn add_omitted_default(name: &'static str, reading: &mut Reading) {
     let entries = reading.entries.iter();
     let stated = entries.filter(|entry| entry.name == name && entry.layer.scope == Scope::Static);

@@ -49,7 +49,7 @@ fn parse_document(
     visit: impl Fn(&Node, &[Line], &mut Reading),
 ) {
     let is_json = opens_json(lines);
-    // The fields of an object in a program. They are read line by line.
+    // Such a line is a field of an object in source code, which the line-by-line reader handles.
     if !is_json && lines[0].text.trim_end().ends_with([',', ';', '{', '(']) {
         return;
     }
@@ -136,7 +136,7 @@ fn is_entry(line: &Line) -> bool {
         .trim_end()
         .chars()
         .all(|c| c.is_alphanumeric() || "._-/[]\"'<%".contains(c));
-    // Python's blocks.
+    // Python's `try:` and `else:` look like keys.
     is_key
         && !["try", "else", "except", "finally"].contains(&key)
         && value.chars().next().is_none_or(char::is_whitespace)

@@ -6,30 +6,30 @@ use super::location::location;
 use super::problem::problem;
 use super::summary::{located_reason, some_ids, weak_acks};
 use super::{quorum, some_names};
-use crate::answer::{Answer, Reason};
+use crate::answer::{ImportAnswer, Reason};
 use crate::finding::{Status, described};
 use crate::keys::{
     ACKS, CONTROLLED_SHUTDOWN, CONTROLLER, ELR, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, VERSION,
     VOTERS,
 };
 use crate::problem::Problem;
-use crate::report::Report;
+use crate::report::ImportReport;
 use crate::setting::Origin;
 use crate::summary::has_unclean_election;
 
 /// The answer in a word or two. Files cannot show that a cluster is safe, so they never get that word.
-pub fn answer(text: &Text, report: &Report, answer: Answer) -> Option<String> {
+pub fn answer(text: &Text, report: &ImportReport, answer: ImportAnswer) -> Option<String> {
     match answer {
-        Answer::Risk => Some(say!(text, ImportAnswerRisk)),
-        Answer::Unknown => Some(say!(text, ImportAnswerUnknown)),
-        Answer::Safe => report
+        ImportAnswer::Risk => Some(say!(text, ImportAnswerRisk)),
+        ImportAnswer::Unknown => Some(say!(text, ImportAnswerUnknown)),
+        ImportAnswer::Safe => report
             .has_partitions()
             .then(|| say!(text, ImportAnswerSafe)),
     }
 }
 
 /// The most important finding, in one sentence.
-pub fn headline(text: &Text, report: &Report) -> String {
+pub fn headline(text: &Text, report: &ImportReport) -> String {
     match report.assessment.reasons.first() {
         Some(first) => located_reason(text, report, first),
         None if report.has_partitions() => say!(text, ImportHeadHealthy),
@@ -37,8 +37,8 @@ pub fn headline(text: &Text, report: &Report) -> String {
     }
 }
 
-/// The assumptions behind finding no risk in files. They follow that headline, and include the premises.
-pub fn assumptions(text: &Text, report: &Report) -> Option<String> {
+/// States the assumptions behind "no risk found" for config files, including the premises. `None` for any other answer.
+pub fn assumptions(text: &Text, report: &ImportReport) -> Option<String> {
     let applies = report.assessment.reasons.is_empty() && !report.has_partitions();
     let parts = [premises(text, report), say!(text, ImportFilesAssumed)];
     applies.then(|| text.sentences(parts.into_iter().filter(|part| !part.is_empty())))
@@ -60,7 +60,7 @@ pub fn question(text: &Text, name: &str) -> String {
 }
 
 /// One reason why the answer is not "safe".
-pub fn reason(text: &Text, report: &Report, reason: &Reason) -> String {
+pub fn reason(text: &Text, report: &ImportReport, reason: &Reason) -> String {
     let total = described(&report.findings).count();
     let names = |status| {
         let findings = Vec::from_iter(report.read_with_status(status));
@@ -131,8 +131,8 @@ pub fn choices(name: &str) -> &'static [&'static str] {
     }
 }
 
-/// The producer and topic that the answer is for, where the input has none. May be empty.
-pub fn premises(text: &Text, report: &Report) -> String {
+/// Describes the producer and the topic that were assumed because the input has none. May be empty.
+pub fn premises(text: &Text, report: &ImportReport) -> String {
     let rows = || report.settings.iter();
     let typical = rows().filter(|row| row.origin == Origin::Typical);
     let typical = typical.map(|row| (row.name.trim_start_matches("default."), row.value.as_str()));

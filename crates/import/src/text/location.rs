@@ -3,10 +3,10 @@
 use highwater_i18n::{Text, say};
 
 use crate::location::Location;
-use crate::report::Report;
+use crate::report::ImportReport;
 
 /// A line number, with the name of its source if there are several.
-pub fn location(text: &Text, report: &Report, at: Location) -> String {
+pub fn location(text: &Text, report: &ImportReport, at: Location) -> String {
     let source = report
         .sources
         .get(at.source)

@@ -11,23 +11,25 @@ use crate::answer::{Assessment, Reason};
 use crate::finding::PartitionHealth;
 use crate::keys::{self, ACKS, DEFAULT_REPLICATION_FACTOR, MIN_ISR, UNCLEAN};
 use crate::problem::Problem;
-use crate::report::Report;
-use crate::summary::{Cause, has_unclean_election};
+use crate::report::ImportReport;
+use crate::summary::{CommonCause, has_unclean_election};
 
-/// The inputs that show racks.
+/// Tells the user which commands print the racks.
 pub fn how_to_find_racks(text: &Text) -> String {
     say!(text, ImportNextRacks)
 }
 
-/// The steps for the causes, then for the reasons, each once. `for_reason` is [`next_step`] or a variation of it.
+/// Lists the next steps for the causes and then for the reasons, without repeats. `for_reason` words the step for one
+/// reason.
 pub fn next_steps(
     text: &Text,
-    report: &Report,
-    causes: &[Cause],
+    report: &ImportReport,
+    causes: &[CommonCause],
     assessment: &Assessment,
     for_reason: impl Fn(&Reason) -> Option<String>,
 ) -> Vec<String> {
-    let is_behind = |cause: &Cause| matches!(cause, Cause::Behind(..) | Cause::ManyBehind(_));
+    let is_behind =
+        |cause: &CommonCause| matches!(cause, CommonCause::Behind(..) | CommonCause::ManyBehind(_));
     let are_several_behind = causes.iter().filter(|cause| is_behind(cause)).count() > 1;
     let remedies = causes.iter().filter_map(|cause| {
         if are_several_behind && is_behind(cause) {
@@ -48,24 +50,24 @@ pub fn next_steps(
     steps
 }
 
-fn remedy(text: &Text, report: &Report, cause: &Cause) -> Option<String> {
+fn remedy(text: &Text, report: &ImportReport, cause: &CommonCause) -> Option<String> {
     Some(match cause {
-        Cause::Down(broker, _) => say!(text, ImportNextStart, broker),
-        Cause::Behind(broker, _) => say!(text, ImportNextCatchUp, broker),
-        Cause::ManyBehind(_) => say!(text, ImportNextCatchUpAll),
-        Cause::SingleReplica(topics) | Cause::NoSpareReplica(topics) => {
+        CommonCause::Down(broker, _) => say!(text, ImportNextStart, broker),
+        CommonCause::Behind(broker, _) => say!(text, ImportNextCatchUp, broker),
+        CommonCause::ManyBehind(_) => say!(text, ImportNextCatchUpAll),
+        CommonCause::SingleReplica(topics) | CommonCause::NoSpareReplica(topics) => {
             let findings = report.findings.iter();
             let weak = findings.filter(|it| topics.binary_search(&it.partition.topic).is_ok());
             return replication(text, report, weak);
         }
-        Cause::StoppedTogether(_) => say!(text, ImportNextOneAtATime),
-        Cause::AbruptStop => say!(text, ImportNextControlled),
-        Cause::UncleanElection | Cause::UncleanByDefault => clean_election(text),
+        CommonCause::StoppedTogether(_) => say!(text, ImportNextOneAtATime),
+        CommonCause::AbruptStop => say!(text, ImportNextControlled),
+        CommonCause::UncleanElection | CommonCause::UncleanByDefault => clean_election(text),
     })
 }
 
 /// The step for a reason that no cause explains. For an unknown setting, see [`how_to_find`].
-pub fn next_step(text: &Text, report: &Report, reason: &Reason) -> Option<String> {
+pub fn next_step(text: &Text, report: &ImportReport, reason: &Reason) -> Option<String> {
     Some(match reason {
         Reason::LosesRecord if weak_acks(report).is_some() => say!(text, ImportNextAcks),
         Reason::LosesRecord if has_unclean_election(report) => clean_election(text),
@@ -110,13 +112,13 @@ fn clean_election(text: &Text) -> String {
 /// The changes that give these partitions at least three replicas, a min ISR above 1, and a replica to spare.
 fn replication<'a>(
     text: &Text,
-    report: &Report,
+    report: &ImportReport,
     findings: impl Iterator<Item = &'a PartitionHealth>,
 ) -> Option<String> {
     let (mut changes, mut needs_replicas) = (BTreeSet::new(), false);
     for finding in findings {
         let (topic, profile) = (&finding.partition.topic, &report.profiles[finding.profile]);
-        // The brokers' settings decide only for the topics that they have yet to create.
+        // Changing a broker setting helps only for a topic that does not exist yet.
         let internal = keys::internal_topic(topic).filter(|_| finding.is_example());
         match internal {
             _ if profile.replicas >= 3 => {}

@@ -5,11 +5,11 @@ use highwater_i18n::{Text, kafka_names, say};
 
 use super::location::line;
 use crate::keys;
-use crate::limit::Limit;
+use crate::limit::InputLimit;
 use crate::problem::{Problem, UnreadForm};
 use crate::source::{ImportError, MAX_BYTES};
 
-/// Why nothing could be imported.
+/// Explains why nothing could be imported.
 pub fn error(text: &Text, error: &ImportError) -> String {
     match error {
         ImportError::TooLarge => say!(text, ImportTooLarge, max = MAX_BYTES / 1_000_000),
@@ -25,23 +25,23 @@ pub fn error(text: &Text, error: &ImportError) -> String {
     }
 }
 
-fn limit(text: &Text, limit: Limit) -> String {
+fn limit(text: &Text, limit: InputLimit) -> String {
     let max = limit.max();
     match limit {
-        Limit::Lines => say!(text, ImportLimitLines, max),
-        Limit::Partitions => say!(text, ImportLimitPartitions, max),
-        Limit::Replicas => say!(text, ImportLimitReplicas, max),
-        Limit::Brokers => say!(text, ImportLimitBrokers, max),
-        Limit::Settings => say!(text, ImportLimitSettings, max),
-        Limit::Profiles => say!(text, ImportLimitProfiles, max),
-        Limit::Values => say!(text, ImportLimitValues, max),
-        Limit::ItemLength => say!(text, ImportLimitItemLength, max),
+        InputLimit::Lines => say!(text, ImportLimitLines, max),
+        InputLimit::Partitions => say!(text, ImportLimitPartitions, max),
+        InputLimit::Replicas => say!(text, ImportLimitReplicas, max),
+        InputLimit::Brokers => say!(text, ImportLimitBrokers, max),
+        InputLimit::Settings => say!(text, ImportLimitSettings, max),
+        InputLimit::Profiles => say!(text, ImportLimitProfiles, max),
+        InputLimit::Values => say!(text, ImportLimitValues, max),
+        InputLimit::ItemLength => say!(text, ImportLimitItemLength, max),
     }
 }
 
-/// What is wrong with a line.
+/// Describes the problem with a line.
 pub fn problem(text: &Text, problem: &Problem) -> String {
-    let real = |name: &String| kafka_names::name(text, name);
+    let kafka_name = |name: &String| kafka_names::name(text, name);
     match problem {
         Problem::InvalidSetting(name, found) => {
             let wanted = keys::validate(name, found)
@@ -61,11 +61,11 @@ pub fn problem(text: &Text, problem: &Problem) -> String {
         Problem::Inconsistent(name) => say!(text, ImportInconsistent, name),
         Problem::MissingPartitions(name, n, total) => say!(text, ImportMissing, name, n, total),
         Problem::InlineComment(name) => say!(text, ImportInlineComment, name),
-        Problem::Unresolved(name) => say!(text, ImportUnresolved, name = real(name)),
-        Problem::NotUnderstood(name) => say!(text, ImportNotUnderstood, name = real(name)),
-        Problem::IgnoredKey(name) => say!(text, ImportIgnoredKey, name = real(name)),
+        Problem::Unresolved(name) => say!(text, ImportUnresolved, name = kafka_name(name)),
+        Problem::NotUnderstood(name) => say!(text, ImportNotUnderstood, name = kafka_name(name)),
+        Problem::IgnoredKey(name) => say!(text, ImportIgnoredKey, name = kafka_name(name)),
         Problem::TopicError(name) => say!(text, ImportTopicError, name),
-        Problem::InComment(name) => say!(text, ImportInComment, name = real(name)),
+        Problem::InComment(name) => say!(text, ImportInComment, name = kafka_name(name)),
         Problem::RepeatedPartition(name) => say!(text, ImportRepeatedPartition, name),
         Problem::UndescribedTopic(name) => say!(text, ImportUndescribedTopic, name),
         Problem::SingleReplica(name) => say!(text, ImportSingleReplica, name),

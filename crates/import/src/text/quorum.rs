@@ -7,7 +7,7 @@ use super::answer::depends_on;
 use crate::answer::{Assessment, Reason, Trigger};
 use crate::keys::{CONTROLLER, VOTERS};
 use crate::quorum::{Majority, Quorum};
-use crate::report::Report;
+use crate::report::ImportReport;
 
 fn nodes(ids: &[u32]) -> Vec<BrokerId> {
     ids.iter().copied().map(BrokerId).collect()
@@ -24,7 +24,7 @@ fn absences(text: &Text, quorum: &Quorum) -> impl Iterator<Item = String> {
     sentences.into_iter().flatten()
 }
 
-/// The voters that are missing now, and then the effect on the majority.
+/// Describes the voters that are missing now, and then the effect of `trigger` on the majority.
 pub(super) fn reason(text: &Text, quorum: &Quorum, trigger: Trigger, majority: Majority) -> String {
     let effect = match (trigger, majority) {
         (_, Majority::Uncounted | Majority::Kept) => return depends_on(text, VOTERS),
@@ -51,8 +51,8 @@ pub(super) fn next_step(text: &Text, quorum: &Quorum) -> String {
     }
 }
 
-/// How far the quorum was checked, with the missing voters that the assessment does not name. May be empty.
-pub fn quorum(text: &Text, report: &Report, assessment: &Assessment) -> String {
+/// Says how far the quorum was checked, and names any missing voters that the assessment does not. May be empty.
+pub fn quorum(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
     let quorum = &report.cluster.quorum;
     let row = |name| report.settings.iter().find(|row| row.name == name);
     let brokers = nodes(&quorum.voters);

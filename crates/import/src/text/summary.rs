@@ -7,30 +7,30 @@ use highwater_i18n::{Text, say};
 use super::answer::{assumptions, depends_on, premises};
 use super::location::location;
 use super::{effect, problem, quorum, reason, some_names};
-use crate::answer::{Answer, Assessment, Reason};
+use crate::answer::{Assessment, ImportAnswer, Reason};
 use crate::finding::Status;
 use crate::keys::{ACKS, VOTERS};
 use crate::location::Location;
 use crate::problem::Problem;
 use crate::quorum::Majority;
-use crate::report::{Basis, Report};
-use crate::summary::Cause;
+use crate::report::{Basis, ImportReport};
+use crate::summary::CommonCause;
 use crate::zone::Zone;
 
-/// A reason, with the line of the problem behind it, which is then not repeated as a warning.
-pub fn located_reason(text: &Text, report: &Report, cause: &Reason) -> String {
+/// Words a reason with the line that caused it. That line is then not repeated as a warning.
+pub fn located_reason(text: &Text, report: &ImportReport, cause: &Reason) -> String {
     let sentence = reason(text, report, cause);
     match report
         .problems
         .iter()
-        .find(|(_, problem)| states(cause, problem))
+        .find(|(_, problem)| is_about(cause, problem))
     {
         Some((at, _)) => format!("{sentence} ({})", location(text, report, *at)),
         None => sentence,
     }
 }
 
-fn states(reason: &Reason, problem: &Problem) -> bool {
+fn is_about(reason: &Reason, problem: &Problem) -> bool {
     match reason {
         Reason::Hazard(hazard) => hazard == problem,
         Reason::UnreadForm(_, form) => Problem::UnreadForm(*form) == *problem,
@@ -38,43 +38,49 @@ fn states(reason: &Reason, problem: &Problem) -> bool {
     }
 }
 
-/// Introduces the causes. With a safe answer they caused nothing yet.
-pub fn cause_label(text: &Text, answer: Answer) -> String {
+/// The label before the causes. It is "Note" unless the answer is a risk, because they have done no harm yet.
+pub fn cause_label(text: &Text, answer: ImportAnswer) -> String {
     match answer {
-        Answer::Risk => say!(text, ImportCause),
-        Answer::Unknown | Answer::Safe => say!(text, ImportNote),
+        ImportAnswer::Risk => say!(text, ImportCause),
+        ImportAnswer::Unknown | ImportAnswer::Safe => say!(text, ImportNote),
     }
 }
 
-/// What the findings share.
-pub fn cause(text: &Text, cause: &Cause) -> String {
+/// Describes a cause that several findings share.
+pub fn cause(text: &Text, cause: &CommonCause) -> String {
     match cause {
-        Cause::Down(broker, n) => say!(text, ImportCauseDown, broker, n),
-        Cause::Behind(broker, n) => say!(text, ImportCauseBehind, broker, n),
-        Cause::ManyBehind(ids) => say!(text, ImportCauseManyBehind, names = some_ids(text, ids)),
-        Cause::SingleReplica(names) => say!(text, ImportCauseSingle, names = topics(text, names)),
-        Cause::NoSpareReplica(names) => say!(text, ImportCauseNoSpare, names = topics(text, names)),
-        Cause::StoppedTogether(n) => say!(text, ImportCauseTogether, n),
-        Cause::AbruptStop => say!(text, ImportCauseAbrupt),
-        Cause::UncleanElection => say!(text, ImportCauseUnclean),
-        Cause::UncleanByDefault => say!(text, ImportCauseUncleanByDefault),
+        CommonCause::Down(broker, n) => say!(text, ImportCauseDown, broker, n),
+        CommonCause::Behind(broker, n) => say!(text, ImportCauseBehind, broker, n),
+        CommonCause::ManyBehind(ids) => {
+            say!(text, ImportCauseManyBehind, names = some_ids(text, ids))
+        }
+        CommonCause::SingleReplica(names) => {
+            say!(text, ImportCauseSingle, names = topics(text, names))
+        }
+        CommonCause::NoSpareReplica(names) => {
+            say!(text, ImportCauseNoSpare, names = topics(text, names))
+        }
+        CommonCause::StoppedTogether(n) => say!(text, ImportCauseTogether, n),
+        CommonCause::AbruptStop => say!(text, ImportCauseAbrupt),
+        CommonCause::UncleanElection => say!(text, ImportCauseUnclean),
+        CommonCause::UncleanByDefault => say!(text, ImportCauseUncleanByDefault),
     }
 }
 
 /// The value of `acks`, if it is known to be 0 or 1.
-pub(super) fn weak_acks(report: &Report) -> Option<&str> {
+pub(super) fn weak_acks(report: &ImportReport) -> Option<&str> {
     let row = report.settings.iter().find(|row| row.name == ACKS)?;
     row.known_value().filter(|value| ["0", "1"].contains(value))
 }
 
 /// The warnings that the assessment does not state already.
 pub fn warnings<'a>(
-    report: &'a Report,
+    report: &'a ImportReport,
     assessment: &'a Assessment,
 ) -> impl Iterator<Item = &'a (Location, Problem)> {
     let is_reason = |problem: &Problem| {
         let mut reasons = assessment.reasons.iter();
-        reasons.any(|reason| states(reason, problem))
+        reasons.any(|reason| is_about(reason, problem))
     };
     report
         .problems
@@ -83,7 +89,11 @@ pub fn warnings<'a>(
 }
 
 /// The first warning of each kind, with the number of others like it. Those that rule out "safe" come first.
-pub fn warnings_by_kind(text: &Text, report: &Report, assessment: &Assessment) -> Vec<String> {
+pub fn warnings_by_kind(
+    text: &Text,
+    report: &ImportReport,
+    assessment: &Assessment,
+) -> Vec<String> {
     let mut kinds: Vec<(&(Location, Problem), usize)> = Vec::new();
     for warning in warnings(report, assessment) {
         let kind = discriminant(&warning.1);
@@ -105,7 +115,7 @@ pub fn warnings_by_kind(text: &Text, report: &Report, assessment: &Assessment) -
 }
 
 /// States the answer's evidence, the premises that its headline has not stated, and how far the quorum was checked.
-pub fn scope(text: &Text, report: &Report, assessment: &Assessment) -> String {
+pub fn scope(text: &Text, report: &ImportReport, assessment: &Assessment) -> String {
     let basis = match report.basis {
         Basis::Cluster => say!(text, ImportBasisCluster),
         Basis::Files => say!(text, ImportBasisFiles),
@@ -119,8 +129,8 @@ pub fn scope(text: &Text, report: &Report, assessment: &Assessment) -> String {
     text.sentences(parts.into_iter().filter(|part| !part.is_empty()))
 }
 
-/// What the loss of a zone would stop.
-pub fn zone(text: &Text, report: &Report, zone: &Zone) -> String {
+/// Describes the partitions, and the quorum, that the loss of a zone would stop.
+pub fn zone(text: &Text, report: &ImportReport, zone: &Zone) -> String {
     let outages = zone.outages().map(|impact| {
         let describe = |index: &usize| {
             let partition = &report.findings[*index].partition;
@@ -155,15 +165,15 @@ pub fn zone(text: &Text, report: &Report, zone: &Zone) -> String {
     say!(text, ImportZoneLost, name = zone.name, effect = effects)
 }
 
-/// How far zones were checked, and which of them can be lost. May be empty.
-pub fn zone_coverage(text: &Text, report: &Report) -> String {
+/// Says how far zones were checked, and which of them can be lost without harm. May be empty.
+pub fn zone_coverage(text: &Text, report: &ImportReport) -> String {
     if report.zones.is_empty() {
         return say!(text, ImportZonesUnchecked);
     }
     let without_rack = &report.cluster.without_rack;
     let spared = report.zones.iter().filter(|zone| !zone.stops_anything());
     let spared = Vec::from_iter(spared.map(|zone| zone.name.clone()));
-    // No zone can be spared while a partition is unavailable.
+    // While a partition is unavailable, no zone's loss may be called harmless.
     let mut findings = report.findings.iter();
     let has_outage = findings.any(|finding| finding.status <= Status::BelowMinIsr);
     if !without_rack.is_empty() {

@@ -1,13 +1,13 @@
-//! What the simulator concludes.
+//! Tests of the statuses and effects that the simulator finds.
 
 use highwater_core::{scenario, sim};
-use highwater_import::{Edit, Effect, Outage, Status, Target, samples, stop_together};
+use highwater_import::{Edit, Outage, OutageEffect, Status, Target, samples, stop_together};
 
 use crate::support::{import, try_import};
 
 #[test]
 fn status_and_the_effect_of_losing_broker_7() {
-    use Effect::{
+    use OutageEffect::{
         BelowMinIsr, LeaderMoves, LosesCommitted, LosesLatest, NotSimulated, Offline, Unchanged,
     };
     let (min_2, unclean) = (
@@ -156,11 +156,11 @@ fn an_eligible_replica_takes_over() {
     let report = import("min.insync.replicas=2\nLeader: 1 Replicas: 1,2,3 Isr: 1 Elr: 3");
     assert_eq!(
         stop_together(&report, &[1]).impacts[0].effect,
-        Effect::BelowMinIsr
+        OutageEffect::BelowMinIsr
     );
     assert_eq!(
         stop_together(&report, &[1, 3]).impacts[0].effect,
-        Effect::Offline
+        OutageEffect::Offline
     );
 }
 

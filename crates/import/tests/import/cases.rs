@@ -4,7 +4,7 @@ use std::fs;
 
 use highwater_i18n::Text;
 use highwater_import::text::premises;
-use highwater_import::{Edit, Report, Source, Target, import_ignoring, stop_zones};
+use highwater_import::{Edit, ImportReport, Source, Target, import_ignoring, stop_zones};
 
 use crate::support::import;
 
@@ -12,7 +12,7 @@ fn read(name: &str) -> String {
     fs::read_to_string(format!("{}/tests/cases/{name}", env!("CARGO_MANIFEST_DIR"))).expect(name)
 }
 
-fn facts(report: &Report) -> Vec<String> {
+fn facts(report: &ImportReport) -> Vec<String> {
     let mut facts = Vec::from_iter(
         report
             .problems

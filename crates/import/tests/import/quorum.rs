@@ -1,7 +1,7 @@
 //! The headline, the zones and the restart guard agree about the controller quorum, on random clusters.
 
 use highwater_import::text::ids;
-use highwater_import::{Answer, Majority, Reason, Status, stop_together, stop_zones};
+use highwater_import::{ImportAnswer, Majority, Reason, Status, stop_together, stop_zones};
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 
@@ -164,7 +164,7 @@ proptest! {
         let mut all_are_safe = true;
         for node in cluster.nodes() {
             let stop = stop_together(&report, &[node]).assessment;
-            all_are_safe &= stop.answer() == Answer::Safe;
+            all_are_safe &= stop.answer() == ImportAnswer::Safe;
             let doubts_quorum = stop.reasons.iter().any(|reason| matches!(reason, Reason::Quorum(..)));
             // `--status` does not show how many voters lag, so it may refuse more.
             let is_exact = cluster.evidence != Evidence::Status || cluster.lagging.is_empty();
@@ -172,7 +172,7 @@ proptest! {
                 prop_assert_eq!(doubts_quorum, !cluster.keeps_majority(&[node]), "stop {}: {}", node, text);
             }
         }
-        prop_assert_eq!(report.assessment.answer() == Answer::Safe, all_are_safe, "{}", text);
+        prop_assert_eq!(report.assessment.answer() == ImportAnswer::Safe, all_are_safe, "{}", text);
     }
 
     #[test]
@@ -190,7 +190,7 @@ proptest! {
                 _ => None,
             });
             prop_assert_eq!(zone.majority, majorities.min().unwrap_or(Majority::Kept), "{}: {}", zone.name, text);
-            prop_assert_eq!(zone.stops_anything(), stop.answer() != Answer::Safe, "{}: {}", zone.name, text);
+            prop_assert_eq!(zone.stops_anything(), stop.answer() != ImportAnswer::Safe, "{}: {}", zone.name, text);
         }
     }
 }

@@ -1,7 +1,7 @@
-//! What is read from each format.
+//! Tests of the partitions and settings that are read from each format.
 
 use highwater_import::{
-    ImportError, Limit, MAX_BYTES, Origin, Outage, Problem, looks_like_kafka_text, samples,
+    ImportError, InputLimit, MAX_BYTES, Origin, Outage, Problem, looks_like_kafka_text, samples,
 };
 use serde_json::{Value, json};
 
@@ -332,6 +332,6 @@ fn aliases_that_multiply_the_input_are_refused() {
     let text = format!("a0: &a0 [x]\n{}", String::from_iter(levels));
     assert_eq!(
         try_import(&text, &[]),
-        Err(ImportError::Exceeds(Limit::Values))
+        Err(ImportError::Exceeds(InputLimit::Values))
     );
 }

@@ -1,6 +1,6 @@
 //! Only the files of known software can be "safe".
 
-use highwater_import::Answer;
+use highwater_import::ImportAnswer;
 use proptest::prelude::*;
 use proptest::sample::select;
 
@@ -28,7 +28,7 @@ fn with_image() -> Vec<(&'static str, &'static str)> {
 }
 
 fn is_safe(text: &str) -> bool {
-    try_import(text, &[]).is_ok_and(|report| report.assessment.answer() == Answer::Safe)
+    try_import(text, &[]).is_ok_and(|report| report.assessment.answer() == ImportAnswer::Safe)
 }
 
 /// Moves each document of a text under a key, as a map or as a string.

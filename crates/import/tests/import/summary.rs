@@ -1,7 +1,9 @@
 //! The causes that findings share.
 
 use highwater_i18n::Text;
-use highwater_import::{Basis, Cause, Report, Summary, samples, stop_together, text};
+use highwater_import::{
+    Basis, CommonCause, ImportReport, ImportSummary, samples, stop_together, text,
+};
 
 use crate::support::import;
 
@@ -17,44 +19,44 @@ fn causes_name_the_broker_or_the_topics() {
         (
             samples::LAGGING_BROKER.to_owned(),
             &[][..],
-            vec![Cause::Behind(3, 3), Cause::UncleanElection],
+            vec![CommonCause::Behind(3, 3), CommonCause::UncleanElection],
         ),
         (
             samples::LAGGING_BROKER.to_owned(),
             &[3],
-            vec![Cause::Behind(3, 3)],
+            vec![CommonCause::Behind(3, 3)],
         ),
         (
             topic("Replicas: 1,2,3 Isr: 1,2 Offline: 3"),
             &[2],
-            vec![Cause::Down(3, 1)],
+            vec![CommonCause::Down(3, 1)],
         ),
         (
             topic("Replicas: 1,2,3,4 Isr: 1"),
             &[],
-            vec![Cause::ManyBehind(vec![2, 3, 4])],
+            vec![CommonCause::ManyBehind(vec![2, 3, 4])],
         ),
         (
             topic("Replicas: 1 Isr: 1"),
             &[],
-            vec![Cause::SingleReplica(names("t"))],
+            vec![CommonCause::SingleReplica(names("t"))],
         ),
         (
             topic("Replicas: 1,2 Isr: 1,2"),
             &[2],
-            vec![Cause::NoSpareReplica(names("t"))],
+            vec![CommonCause::NoSpareReplica(names("t"))],
         ),
         (
             topic("Replicas: 1,2,3 Isr: 1,2,3"),
             &[1, 2],
-            vec![Cause::StoppedTogether(1)],
+            vec![CommonCause::StoppedTogether(1)],
         ),
         (topic("Replicas: 1,2,3 Isr: 1,2,3"), &[], vec![]),
     ] {
         let report = import(&text);
         let stop = (!stopped.is_empty()).then(|| stop_together(&report, stopped));
         assert_eq!(
-            Summary::new(&report, stop.as_ref()).causes,
+            ImportSummary::new(&report, stop.as_ref()).causes,
             causes,
             "{text}"
         );
@@ -64,7 +66,7 @@ fn causes_name_the_broker_or_the_topics() {
 #[test]
 fn examples_come_from_different_topics() {
     let report = import(samples::LAGGING_BROKER);
-    let examples = Summary::new(&report, None).examples;
+    let examples = ImportSummary::new(&report, None).examples;
     assert_eq!(
         Vec::from_iter(report.names(&examples)),
         ["clicks-0", "orders-0", "orders-1"]
@@ -94,8 +96,11 @@ fn writes_are_not_said_to_work_when_min_isr_is_unknown() {
 #[test]
 fn brokers_that_are_behind_share_one_next_step() {
     let report = import(include_str!("../cases/kcat-isr-one-unknown-min-isr.txt"));
-    let causes = Summary::new(&report, None).causes;
-    assert_eq!(causes, [Cause::Behind(2, 1), Cause::Behind(3, 1)]);
+    let causes = ImportSummary::new(&report, None).causes;
+    assert_eq!(
+        causes,
+        [CommonCause::Behind(2, 1), CommonCause::Behind(3, 1)]
+    );
     let steps = text::next_steps(
         &Text::english(),
         &report,
@@ -112,8 +117,8 @@ fn a_terraform_resource_is_not_a_client() {
     assert!(text::premises(&Text::english(), &report).contains("default Java producer"));
 }
 
-fn steps(report: &Report) -> String {
-    let (english, causes) = (Text::english(), Summary::new(report, None).causes);
+fn steps(report: &ImportReport) -> String {
+    let (english, causes) = (Text::english(), ImportSummary::new(report, None).causes);
     let for_reason = |reason: &_| text::next_step(&english, report, reason);
     text::next_steps(&english, report, &causes, &report.assessment, for_reason).join(" ")
 }
@@ -161,8 +166,8 @@ fn the_next_step_fits_the_input_and_asks_for_nothing_that_is_set() {
 fn a_default_of_the_service_is_named_as_the_cause() {
     let report = import(include_str!("../cases/msk-attached.tf"));
     assert_eq!(
-        Summary::new(&report, None).causes,
-        [Cause::UncleanByDefault]
+        ImportSummary::new(&report, None).causes,
+        [CommonCause::UncleanByDefault]
     );
 }
 

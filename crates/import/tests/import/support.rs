@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use highwater_import::json::Document;
-use highwater_import::{Edit, ImportError, Report, Source};
+use highwater_import::json::ReportJson;
+use highwater_import::{Edit, ImportError, ImportReport, Source};
 use proptest::test_runner::{Config, RngSeed};
 use serde_json::Value;
 
@@ -19,7 +19,7 @@ pub fn seeded(cases: u32) -> Config {
     config
 }
 
-pub fn try_import(text: &str, edits: &[Edit]) -> Result<Report, ImportError> {
+pub fn try_import(text: &str, edits: &[Edit]) -> Result<ImportReport, ImportError> {
     highwater_import::import(
         &[Source {
             name: String::new(),
@@ -29,12 +29,12 @@ pub fn try_import(text: &str, edits: &[Edit]) -> Result<Report, ImportError> {
     )
 }
 
-pub fn import(text: &str) -> Report {
+pub fn import(text: &str) -> ImportReport {
     try_import(text, &[]).unwrap_or_else(|error| panic!("{error:?}:\n{text}"))
 }
 
 pub fn document(text: &str) -> Value {
-    serde_json::to_value(Document::new(&import(text))).expect("JSON")
+    serde_json::to_value(ReportJson::new(&import(text))).expect("JSON")
 }
 
 /// Each text in `pastes/` with its expected reading.

@@ -1,7 +1,7 @@
 //! Racks, and the loss of a zone.
 
 use highwater_import::text::ids;
-use highwater_import::{Answer, stop_zones};
+use highwater_import::{ImportAnswer, stop_zones};
 use proptest::prelude::*;
 use proptest::sample::subsequence;
 use serde_json::json;
@@ -101,7 +101,7 @@ proptest! {
             let is_spared = partitions.iter().all(|replicas| elsewhere(replicas) >= 2);
             let stop = stop_zones(&report, std::slice::from_ref(&zone.name), &[]);
             prop_assert_eq!(zone.stops_anything(), !is_spared);
-            prop_assert_eq!(stop.assessment.answer() == Answer::Safe, is_spared);
+            prop_assert_eq!(stop.assessment.answer() == ImportAnswer::Safe, is_spared);
         }
     }
 }

@@ -9,7 +9,7 @@ use highwater_i18n::{Key, Text, kafka_names, say};
 use super::{effect_sentences, name};
 use crate::layout::broker_zones;
 use crate::query::Query;
-use crate::what_if::{Advice, Incident, Problem, Report, cluster};
+use crate::what_if::{Advice, AdviceGoal, Incident, WhatIfReport, cluster};
 
 const ELR: &str = "eligible.leader.replicas";
 const MIN_ISR: &str = "min.insync.replicas";
@@ -18,7 +18,7 @@ const UNCLEAN: &str = "unclean.leader.election.enable";
 /// A piece of advice in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AdviceText {
-    /// The promise, which introduces the steps.
+    /// The sentence that says what the change achieves. It introduces the steps.
     pub goal: String,
     /// Every change, in the order in which to make them.
     pub steps: Vec<String>,
@@ -27,7 +27,7 @@ pub struct AdviceText {
 }
 
 impl AdviceText {
-    /// All of it in one paragraph.
+    /// Joins the goal, the steps and the costs into one paragraph.
     pub fn paragraph(self, text: &Text) -> String {
         text.sentences([vec![self.goal], self.steps, vec![self.costs]].concat())
     }
@@ -38,16 +38,16 @@ pub fn advice(text: &Text, query: &Query, advice: &Advice) -> Option<AdviceText>
     let before = cluster(query).ok()?;
     let after = cluster(&query.with(&advice.change)).ok()?;
     let failure = name(text, advice.incident);
-    let mut costs = standing_costs(text, &advice.change, &before, &after);
+    let mut costs = general_costs(text, &advice.change, &before, &after);
     costs.extend(effect_sentences(text, &advice.costs));
     if advice.costs.is_empty() {
         costs.push(say!(text, WhatIfCostNothing));
     }
     Some(AdviceText {
         goal: match (advice.problem, advice.incident) {
-            (Problem::Loss, _) => say!(text, WhatIfFixLoss, failure),
-            (Problem::Outage, Incident::Zone) => say!(text, WhatIfFixZone),
-            (Problem::Outage, _) => say!(text, WhatIfFixOutage, failure),
+            (AdviceGoal::Loss, _) => say!(text, WhatIfFixLoss, failure),
+            (AdviceGoal::Outage, Incident::Zone) => say!(text, WhatIfFixZone),
+            (AdviceGoal::Outage, _) => say!(text, WhatIfFixOutage, failure),
         },
         steps: steps(text, &advice.change, &before, &after),
         costs: text.sentences(costs),
@@ -55,7 +55,7 @@ pub fn advice(text: &Text, query: &Query, advice: &Advice) -> Option<AdviceText>
 }
 
 /// Says that no change prevents the first loss, if the searches have shown that.
-pub fn no_fix(text: &Text, report: &Report) -> Option<String> {
+pub fn no_fix(text: &Text, report: &WhatIfReport) -> Option<String> {
     let ladder = &report.ladder;
     let failure = ladder
         .first_loss()
@@ -132,7 +132,7 @@ fn voters(text: &Text, cluster: &Script) -> String {
 }
 
 /// The costs that no row of the table shows.
-fn standing_costs(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
+fn general_costs(text: &Text, change: &Query, before: &Script, after: &Script) -> Vec<String> {
     let (old, new) = (before.settings(), after.settings());
     let (factor, old_factor) = (new.replicas.len(), old.replicas.len());
     let lowers_min_isr = new.min_insync_replicas < old.min_insync_replicas;

@@ -14,7 +14,7 @@ use highwater_summary::{LONG_WAIT, Limit, Part, Severity};
 use crate::ladder::LadderReport;
 use crate::search::Outcome;
 use crate::text as ladder_text;
-use crate::what_if::{Incident, Lagging, Row, Simulated};
+use crate::what_if::{Incident, Lagging, Simulated, WhatIfRow};
 
 /// The timeouts that the Java client applies by itself. Other libraries have their own logic for these.
 const CLIENT_TIMEOUTS: [&str; 4] = [
@@ -26,12 +26,12 @@ const CLIENT_TIMEOUTS: [&str; 4] = [
 
 /// One cell of the table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Cell {
-    /// The result.
+pub struct CellText {
+    /// The cell's main text, such as "stopped for 9.6 s".
     pub value: String,
-    /// A qualification. May be empty.
+    /// A remark below the value. May be empty.
     pub note: String,
-    /// How to colour the result. `None` while a search is running.
+    /// The severity, which decides the cell's colour. `None` while a search is running.
     pub severity: Option<Severity>,
     /// The untitled script that shows the result, if the row's own does not.
     pub script: Option<String>,
@@ -39,52 +39,53 @@ pub struct Cell {
     pub depends_on_client: bool,
 }
 
-impl Cell {
-    fn new(value: String, note: String, severity: Severity) -> Cell {
-        Cell {
+impl CellText {
+    fn new(value: String, note: String, severity: Severity) -> CellText {
+        CellText {
             value,
             note,
             severity: Some(severity),
-            ..Cell::default()
+            ..CellText::default()
         }
     }
 }
 
 /// A sentence under a row.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Note {
-    /// The sentence.
+pub struct NoteText {
+    /// The translated sentence.
     pub text: String,
-    /// The untitled script that shows it.
+    /// The untitled script that demonstrates the sentence, if there is one.
     pub script: Option<String>,
 }
 
 /// A row in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RowText {
-    /// The failure.
+    /// The failure that the row is about.
     pub incident: Incident,
-    /// Writes.
-    pub writes: Cell,
-    /// Reads.
-    pub reads: Cell,
-    /// The settings behind the two times. Empty if there is no time.
+    /// The cell for how long writes stop.
+    pub writes: CellText,
+    /// The cell for how long reads stop.
+    pub reads: CellText,
+    /// The sentences that name the settings behind the two cells' times. Empty if neither cell has a time.
     pub timeouts: String,
-    /// How the cluster's client library would act otherwise in this run.
+    /// Sentences on how the cluster's client library would act differently from Java's in this run.
     pub(super) client: Vec<String>,
-    /// Data, as far as the runs show it.
-    data: Cell,
-    notes: Vec<Note>,
+    /// The Data cell according to the simulated runs alone, without the searches.
+    data: CellText,
+    notes: Vec<NoteText>,
     is_spread: bool,
 }
 
 impl RowText {
     /// Runs a row's scripts and words their answers.
-    pub fn new(text: &Text, cluster: &Script, row: &Row) -> Option<RowText> {
+    pub fn new(text: &Text, cluster: &Script, row: &WhatIfRow) -> Option<RowText> {
         let (run, client) = (Simulated::of(&row.script)?, cluster.client());
         let [(writes, of_writes), (reads, of_reads)] = [Part::Writes, Part::Reads].map(|part| {
             let other = row.worst_for(part).and_then(Simulated::of);
-            let (mut cell, timeout) = service(text, client, other.as_ref().unwrap_or(&run), part);
+            let (mut cell, timeout) =
+                service_cell(text, client, other.as_ref().unwrap_or(&run), part);
             cell.script = other.map(|run| run.script);
             let awaits_broker = row.incident == Incident::Restart && run.delay(part) >= LONG_WAIT;
             (
@@ -113,21 +114,21 @@ impl RowText {
         })
     }
 
-    /// Data, given the searches so far.
-    pub fn data(&self, text: &Text, ladder: &LadderReport) -> Cell {
+    /// Returns the Data cell, which combines the simulated runs with the searches so far.
+    pub fn data(&self, text: &Text, ladder: &LadderReport) -> CellText {
         let shows_zone_loss = self.incident.is_of_zone() && self.data.script.is_some();
         let Some(rung) = (self.incident.deciding_search(ladder)).filter(|_| !shows_zone_loss)
         else {
             return self.data.clone();
         };
-        let plain = |value, severity| Cell::new(value, String::new(), severity);
+        let plain = |value, severity| CellText::new(value, String::new(), severity);
         match ladder.rung(rung).outcome.as_ref() {
-            None => Cell {
+            None => CellText {
                 value: say!(text, WhatIfSearching),
-                ..Cell::default()
+                ..CellText::default()
             },
             Some(Outcome::Safe) => plain(say!(text, AnswerNothingLost), Severity::Good),
-            Some(Outcome::Violated { script, .. }) => Cell {
+            Some(Outcome::Violated { script, .. }) => CellText {
                 note: ladder_text::loss_condition(text, ladder, rung).unwrap_or_default(),
                 script: script.clone(),
                 ..plain(say!(text, WhatIfCanLose), Severity::Loss)
@@ -136,11 +137,11 @@ impl RowText {
         }
     }
 
-    /// The other things to know about this failure, given the searches so far.
-    pub fn notes(&self, text: &Text, ladder: &LadderReport) -> Vec<Note> {
-        // Copies in two zones are no comfort if an election can discard them.
+    /// Returns the notes under the row, given the searches so far.
+    pub fn notes(&self, text: &Text, ladder: &LadderReport) -> Vec<NoteText> {
+        // The note about copies in two zones is omitted if a search may find a loss anyway.
         let is_spread = self.is_spread && self.incident.deciding_search(ladder).is_none();
-        let spread = is_spread.then(|| Note {
+        let spread = is_spread.then(|| NoteText {
             text: say!(text, WhatIfSpread),
             script: None,
         });
@@ -148,11 +149,11 @@ impl RowText {
     }
 }
 
-/// The table never shows the records of its runs, so it does not name them.
-fn data(text: &Text, row: &Row, run: &Simulated) -> Cell {
-    let loss = |note, script: &String| Cell {
+/// Words the Data cell from a run. It names no records, because the table never shows them.
+fn data(text: &Text, row: &WhatIfRow, run: &Simulated) -> CellText {
+    let loss = |note, script: &String| CellText {
         script: Some(script.clone()),
-        ..Cell::new(say!(text, WhatIfCanLose), note, Severity::Loss)
+        ..CellText::new(say!(text, WhatIfCanLose), note, Severity::Loss)
     };
     let (value, severity) = match (&run.answer.data, &row.lagging) {
         (Data::Lost { .. }, _) => return loss(String::new(), &run.script),
@@ -164,18 +165,20 @@ fn data(text: &Text, row: &Row, run: &Simulated) -> Cell {
         _ => (say!(text, AnswerNothingLost), Severity::Good),
     };
     match row.lagging {
-        Some(Lagging::Offline(_)) => Cell::new(value, say!(text, WhatIfInSync), Severity::Warning),
-        _ => Cell::new(value, say!(text, WhatIfOneRun), severity),
+        Some(Lagging::Offline(_)) => {
+            CellText::new(value, say!(text, WhatIfInSync), Severity::Warning)
+        }
+        _ => CellText::new(value, say!(text, WhatIfOneRun), severity),
     }
 }
 
 /// The Writes or Reads cell, and the setting behind its time.
-fn service(
+fn service_cell(
     text: &Text,
     client: Option<Client>,
     run: &Simulated,
     part: Part,
-) -> (Cell, Option<String>) {
+) -> (CellText, Option<String>) {
     let is_writes = part == Part::Writes;
     let of: Availability = if is_writes {
         run.answer.writes
@@ -196,7 +199,7 @@ fn service(
             true => say!(text, WhatIfBelowMinIsr),
             false => say!(text, WhatIfUntilRepair),
         };
-        return (Cell::new(value, note, Severity::Loss), None);
+        return (CellText::new(value, note, Severity::Loss), None);
     }
     let limit = of.limit;
     let is_of_client = limit.is_some_and(|limit| CLIENT_TIMEOUTS.contains(&limit.setting));
@@ -206,9 +209,10 @@ fn service(
         answer.reads.longest_wait = None;
     }
     let words = answer::part(text, &answer, part);
-    let mut cell = Cell::new(words.value, words.note, words.severity);
+    let mut cell = CellText::new(words.value, words.note, words.severity);
     if is_writes && run.answer.failed > 0 {
-        // How many of the probes failed says nothing about an application's traffic.
+        // The number of failed sends is omitted, because it reflects the table's script and not an application's
+        // traffic.
         cell.note = say!(text, WhatIfSendsFail);
     }
     if let Some(client) = client.filter(|client| *client != Client::Java)
@@ -237,10 +241,10 @@ fn timeout(text: &Text, run: &Simulated, limit: Limit) -> String {
     }
 }
 
-fn notes(text: &Text, cluster: &Script, row: &Row, run: &Simulated) -> Vec<Note> {
+fn notes(text: &Text, cluster: &Script, row: &WhatIfRow, run: &Simulated) -> Vec<NoteText> {
     let mut notes = Vec::new();
     let mut add = |text, script: Option<&str>| {
-        notes.push(Note {
+        notes.push(NoteText {
             text,
             script: script.map(str::to_owned),
         });
@@ -260,7 +264,7 @@ fn notes(text: &Text, cluster: &Script, row: &Row, run: &Simulated) -> Vec<Note>
         };
         if parts.into_iter().any(is_worse) {
             let [writes, reads] = parts.map(|part| {
-                let (cell, timeout) = service(text, cluster.client(), &silent, part);
+                let (cell, timeout) = service_cell(text, cluster.client(), &silent, part);
                 match timeout {
                     Some(note) => say!(text, AnswerWithNote, value = cell.value, note),
                     None => cell.value,

@@ -14,7 +14,7 @@ use crate::layout;
 use crate::query::Query;
 use crate::what_if::defaults::{MAIN_SETTINGS, overridden};
 
-/// The release, the main settings and every other setting that was given.
+/// Lists the release, the main settings and every other setting that the user gave.
 pub fn settings(text: &Text, query: &Query, cluster: &Script) -> String {
     let names = (["kafka.version", "rule.controller"].into_iter())
         .chain(MAIN_SETTINGS)
@@ -51,7 +51,7 @@ pub fn defaults(text: &Text, query: &Query, cluster: &Script) -> String {
 
 /// The settings that Kafka would reject or ignore, and the brokers without a rack.
 pub fn warnings(text: &Text, cluster: &Script) -> Vec<String> {
-    // No row depends on the rebalance, which is on by default even in the releases that ignore it.
+    // Leader rebalancing is on by default even in releases that ignore it. No row depends on it, so it gets no warning.
     let mut scenario = cluster.scenario().clone();
     scenario.settings.auto_leader_rebalance = false;
     let mut all = warnings::warnings(text, &sim::run(&scenario));

@@ -24,13 +24,13 @@ impl Deployment<'_> {
         if has_groups {
             self.node_groups(node);
         } else if count.is_none() && self.context.is(&BITNAMI_CHART_23) {
-            self.add_nodes(self.single(node), node, "", 1, BROKER);
+            self.add_nodes(self.standalone_id(node), node, "", 1, BROKER);
         } else {
-            self.add_pool(self.single(node), "", count, BROKER);
+            self.add_pool(self.standalone_id(node), "", count, BROKER);
         }
         for group in chart_groups(node) {
             let enabled = group.get("persistence/enabled");
-            self.ephemeral(enabled.filter(|enabled| enabled.scalar() == Some("false")));
+            self.warn_ephemeral(enabled.filter(|enabled| enabled.scalar() == Some("false")));
         }
         let Some(software) = software else { return };
 
@@ -47,7 +47,7 @@ impl Deployment<'_> {
                 .find_map(|group| group.get(key).filter(|n| n.scalar().is_some_and(is_set)))
         });
         match file {
-            Some(file) => self.unseen_file(file),
+            Some(file) => self.warn_unseen_file(file),
             None => self.add_defaults(node, software),
         }
     }
@@ -74,15 +74,15 @@ impl Deployment<'_> {
         let controllers = node.get("controller/replicaCount");
         let brokers = node.get("broker/replicaCount");
         match controllers {
-            Some(_) => self.add_pool(self.single(node), "controller", controllers, roles),
-            None => self.add_nodes(self.single(node), node, "controller", 3, roles),
+            Some(_) => self.add_pool(self.standalone_id(node), "controller", controllers, roles),
+            None => self.add_nodes(self.standalone_id(node), node, "controller", 3, roles),
         }
         match brokers {
-            Some(_) => self.add_pool(self.single(node), "broker", brokers, BROKER),
-            None => self.add_nodes(self.single(node), node, "broker", 0, BROKER),
+            Some(_) => self.add_pool(self.standalone_id(node), "broker", brokers, BROKER),
+            None => self.add_nodes(self.standalone_id(node), node, "broker", 0, BROKER),
         }
 
-        // A setting of only one group leaves the other at Kafka's default.
+        // A setting that only one group of nodes states leaves the other group at Kafka's default.
         let has_controllers = controllers.and_then(Node::scalar) != Some("0");
         let has_brokers = brokers.and_then(Node::scalar).is_some_and(|n| n != "0");
         for name in DECIDED_BY_CONTROLLER {

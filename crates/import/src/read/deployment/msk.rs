@@ -29,13 +29,14 @@ impl Deployment<'_> {
         if count.is_none() && version.is_none() {
             let configuration = resource(Some(self.resource_name));
             self.reading.msk_configurations.push(configuration);
-            // Unless its cluster is in the input, the riskier default counts.
+            // MSK's defaults depend on the cluster. The riskier ones are assumed, and a cluster in the input overrides
+            // them.
             for (name, value) in msk_defaults(0, false) {
                 self.add_default(node, Scope::Inferred, name, value);
             }
             return;
         }
-        self.add_pool(self.single(node), "", count, BROKER);
+        self.add_pool(self.standalone_id(node), "", count, BROKER);
         self.release(version);
         let text = version.and_then(Node::scalar).unwrap_or_default();
         let at = (self.locate)(version.unwrap_or(node));

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use saphyr_parser::{Event, Input, Parser, ScalarStyle, Span};
 
-use crate::limit::Limit;
+use crate::limit::InputLimit;
 use crate::read::tree::{EXPRESSION, Node, Value};
 use crate::reading::Reading;
 
@@ -28,7 +28,8 @@ pub struct Parsed {
 pub fn parse(text: impl Iterator<Item = char>, reading: &mut Reading) -> Parsed {
     // The parser buffers a `{…}` or `[…]` that might be a key, at about fifty times its size.
     let buffered = Cell::new(0);
-    let text = text.take_while(|_| buffered.replace(buffered.get() + 1) <= Limit::ItemLength.max());
+    let text =
+        text.take_while(|_| buffered.replace(buffered.get() + 1) <= InputLimit::ItemLength.max());
     let mut builder = Builder {
         parser: Parser::new_from_iter(text),
         buffered: &buffered,
@@ -57,17 +58,18 @@ struct Builder<'a, T: Input> {
 
 impl<'a, T: Input> Builder<'a, T> {
     fn event(&mut self) -> Option<(Event<'a>, Span)> {
-        if self.error.is_some() || !self.reading.allows(Limit::Values, self.reading.values) {
+        if self.error.is_some() || !self.reading.allows(InputLimit::Values, self.reading.values) {
             return None;
         }
         let event = self.parser.next()?;
-        self.reading.allows(Limit::ItemLength, self.buffered.take());
+        self.reading
+            .allows(InputLimit::ItemLength, self.buffered.take());
         event
             .inspect_err(|error| self.error = Some(error.marker().line().saturating_sub(1)))
             .ok()
     }
 
-    /// `None` at the end of a collection.
+    /// Parses the next node. Returns `None` at the end of a collection, or after an error.
     fn node(&mut self, depth: usize) -> Option<Node> {
         let (event, span) = self.event()?;
         let mut line = span.start.line().saturating_sub(1);
