@@ -15,6 +15,7 @@ mod zone;
 use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Row, labels};
+use highwater_diagram::marks::LegendEntry;
 use highwater_diagram::part::{FigurePart, Parts};
 use highwater_i18n::{Text, say};
 use highwater_lab::controls::Controls;
@@ -85,10 +86,13 @@ pub fn ClusterView(
         Board::new(snapshot, parts, controls, hw_guess.filter(|_| !is_b))
     };
     let (a, b) = (board(false), board(true));
-    let entries = Memo::new(move |_| {
+    // While it plays, the legend only grows, so that it does not flicker.
+    let entries = Memo::new(move |previous: Option<&Vec<LegendEntry>>| {
+        let is_playing = lab.playing.get();
+        let kept = previous.filter(|_| is_playing).cloned().unwrap_or_default();
         let boards = std::iter::once(a).chain(compared.get().then_some(b));
         let legend = |board: Board| labels::legend(text, &board.snapshot.read(), parts.get());
-        Vec::from_iter(boards.flat_map(legend))
+        LegendEntry::merge(kept.into_iter().chain(boards.flat_map(legend)))
     });
     view! {
         <div
