@@ -1,47 +1,108 @@
-# Publishes the site. Enable it under Settings → Pages → Source: GitHub Actions.
+# Publishes `main` to GitHub Pages, and a tag such as v1.0 as a release. docs/hosting.md has the steps for a fork.
 name: Pages
 
 on:
   push:
     branches: [main]
+    tags: ["v*"]
   workflow_dispatch:
 
 permissions:
   contents: read
-  pages: write
-  id-token: write
 
 concurrency:
-  group: pages
+  group: pages-${{ github.ref }}
 
 jobs:
-  deploy:
+  test:
+    # A fork publishes without waiting for the tests.
+    if: ${{ !github.event.repository.fork }}
     runs-on: ubuntu-latest
-    environment:
-      name: github-pages
-      url: ${{ steps.deployment.outputs.page_url }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/cache@v4
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # The API check builds the last release.
+      - uses: actions/cache@v6
         with:
           path: ~/.cache/highwater/tools
-          key: tools-${{ hashFiles('Cargo.lock') }}
-          restore-keys: tools-
-      - id: pages
-        uses: actions/configure-pages@v5
-      - name: Install the toolchain and the fonts for link previews
+          key: test-tools-${{ hashFiles('Cargo.lock') }}
+          restore-keys: test-tools-
+      - name: Install the toolchain and the fonts for pictures
         run: |
           rustup toolchain install
           sudo apt-get update
           sudo apt-get install -y fonts-dejavu-core fonts-noto-cjk
-      - name: Test
-        run: cargo xtask test
+      - run: cargo xtask test
+      - run: cargo xtask test --api
+
+  build:
+    runs-on: ubuntu-latest
+    permissions:
+      contents: read
+      pages: read
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/cache@v6
+        with:
+          path: ~/.cache/highwater/tools
+          key: build-tools-${{ hashFiles('Cargo.lock') }}
+          restore-keys: build-tools-
+      - id: pages
+        uses: actions/configure-pages@v6
+        continue-on-error: ${{ github.ref_type == 'tag' }} # A release does not need Pages.
+      - name: Install the toolchain and the fonts for pictures
+        run: |
+          rustup toolchain install
+          sudo apt-get update
+          sudo apt-get install -y fonts-dejavu-core fonts-noto-cjk
       - name: Build
-        run: cargo xtask package # Leaves dist/ without compressed copies, which Pages does not use.
+        run: | # Leaves dist/ without compressed copies, which Pages does not use.
+          cargo xtask package
+          mkdir downloads
+          cp dist/highwater-widget.zip target/highwater-site.tar.gz downloads
         env:
-          HIGHWATER_ADDRESS: ${{ steps.pages.outputs.base_url }}/
-      - uses: actions/upload-pages-artifact@v3
+          HIGHWATER_ADDRESS: ${{ steps.pages.outputs.base_url }}
+      - uses: actions/upload-artifact@v7
+        with:
+          name: downloads
+          path: downloads
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
+
+  deploy:
+    needs: [test, build]
+    # The status functions let this job run when the tests were skipped.
+    if: ${{ !failure() && !cancelled() && github.ref_type == 'branch' }}
+    runs-on: ubuntu-latest
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
+
+  release:
+    needs: [test, build]
+    if: ${{ !failure() && !cancelled() && github.ref_type == 'tag' }}
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
+    steps:
+      - uses: actions/download-artifact@v8
+        with:
+          name: downloads
+          path: downloads
+      - name: Attach the widget files and the site
+        run: |
+          if gh release view "$GITHUB_REF_NAME"; then
+            gh release upload "$GITHUB_REF_NAME" downloads/* --clobber
+          else
+            gh release create "$GITHUB_REF_NAME" downloads/* --generate-notes
+          fi
