@@ -6,8 +6,13 @@ use highwater_diagram::story::Story;
 use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::task::{spawn_local, tick};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 
 use crate::browser::observe::use_width;
+
+/// The least height in px of the line that replaces a group of folded rows.
+const FOLD_HEIGHT: i32 = 17;
 
 /// Which rows are folded.
 #[derive(Clone, Copy)]
@@ -24,7 +29,7 @@ impl Folding {
         let (count, width) = (RwSignal::new(0), use_width(scroller));
         let attempt = StoredValue::new(0_u32);
         Effect::new(move || {
-            let (rows, _) = (story.read().rows.len(), width.get());
+            let (story, _) = (story.get(), width.get());
             // The widget grows for an opened row. Unfolding would move that row away from the pointer.
             if opened.get().is_some() && compact.get() {
                 return;
@@ -35,17 +40,24 @@ impl Folding {
             if !compact.get() {
                 return;
             }
-            // Each turn waits only for the rendering, so the browser paints nothing but the result.
+            // Each turn waits only for the rendering, so the browser paints nothing but the result. The first turn
+            // measures all rows and folds enough of them. The second confirms the fit, in the layout that is painted.
             spawn_local(async move {
-                for next in 1..rows {
+                let mut folded = 0;
+                while folded + 1 < story.rows.len() {
                     tick().await;
-                    let element = scroller.try_get_untracked().flatten();
-                    let overflows =
-                        element.is_some_and(|e| e.scroll_height() > e.client_height() + 1);
-                    if !overflows || attempt.try_get_value() != Some(own) {
-                        break;
+                    let Some(element) = scroller.try_get_untracked().flatten() else {
+                        return;
+                    };
+                    let excess = element.scroll_height() - element.client_height() - 1;
+                    if excess <= 0 || attempt.try_get_value() != Some(own) {
+                        return;
                     }
-                    count.set(next);
+                    folded = match folded {
+                        0 => rows_to_fold(&story.folding_order(), &row_heights(&element), excess),
+                        _ => folded + 1,
+                    };
+                    count.set(folded);
                 }
             });
         });
@@ -77,4 +89,28 @@ impl Folding {
             .take_while(|folded| **folded)
             .count()
     }
+}
+
+/// The height of each scene's row, in px.
+fn row_heights(scroller: &Element) -> Vec<i32> {
+    let Ok(rows) = scroller.query_selector_all(".st-row:not(.st-head)") else {
+        return Vec::new();
+    };
+    let rows = (0..rows.length()).filter_map(|index| rows.item(index));
+    rows.map(|row| row.unchecked_into::<HtmlElement>().offset_height())
+        .collect()
+}
+
+/// The fewest rows from the start of `order` whose folding saves `excess` px. The last row of `order` always stays.
+fn rows_to_fold(order: &[usize], heights: &[i32], excess: i32) -> usize {
+    let mut folded = vec![false; order.len()];
+    let mut saved = 0;
+    let saves_enough = |&index: &usize| {
+        folded[index] = true;
+        saved += heights.get(index).copied().unwrap_or(0);
+        let groups = folded.windows(2).filter(|pair| pair[0] && !pair[1]);
+        saved - groups.map(|_| FOLD_HEIGHT).sum::<i32>() >= excess
+    };
+    let last = order.iter().position(saves_enough).unwrap_or(order.len());
+    (last + 1).min(order.len() - 1)
 }
