@@ -1,11 +1,11 @@
-// <highwater-lab>: a link that becomes a widget when it comes near the window. The link inside stays for everybody who
-// has no scripts; it is shown while the widget sleeps, in print and to reading software. See docs/embedding.md.
+// Defines <highwater-lab>, which loads a widget when it nears the viewport. The element's content is the fallback: it
+// shows until the widget is ready, in print and without scripts. See docs/embedding.md.
 (() => {
-  // Each snippet of a page brings the script with it; the first one serves all.
+  // Every snippet includes this script, so a page may load it several times.
   if (customElements.get("highwater-lab")) return;
   const base = new URL(".", document.currentScript?.src ?? document.baseURI);
   const START = "highwater:1?";
-  // What belongs to HTML, or is read here; every other attribute is told to the widget, which says what is wrong with it.
+  // HTML and this script own these attributes. The widget receives all others, and reports invalid ones.
   const OWN =
     /^(class|id|is|style|title|hidden|inert|slot|part|exportparts|role|dir|translate|tabindex|accesskey|autofocus|autocapitalize|autocorrect|contenteditable|draggable|enterkeyhint|inputmode|popover|spellcheck|writingsuggestions|nonce|item(id|prop|ref|scope|type)|on.+|.*:.*|align|border|width|loading|allow|allowfullscreen|frameborder|scrolling|name|sandbox|autoplay|theme|lang|lesson|step|(aria|data)-.*)$/;
   const CONTENT = ["scenario", "recording", "script"];
@@ -16,20 +16,20 @@
   sheet.replaceSync(
     ":host{display:block}:host([hidden]){display:none}iframe{display:block;width:100%;border:0;height:100%}" +
       ":host{position:relative}iframe:not([data-ready]){position:absolute;top:0;left:0;opacity:0;pointer-events:none}" +
-      // Never painted: it has no box. It tells which ground the browser puts under a page that paints none.
+      // The slot has no box, so this is never painted. It reveals the browser's default background.
       "slot{background:Canvas}" +
       ".on{display:none}" +
       // These override the styles with which a snippet reserves the default height.
       ":host{contain:none!important}" +
       ":host([height]:not([height=auto])){min-height:0!important}" +
       "@media print{:host{min-height:0!important;overflow:visible!important}iframe{display:none}.on{display:contents}" +
-      "::slotted(a){min-height:0!important;contain:none!important;overflow:visible!important}}",
+      "::slotted(*){min-height:0!important;contain:none!important;overflow:visible!important}}",
   );
 
-  /** What an element stands in, also when that is a component of the page with a tree of its own. */
+  /** The parent of an element, across shadow roots. */
   const around = (element) => element.assignedSlot ?? element.parentElement ?? element.getRootNode().host;
 
-  /** Whether the ground of an element is light or dark, of a gradient where it begins; nothing when one sees through it. */
+  /** Whether an element's background is "light" or "dark", by the first colour of a gradient. Empty if transparent. */
   function shade(element) {
     const { backgroundColor, backgroundImage } = getComputedStyle(element);
     const known = (colour) => (shades[colour] ??= measured(colour));
@@ -38,8 +38,8 @@
 
   function measured(colour) {
     let [r, g, b, a = 1] = colour.match(/[\d.]+/g)?.map(Number) ?? [];
-    // CSS has many more ways to write a colour (oklch, color, …), and a canvas knows them all. Plain ones are read as they
-    // stand, as browsers that guard their readers falsify what a canvas holds.
+    // A canvas converts the other notations, such as oklch(). It is avoided for rgb(), because browsers that resist
+    // fingerprinting falsify its pixels.
     if (!colour.startsWith("rgb")) {
       const canvas = document.createElement("canvas").getContext("2d");
       canvas.fillStyle = colour;
@@ -51,7 +51,7 @@
     return 0.3 * r + 0.6 * g + 0.1 * b < 128 ? "dark" : "light";
   }
 
-  /** The colours around a widget: those of the nearest ground that can be seen, else of the browser's own. */
+  /** The theme of the nearest opaque background around a widget, else of the browser's default one. */
   function theme(lab) {
     for (let at = lab; at; at = around(at)) if (shade(at)) return shade(at);
     return shade(lab.shadowRoot.firstChild);
@@ -69,7 +69,7 @@
       near.observe(this);
     }
 
-    /** The height that the widget will have. It mirrors `Options::collapsed_heights` in crates/lab. */
+    /** The height that the widget will have. It mirrors `collapsed_heights` in crates/lab. */
     get reserved() {
       const fixed = Number(this.getAttribute("height"));
       if (fixed >= 80) return fixed;
@@ -94,59 +94,59 @@
       this.shadowRoot.firstChild.className = "";
     }
 
-    /** Whether it plays once by itself. */
+    /** Whether the widget plays once by itself. */
     get plays() {
       return (this.getAttribute("autoplay") ?? "off") !== "off";
     }
 
-    /** The link to the view among those in it: to the lab of this copy, else to what looks like another copy's. */
+    /** The inner link that names the run: one to this copy's lab, else one that looks like a Highwater link. */
     get view() {
       const links = [...this.querySelectorAll("a[href*='?']")];
       return links.find((link) => link.href.startsWith(`${base}?`)) ?? links.find((link) => /[?&;](v=1\b|scenario=)/.test(link.search));
     }
 
-    /** What the widget is asked to show: the link inside, and the attributes; and whether somebody came for it already. */
-    address(came) {
+    /** The frame's URL, from the inner link and the attributes. `touched` says that the reader has asked for it. */
+    address(touched) {
       const lang = this.lang || this.closest("[lang]")?.lang;
       if (this.hasAttribute("lesson")) return this.lesson(lang);
-      // Blogs write `&` by its number, whose rest a browser takes for a fragment.
+      // Some blogs write `&` as `&#038;`, which turns the rest of the query into a fragment.
       const { search = "", hash = "" } = this.view ?? {};
-      const asks = new URLSearchParams((search + hash).replace(/&?#0*38;/g, "&").split("#")[0]);
-      const set = (name, value) => value && asks.set(name, value);
+      const query = new URLSearchParams((search + hash).replace(/&?#0*38;/g, "&").split("#")[0]);
+      const set = (name, value) => value && query.set(name, value);
       for (const { name, value } of this.attributes) {
         if (OWN.test(name)) continue;
-        // There is one thing to run: what the link runs is none of it any more.
-        if (CONTENT.includes(name)) for (const one of CONTENT) asks.delete(one);
-        asks.set(name, value);
+        // A widget has one run, so an attribute replaces the link's.
+        if (CONTENT.includes(name)) for (const one of CONTENT) query.delete(one);
+        query.set(name, value);
       }
-      // A page in traditional characters leaves it to the link.
+      // On a page in Traditional Chinese, the link's language applies.
       if (/^(en|ko|zh(?!.*(hant|tw|hk|mo)))\b/i.test(lang)) set("lang", lang);
       else set("lang", this.getAttribute("lang"));
       set("height", this.getAttribute("height") ?? "auto");
       set("theme", this.fixed ?? theme(this));
-      if (came || this.plays) set("load", "near");
-      asks.delete("v");
-      return new URL(`embed.html?${asks}&v=1`, base);
+      if (touched || this.plays) set("load", "near");
+      query.delete("v");
+      return new URL(`embed.html?${query}&v=1`, base);
     }
 
-    /** A lesson, or one step or one question of it. */
+    /** The URL of a lesson, or of one of its steps or questions. */
     lesson(lang) {
-      const asks = new URLSearchParams({ embed: "", theme: this.fixed ?? theme(this) });
-      for (const part of ["step", "question"]) if (this.hasAttribute(part)) asks.set("only", `${part}-${this.getAttribute(part)}`);
-      const tongue = /^(en|ko|zh)\b/i.exec(lang)?.[1].toLowerCase() ?? "en";
-      return new URL(`lessons/${tongue}/${encodeURIComponent(this.getAttribute("lesson"))}/?${asks}`, base);
+      const query = new URLSearchParams({ embed: "", theme: this.fixed ?? theme(this) });
+      for (const part of ["step", "question"]) if (this.hasAttribute(part)) query.set("only", `${part}-${this.getAttribute(part)}`);
+      const language = /^(en|ko|zh)\b/i.exec(lang)?.[1].toLowerCase() ?? "en";
+      return new URL(`lessons/${language}/${encodeURIComponent(this.getAttribute("lesson"))}/?${query}`, base);
     }
 
-    /** It is near the window: it wakes, or does so when somebody comes to the picture in it. */
+    /** Loads the widget now, or with load="touch" once the reader reaches its picture. */
     come() {
       near.unobserve(this);
       if (this.getAttribute("load") !== "touch" || !this.querySelector("img")) return this.wake();
       for (const type of ["pointerover", "focusin"]) this.addEventListener(type, () => this.wake(true));
-      // The finger that wakes it is not meant for the link around the picture.
+      // The tap that loads the widget must not follow the link around the picture.
       this.addEventListener("click", (event) => event.pointerType === "touch" && event.preventDefault(), { once: true });
     }
 
-    wake(came) {
+    wake(touched) {
       if (this.frame) return;
       const asked = this.getAttribute("theme") ?? "auto";
       this.fixed = asked === "auto" ? undefined : asked;
@@ -159,7 +159,7 @@
       frame.title = this.title || (this.view ?? this.querySelector("a"))?.textContent.trim() || pictured || "Highwater";
       frame.loading = "eager";
       frame.inert = true;
-      frame.src = this.address(came);
+      frame.src = this.address(touched);
       this.origin = box !== null && !/allow-same-origin/.test(box) ? "null" : base.origin;
       this.shown = this.fixed ?? theme(this);
       this.shadowRoot.append(frame);
@@ -171,7 +171,7 @@
       this.frame.contentWindow?.postMessage(START + text, this.origin === "null" ? "*" : this.origin);
     }
 
-    /** The widget is as tall as that. */
+    /** Applies the height that the widget reports. The first report replaces the fallback. */
     fit(height) {
       const fixed = Number(this.getAttribute("height"));
       const before = this.offsetHeight;
@@ -183,14 +183,14 @@
       this.shadowRoot.adoptedStyleSheets = [sheet];
       this.frame.dataset.ready = "yes";
       this.frame.inert = false;
-      // Whoever stands on the link goes on in the widget.
+      // The focus moves from the fallback into the widget.
       if (this.contains(document.activeElement)) this.frame.focus();
       this.shadowRoot.firstChild.className = "on";
       this.recolour();
       if (this.plays) seen.observe(this);
     }
 
-    /** Follows the page around it. */
+    /** Sends the page's theme to the widget if it has changed. */
     recolour() {
       if (this.fixed || !this.frame.dataset.ready) return;
       const now = theme(this);
@@ -222,7 +222,7 @@
     }
   });
 
-  // A page that changes its colours does so by an attribute of something around the widget, sometimes in a transition.
+  // Pages switch themes by an attribute on one of the widget's ancestors, sometimes with a transition.
   const recolour = () => awake.forEach((lab) => lab.recolour());
   let late;
   const changed = new MutationObserver(() => {
