@@ -1,33 +1,36 @@
-// A page of somebody else: a server on a port of its own, so another origin than the page that it embeds.
+// A blog's web server. It has its own port, so its origin differs from Highwater's.
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { extname } from "node:path";
 
-/** What the server of the other site answers: a page by its path, and with which headers. */
+const TYPES: Record<string, string> = { ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm", ".svg": "image/svg+xml", ".txt": "text/plain" };
+
 export interface Host {
   /** `http://127.0.0.1:PORT`. */
   origin: string;
-  /** Puts a page there. */
-  put(path: string, html: string, headers?: Record<string, string>): string;
+  /** Publishes a page or another file, and returns its URL. */
+  put(path: string, content: string | Buffer, headers?: Record<string, string>): string;
   close(): Promise<void>;
 }
 
 export async function host(): Promise<Host> {
-  const pages = new Map<string, { html: string; headers: Record<string, string> }>();
+  const pages = new Map<string, { content: string | Buffer; headers: Record<string, string> }>();
   const server = createServer((request, response) => {
-    const page = pages.get(new URL(request.url ?? "/", "http://host").pathname);
+    const path = new URL(request.url ?? "/", "http://host").pathname;
+    const page = pages.get(path);
     if (!page) {
       // The browser asks for an icon by itself.
-      response.writeHead(204).end();
+      response.writeHead(path === "/favicon.ico" ? 204 : 404).end();
       return;
     }
-    response.writeHead(200, { "Content-Type": "text/html; charset=utf-8", ...page.headers }).end(page.html);
+    response.writeHead(200, { "Content-Type": TYPES[extname(path)] ?? "text/html; charset=utf-8", ...page.headers }).end(page.content);
   });
   await new Promise<void>((ready) => server.listen(0, "127.0.0.1", ready));
   const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   return {
     origin,
-    put(path, html, headers = {}) {
-      pages.set(path, { html, headers });
+    put(path, content, headers = {}) {
+      pages.set(path, { content, headers });
       return origin + path;
     },
     close: () =>

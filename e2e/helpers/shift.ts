@@ -18,6 +18,11 @@ export async function shiftOfLateLoad(page: Page, site: Blog, snippet: string): 
   await ready(isElement ? widget(page) : page.frameLocator("iframe"));
   if (isElement) await expect(page.locator("highwater-lab iframe")).toHaveAttribute("data-ready");
   await page.unroute("**/embed.js");
+  return layoutShift(page);
+}
+
+/** The sum of the page's layout shifts so far. */
+export function layoutShift(page: Page): Promise<number> {
   return page.evaluate(async () => {
     for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
     const observer = new PerformanceObserver(() => {});

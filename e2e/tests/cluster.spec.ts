@@ -175,6 +175,7 @@ test("a comparison shows A beside B @phone", async ({ page }) => {
 test("the cluster is saved as SVG and PNG with its link", async ({ page }) => {
   await open(page, LOSS.replace("v=1", "at=524&v=1"));
   await press(button(page, "Share"));
+  await button(page, "Make a figure for a post").click();
   await page.getByRole("radio", { name: "Cluster at a moment" }).check();
   await page.getByText("More", { exact: true }).click();
   for (const format of ["SVG", "PNG"]) {

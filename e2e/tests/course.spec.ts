@@ -331,6 +331,7 @@ test("the embed code of a step works on another origin", async ({ page, site }) 
   await expect(page.getByRole("alert")).toContainText("steps 1 to 4");
   await more(page);
   await page.getByRole("button", { name: "Share or embed this step" }).click();
+  await page.getByRole("button", { name: "Make a figure for a post" }).click();
   await page.getByRole("radio", { name: "Its question" }).check();
   await page.goto(site.put("/post", post(await page.getByLabel("Snippet").inputValue())));
   const frame = page.frameLocator("iframe");

@@ -4,26 +4,15 @@ import type { Locator, Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { expect, fits, post, test, verdict, widget } from "../helpers/blog";
 import { fits as fitsWindow, open } from "../helpers/page";
+import { button, openBuilder, snippetOf } from "../helpers/share";
 import { shiftOfLateLoad } from "../helpers/shift";
 
 const STATE_E = "?scenario=state-e&unclean=true&lang=en&v=1";
 const LESSON = "lessons/en/the-fetch-is-the-ack/?step=3";
 
-const button = (within: Page | Locator, name: string) => within.getByRole("button", { name, exact: true });
 const more = (dialog: Locator) => dialog.getByText("More", { exact: true }).click();
 
-async function openShare(page: Page, path = STATE_E): Promise<Locator> {
-  await open(page, path);
-  if (path === LESSON) await page.getByText("More", { exact: true }).click();
-  await page.getByRole("button", { name: /^Share/ }).click();
-  return page.getByRole("dialog", { name: "Share" });
-}
-
-/** The snippet, once the preview has measured the figure. */
-async function snippetOf(dialog: Locator): Promise<string> {
-  await expect(button(dialog, "Copy embed")).toBeEnabled({ timeout: 30_000 });
-  return dialog.getByRole("textbox", { name: "Snippet" }).inputValue();
-}
+const openShare = (page: Page, path = STATE_E) => openBuilder(page, path);
 
 async function save(page: Page, trigger: Locator): Promise<{ name: string; bytes: Buffer }> {
   const [download] = await Promise.all([page.waitForEvent("download"), trigger.click()]);
@@ -62,7 +51,7 @@ for (const [kind, platform, path, tags] of [
   ["Story", "HTML", STATE_E, "@phone"],
   ["Cluster at a moment", "HTML", STATE_E, "@mobile"],
   ["Charts", "HTML", "?scenario=stalled-follower&lang=en&v=1", "@mobile"],
-  ["Requests", "HTML", "?script=10_produce&lang=en&v=1", "@mobile"],
+  ["Messages", "HTML", "?script=10_produce&lang=en&v=1", "@mobile"],
   ["Table of settings", "HTML", STATE_E, "@mobile"],
   ["Table of settings", "Tistory", STATE_E, "@mobile"],
   ["This step", "HTML", LESSON, "@mobile"],
@@ -84,12 +73,12 @@ for (const [kind, platform, path, tags] of [
 
 test("Markdown gets a picture for phones, and the preview is that file", async ({ page }) => {
   const dialog = await openShare(page);
-  await dialog.getByLabel("Platform").selectOption("Markdown (GitHub, velog, CSDN, Zhihu)");
+  await dialog.getByLabel("Platform").selectOption("Markdown (GitHub, velog, CSDN)");
   await expect(dialog.getByRole("img", { name: /lost/ })).toHaveJSProperty("naturalWidth", 780);
   const { name, bytes } = await save(page, button(dialog, "Save picture"));
   expect(pngWidth(bytes)).toBe(390);
   await expect(dialog.getByRole("status")).toContainText(`${Math.ceil(bytes.length / 1000)} KB`);
-  expect(await snippetOf(dialog)).toContain(`](${name})](http`);
+  expect(await snippetOf(dialog)).toMatch(new RegExp(`^\\[<img src="${name}" alt=".*" width="390">\\]\\(http`));
   await dialog.getByRole("radio", { name: "Blog column" }).check();
   expect(pngWidth((await save(page, button(dialog, "Save picture"))).bytes)).toBe(700);
 });
@@ -98,7 +87,7 @@ test("each platform saves the picture that its snippet names, and a long URL is 
   const dialog = await openShare(page);
   const snippet = dialog.getByRole("textbox", { name: "Snippet" });
   await more(dialog);
-  await dialog.getByLabel("Add a picture").check();
+  await dialog.getByLabel("Show my own picture").check();
   await dialog.getByLabel("as SVG").check();
   await dialog.getByLabel("Language").selectOption("한국어");
   for (const [platform, extension, signature] of [["Hugo", "svg", "<svg"], ["WordPress", "png", "PNG"]] as const) {
@@ -127,7 +116,7 @@ test("a ready figure is four clicks from the front page, and its results open th
   const snippet = await page.evaluate(() => navigator.clipboard.readText());
   expect(pngWidth((await save(page, button(figure, "Save for phones"))).bytes)).toBe(390);
   await fitsWindow(page);
-  await button(figure, "Other platforms and options").click();
+  await button(figure, "Change this figure").click();
   await expect(page.getByRole("radio", { name: "Table of settings" })).toBeChecked();
 
   expect(await shiftOfLateLoad(page, site, snippet)).toBeLessThan(0.05);

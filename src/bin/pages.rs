@@ -7,7 +7,7 @@ fn main() {
     use highwater::components::header::Header;
     use highwater::pages::checker::CheckerPage;
     use highwater::pages::course::{self, CoursePage};
-    use highwater::pages::gallery::{Actions, actions_id};
+    use highwater::pages::gallery::{Actions, DestinationForm, FORM_ID, actions_id};
     use highwater::pages::import::ImportPage;
     use highwater::route::Route;
     use leptos::prelude::*;
@@ -24,14 +24,17 @@ fn main() {
                 mount("app", language, move || view! { <CheckerPage search /> });
             }
             Route::Import => mount("app", language, ImportPage),
-            // Only the buttons are replaced, so that the widgets load once.
+            // Only the form and the buttons are replaced, so that the widgets load once.
             Route::Gallery => {
-                let query = |index| {
+                mount(FORM_ID, language, DestinationForm);
+                let figure = |index| {
                     let element = document().get_element_by_id(&actions_id(index))?;
-                    Some((index, element.get_attribute("data-query")?))
+                    let [id, query] =
+                        ["data-figure", "data-query"].map(|name| element.get_attribute(name));
+                    Some((index, id?, query?))
                 };
-                for (index, query) in (0..).map_while(query) {
-                    let actions = move || view! { <Actions index query /> };
+                for (index, id, query) in (0..).map_while(figure) {
+                    let actions = move || view! { <Actions id query /> };
                     mount(&actions_id(index), language, actions);
                 }
             }

@@ -33,12 +33,22 @@
 
   /** Points the placeholder's links at the same view in the lab. */
   function completeLinks() {
-    const widgetOnly = /^(show|controls|start|end|question|caption|theme|autoplay|height|load)(=|$)/;
+    const widgetOnly = /^(show|controls|start|end|question|caption|theme|autoplay|height|load|heading|answer|rows|columns|hide|layout)(=|$)/;
     const view = location.search.split(/[?&]/).filter((part) => part && !widgetOnly.test(part));
     for (const link of document.links) link.search = view.join("&");
   }
 
-  if (isWidget) addEventListener("DOMContentLoaded", completeLinks);
+  /** Shows the figure's words in the placeholder. An iframe snippet has its title and answer in the fragment. */
+  function describeFigure() {
+    const words = new URLSearchParams(`${location.search}&${location.hash.slice(1)}`.replace(/&(amp;)+/g, "&"));
+    const lines = [...words.getAll("text"), ...words.getAll("caption")];
+    for (const heading of document.querySelectorAll(".widget-placeholder h1")) {
+      heading.textContent = words.get("heading") || heading.textContent;
+      heading.after(...lines.map((textContent) => Object.assign(document.createElement("p"), { textContent })));
+    }
+  }
+
+  if (isWidget) for (const complete of [completeLinks, describeFigure]) addEventListener("DOMContentLoaded", complete);
   if (!root.hasAttribute("data-embed") || parent === window) return;
   addEventListener("message", receive);
   addEventListener("DOMContentLoaded", () => {

@@ -9,3 +9,9 @@ pub fn path(name: &str) -> String {
         .and_then(|script| script.get_attribute(&format!("data-{name}")))
         .unwrap_or_default()
 }
+
+/// The URL that opens `query` in the lab. `None` in the widget files, unless they were built with a public address.
+pub fn lab_link(query: &str) -> Option<String> {
+    let lab = path("lab");
+    (!lab.is_empty()).then(|| lab + query)
+}

@@ -6,6 +6,7 @@ use highwater_lab::link::{self, Content};
 use highwater_lab::session::Command;
 use leptos::prelude::*;
 
+use crate::browser::assets;
 use crate::i18n::use_text;
 use crate::route::{Route, use_route};
 use crate::store::use_lab;
@@ -48,7 +49,8 @@ fn NoEffectNote(no_effect: NoEffect) -> impl IntoView {
             language: Some(text.locale().tag().to_owned()),
             ..link::View::default()
         });
-        view! { <a href=format!("{}{query}", route.root()) target="_blank" rel="noopener">{label}</a> }.into_any()
+        let link = |href: String| view! { <a href=href target="_blank" rel="noopener">{label}</a> };
+        assets::lab_link(&query).map(link).into_any()
     };
     view! { <b>{say!(text, NoEffectTitle)}</b>" "{text.fill(no_effect.reason, &[])}" "{offer} }
 }

@@ -1,30 +1,36 @@
 //! The Share dialog: a link, and a figure for a post as a snippet or a picture.
 
+pub mod destination;
 mod fields;
 mod figure;
 mod link;
 mod more;
-mod output;
+pub mod output;
 pub mod picture;
 mod preview;
 mod table;
 
 use highwater_i18n::{Text, say};
+use highwater_lab::link::LONGEST;
 use highwater_lab::session::Session;
 use highwater_lab::snippet::{Embed, EmbedForm};
 use leptos::prelude::*;
 use leptos::task;
 
 use super::dialog::Dialog;
+use crate::browser::focus;
 use crate::i18n::{self, use_text};
-use crate::route::use_route;
+use crate::route::{Route, use_route};
+use destination::{AddressField, use_destination};
 use figure::{FigureOptions, Kinds};
 use link::Link;
 use more::MoreOptions;
 use output::Output;
 use preview::Preview;
 
-/// The state that the parts of the dialog share, as context.
+const BUILDER_ID: &str = "share-builder";
+
+/// The state that the parts of the figure builder share, as context.
 #[derive(Clone, Copy)]
 struct Share {
     session: StoredValue<Session>,
@@ -45,7 +51,7 @@ fn use_share() -> Share {
     expect_context()
 }
 
-/// Opens as a modal dialog when it is mounted.
+/// Opens as a modal dialog when it is mounted. With a link, the figure builder waits until it is asked for.
 #[component]
 pub fn ShareDialog(
     /// The run to make a figure of. It is a copy, so playback behind the dialog does not change the snippet.
@@ -55,26 +61,78 @@ pub fn ShareDialog(
     /// The link to the page's current view, if it has one.
     #[prop(optional)]
     link: Option<String>,
+    /// The gallery's figure that `form` describes, if any.
+    #[prop(optional)]
+    gallery_id: Option<String>,
     /// Runs when the dialog should be removed.
     on_close: Callback<()>,
     /// Further content for the end of "More".
     #[prop(optional)]
     children: Option<Children>,
 ) -> impl IntoView {
-    let (session, form, site) = (StoredValue::new(session), RwSignal::new(form), site_url());
+    let text = use_text();
+    // The builder reports a link that is too long, and can still save a picture.
+    let link = link.filter(|url| url.len() <= LONGEST);
+    let is_building = RwSignal::new(link.is_none());
+    let build = move |_| {
+        is_building.set(true);
+        focus::after_render(BUILDER_ID);
+    };
+    let mut props = Some((session, form, gallery_id, children));
+    let builder = move || {
+        let (session, form, gallery_id, more) = props.take_if(|_| is_building.get())?;
+        Some(view! { <Builder session form gallery_id more /> })
+    };
+    let gallery = use_route().href(&Route::Gallery, text.locale());
+    view! {
+        <Dialog title=say!(text, ShareButton) kind="share" on_close>
+            {link.map(|url| view! { <Link url /> })}
+            <Show when=move || !is_building.get()>
+                <div class="share-start">
+                    <AddressField />
+                    <div class="share-heading">
+                        <button type="button" class="btn" on:click=build>{say!(text, EmbedStartFigure)}</button>
+                        <a href=gallery.clone()>{say!(text, GalleryTitle)}</a>
+                    </div>
+                </div>
+            </Show>
+            {builder}
+        </Dialog>
+    }
+}
+
+#[component]
+fn Builder(
+    session: Session,
+    form: EmbedForm,
+    gallery_id: Option<String>,
+    more: Option<Children>,
+) -> impl IntoView {
+    let (destination, site, mut form) = (use_destination(), site_url(), form);
+    form.set_platform(destination.platform.get_untracked());
+    let original = gallery_id.map(|id| (id, Embed::new(&session, use_text(), &site, form.clone())));
+    let (session, form) = (StoredValue::new(session), RwSignal::new(form));
+    Effect::new(move || form.write().set_platform(destination.platform.get()));
     let text = use_figure_text(form);
+    let embed = Memo::new(move |_| {
+        let embed = Embed::new(&session.read_value(), text.get(), &site, form.get());
+        let embed = embed.hosted(&destination.hosting.read());
+        match &original {
+            Some((id, original)) if embed.shows_same(original) => embed.with_gallery_picture(id),
+            _ => embed,
+        }
+    });
     provide_context(Share {
         session,
         form,
         text,
-        embed: Memo::new(move |_| Embed::new(&session.read_value(), text.get(), &site, form.get())),
+        embed,
         heights: RwSignal::new([None; 2]),
         measuring: RwSignal::new(false),
         errors: RwSignal::new(Vec::new()),
     });
     view! {
-        <Dialog title=say!(use_text(), ShareButton) kind="share" on_close>
-            {link.map(|url| view! { <Link url /> })}
+        <div class="share-builder" id=BUILDER_ID tabindex="-1">
             <Kinds />
             <div class="share-columns">
                 <div class="share-form">
@@ -82,12 +140,12 @@ pub fn ShareDialog(
                     <Output />
                     <details class="share-more">
                         <summary>{say!(use_text(), EmbedMore)}</summary>
-                        <div><MoreOptions />{children.map(|children| children())}</div>
+                        <div><MoreOptions />{more.map(|more| more())}</div>
                     </details>
                 </div>
                 <Preview />
             </div>
-        </Dialog>
+        </div>
     }
 }
 
@@ -109,8 +167,11 @@ fn use_figure_text(form: RwSignal<EmbedForm>) -> ReadSignal<&'static Text> {
     text
 }
 
-/// The URL of this copy of Highwater, with a trailing slash.
+/// The URL of this copy of Highwater, with a trailing slash. Empty in static rendering.
 pub fn site_url() -> String {
+    if !cfg!(target_arch = "wasm32") {
+        return String::new();
+    }
     let page = location().href().unwrap_or_default();
     web_sys::Url::new_with_base(use_route().root(), &page).map_or(page, |url| url.href())
 }

@@ -1,6 +1,7 @@
 //! The widget that other sites show in a frame. It touches neither storage nor its own URL.
 
 mod errors;
+mod layout;
 mod state;
 mod table;
 
@@ -8,11 +9,12 @@ use highwater_diagram::part::{FigurePart, PartView};
 use highwater_i18n::say;
 use highwater_i18n::warnings::Severity;
 use highwater_lab::export::main_settings;
-use highwater_lab::link::widget::{Height, caption_lines};
+use highwater_lab::link::widget::caption_lines;
 use highwater_lab::question;
 use highwater_lab::session::{Session, naming, query};
 use leptos::prelude::*;
 
+use crate::browser::assets;
 use crate::components::cluster::ClusterView;
 use crate::components::messages::Diagrams;
 use crate::components::playback::Playback;
@@ -41,8 +43,7 @@ pub fn EmbedPage(
     provide_context(widget.lab);
     widget.connect();
     let language = use_language();
-    let options = widget.options.get_value();
-    provide_context(options.figure.parts);
+    provide_context(widget.options.read_value().figure.parts);
     let is_table = widget.outcomes.read_value().is_some();
     let title = Memo::new(
         move |_| match widget.options.read_value().figure.heading.as_str() {
@@ -74,11 +75,7 @@ pub fn EmbedPage(
     view! {
         <main
             id="main"
-            class="widget"
-            class:widget-collapsed=move || !widget.expanded.get() && !is_table
-            class:widget-content=options.height == Height::Content
-            class:widget-standard=matches!(options.height, Height::Auto | Height::Unspecified)
-            class:widget-fixed=matches!(options.height, Height::Fixed(_))
+            class=layout::classes(widget)
             style=format!("--wide:{wide}px;--narrow:{narrow}px")
             aria-label=title
         >
@@ -106,7 +103,7 @@ fn Content(widget: Widget) -> impl IntoView {
         {(!figure.controls.is_empty()).then(|| view! { <Toggles which=figure.controls attr:hidden=asking /> })}
         <RunWarnings only=Severity::Warning />
         {figure.answer.then(|| view! { <Verdict /><PreventedBy /> })}
-        <div class="widget-diagrams" class:widget-pair=move || lab.run_b.read().is_some()>
+        <div class="widget-diagrams">
             {figure.parts.has(FigurePart::Cluster).then(|| view! { <ClusterView parts /> })}
             {figure.parts.has(FigurePart::Requests).then(|| view! { <Diagrams /> })}
             {figure.parts.has_any(&[PartView::Timelines]).then(|| view! { <Timelines panels=figure.parts compact has_switch=widget.expanded /> })}
@@ -165,7 +162,7 @@ fn Footer(expanded: RwSignal<bool>, can_expand: bool) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     // Writing a link is too slow for every frame, so during playback it follows only the settings.
     let href = move || {
-        let link = |session: &Session| format!("./{}", session.link(Some(text.locale().tag())));
+        let link = |session: &Session| assets::lab_link(&session.link(Some(text.locale().tag())));
         if lab.playing.get() {
             lab.with_content(link)
         } else {
@@ -183,7 +180,7 @@ fn Footer(expanded: RwSignal<bool>, can_expand: bool) -> impl IntoView {
             >
                 {move || if expanded.get() { say!(text, WidgetShowLess) } else { say!(text, WidgetShowAll) }}
             </button>
-            <a href=href target="_blank" rel="noopener">{say!(text, OpenInLab)}</a>
+            {assets::lab_link("").map(|_| view! { <a href=href target="_blank" rel="noopener">{say!(text, OpenInLab)}</a> })}
             <span>"Highwater · Kafka "{move || lab.settings.read().release_name()}</span>
         </p>
     }

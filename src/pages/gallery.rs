@@ -1,4 +1,4 @@
-//! The buttons under a figure of the gallery. The rest of that page is static.
+//! The gallery's form, and the buttons under each figure. The rest of that page is static.
 
 use highwater_i18n::say;
 use highwater_lab::link::widget;
@@ -7,48 +7,78 @@ use leptos::prelude::*;
 
 use crate::browser::focus;
 use crate::components::copy_button::CopyButton;
+use crate::components::share::destination::{
+    AddressField, FilesField, PlatformField, use_destination,
+};
+use crate::components::share::output::Setup;
 use crate::components::share::picture::SaveButton;
 use crate::components::share::{ShareDialog, site_url};
 use crate::i18n::use_text;
 
-/// The id of the element that holds the buttons of a figure. Its `data-query` attribute describes the figure.
+/// The id of the element that holds [`DestinationForm`].
+pub const FORM_ID: &str = "destination";
+
+/// The id of the element that holds the buttons of a figure. Its `data-figure` and `data-query` describe the figure.
 pub fn actions_id(index: usize) -> String {
     format!("actions-{index}")
+}
+
+/// The platform and the addresses for every snippet of the page.
+#[component]
+pub fn DestinationForm() -> impl IntoView {
+    let (destination, text) = (use_destination(), use_text());
+    // The dialog has the instructions for a picture, because they name its file.
+    let is_live = Memo::new(move |_| !destination.platform.get().needs_picture());
+    let is_optional = Signal::derive(move || is_live.get() && destination.hosting.read().own_files);
+    let setup = Signal::derive(move || {
+        let addresses = destination.hosting.read().addresses(&site_url());
+        addresses.setup(destination.platform.get())
+    });
+    view! {
+        <div class="share-fields">
+            <PlatformField />
+            <p class="quiet" hidden=move || !is_live.get()>{move || text.fill(destination.platform.get().note(), &[])}</p>
+            <Setup setup />
+            <div hidden=move || !is_live.get()><FilesField /></div>
+            <AddressField is_optional />
+        </div>
+    }
 }
 
 /// Copies, saves or changes a figure.
 #[component]
 pub fn Actions(
-    /// The figure's place on the page.
-    index: usize,
+    /// The figure's id in `gallery/figures.toml`.
+    id: String,
     /// The query of the figure's `embed.html`.
     query: String,
 ) -> impl IntoView {
     let figure = widget::read(&query).figure;
     let has_toggles = figure.rows.is_empty() && !figure.controls.is_empty();
-    let (text, query) = (use_text(), StoredValue::new(query));
-    let site = StoredValue::new(
-        cfg!(target_arch = "wasm32")
-            .then(site_url)
-            .unwrap_or_default(),
-    );
+    let (destination, text) = (use_destination(), use_text());
+    let (id, query) = (StoredValue::new(id), StoredValue::new(query));
     // Nothing is run until a button is pressed.
     let open = move || EmbedForm::of_widget(&query.read_value(), text.locale());
     let embed = move |narrow| {
-        let (session, form) = open();
-        let form = EmbedForm { narrow, ..form };
-        (
-            Embed::new(&session, text, &site.read_value(), form),
-            session,
-        )
+        let (session, mut form) = open();
+        (form.platform, form.narrow) = (destination.platform.get_untracked(), narrow);
+        let embed = Embed::new(&session, text, &site_url(), form);
+        (embed.hosted(&destination.hosting.read_untracked()), session)
     };
+    let code = Signal::derive(move || {
+        let (embed, session) = embed(false);
+        let embed = embed.with_gallery_picture(&id.read_value());
+        embed.described(&session, text).code()
+    });
     let export = move |narrow| {
         Callback::new(move |()| {
             let (embed, session) = embed(narrow);
             (embed.picture_file(), embed.picture(&session, text))
         })
     };
-    let (is_open, button) = (RwSignal::new(false), move || format!("customize-{index}"));
+    let (is_open, button) = (RwSignal::new(false), move || {
+        format!("customize-{}", id.get_value())
+    });
     let on_close = Callback::new(move |()| {
         is_open.set(false);
         focus::after_render(button());
@@ -57,12 +87,25 @@ pub fn Actions(
         let (session, mut form) = is_open.get().then(open)?;
         // The dialog measures the height that the author's changes need.
         form.height.clear();
-        Some(view! { <ShareDialog session form on_close /> })
+        Some(view! { <ShareDialog session form gallery_id=id.get_value() on_close /> })
+    };
+    // A picture has to be uploaded before its snippet is complete, which the dialog explains.
+    let needs_picture = move || destination.platform.get().needs_picture();
+    let copy_in_dialog = move || {
+        view! {
+            <button type="button" class="btn" aria-haspopup="dialog" on:click=move |_| is_open.set(true)>
+                {format!("{}…", say!(text, EmbedCopy))}
+            </button>
+        }
     };
     view! {
-        <CopyButton content=Signal::derive(move || embed(false).0.code("")) label=say!(text, EmbedCopy) />
-        <SaveButton export=export(false) label=say!(text, EmbedSavePicture) />
-        <SaveButton export=export(true) label=say!(text, GallerySaveNarrow) />
+        <fieldset class="contents" role="none" disabled=move || !destination.is_valid(!needs_picture())>
+            <Show when=move || !needs_picture() fallback=copy_in_dialog>
+                <CopyButton content=code label=say!(text, EmbedCopy) />
+            </Show>
+            <SaveButton export=export(false) label=say!(text, EmbedSavePicture) />
+            <SaveButton export=export(true) label=say!(text, GallerySaveNarrow) />
+        </fieldset>
         <button type="button" class="link" id=button() aria-haspopup="dialog" on:click=move |_| is_open.set(true)>
             {say!(text, GalleryCustomize)}
         </button>

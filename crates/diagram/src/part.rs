@@ -60,7 +60,7 @@ figure_parts! {
     Visibility: Timelines, "visibility", Key::PanelVisibility;
     Cluster: Diagrams, "cluster", Key::ClusterName;
     /// The sequence diagram, which replaces the timelines.
-    Requests: Diagrams, "messages", Key::KindRequests;
+    Requests: Diagrams, "messages", Key::TabMessages;
     Producer: Nodes, "producer", Key::ClusterProducer;
     Consumer: Nodes, "consumer", Key::ClusterConsumer;
     /// Also the marks of fenced brokers and of the ELR.

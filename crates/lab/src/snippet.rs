@@ -1,7 +1,9 @@
 //! Turns a run or a lesson step into a figure for a post: its URLs, its picture and the code to paste.
 
 mod code;
+mod fallback;
 mod form;
+pub mod hosting;
 pub mod kind;
 mod platform;
 #[cfg(test)]
@@ -11,10 +13,12 @@ use highwater_diagram::file::MARGIN;
 use highwater_diagram::style::Theme;
 use highwater_i18n::{Text, say};
 
+pub use fallback::gallery_picture;
 pub use form::{EmbedForm, LessonStep};
 pub use kind::Kind;
 pub use platform::Platform;
 
+use self::hosting::{Addresses, Hosting};
 use crate::export::{Export, ExportOptions, name_suffix};
 use crate::link::{self, query, widget};
 use crate::session::outcomes::Outcomes;
@@ -39,12 +43,19 @@ pub struct UrlTooLong {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Embed {
     form: EmbedForm,
-    site: String,
+    /// The URL of this copy of Highwater, which serves the preview.
+    local_site: String,
+    addresses: Addresses,
     query: String,
     title: String,
     invitation: String,
     file_stem: String,
     measured: Option<[u32; 2]>,
+    is_recording: bool,
+    gallery_id: Option<String>,
+    alt: String,
+    /// The figure's content as lines of text.
+    summary: Vec<String>,
 }
 
 impl Embed {
@@ -59,7 +70,8 @@ impl Embed {
             (_, link::Content::Script(_)) => &session.scenario().title,
         };
         Embed {
-            site: site.to_owned(),
+            local_site: site.to_owned(),
+            addresses: Hosting::default().addresses(site),
             query: link::write(&view),
             title: match form.figure.heading.trim() {
                 "" => naming::name(text, session),
@@ -68,8 +80,39 @@ impl Embed {
             invitation: say!(text, PictureInvitation),
             file_stem: file_stem(name),
             measured: None,
+            is_recording: matches!(view.content, link::Content::Recording(_)),
+            gallery_id: None,
+            alt: String::new(),
+            summary: Vec::new(),
             form,
         }
+    }
+
+    /// Points the snippet and the picture at the author's public address and widget files.
+    pub fn hosted(self, hosting: &Hosting) -> Embed {
+        let mut addresses = hosting.addresses(&self.local_site);
+        addresses.folder.take_if(|_| !self.can_use_files());
+        Embed { addresses, ..self }
+    }
+
+    /// Whether the widget files can show the figure on its platform. They have no lessons or recordings.
+    pub fn can_use_files(&self) -> bool {
+        !(self.form.platform.needs_picture() || self.form.kind.is_lesson() || self.is_recording)
+    }
+
+    /// Whether both draw the same figure, whatever their platforms, addresses and heights.
+    pub fn shows_same(&self, other: &Embed) -> bool {
+        let [own, other] = [self, other].map(|embed| {
+            let form = &embed.form;
+            (
+                &embed.query,
+                form.kind,
+                &form.figure,
+                &form.start,
+                &form.end,
+            )
+        });
+        own == other
     }
 
     /// Fits the figure to the heights that its content has in each of [`COLUMNS`]. A typed height overrides them.
@@ -96,7 +139,8 @@ impl Embed {
             "auto" => page_theme.unwrap_or("auto"),
             theme => theme,
         };
-        self.url_with(theme, self.typed_height().or(Some("content".to_owned())))
+        let local = self.clone().hosted(&Hosting::default());
+        local.url_with(theme, self.typed_height().or(Some("content".to_owned())))
     }
 
     /// Whether the snippet shows the live figure, and not only a picture of it.
@@ -108,7 +152,8 @@ impl Embed {
     /// Whether the author has to publish the picture for the snippet.
     pub fn has_picture(&self) -> bool {
         let platform = self.form.platform;
-        let fallback = platform.runs_scripts() && (self.form.picture || self.form.load_on_touch);
+        let waits_without_one = self.form.load_on_touch && self.gallery_id.is_none();
+        let fallback = platform.runs_scripts() && (self.form.picture || waits_without_one);
         fallback || (platform.needs_picture() && !self.is_netlify_embed())
     }
 
@@ -116,7 +161,11 @@ impl Embed {
     pub fn picture_file(&self) -> String {
         let extension = if self.is_svg() { "svg" } else { "png" };
         let url = self.widget_url(self.form.attributes());
-        let view = format!("{} {}", &url[self.site.len()..], self.picture_width());
+        let view = format!(
+            "{} {}",
+            &url[self.addresses.files().len()..],
+            self.picture_width()
+        );
         format!("{}-{}.{extension}", self.file_stem, name_suffix(&view))
     }
 
@@ -146,10 +195,11 @@ impl Embed {
     /// Draws `session` as the widget will show it.
     pub fn picture(&self, session: &Session, text: &Text) -> Export {
         let (session, options, outcomes) = self.run(session);
+        let site = self.addresses.site.as_str();
         let mut export = ExportOptions {
             figure: options.figure,
             width: Some(self.picture_width() - 2 * MARGIN),
-            page: &self.site,
+            page: if hosting::is_loopback(site) { "" } else { site },
             outcomes: outcomes.as_ref(),
         };
         // A PNG cannot follow its reader, and would otherwise get the theme of the author's system.
@@ -220,7 +270,7 @@ impl Embed {
 
     fn lesson_url(&self, step: &LessonStep) -> String {
         let language = self.form.locale.folder();
-        format!("{}lessons/{language}/{}/", self.site, step.slug)
+        format!("{}lessons/{language}/{}/", self.addresses.site, step.slug)
     }
 
     /// The URL of the same view in the lab or in the lesson.
@@ -228,7 +278,7 @@ impl Embed {
         match (self.lesson(), self.lesson_part()) {
             (Some(step), Some((_, number))) => format!("{}?step={number}", self.lesson_url(step)),
             (Some(step), None) => self.lesson_url(step),
-            (None, _) => format!("{}{}", self.site, self.query),
+            (None, _) => format!("{}{}", self.addresses.site, self.query),
         }
     }
 
@@ -257,7 +307,7 @@ impl Embed {
     fn widget_url(&self, attributes: Vec<(&str, String)>) -> String {
         // Keep `v=1` last, so that punctuation typed after a pasted link cannot corrupt another value.
         let (view, version) = self.query.rsplit_once('&').unwrap_or((&self.query, ""));
-        let mut url = format!("{}embed.html{view}", self.site);
+        let mut url = format!("{}embed.html{view}", self.addresses.files());
         for (name, value) in attributes {
             url.extend(["&", name, "="]);
             query::encode(&mut url, &value);
@@ -266,7 +316,7 @@ impl Embed {
     }
 
     fn is_netlify_embed(&self) -> bool {
-        let host = self.site.split('/').nth(2).unwrap_or_default();
+        let host = hosting::host(&self.addresses.site).unwrap_or_default();
         self.form.platform == Platform::DevTo && host.ends_with(".netlify.app")
     }
 }

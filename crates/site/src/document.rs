@@ -50,6 +50,7 @@ pub fn Document(
     children: Children,
 ) -> impl IntoView {
     let root = page.route.root();
+    let lab_url = shell.lab_url(&page.route);
     let embedded = page.route == Route::Embed;
     let module = shell.module(&page.route).cloned();
     // A link to a scenario shows nothing until the wasm runs.
@@ -81,6 +82,7 @@ pub fn Document(
                 <script
                     id="boot"
                     src=format!("{root}{}", shell.boot)
+                    data-lab=lab_url
                     data-js=js
                     data-wasm=wasm
                     data-worker-js=shell.worker.js

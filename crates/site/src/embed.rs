@@ -6,9 +6,15 @@ use highwater_i18n::{Locale, say};
 use leptos::prelude::*;
 
 use crate::document::Page;
+use crate::shell::Shell;
 use crate::site::{Site, text};
 
 pub fn write(site: &Site) -> Result<()> {
+    site.write("embed.html", html(site, &site.shell))
+}
+
+/// Renders the page, for the site or for the widget files.
+pub fn html(site: &Site, shell: &Shell) -> String {
     let page = Page {
         route: Route::Embed,
         locale: Locale::En,
@@ -16,23 +22,29 @@ pub fn write(site: &Site) -> Result<()> {
         description: String::new(),
         preview: None,
     };
-    site.write_page(page, || {
-        let placeholders = Locale::ALL.map(|locale| view! { <Placeholder locale /> });
+    let lab_url = shell.lab_url(&page.route);
+    site.render_page(page, shell.clone(), || {
+        let placeholder = |locale| view! { <Placeholder locale lab_url=lab_url.clone() /> };
+        let placeholders = Locale::ALL.map(placeholder);
         view! { <main id="main" class="widget">{placeholders}</main> }
     })
 }
 
-/// Shown until the app starts. The style sheet picks the language and the state, and the boot script completes the link.
+/// Shown until the app starts. The style sheet picks the language and the state. The boot script adds the figure's
+/// text and completes the link.
 #[component]
-fn Placeholder(locale: Locale) -> impl IntoView {
+fn Placeholder(locale: Locale, lab_url: String) -> impl IntoView {
     let text = text(locale);
+    let link = (!lab_url.is_empty()).then(
+        || view! { <a href=lab_url target="_blank" rel="noopener">{say!(text, OpenInLab)}</a> },
+    );
     view! {
         <div class="widget-placeholder" lang=locale.tag()>
             <h1>{say!(text, WidgetPlaceholder)}</h1>
             <button type="button" class="btn main">{say!(text, WidgetRun)}</button>
             <p role="status">{say!(text, WidgetLoading)}</p>
             <noscript>{say!(text, WidgetNeedsScripts)}</noscript>
-            <a href="./" target="_blank" rel="noopener">{say!(text, OpenInLab)}</a>
+            {link}
         </div>
     }
 }

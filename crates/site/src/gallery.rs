@@ -5,9 +5,10 @@ mod figure;
 use std::fs;
 
 use anyhow::{Context, Result, ensure};
-use highwater::pages::gallery::{Actions, actions_id};
+use highwater::pages::gallery::{Actions, DestinationForm, FORM_ID, actions_id};
 use highwater::route::Route;
 use highwater_i18n::{Locale, say};
+use highwater_lab::snippet::gallery_picture;
 use leptos::prelude::*;
 
 use crate::document::Page;
@@ -17,29 +18,36 @@ use figure::Figure;
 /// The site root, as seen from the gallery and from an example post.
 const ROOT: &str = "../../";
 
-pub fn write(site: &Site) -> Result<()> {
+/// Returns the paths of the figures' pictures.
+pub fn write(site: &Site) -> Result<Vec<String>> {
+    let mut pictures = Vec::new();
     for locale in Locale::ALL {
         let figures = figure::load(site::text(locale))?;
+        for figure in &figures {
+            for narrow in [false, true] {
+                let path = gallery_picture(&figure.id, locale, narrow);
+                site.write(&path, figure.picture(site::text(locale), ROOT, narrow))?;
+                pictures.push(path);
+            }
+        }
         write_page(site, locale, &figures)?;
         fill_post(site, locale, &figures)?;
     }
-    Ok(())
+    Ok(pictures)
 }
 
 fn write_page(site: &Site, locale: Locale, figures: &[Figure]) -> Result<()> {
     let text = site::text(locale);
     let mut sections = Vec::new();
     for (index, figure) in figures.iter().enumerate() {
-        let file = format!("{}.svg", figure.id);
-        let (code, svg) = figure.with_picture(text, ROOT, &file);
-        site.write(&(Route::Gallery.path(locale) + &file), svg)?;
+        let code = figure.code(text, ROOT);
         let (id, heading, query) = (figure.id.clone(), figure.heading(), figure.query.clone());
         sections.push(move || {
             view! {
-                <section id=id aria-label=heading>
+                <section id=id.clone() aria-label=heading>
                     <div inner_html=code></div>
-                    <div class="gallery-actions" id=actions_id(index) data-query=query.clone()>
-                        <fieldset class="until-ready contents" role="none" disabled><Actions index query=query.clone() /></fieldset>
+                    <div class="gallery-actions" id=actions_id(index) data-figure=id.clone() data-query=query.clone()>
+                        <fieldset class="until-ready contents" role="none" disabled><Actions id=id.clone() query=query.clone() /></fieldset>
                     </div>
                 </section>
             }
@@ -62,7 +70,8 @@ fn write_page(site: &Site, locale: Locale, figures: &[Figure]) -> Result<()> {
             <main class="gallery" id="main">
                 <div class="gallery-index">
                     <h1>{say!(text, GalleryTitle)}</h1>
-                    <p>{say!(text, GalleryIntro)}" "<a href=example>{say!(text, GalleryExample)}</a></p>
+                    <p class="gallery-intro">{say!(text, GalleryIntro)}" "<a href=example>{say!(text, GalleryExample)}</a></p>
+                    <div id=FORM_ID><fieldset class="until-ready contents" role="none" disabled><DestinationForm /></fieldset></div>
                     <ol>{contents}</ol>
                 </div>
                 <div class="gallery-figures">{sections.into_iter().map(|section| section()).collect_view()}</div>

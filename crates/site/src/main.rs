@@ -5,12 +5,14 @@ mod document;
 mod embed;
 mod evidence;
 mod gallery;
+mod headers;
 mod lab;
 mod lessons;
 mod previews;
 mod recordings;
 mod shell;
 mod site;
+mod widget_files;
 
 use anyhow::{Context, Result};
 
@@ -34,7 +36,9 @@ fn main() -> Result<()> {
     lab::write(&site)?;
     check_and_import::write(&site)?;
     embed::write(&site)?;
-    gallery::write(&site)?;
+    let pictures = gallery::write(&site)?;
+    widget_files::write(&site, &pictures)?;
+    headers::write(&site)?;
     lessons::write(&site, &recordings)?;
     evidence::write(&site)
 }

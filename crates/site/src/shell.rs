@@ -24,6 +24,8 @@ pub struct Shell {
     pub chinese: String,
     /// The inline script that `trunk serve` adds to reload the page.
     pub live_reload: Option<String>,
+    /// The URL of the lab, if it is not at the site root. Empty if there is no lab.
+    pub lab_url: Option<String>,
 }
 
 /// The files of one binary in `src/bin`.
@@ -81,7 +83,26 @@ impl Shell {
             korean: messages(Locale::Ko)?,
             chinese: messages(Locale::Zh)?,
             live_reload,
+            lab_url: None,
         })
+    }
+
+    /// The URL at which a page finds the lab. Empty if there is none.
+    pub fn lab_url(&self, route: &Route) -> String {
+        self.lab_url.as_deref().unwrap_or(route.root()).to_owned()
+    }
+
+    /// The hashed files that a widget loads.
+    pub fn widget_files(&self) -> [&str; 5] {
+        let Module { js, wasm } = &self.widget;
+        [js, wasm, &self.stylesheet, &self.korean, &self.chinese].map(String::as_str)
+    }
+
+    /// Every file that is named after its content.
+    pub fn hashed_files(&self) -> impl Iterator<Item = &str> {
+        let modules = [&self.lab, &self.pages, &self.worker].into_iter();
+        let files = modules.flat_map(|module| [module.js.as_str(), module.wasm.as_str()]);
+        files.chain(self.widget_files())
     }
 
     /// The module that makes a page interactive, if it needs one.

@@ -31,7 +31,7 @@ pub fn render<V: IntoView>(route: Route, locale: Locale, view: impl FnOnce() -> 
 /// A site that Trunk has built and that the hook adds files to.
 pub struct Site {
     output: PathBuf,
-    shell: Shell,
+    pub shell: Shell,
     /// The public URL with a trailing slash, from `HIGHWATER_ADDRESS`.
     pub address: Option<String>,
 }
@@ -63,7 +63,7 @@ impl Site {
             .with_context(|| format!("cannot write {}", path.display()))
     }
 
-    /// Renders `body` as a complete document at the page's URL.
+    /// Writes `body` as a complete document at the page's URL.
     pub fn write_page<V: IntoView + 'static>(
         &self,
         page: Page,
@@ -73,24 +73,31 @@ impl Site {
         if !path.ends_with(".html") {
             path += "index.html";
         }
-        let (shell, address) = (self.shell.clone(), self.address.clone());
-        let html = render(page.route.clone(), page.locale, || {
+        self.write(&path, self.render_page(page, self.shell.clone(), body))
+    }
+
+    /// Renders `body` as a complete document.
+    pub fn render_page<V: IntoView + 'static>(
+        &self,
+        page: Page,
+        shell: Shell,
+        body: impl FnOnce() -> V,
+    ) -> String {
+        let address = self.address.clone();
+        without_markers(&render(page.route.clone(), page.locale, || {
             let body = body();
             view! { <Document page shell address>{body}</Document> }
-        });
-        self.write_html(&path, &html)
+        }))
     }
 
     /// Writes `folder/index.html`, which forwards to the visitor's language.
     pub fn write_language_redirect(&self, folder: &str) -> Result<()> {
-        self.write_html(
-            &format!("{folder}/index.html"),
-            &view! { <LanguageRedirect boot=self.shell.boot.clone() /> }.to_html(),
-        )
+        let html = view! { <LanguageRedirect boot=self.shell.boot.clone() /> }.to_html();
+        self.write(&format!("{folder}/index.html"), without_markers(&html))
     }
+}
 
-    fn write_html(&self, path: &str, html: &str) -> Result<()> {
-        // The app does not hydrate, and Leptos's hydration markers would show as text in <title> and <textarea>.
-        self.write(path, html.replace("<!>", ""))
-    }
+/// The app does not hydrate, and Leptos's hydration markers would show as text in `<title>` and `<textarea>`.
+fn without_markers(html: &str) -> String {
+    html.replace("<!>", "")
 }

@@ -1,21 +1,26 @@
 //! The link to the current view.
 
 use highwater_i18n::say;
-use highwater_lab::link::LONGEST;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlInputElement, ShareData};
 
+use super::destination::use_destination;
+use super::site_url;
 use crate::components::copy_button::CopyButton;
 use crate::i18n::use_text;
 
 #[component]
 pub fn Link(url: String) -> impl IntoView {
     let text = use_text();
-    // The snippet is longer still, and reports it.
-    let is_too_long = url.len() > LONGEST;
-    let url = Signal::stored(url);
+    let (destination, site) = (use_destination(), site_url());
+    let url = Signal::derive(
+        move || match (destination.public_site(), url.strip_prefix(&site)) {
+            (Ok(Some(public)), Some(path)) => public + path,
+            _ => url.clone(),
+        },
+    );
     let can_share = js_sys::Reflect::has(&window().navigator(), &"share".into()).unwrap_or(false);
     let share = move |_| {
         let data = ShareData::new();
@@ -28,10 +33,10 @@ pub fn Link(url: String) -> impl IntoView {
     };
     let select = |event: web_sys::FocusEvent| event_target::<HtmlInputElement>(&event).select();
     view! {
-        <div class="share-link" hidden=is_too_long>
-            <input class="field" readonly aria-label=say!(text, LinkLabel) value=url on:focus=select />
+        <fieldset class="share-link" role="none" disabled=move || destination.public_site().is_err()>
+            <input class="field" readonly aria-label=say!(text, LinkLabel) prop:value=url on:focus=select />
             <CopyButton content=url label=say!(text, CopyLink) />
             <button type="button" class="btn" hidden=!can_share on:click=share>{say!(text, ShareLink)}</button>
-        </div>
+        </fieldset>
     }
 }

@@ -2,15 +2,16 @@
 
 use highwater_i18n::say;
 use highwater_lab::link::LONGEST;
-use highwater_lab::snippet::Platform;
 use leptos::prelude::*;
 
-use super::fields::{Dropdown, TextField};
+use super::destination::{AddressField, FilesField, PlatformField, use_destination};
+use super::fields::TextField;
 use super::picture::SaveButton;
 use super::use_share;
 use crate::components::copy_button::CopyButton;
 use crate::i18n::use_text;
 
+/// Asks where the figure goes, and offers its snippet and picture.
 #[component]
 pub fn Output() -> impl IntoView {
     let (share, text) = (use_share(), use_text());
@@ -20,14 +21,15 @@ pub fn Output() -> impl IntoView {
         embed.read().picture(&session, share.text.get())
     };
     let has_picture = Memo::new(move |_| embed.read().has_picture());
-    let alt = Memo::new(move |_| has_picture.get().then(|| draw().alt));
+    let described = Memo::new(move |_| {
+        embed
+            .get()
+            .described(&share.session.read_value(), share.text.get())
+    });
     let code = Memo::new(move |_| {
         let [wide, narrow] = share.heights.get();
         let heights = wide.zip(narrow).map(<[u32; 2]>::from);
-        embed
-            .get()
-            .fitted(heights)
-            .code(alt.read().as_deref().unwrap_or_default())
+        described.get().fitted(heights).code()
     });
     let export = Callback::new(move |()| untrack(|| (embed.read().picture_file(), draw())));
     let too_long = Memo::new(move |_| {
@@ -36,14 +38,17 @@ pub fn Output() -> impl IntoView {
     });
     let has_code = move || too_long.read().is_none();
     let setup = Memo::new(move |_| embed.read().setup());
+    let destination = use_destination();
+    let can_use_files = Memo::new(move |_| embed.read().can_use_files());
+    let uses_files =
+        Signal::derive(move || can_use_files.get() && destination.hosting.read().own_files);
+    let is_invalid =
+        move || !share.errors.read().is_empty() || !destination.is_valid(can_use_files.get());
     view! {
-        <Dropdown
-            label=say!(text, EmbedPlatform)
-            options=Platform::ALL.map(|platform| platform.name().to_owned()).into()
-            selected=Signal::derive(move || Platform::ALL.iter().position(|one| *one == form.read().platform))
-            on_change=move |index: usize| form.write().set_platform(Platform::ALL[index])
-        />
-        <fieldset class="share-actions" role="none" disabled=move || !share.errors.read().is_empty() class:share-picture-first=move || !embed.read().is_live()>
+        <PlatformField />
+        <div hidden=move || !can_use_files.get()><FilesField /></div>
+        <AddressField is_optional=uses_files />
+        <fieldset class="share-actions" role="none" disabled=is_invalid class:share-picture-first=move || !embed.read().is_live()>
             <fieldset class="share-copy" role="none" disabled=share.measuring hidden=move || !has_code()>
                 <CopyButton content=code label=say!(text, EmbedCopy) />
             </fieldset>
@@ -55,19 +60,25 @@ pub fn Output() -> impl IntoView {
             <div hidden=move || !has_picture.get() || !form.read().platform.uses_picture_url()>
                 <TextField label=say!(text, EmbedPictureUrl) field=|form| &mut form.picture_url />
             </div>
-            {move || setup.get().map(|(path, content)| view! { <Setup path content /> })}
+            <Setup setup=setup.into() />
             <Code label=say!(text, EmbedSnippet) content=code.into() />
         </div>
     }
 }
 
-/// A file that the author adds to their site once.
+/// Shows a file that the author adds to their site once.
 #[component]
-fn Setup(path: &'static str, content: String) -> impl IntoView {
-    let content = Signal::stored(content);
-    view! {
-        <div class="share-heading" role="group" aria-label=path><code>{path}</code><CopyButton content /></div>
-        <Code label=path.to_owned() content />
+pub fn Setup(
+    /// The file's path and content, if the platform needs one.
+    setup: Signal<Option<(&'static str, String)>>,
+) -> impl IntoView {
+    move || {
+        let (path, content) = setup.get()?;
+        let content = Signal::stored(content);
+        Some(view! {
+            <div class="share-heading" role="group" aria-label=path><code>{path}</code><CopyButton content /></div>
+            <Code label=path.to_owned() content />
+        })
     }
 }
 

@@ -68,7 +68,7 @@ fn Row(widget: Widget, heading: Heading, cells: Vec<Cell>, is_grid: bool) -> imp
         };
         let note = |note: String| view! { " "<small>{arg::breakable(&note)}</small> };
         view! {
-            <div role="cell" class=class on:click=move |_| widget.toggle_run(run)>
+            <div role="cell" class=class class:outcomes-open=move || is_grid && widget.open_run.get() == Some(run) on:click=move |_| widget.toggle_run(run)>
                 <Label widget words=value run=is_grid.then_some(run) />
                 {notes.into_iter().map(note).collect_view()}
             </div>

@@ -50,6 +50,11 @@ pub enum Progress {
 }
 
 impl Session {
+    /// Whether a scene of the Story is open to its messages.
+    pub fn shows_hops(&self) -> bool {
+        self.hop_by_hop
+    }
+
     /// The playback speed, as a multiple of the normal pace.
     pub fn speed(&self) -> f64 {
         self.player.speed

@@ -2,39 +2,60 @@
 
 use highwater_i18n::{Key, Text, say};
 
+use super::hosting::{Addresses, FOLDER, FOLDER_URL};
 use super::{Embed, Platform};
 use crate::link::widget::{self, NARROW_BELOW};
 
-impl Embed {
-    /// Returns the path and content of the Hugo shortcode file that the author must install. `None` on other platforms.
-    pub fn setup(&self) -> Option<(&'static str, String)> {
-        // Hugo's `relURL` function keeps picture URLs working on a site below a sub-path.
+impl Addresses {
+    /// The path and content of the shortcode file that Hugo needs. `None` on other platforms.
+    pub fn setup(&self, platform: Platform) -> Option<(&'static str, String)> {
+        // Hugo's `relURL` function keeps these URLs working on a site below a sub-path.
         const SHORTCODE: &str = r#"<highwater-lab {{ .Get 0 | safeHTMLAttr }}>
-  {{ replace .Inner `src="/highwater/` (printf `src="%s` (relURL "highwater/")) | safeHTML }}
+  {{ replace .Inner `="/highwater/` (printf `="%s` (relURL "highwater/")) | safeHTML }}
 </highwater-lab>"#;
-        let content = format!("{}\n{SHORTCODE}", self.script_tag());
-        (self.form.platform == Platform::Hugo)
-            .then_some(("layouts/shortcodes/highwater.html", content))
+        let script = match self.files() {
+            FOLDER_URL => {
+                format!(r#"<script async src="{{{{ relURL `{FOLDER}/embed.js` }}}}"></script>"#)
+            }
+            _ => self.script_tag(platform),
+        };
+        (platform == Platform::Hugo).then(|| {
+            (
+                "layouts/shortcodes/highwater.html",
+                format!("{script}\n{SHORTCODE}"),
+            )
+        })
     }
 
-    /// Returns the code that the author pastes into a post. `alt` is the alt text of its picture, if it has one.
-    pub fn code(&self, alt: &str) -> String {
+    fn script_tag(&self, platform: Platform) -> String {
+        let source = self.file_url(platform, "embed.js");
+        format!(r#"<script async src="{source}"></script>"#)
+    }
+
+    /// The URL of one of the widget files, as the value of an attribute.
+    pub(super) fn file_url(&self, platform: Platform, path: &str) -> String {
+        match self.files() {
+            FOLDER_URL => platform.own_url(&format!("{FOLDER_URL}{path}")),
+            files => platform.escape_attribute(&format!("{files}{path}")),
+        }
+    }
+}
+
+impl Embed {
+    /// The file that the author adds to their site once, if the platform needs one: its path and its content.
+    pub fn setup(&self) -> Option<(&'static str, String)> {
+        self.addresses.setup(self.form.platform)
+    }
+
+    /// The code that the author pastes into a post. [`Embed::described`] supplies its words.
+    pub fn code(&self) -> String {
         let platform = self.form.platform;
-        let (script, attributes, fallback) = (
-            self.script_tag(),
-            self.element_attributes(),
-            self.fallback(alt),
-        );
+        let script = self.addresses.script_tag(platform);
+        let (attributes, fallback) = (self.element_attributes(), self.fallback());
         let element = format!("<highwater-lab {attributes}>\n  {fallback}\n</highwater-lab>");
         match platform {
             Platform::Html | Platform::WordPress => format!("{script}\n{element}"),
-            Platform::Frame | Platform::Tistory => format!(
-                r#"<div style="container-type:inline-size"><iframe src="{}" title="{}" loading="lazy" width="100%" height="{}" style="display:block;height:{};border:0"></iframe></div>"#,
-                platform.escape_attribute(&self.frame_url()),
-                platform.escape_attribute(&self.title),
-                self.reserved_heights()[1],
-                self.css_height(),
-            ),
+            Platform::Frame | Platform::Tistory => self.frame(),
             Platform::Hugo => {
                 format!("{{{{< highwater `{attributes}` >}}}}{fallback}{{{{< /highwater >}}}}")
             }
@@ -45,7 +66,7 @@ impl Embed {
             Platform::DevTo if self.is_netlify_embed() => {
                 format!("{{% embed {} %}}", self.frame_url())
             }
-            Platform::DevTo | Platform::Markdown => self.markdown(alt),
+            Platform::DevTo | Platform::Markdown | Platform::Zhihu => self.markdown(),
         }
     }
 
@@ -65,7 +86,7 @@ impl Embed {
             Platform::Jekyll => Some(in_folder("assets/highwater")),
             Platform::Mdx => Some(say!(text, EmbedPictureMdx, file = file)),
             Platform::WordPress => Some(say!(text, EmbedPictureWordPress, file = file)),
-            Platform::Markdown | Platform::DevTo => {
+            Platform::Markdown | Platform::Zhihu | Platform::DevTo => {
                 Some(say!(text, EmbedPictureUpload, file = file))
             }
             Platform::Frame | Platform::Tistory | Platform::Notion | Platform::Medium => None,
@@ -73,9 +94,21 @@ impl Embed {
         text.sentences([text.fill(note, &[])].into_iter().chain(picture))
     }
 
-    fn script_tag(&self) -> String {
-        let site = self.form.platform.escape_attribute(&self.site);
-        format!(r#"<script async src="{site}embed.js"></script>"#)
+    /// A plain frame. A browser without scripts shows the figure's text above it.
+    fn frame(&self) -> String {
+        let platform = self.form.platform;
+        let mut url = self.frame_url();
+        if !self.form.kind.is_lesson() {
+            url += &self.frame_fragment();
+        }
+        format!(
+            r#"<div style="container-type:inline-size"><noscript>{}</noscript><iframe src="{}" title="{}" loading="lazy" width="100%" height="{}" style="display:block;height:{};border:0"></iframe></div>"#,
+            self.card(&platform.escape_text(&self.title)),
+            platform.escape_attribute(&url),
+            platform.escape_attribute(&self.title),
+            self.reserved_heights()[1],
+            self.css_height(),
+        )
     }
 
     fn element_attributes(&self) -> String {
@@ -87,7 +120,7 @@ impl Embed {
         }
         // The frame normally takes its accessible name from the fallback link's text. A link that holds a picture has
         // no text, so set a title.
-        if self.has_picture() {
+        if self.has_picture() || self.gallery_id.is_some() {
             attributes.push(("title", self.title.clone()));
         }
         let written = attributes.iter().map(|(name, value)| {
@@ -106,7 +139,7 @@ impl Embed {
     }
 
     /// A CSS length that switches between the reserved heights with the width of the nearest container.
-    fn css_height(&self) -> String {
+    pub(super) fn css_height(&self) -> String {
         match self.reserved_heights() {
             [wide, narrow] if wide == narrow => format!("{wide}px"),
             [wide, narrow] => {
@@ -115,36 +148,8 @@ impl Embed {
         }
     }
 
-    /// The link inside `<highwater-lab>`, which readers see if the widget does not load. Its style reserves the widget's
-    /// height until `embed.js` has loaded.
-    fn fallback(&self, alt: &str) -> String {
-        let (platform, height) = (self.form.platform, self.css_height());
-        let mut style = vec![("display", "block"), ("min-height", &height)];
-        let content = if self.has_picture() {
-            // A taller picture scrolls, or else the element would shrink when the widget replaces it.
-            style.extend([("contain", "size"), ("overflow", "auto")]);
-            let source = match self.form.picture_url.trim() {
-                "" => platform.picture_source(&self.picture_file()),
-                url => platform.escape_attribute(url),
-            };
-            format!(
-                r#"<img src="{source}" alt="{}" width="{}" {} />"#,
-                platform.escape_attribute(alt),
-                self.picture_width(),
-                platform.style(&[("max-width", "100%")]),
-            )
-        } else {
-            platform.escape_text(&self.title)
-        };
-        format!(
-            r#"<a href="{}" {}>{content}</a>"#,
-            platform.escape_attribute(&self.page_url()),
-            platform.style(&style),
-        )
-    }
-
     /// A linked picture, and a text link for the sites that remove the link from a picture.
-    fn markdown(&self, alt: &str) -> String {
+    fn markdown(&self) -> String {
         let target = |url: &str| {
             url.replace(' ', "%20")
                 .replace('(', "%28")
@@ -164,8 +169,19 @@ impl Embed {
                 .chain([c])
         };
         let [alt, invitation]: [String; 2] =
-            [alt, &self.invitation].map(|words| words.chars().flat_map(escape).collect());
+            [&self.alt, &self.invitation].map(|words| words.chars().flat_map(escape).collect());
         let link = target(&self.picture_target());
-        format!("[![{alt}]({source})]({link})\n\n[{invitation}]({link})")
+        let platform = self.form.platform;
+        // A PNG has two pixels for each of the picture's, and only HTML can give its width.
+        let picture = match platform {
+            Platform::Zhihu => format!("![{alt}]({source})"),
+            _ => format!(
+                r#"<img src="{}" alt="{}" width="{}">"#,
+                platform.escape_attribute(&source),
+                platform.escape_attribute(&self.alt),
+                self.picture_width(),
+            ),
+        };
+        format!("[{picture}]({link})\n\n[{invitation}]({link})")
     }
 }

@@ -48,7 +48,7 @@ pub struct EmbedForm {
     pub narrow: bool,
     /// Whether the picture is an SVG file, where the platform accepts one.
     pub svg: bool,
-    /// Whether the widget's placeholder, shown until it loads, is a picture instead of a text link.
+    /// Whether the widget's placeholder, shown until it loads, is a picture instead of text.
     pub picture: bool,
     /// Whether the widget loads only after the reader interacts with its placeholder picture.
     pub load_on_touch: bool,
@@ -156,9 +156,11 @@ impl EmbedForm {
             .collect()
     }
 
-    /// Changes the platform. Where posts show only a picture, it starts at the width that phones can read.
+    /// Changes the platform. The width starts as a phone's where posts show only a picture, else as a blog column's.
     pub fn set_platform(&mut self, platform: Platform) {
-        self.narrow |= platform.needs_picture() && !self.platform.needs_picture();
+        if platform.needs_picture() != self.platform.needs_picture() {
+            self.narrow = platform.needs_picture();
+        }
         self.platform = platform;
     }
 

@@ -70,7 +70,7 @@ impl Kind {
             Kind::Story => say!(text, StoryName),
             Kind::Cluster => say!(text, KindCluster),
             Kind::Charts => say!(text, TimelineCharts),
-            Kind::Requests => say!(text, KindRequests),
+            Kind::Requests => say!(text, TabMessages),
             Kind::Table => say!(text, KindTable),
         }
     }

@@ -26,13 +26,15 @@ pub enum Platform {
     Medium,
     /// Any site that takes Markdown but no scripts or frames. Posts show a picture that links to the lab.
     Markdown,
+    /// Zhihu, a Chinese platform. It gets plain Markdown and a PNG.
+    Zhihu,
     /// dev.to. Posts show a picture that links to the lab, or an iframe if Highwater is hosted on netlify.app.
     DevTo,
 }
 
 impl Platform {
     /// All platforms, in menu order.
-    pub const ALL: [Platform; 11] = [
+    pub const ALL: [Platform; 12] = [
         Self::Html,
         Self::Markdown,
         Self::Frame,
@@ -40,6 +42,7 @@ impl Platform {
         Self::Jekyll,
         Self::Mdx,
         Self::Tistory,
+        Self::Zhihu,
         Self::WordPress,
         Self::Notion,
         Self::Medium,
@@ -58,12 +61,21 @@ impl Platform {
             Self::WordPress => "WordPress",
             Self::Notion => "Notion",
             Self::Medium => "Medium",
-            Self::Markdown => "Markdown (GitHub, velog, CSDN, Zhihu)",
+            Self::Markdown => "Markdown (GitHub, velog, CSDN)",
+            Self::Zhihu => "Zhihu",
             Self::DevTo => "dev.to",
         }
     }
 
-    pub(super) fn note(self) -> Key {
+    /// The platform with this [name](Platform::name).
+    pub fn from_name(name: &str) -> Option<Platform> {
+        Self::ALL
+            .into_iter()
+            .find(|platform| platform.name() == name)
+    }
+
+    /// The message that says where to paste a snippet.
+    pub fn note(self) -> Key {
         match self {
             Self::Html => Key::EmbedNoteHtml,
             Self::Frame => Key::EmbedNoteFrame,
@@ -74,7 +86,7 @@ impl Platform {
             Self::WordPress => Key::EmbedNoteWordPress,
             Self::Notion => Key::EmbedNoteNotion,
             Self::Medium => Key::EmbedNoteMedium,
-            Self::Markdown => Key::EmbedNoteMarkdown,
+            Self::Markdown | Self::Zhihu => Key::EmbedNoteMarkdown,
             Self::DevTo => Key::EmbedNoteDevTo,
         }
     }
@@ -91,7 +103,7 @@ impl Platform {
     pub fn needs_picture(self) -> bool {
         matches!(
             self,
-            Self::Notion | Self::Medium | Self::Markdown | Self::DevTo
+            Self::Notion | Self::Medium | Self::Markdown | Self::Zhihu | Self::DevTo
         )
     }
 
@@ -104,7 +116,7 @@ impl Platform {
     pub fn accepts_svg(self) -> bool {
         !matches!(
             self,
-            Self::WordPress | Self::Notion | Self::Medium | Self::DevTo
+            Self::WordPress | Self::Notion | Self::Medium | Self::Zhihu | Self::DevTo
         )
     }
 
@@ -132,17 +144,24 @@ impl Platform {
     pub(super) fn picture_source(self, file: &str) -> String {
         match self {
             Self::Hugo | Self::Mdx => format!("/highwater/{file}"),
-            Self::Jekyll => format!("{{{{ '/assets/highwater/{file}' | relative_url }}}}"),
+            Self::Jekyll => self.own_url(&format!("/assets/highwater/{file}")),
             _ => file.to_owned(),
+        }
+    }
+
+    /// The URL of a path on the author's site. Jekyll adds the site's base path, as Hugo's shortcode does.
+    pub(super) fn own_url(self, path: &str) -> String {
+        match self {
+            Self::Jekyll => format!("{{{{ '{path}' | relative_url }}}}"),
+            _ => path.to_owned(),
         }
     }
 
     /// Escapes HTML, and the characters that the platform would read as template or Markdown syntax.
     pub(super) fn escape_text(self, text: &str) -> String {
         let syntax = match self {
-            Self::Hugo => "`{}",
-            Self::Jekyll => "{}",
-            Self::Mdx => "`{}*_~\\[]",
+            Self::Hugo => "`",
+            Self::Mdx => "`*_~\\[]",
             Self::WordPress => "[]",
             _ => "",
         };
@@ -151,7 +170,8 @@ impl Platform {
             '"' => "&quot;".to_owned(),
             '<' => "&lt;".to_owned(),
             '>' => "&gt;".to_owned(),
-            _ if syntax.contains(c) => format!("&#{};", u32::from(c)),
+            // Most site generators run a post through a template engine that uses braces.
+            _ if "{}".contains(c) || syntax.contains(c) => format!("&#{};", u32::from(c)),
             _ => c.to_string(),
         };
         text.chars().map(escape).collect()

@@ -1,4 +1,5 @@
 mod figures;
+mod hosting;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_diagram::part::{FigurePart, PartView, Parts};
@@ -21,12 +22,13 @@ fn embed(platform: Platform, change: impl FnOnce(&mut EmbedForm)) -> Embed {
 
 #[test]
 fn defaults_are_left_out() {
-    let code = embed(Platform::Html, |_| {}).code("");
+    let code = embed(Platform::Html, |_| {}).code();
     let link = LAB.replace('&', "&amp;");
     let start = format!(
-        "<script async src=\"{SITE}embed.js\"></script>\n<highwater-lab lang=\"en\" style=\"display:block;container-type:inline-size\">\n  <a href=\"{link}\" style=\"display:block;min-height:640px\">"
+        "<script async src=\"{SITE}embed.js\"></script>\n<highwater-lab lang=\"en\" style=\"display:block;container-type:inline-size\">\n  <span style=\"display:block;min-height:640px;"
     );
     assert!(code.starts_with(&start), "{code}");
+    assert!(code.contains(&format!("<a href=\"{link}\">")), "{code}");
 }
 
 #[test]
@@ -51,14 +53,14 @@ fn the_widget_reads_back_every_choice() {
     );
     assert_eq!(options.height, widget::Height::Content);
     assert_eq!(link::read(&options.link).view, link::read(LAB).view);
-    assert!(embed.code("").contains("height:1100px"));
+    assert!(embed.code().contains("height:1100px"));
 }
 
 #[test]
 fn the_snippet_reserves_the_measured_heights() {
     let code = |platform, typed: &str| {
         let embed = embed(platform, |form| form.height = typed.into());
-        embed.fitted(Some([403, 577])).code("")
+        embed.fitted(Some([403, 577])).code()
     };
     let length = "clamp(420px,(660px - 100cqw)*9999,590px)";
     let html = code(Platform::Html, "");
@@ -93,7 +95,7 @@ fn a_lesson_is_embedded_by_its_step_its_question_or_whole() {
             form.choose(kind, &Session::default());
         });
         assert_eq!(embed.frame_url(), format!("{page}?embed{only}&theme=auto"));
-        let code = embed.fitted(Some([688, 888])).code("");
+        let code = embed.fitted(Some([688, 888])).code();
         let start = format!(r#"<highwater-lab lesson="five-states"{attribute} height="700,900""#);
         assert!(code.contains(&start), "{code}");
         assert!(code.contains(&format!(r#"href="{page}{step}""#)), "{code}");
@@ -121,7 +123,12 @@ fn pictures_go_where_the_platform_publishes_them() {
         let (name, _) = file.split_once('.').expect("an extension");
         assert!(name.starts_with("highwater-state-e-"), "{name}");
         let (source, place) = (source.replace("NAME", name), place.replace("NAME", name));
-        let code = embed.code("A loss");
+        let alt = "A loss".to_owned();
+        let code = Embed {
+            alt,
+            ..embed.clone()
+        }
+        .code();
         assert!(
             code.contains(&format!(r#"title="{}""#, embed.title)) && code.contains("overflow"),
             "{code}"
@@ -166,13 +173,23 @@ fn an_uploaded_picture_is_used_by_its_url() {
     let upload = |form: &mut EmbedForm| {
         (form.load_on_touch, form.picture_url) = (true, "/up/a (1).png?w=1&h=2".into())
     };
-    let code = embed(Platform::WordPress, upload).code("");
+    let code = embed(Platform::WordPress, upload).code();
     assert!(
         code.contains(r#"load="touch""#) && code.contains("/up/a (1).png?w=1&amp;h=2"),
         "{code}"
     );
+    let markdown = |platform| {
+        let alt = "[a]".to_owned();
+        Embed {
+            alt,
+            ..embed(platform, upload)
+        }
+        .code()
+    };
+    let html = r#"[<img src="/up/a%20%281%29.png?w=1&amp;h=2" alt="[a]" width="700">]("#;
+    assert!(markdown(Platform::Markdown).starts_with(html));
     assert_eq!(
-        embed(Platform::Markdown, upload).code("[a]"),
+        markdown(Platform::Zhihu),
         format!(
             "[![\\[a\\]](/up/a%20%281%29.png?w=1&h=2)]({LAB})\n\n[Try it live in Highwater]({LAB})"
         )
@@ -192,10 +209,10 @@ fn titles_are_not_read_as_template_syntax() {
             title: syntax.into(),
             ..embed(platform, |_| {})
         }
-        .code("");
+        .code();
         assert!(!code.contains(syntax), "{code}");
     }
-    let code = embed(Platform::Hugo, |form| form.figure.caption = "`{a}`".into()).code("");
+    let code = embed(Platform::Hugo, |form| form.figure.caption = "`{a}`".into()).code();
     assert!(
         code.contains(r#"caption="&#96;&#123;a&#125;&#96;""#),
         "{code}"
@@ -206,10 +223,10 @@ fn titles_are_not_read_as_template_syntax() {
 fn dev_to_gets_a_frame_only_from_netlify() {
     let code = |site: &str| {
         Embed {
-            site: site.into(),
+            addresses: Hosting::default().addresses(site),
             ..embed(Platform::DevTo, |_| {})
         }
-        .code("")
+        .code()
     };
     assert!(
         code("https://a.netlify.app/").starts_with("{% embed https://a.netlify.app/embed.html?")

@@ -137,19 +137,19 @@ impl Figure {
 
     /// The snippet for a page from which the site root is `root`.
     pub fn code(&self, text: &Text, root: &str) -> String {
-        Embed::new(&self.session, text, root, self.form.clone()).code("")
+        let embed = Embed::new(&self.session, text, root, self.form.clone());
+        let embed = embed.with_gallery_picture(&self.id);
+        embed.described(&self.session, text).code()
     }
 
-    /// Like [`Figure::code`], with a fallback picture at the URL `file`. Also returns that picture.
-    pub fn with_picture(&self, text: &Text, root: &str, file: &str) -> (String, String) {
+    /// Draws the snippet's fallback as SVG, for a phone or for a blog column.
+    pub fn picture(&self, text: &Text, root: &str, narrow: bool) -> String {
         let form = EmbedForm {
-            picture: true,
             svg: true,
-            picture_url: file.to_owned(),
+            narrow,
             ..self.form.clone()
         };
         let embed = Embed::new(&self.session, text, root, form);
-        let picture = embed.picture(&self.session, text);
-        (embed.code(&picture.alt), picture.svg)
+        embed.picture(&self.session, text).svg
     }
 }

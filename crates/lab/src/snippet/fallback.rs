@@ -1,0 +1,188 @@
+//! The content that readers see until the widget has loaded, in print and without scripts.
+
+use highwater_diagram::outcomes::{Cell, Heading, Table};
+use highwater_i18n::{Locale, Text, answer, say};
+
+use super::hosting::is_loopback;
+use super::{Embed, Platform};
+use crate::link::query;
+use crate::link::widget::{NARROW_BELOW, caption_lines};
+use crate::session::Session;
+
+/// The path from the site root of a gallery figure's picture, for a phone or for a blog column.
+pub fn gallery_picture(id: &str, locale: Locale, narrow: bool) -> String {
+    let suffix = if narrow { "-narrow" } else { "" };
+    format!("gallery/{}/{id}{suffix}.svg", locale.folder())
+}
+
+impl Embed {
+    /// Uses the hosted pictures of the gallery's figure `id` as the fallback.
+    pub fn with_gallery_picture(self, id: &str) -> Embed {
+        let gallery_id = Some(id.to_owned());
+        Embed { gallery_id, ..self }
+    }
+
+    /// Adds the words that the snippet needs: the alt text of its picture, or else the figure's content as text.
+    pub fn described(mut self, session: &Session, text: &Text) -> Embed {
+        if self.has_picture() || (self.gallery_id.is_some() && self.form.platform.runs_scripts()) {
+            self.alt = self.picture(session, text).alt;
+        } else if !self.form.kind.is_lesson() {
+            self.summary = self.summarize(session, text);
+        }
+        self
+    }
+
+    /// The open question, the table or the answer. A figure with none of them has a description of its diagram.
+    fn summarize(&self, session: &Session, text: &Text) -> Vec<String> {
+        let (run, options, outcomes) = self.run(session);
+        if let Some(outcomes) = outcomes {
+            return table_lines(text, outcomes.table(text, options.figure.parts));
+        }
+        if let Some(question) = run.question() {
+            return vec![question.wording(text)];
+        }
+        if !options.figure.answer {
+            // The caption has its own line, and could take the description's place in the alt text.
+            let mut bare = self.clone();
+            bare.form.figure.caption.clear();
+            let alt = bare.picture(session, text).alt;
+            let description = alt.strip_prefix(&self.title).unwrap_or(&alt);
+            return vec![description.trim_start_matches([':', '：', ' ']).to_owned()];
+        }
+        let lines = answer::lines(text, run.result().answer());
+        let Some(compared) = run.compared() else {
+            return lines;
+        };
+        let runs = [
+            ("A", lines),
+            ("B", answer::lines(text, compared.result.answer())),
+        ];
+        Vec::from(runs.map(|(run, lines)| say!(text, InRun, run, text = lines.join(" · "))))
+    }
+
+    /// The content of `<highwater-lab>`. Its link names the run, and its style reserves the widget's height until
+    /// `embed.js` has loaded.
+    pub(super) fn fallback(&self) -> String {
+        let (platform, height, link) = (self.form.platform, self.css_height(), self.run_link());
+        // Taller content scrolls, or else the element would shrink when the widget replaces it.
+        let reserve = [
+            ("display", "block"),
+            ("min-height", height.as_str()),
+            ("contain", "size"),
+            ("overflow", "auto"),
+        ];
+        let reserve = platform.style(&reserve);
+        match self.fallback_picture(&height) {
+            Some(picture) => format!(r#"<a href="{link}" {reserve}>{picture}</a>"#),
+            None => {
+                let title = format!(
+                    r#"<a href="{link}">{}</a>"#,
+                    platform.escape_text(&self.title)
+                );
+                format!("<span {reserve}>{}</span>", self.card(&title))
+            }
+        }
+    }
+
+    fn fallback_picture(&self, height: &str) -> Option<String> {
+        let platform = self.form.platform;
+        let alt = platform.escape_attribute(&self.alt);
+        if self.has_picture() {
+            let source = match self.form.picture_url.trim() {
+                "" => platform.picture_source(&self.picture_file()),
+                url => platform.escape_attribute(url),
+            };
+            let (width, style) = (
+                self.picture_width(),
+                platform.style(&[("max-width", "100%")]),
+            );
+            return Some(format!(
+                r#"<img src="{source}" alt="{alt}" width="{width}" {style} />"#
+            ));
+        }
+        let id = self.gallery_id.as_deref()?;
+        let [wide, narrow] = [false, true].map(|narrow| {
+            let path = gallery_picture(id, self.form.locale, narrow);
+            self.addresses.file_url(platform, &path)
+        });
+        let srcset = if platform == Platform::Mdx {
+            "srcSet"
+        } else {
+            "srcset"
+        };
+        let source =
+            format!(r#"<source media="(max-width:{NARROW_BELOW}px)" {srcset}="{narrow}" />"#);
+        // These pictures are about as tall as their widgets, so they shrink a little instead of scrolling.
+        let style = platform.style(&[
+            ("display", "block"),
+            ("margin", "auto"),
+            ("max-width", "100%"),
+            ("max-height", height),
+        ]);
+        Some(format!(
+            r#"<picture>{source}<img src="{wide}" alt="{alt}" {style} /></picture>"#
+        ))
+    }
+
+    /// The escaped URL of the run. If readers have no lab, it opens the run in the author's own widget files.
+    fn run_link(&self) -> String {
+        let (platform, addresses) = (self.form.platform, &self.addresses);
+        if addresses.folder.is_some() && is_loopback(&addresses.site) {
+            addresses.file_url(platform, "embed.html") + &platform.escape_attribute(&self.query)
+        } else {
+            platform.escape_attribute(&self.page_url())
+        }
+    }
+
+    /// The summary and the caption in a frame, below `title`, which is HTML. Only inline elements are used, because a
+    /// blog may wrap the snippet in a paragraph.
+    pub(super) fn card(&self, title: &str) -> String {
+        let platform = self.form.platform;
+        let paragraphs = [
+            &self.summary,
+            &caption_lines(self.form.figure.caption.trim()),
+        ]
+        .map(|lines| {
+            Vec::from_iter(lines.iter().map(|line| platform.escape_text(line))).join("<br />")
+        });
+        let paragraphs = paragraphs.iter().filter(|paragraph| !paragraph.is_empty());
+        let body: String = paragraphs
+            .flat_map(|paragraph| ["<br /><br />", paragraph.as_str()])
+            .collect();
+        let style = platform.style(&[
+            ("display", "block"),
+            ("box-sizing", "border-box"),
+            ("min-height", "inherit"),
+            ("padding", "12px"),
+            ("border", "1px solid #8886"),
+            ("font-size", "14px"),
+            ("line-height", "1.5"),
+        ]);
+        format!("<span {style}><b>{title}</b>{body}</span>")
+    }
+
+    /// The URL fragment from which a plain frame shows the title and the summary while it loads.
+    pub(super) fn frame_fragment(&self) -> String {
+        let mut fragment = "#heading=".to_owned();
+        query::encode(&mut fragment, &self.title);
+        for line in &self.summary {
+            fragment.push_str("&text=");
+            query::encode(&mut fragment, line);
+        }
+        fragment
+    }
+}
+
+/// A line for each row of a table, and one for the results that all rows share.
+fn table_lines(text: &Text, table: Table) -> Vec<String> {
+    let row = |(heading, cells): &(Heading, Vec<Cell>)| {
+        let cell = |((column, _), cell): (&(Heading, u32), &Cell)| {
+            say!(text, AnswerLine, name = column.label, value = cell.value)
+        };
+        let cells = Vec::from_iter(table.columns.iter().zip(cells).map(cell));
+        format!("{} → {}", heading.label, cells.join(" · "))
+    };
+    let mut lines = Vec::from_iter(table.rows.iter().map(row));
+    lines.extend(Some(table.common).filter(|common| !common.is_empty()));
+    lines
+}

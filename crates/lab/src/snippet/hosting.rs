@@ -1,0 +1,246 @@
+//! The addresses from which a post's readers load a figure.
+
+use highwater_i18n::{Text, say};
+
+/// The zip of the widget files, in the site root.
+pub const ARCHIVE: &str = "highwater-widget.zip";
+/// The folder in that zip.
+pub const FOLDER: &str = "highwater";
+/// The URL of that folder in the root of a blog.
+pub const FOLDER_URL: &str = "/highwater/";
+/// The public address that hints and errors give as an example.
+pub const EXAMPLE_ADDRESS: &str = "https://lab.example/";
+
+/// The author's choices, as typed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Hosting {
+    /// The URL of a public copy of Highwater. It applies only while this copy is on loopback.
+    pub address: String,
+    /// Whether the author's own site serves the widget files.
+    pub own_files: bool,
+    /// The URL of those files. If empty, [`FOLDER_URL`].
+    pub folder: String,
+}
+
+/// The URLs that a snippet uses, each with a trailing slash.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Addresses {
+    /// The copy of Highwater that has the lab. It is on loopback only if no public one is known.
+    pub(super) site: String,
+    /// The author's own widget files.
+    pub(super) folder: Option<String>,
+}
+
+impl Addresses {
+    /// The folder of `embed.js` and `embed.html`.
+    pub(super) fn files(&self) -> &str {
+        self.folder.as_ref().unwrap_or(&self.site)
+    }
+}
+
+/// An address that readers could not open.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum AddressError {
+    /// The text is no URL of the expected kind, for which there is an example.
+    Malformed(String, &'static str),
+    /// The URL is on loopback.
+    Loopback(String),
+}
+
+impl AddressError {
+    /// The error in the user's language.
+    pub fn message(&self, text: &Text) -> String {
+        match self {
+            Self::Malformed(found, example) => {
+                say!(text, EmbedBadAddress, found, example = *example)
+            }
+            Self::Loopback(found) => say!(text, EmbedLocalAddress, found),
+        }
+    }
+}
+
+impl Hosting {
+    /// Applies the valid choices to `site`, the URL of this copy.
+    pub fn addresses(&self, site: &str) -> Addresses {
+        let public = self.public_site(site).unwrap_or_default();
+        Addresses {
+            site: public.unwrap_or_else(|| site.to_owned()),
+            folder: self.own_folder().unwrap_or_default(),
+        }
+    }
+
+    /// The URL at which readers can open the lab, if there is one. `site` is the URL of this copy.
+    pub fn public_site(&self, site: &str) -> Result<Option<String>, AddressError> {
+        match self.address.trim() {
+            _ if !is_loopback(site) => Ok(Some(site.to_owned())),
+            "" => Ok(None),
+            typed => folder_url(typed, false).map(Some),
+        }
+    }
+
+    /// The URL of the author's own widget files, if they have any.
+    pub fn own_folder(&self) -> Result<Option<String>, AddressError> {
+        match self.folder.trim() {
+            _ if !self.own_files => Ok(None),
+            "" => Ok(Some(FOLDER_URL.to_owned())),
+            typed => folder_url(typed, true).map(Some),
+        }
+    }
+}
+
+/// Whether only the computer that serves `url` can open it.
+pub fn is_loopback(url: &str) -> bool {
+    let host = host(url).unwrap_or_default().to_ascii_lowercase();
+    let host = host.trim_end_matches('.');
+    let is_numeric = host.chars().all(|c| c.is_ascii_digit() || c == '.');
+    ["localhost", "0.0.0.0", "[::1]", "[::]"].contains(&host)
+        || host.ends_with(".localhost")
+        || (is_numeric && host.starts_with("127."))
+}
+
+/// The host of an HTTP or HTTPS URL. `None` if the host or the port is invalid.
+pub(super) fn host(url: &str) -> Option<&str> {
+    let (scheme, rest) = url.split_once("://")?;
+    let is_http = ["http", "https"].contains(&scheme.to_ascii_lowercase().as_str());
+    let authority = rest.split(['/', '?', '#']).next()?;
+    let host = match authority.rsplit_once(':') {
+        Some((host, port)) if !authority.ends_with(']') => {
+            port.parse::<u16>().ok().and(Some(host))?
+        }
+        _ => authority,
+    };
+    let is_valid = match host.strip_prefix('[').and_then(|ip| ip.strip_suffix(']')) {
+        Some(ip) => ip.contains(':') && ip.chars().all(|c| c.is_ascii_hexdigit() || c == ':'),
+        None => host.trim_end_matches('.').split('.').all(|label| {
+            !label.is_empty()
+                && label
+                    .chars()
+                    .all(|c| c.is_alphanumeric() || "-_".contains(c))
+        }),
+    };
+    (is_http && is_valid).then_some(host)
+}
+
+/// Reads a folder's URL and gives it a trailing slash. A pasted link to a page or script in the folder is accepted too.
+fn folder_url(typed: &str, may_be_path: bool) -> Result<String, AddressError> {
+    let url = typed.split(['?', '#']).next().unwrap_or_default();
+    let files = ["/index.html", "/embed.html", "/embed.js"];
+    let url = (files.iter().find_map(|file| url.strip_suffix(file))).unwrap_or(url);
+    let is_path = ["/", "./", "../"]
+        .iter()
+        .any(|start| typed.starts_with(start));
+    let is_located = host(url).is_some() || (may_be_path && is_path && !typed.starts_with("//"));
+    let is_unescaped = |c: char| c.is_whitespace() || c.is_control() || "\"<>\\`{}|^".contains(c);
+    if !is_located || url.contains(is_unescaped) {
+        let example = if may_be_path {
+            FOLDER_URL
+        } else {
+            EXAMPLE_ADDRESS
+        };
+        return Err(AddressError::Malformed(typed.to_owned(), example));
+    }
+    if is_loopback(url) {
+        return Err(AddressError::Loopback(typed.to_owned()));
+    }
+    Ok(format!("{}/", url.trim_end_matches('/')))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const LOCAL: &str = "http://127.0.0.1:8080/";
+
+    fn typed(text: &str) -> Hosting {
+        Hosting {
+            address: text.to_owned(),
+            own_files: true,
+            folder: text.to_owned(),
+        }
+    }
+
+    #[test]
+    fn only_a_copy_on_loopback_takes_the_typed_address() {
+        let hosting = typed(EXAMPLE_ADDRESS);
+        for local in [
+            "127.0.0.1:80",
+            "127.8.0.2",
+            "LocalHost",
+            "a.localhost:1",
+            "[::1]:8",
+            "[::1]",
+            "0.0.0.0",
+        ] {
+            let site = format!("http://{local}/lab/");
+            assert_eq!(hosting.public_site(&site), Ok(Some(EXAMPLE_ADDRESS.into())));
+            assert_eq!(Hosting::default().public_site(&site), Ok(None));
+            assert_eq!(
+                typed(&site).public_site(LOCAL),
+                Err(AddressError::Loopback(site))
+            );
+        }
+        for public in [
+            "127.example",
+            "localhost.example",
+            "a.example/localhost",
+            "[2001:db8::1]",
+        ] {
+            let site = format!("https://{public}/");
+            assert_eq!(hosting.public_site(&site), Ok(Some(site)));
+        }
+    }
+
+    #[test]
+    fn an_address_is_reduced_to_its_folder() {
+        for end in [
+            "",
+            "/",
+            "//",
+            "/index.html",
+            "/embed.js",
+            "/?acks=1&v=1",
+            "#top",
+            " ",
+        ] {
+            let hosting = typed(&format!("https://a.example:8443/카프카{end}"));
+            let expected = Ok(Some("https://a.example:8443/카프카/".to_owned()));
+            assert_eq!(hosting.public_site(LOCAL), expected);
+            assert_eq!(hosting.own_folder(), expected);
+        }
+        for (folder, url) in [
+            ("", FOLDER_URL),
+            ("/blog/hw", "/blog/hw/"),
+            ("../hw/", "../hw/"),
+            ("/embed.js", "/"),
+        ] {
+            assert_eq!(typed(folder).own_folder(), Ok(Some(url.to_owned())));
+        }
+    }
+
+    #[test]
+    fn a_malformed_address_is_quoted_with_an_example() {
+        for address in [
+            "a.example",
+            "//a.example",
+            "https://",
+            "https:///lab",
+            "https://a..example",
+            "https://a.example:http",
+            "https://me@a.example",
+            "https://a.example/a b",
+            "https://a.example/\"",
+            "ftp://a.example",
+            "C:\\blog",
+        ] {
+            let error = |example| Err(AddressError::Malformed(address.to_owned(), example));
+            assert_eq!(typed(address).public_site(LOCAL), error(EXAMPLE_ADDRESS));
+            assert_eq!(typed(address).own_folder(), error(FOLDER_URL));
+        }
+        let error = typed("/lab/").public_site(LOCAL).expect_err("a path");
+        let message = error.message(&Text::english());
+        assert!(
+            message.contains("/lab/") && message.contains(EXAMPLE_ADDRESS),
+            "{message}"
+        );
+    }
+}

@@ -1,0 +1,146 @@
+//! The addresses in a snippet, and its content before the widget loads.
+
+use super::*;
+use crate::snippet::hosting::{EXAMPLE_ADDRESS, Hosting};
+
+const LOCAL: &str = "http://127.0.0.1:8080/";
+
+fn local(platform: Platform, hosting: &Hosting) -> Embed {
+    let form = EmbedForm {
+        platform,
+        ..EmbedForm::new(Locale::En)
+    };
+    Embed::new(&Session::from_link(LAB), &Text::english(), LOCAL, form).hosted(hosting)
+}
+
+fn own_files(folder: &str) -> Hosting {
+    Hosting {
+        own_files: true,
+        folder: folder.to_owned(),
+        ..Hosting::default()
+    }
+}
+
+/// The snippet and the file that goes with it.
+fn pasted(embed: Embed) -> String {
+    let setup = embed.setup().unwrap_or_default().1;
+    setup + &embed.with_gallery_picture("id").code()
+}
+
+#[test]
+fn the_public_address_replaces_loopback_everywhere_but_in_the_preview() {
+    let hosting = Hosting {
+        address: EXAMPLE_ADDRESS.to_owned(),
+        ..Hosting::default()
+    };
+    for platform in Platform::ALL {
+        let embed = local(platform, &hosting);
+        assert!(embed.preview_url(None).starts_with(LOCAL));
+        let code = pasted(embed);
+        assert!(
+            code.contains(EXAMPLE_ADDRESS) && !code.contains(LOCAL),
+            "{code}"
+        );
+    }
+    let svg = |hosting| {
+        let embed = local(Platform::Html, hosting);
+        embed
+            .picture(&Session::from_link(LAB), &Text::english())
+            .svg
+    };
+    assert!(svg(&hosting).contains("lab.example"));
+    assert!(!svg(&Hosting::default()).contains("127.0.0.1"));
+}
+
+#[test]
+fn a_snippet_for_the_widget_files_needs_no_other_host() {
+    for platform in Platform::ALL {
+        let code = pasted(local(platform, &own_files("/blog/hw")));
+        let expected = !platform.needs_picture();
+        assert_eq!(code.contains("\"/blog/hw/embed.html?"), expected, "{code}");
+        assert_eq!(!code.contains(LOCAL), expected, "{code}");
+    }
+    for (platform, script) in [
+        (Platform::Html, "/highwater/embed.js"),
+        (Platform::Hugo, "{{ relURL `highwater/embed.js` }}"),
+        (
+            Platform::Jekyll,
+            "{{ '/highwater/embed.js' | relative_url }}",
+        ),
+    ] {
+        let code = pasted(local(platform, &own_files("")));
+        assert!(code.contains(&format!("src=\"{script}\"")), "{code}");
+        assert!(
+            code.contains("/highwater/gallery/en/id-narrow.svg"),
+            "{code}"
+        );
+    }
+    let public = pasted(embed(Platform::Html, |_| {}).hosted(&own_files("")));
+    assert!(public.contains(&format!("href=\"{SITE}?")), "{public}");
+}
+
+#[test]
+fn a_lesson_does_not_use_the_widget_files() {
+    let lesson = embed(Platform::Html, |form| form.kind = Kind::Lesson);
+    let code = lesson.hosted(&own_files("")).code();
+    assert!(code.contains(&format!("{SITE}embed.js")), "{code}");
+}
+
+fn described(platform: Platform, query: &str) -> String {
+    let (session, mut form) = EmbedForm::of_widget(query, Locale::En);
+    let text = Text::english();
+    form.platform = platform;
+    let embed = Embed::new(&session, &text, SITE, form);
+    embed.described(&session, &text).code()
+}
+
+#[test]
+fn the_fallback_has_the_title_the_answer_and_the_caption() {
+    let lost = "lost after its ack";
+    for platform in Platform::ALL.into_iter().filter(|one| !one.needs_picture()) {
+        for (options, expected) in [
+            ("acks=1", lost),
+            ("acks=all&b.acks=1", "B: Data"),
+            ("rows=Fast:%20acks=1|acks=all", "Fast → "),
+            ("show=cluster&answer=off", "Broker 1"),
+        ] {
+            let query =
+                format!("?scenario=acknowledged-by-one&heading=Head&caption=Foot&{options}");
+            let code = described(platform, &query);
+            let (_, card) = code.split_once("<b>").expect("a title");
+            let (_, rest) = card.split_once("Head<").expect("the heading");
+            assert!(
+                rest.contains(expected) && rest.contains("<br />Foot<"),
+                "{code}"
+            );
+        }
+        let code = described(
+            platform,
+            "?scenario=acknowledged-by-one&acks=1&question=lost:Which?",
+        );
+        assert!(
+            code.contains("<br />Which?<") && !code.contains(lost),
+            "{code}"
+        );
+    }
+}
+
+#[test]
+fn no_snippet_passes_on_the_authors_braces() {
+    for platform in Platform::ALL {
+        let code = described(platform, "?heading=%7B%25x%25%7D&caption=%7B%7Bx%7D%7D");
+        assert!(!code.contains("{%x") && !code.contains("{{x"), "{code}");
+    }
+}
+
+#[test]
+fn only_picture_platforms_start_at_a_phones_width() {
+    let mut form = EmbedForm::new(Locale::En);
+    for platform in Platform::ALL {
+        form.set_platform(platform);
+        assert_eq!(form.narrow, platform.needs_picture());
+        assert_eq!(Platform::from_name(platform.name()), Some(platform));
+    }
+    let zhihu = embed(Platform::Zhihu, |form| form.svg = true);
+    assert!(zhihu.picture_file().ends_with(".png"));
+}

@@ -1,0 +1,37 @@
+//! Writes the zip that lets a blog serve widgets from its own static folder.
+
+use std::fs::{self, File};
+use std::io::Write;
+
+use anyhow::{Context, Result};
+use highwater_lab::snippet::hosting::{ARCHIVE, FOLDER};
+use zip::ZipWriter;
+use zip::write::SimpleFileOptions;
+
+use crate::embed;
+use crate::site::Site;
+
+/// Packs the widget, the licences and `pictures`, which are paths from the site root.
+pub fn write(site: &Site, pictures: &[String]) -> Result<()> {
+    let mut shell = site.shell.clone();
+    shell.lab_url = Some(site.address.clone().unwrap_or_default());
+    shell.live_reload = None;
+    let archive = File::create(site.path(ARCHIVE));
+    let mut zip = ZipWriter::new(archive.with_context(|| format!("cannot write {ARCHIVE}"))?);
+    let mut add = |name: &str, content: std::io::Result<Vec<u8>>| -> Result<()> {
+        let content = content.with_context(|| format!("cannot read {name}"))?;
+        zip.start_file(format!("{FOLDER}/{name}"), SimpleFileOptions::default())?;
+        Ok(zip.write_all(&content)?)
+    };
+    add("embed.html", Ok(embed::html(site, &shell).into_bytes()))?;
+    let unhashed = ["embed.js", "boot.js", "favicon.svg"].into_iter();
+    let pictures = pictures.iter().map(String::as_str);
+    for name in unhashed.chain(shell.widget_files()).chain(pictures) {
+        add(name, fs::read(site.path(name)))?;
+    }
+    for licence in ["LICENSE-APACHE", "LICENSE-MIT"] {
+        add(licence, fs::read(licence))?;
+    }
+    zip.finish()?;
+    Ok(())
+}

@@ -1,0 +1,157 @@
+//! The author's platform and addresses, which Share and the gallery ask for and remember.
+
+use highwater_i18n::say;
+use highwater_lab::snippet::Platform;
+use highwater_lab::snippet::hosting::{
+    self, ARCHIVE, AddressError, EXAMPLE_ADDRESS, FOLDER_URL, Hosting,
+};
+use leptos::prelude::*;
+
+use super::fields::{Checkbox, Dropdown};
+use super::site_url;
+use crate::browser::storage;
+use crate::i18n::use_text;
+use crate::route::use_route;
+
+const PLATFORM: &str = "highwater.share.platform";
+const ADDRESS: &str = "highwater.share.address";
+const OWN_FILES: &str = "highwater.share.own-files";
+const FOLDER: &str = "highwater.share.folder";
+
+thread_local! {
+    /// Outlives every dialog, so the choices last for the page even where the browser blocks storage.
+    static CHOICES: (ArcRwSignal<Platform>, ArcRwSignal<Hosting>) = {
+        let platform = storage::read(PLATFORM).and_then(|name| Platform::from_name(&name));
+        let hosting = Hosting {
+            address: storage::read(ADDRESS).unwrap_or_default(),
+            own_files: storage::read(OWN_FILES).is_some(),
+            folder: storage::read(FOLDER).unwrap_or_default(),
+        };
+        (ArcRwSignal::new(platform.unwrap_or(Platform::Html)), ArcRwSignal::new(hosting))
+    };
+}
+
+/// The place where the author publishes figures.
+#[derive(Clone, Copy)]
+pub struct Destination {
+    /// The platform of the post.
+    pub platform: RwSignal<Platform>,
+    /// The addresses that its readers load.
+    pub hosting: RwSignal<Hosting>,
+}
+
+/// The page's one [`Destination`].
+pub fn use_destination() -> Destination {
+    CHOICES.with(|(platform, hosting)| Destination {
+        platform: platform.into(),
+        hosting: hosting.into(),
+    })
+}
+
+impl Destination {
+    fn edit(self, change: impl FnOnce(&mut Hosting)) {
+        self.hosting.update(change);
+        let hosting = self.hosting.read_untracked();
+        storage::write(ADDRESS, Some(&hosting.address));
+        storage::write(OWN_FILES, hosting.own_files.then_some("yes"));
+        storage::write(FOLDER, Some(&hosting.folder));
+    }
+
+    /// The URL at which readers can open the lab, if there is one.
+    pub fn public_site(self) -> Result<Option<String>, AddressError> {
+        self.hosting.read().public_site(&site_url())
+    }
+
+    /// Whether the public address is valid, and so is the folder if a snippet `can_use_files`.
+    pub fn is_valid(self, can_use_files: bool) -> bool {
+        self.public_site().is_ok() && (!can_use_files || self.hosting.read().own_folder().is_ok())
+    }
+}
+
+/// Chooses the platform.
+#[component]
+pub fn PlatformField() -> impl IntoView {
+    let platform = use_destination().platform;
+    let choose = move |index: usize| {
+        platform.set(Platform::ALL[index]);
+        storage::write(PLATFORM, Some(Platform::ALL[index].name()));
+    };
+    view! {
+        <Dropdown
+            label=say!(use_text(), EmbedPlatform)
+            options=Platform::ALL.map(|platform| platform.name().to_owned()).into()
+            selected=Signal::derive(move || Platform::ALL.iter().position(|one| *one == platform.get()))
+            on_change=choose
+        />
+    }
+}
+
+/// Asks for the public address, if this copy is on loopback.
+#[component]
+pub fn AddressField(
+    /// Whether links and snippets work for readers even without an address.
+    #[prop(optional, into)]
+    is_optional: Signal<bool>,
+) -> impl IntoView {
+    let (destination, text) = (use_destination(), use_text());
+    let error = Signal::derive(move || destination.public_site().err());
+    let is_needed = move || !is_optional.get() && destination.public_site() == Ok(None);
+    hosting::is_loopback(&site_url()).then(|| {
+        view! {
+            <div class="share-address">
+                <UrlField label=say!(text, EmbedAddress) field=|hosting| &mut hosting.address placeholder=EXAMPLE_ADDRESS error />
+                <p class="share-warning" role="note" hidden=move || !is_needed()>{say!(text, EmbedAddressNeeded)}</p>
+            </div>
+        }
+    })
+}
+
+/// Offers the widget files, and asks for their URL on the author's site.
+#[component]
+pub fn FilesField() -> impl IntoView {
+    let (destination, text) = (use_destination(), use_text());
+    let checked = Signal::derive(move || destination.hosting.read().own_files);
+    let choose = move |on| destination.edit(|hosting| hosting.own_files = on);
+    let error = Signal::derive(move || destination.hosting.read().own_folder().err());
+    let archive = format!("{}{ARCHIVE}", use_route().root());
+    view! {
+        <div class="share-files">
+            <Checkbox label=say!(text, EmbedOwnFiles) checked on_change=choose />
+            <a href=archive download=ARCHIVE on:click=move |_| choose(true)>{say!(text, EmbedDownload)}</a>
+            <div hidden=move || !checked.get()>
+                <p class="quiet">{say!(text, EmbedUnpack)}</p>
+                <UrlField label=say!(text, EmbedFolder) field=|hosting| &mut hosting.folder placeholder=FOLDER_URL error />
+            </div>
+        </div>
+    }
+}
+
+#[component]
+fn UrlField(
+    label: String,
+    field: fn(&mut Hosting) -> &mut String,
+    placeholder: &'static str,
+    error: Signal<Option<AddressError>>,
+) -> impl IntoView {
+    let (destination, text) = (use_destination(), use_text());
+    let value = move || field(&mut destination.hosting.get()).clone();
+    let input =
+        move |event| destination.edit(|hosting| *field(hosting) = event_target_value(&event));
+    let message = move |error: AddressError| view! { <p class="share-error" role="alert">{error.message(text)}</p> };
+    view! {
+        <label class="share-field">
+            {label}
+            <input
+                class="field"
+                inputmode="url"
+                autocomplete="off"
+                spellcheck="false"
+                placeholder=placeholder
+                aria-invalid=move || error.read().is_some().to_string()
+                prop:value=value
+                on:input=input
+            />
+        </label>
+        {move || error.get().map(message)}
+    }
+}

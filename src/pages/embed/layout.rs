@@ -1,0 +1,71 @@
+//! The classes that tell `widget.css` about a widget's content. `:has()` would triple the cost of styling a change.
+
+use highwater_diagram::part::{FigurePart, PartView};
+use highwater_diagram::view::Style;
+use highwater_i18n::answer::Part;
+use highwater_lab::link::widget::Height;
+use highwater_lab::session::{Session, query};
+use highwater_lab::toggle::Toggle;
+use leptos::prelude::*;
+
+use super::state::Widget;
+
+/// The `class` attribute of the widget's root.
+pub fn classes(widget: Widget) -> Memo<String> {
+    let (lab, options) = (widget.lab, widget.options.get_value());
+    let (parts, height) = (options.figure.parts, options.height);
+    let is_table = widget.outcomes.read_value().is_some();
+    let has_all_toggles = options.figure.controls.len() == Toggle::ALL.len();
+    let has_timelines = !is_table && parts.has_any(&[PartView::Timelines]);
+    let has_cluster = !is_table && parts.has(FigurePart::Cluster);
+    let has_two = has_cluster && options.figure.has_diagram();
+    let style = lab.select(move |session| has_timelines.then(|| query::style(session)));
+    let is_tree =
+        lab.select(move |session| has_cluster && query::cluster_parts(session, parts).tree);
+    let is_scene_open = lab.select(Session::shows_hops);
+    Memo::new(move |_| {
+        let (style, compared) = (style.get(), lab.run_b.get());
+        let (is_story, is_charts) = (style == Some(Style::Story), style == Some(Style::Charts));
+        let (is_collapsed, is_opened) = (
+            !widget.expanded.get() && !is_table,
+            is_story && is_scene_open.get(),
+        );
+        let has_question = widget.prompt.read().is_some();
+        let differs = compared.as_ref().is_some_and(|b| {
+            let a = lab.run.get();
+            (Part::ALL.into_iter()).any(|part| b.result.answer().differs(a.answer(), part))
+        });
+        let classes = [
+            ("widget", true),
+            ("widget-collapsed", is_collapsed),
+            ("widget-content", height == Height::Content),
+            (
+                "widget-standard",
+                matches!(height, Height::Auto | Height::Unspecified),
+            ),
+            ("widget-fixed", matches!(height, Height::Fixed(_))),
+            ("widget-all-toggles", has_all_toggles),
+            ("widget-question", has_question),
+            (
+                "widget-graded",
+                has_question && widget.response.read().is_some(),
+            ),
+            ("widget-story", is_story),
+            ("widget-opened", is_opened),
+            ("widget-charts", is_charts),
+            ("widget-tree", is_tree.get()),
+            ("widget-two-diagrams", has_two),
+            ("widget-pair", compared.is_some()),
+            ("widget-differs", differs),
+            // Charts and Story describe the playhead themselves.
+            (
+                "widget-uncaptioned",
+                (is_charts && is_collapsed) || (is_story && !is_opened && !has_cluster),
+            ),
+        ];
+        let set = classes
+            .into_iter()
+            .filter_map(|(class, is_set)| is_set.then_some(class));
+        Vec::from_iter(set).join(" ")
+    })
+}
