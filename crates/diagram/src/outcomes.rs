@@ -35,15 +35,6 @@ pub struct Cell {
     pub value: String,
     /// Further lines.
     pub notes: Vec<String>,
-    /// How to colour the cell.
-    pub tone: Tone,
-}
-
-/// The colour of a cell.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tone {
-    /// That of the answer's part.
-    Of(Severity),
-    /// That of a rejected send. It sets an error that the producer sees apart from a risk that it does not.
-    Rejected,
+    /// The severity that colours the cell.
+    pub severity: Severity,
 }

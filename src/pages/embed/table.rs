@@ -1,6 +1,6 @@
 //! A table of outcomes. Each run opens to its story.
 
-use highwater_diagram::outcomes::{Cell, Heading, Tone};
+use highwater_diagram::outcomes::{Cell, Heading};
 use highwater_i18n::{answer, arg, say};
 use highwater_lab::export::settings_line;
 use leptos::prelude::*;
@@ -60,12 +60,9 @@ fn Row(widget: Widget, heading: Heading, cells: Vec<Cell>, is_grid: bool) -> imp
                     run,
                     value,
                     notes,
-                    tone,
+                    severity,
                 }| {
-        let class = match tone {
-            Tone::Of(severity) => tone_class(severity),
-            Tone::Rejected => "rejected",
-        };
+        let class = tone_class(severity);
         let note = |note: String| view! { " "<small>{arg::breakable(&note)}</small> };
         view! {
             <div role="cell" class=class class:outcomes-open=move || is_grid && widget.open_run.get() == Some(run) on:click=move |_| widget.toggle_run(run)>

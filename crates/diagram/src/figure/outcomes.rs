@@ -1,11 +1,9 @@
 //! Draws a table of outcomes.
 
-use highwater_i18n::answer::Severity;
-
 use super::answer::classes;
 use super::flow::Flow;
 use super::{Figure, TextStyle};
-use crate::outcomes::{Cell, Heading, Table, Tone};
+use crate::outcomes::{Cell, Heading, Table};
 
 const GAP: u32 = 3;
 const PADDING: u32 = 5;
@@ -82,10 +80,7 @@ fn heading(style: TextStyle, heading: &Heading, width: u32) -> Figure {
 }
 
 fn cell((cell, width): (&Cell, u32)) -> (Option<&'static str>, Figure) {
-    let (ground, ink) = match cell.tone {
-        Tone::Of(severity) => classes(severity),
-        Tone::Rejected => classes(Severity::Warning),
-    };
+    let (ground, ink) = classes(cell.severity);
     let value = Figure::paragraph(TextStyle::new(ink, 12, true), &cell.value, width);
     let notes = (cell.notes.iter()).map(|note| Figure::paragraph(TextStyle::BODY, note, width));
     let lines = [value].into_iter().chain(notes);

@@ -1,8 +1,8 @@
 //! Puts the runs of a table into words. A part of the answer that is alike in all of them is stated once.
 
-use highwater_diagram::outcomes::{Cell, Heading, Table, Tone};
+use highwater_diagram::outcomes::{Cell, Heading, Table};
 use highwater_diagram::part::{FigurePart, Parts};
-use highwater_i18n::answer::{self, Answer, Part};
+use highwater_i18n::answer::{self, Answer, Part, Severity};
 use highwater_i18n::arg::isr_path;
 use highwater_i18n::{Text, say};
 
@@ -111,9 +111,10 @@ fn cell(text: &Text, run: usize, answer: &Answer, part: Part) -> Cell {
         run,
         value: words.value,
         notes: Vec::from_iter(Some(words.note).filter(|note| !note.is_empty())),
-        tone: match part == Part::Writes && answer.rejection.is_some() {
-            true => Tone::Rejected,
-            false => Tone::Of(words.severity),
+        // A rejected write is amber in every view, even if writes never resume.
+        severity: match part == Part::Writes && answer.rejection.is_some() {
+            true => Severity::Warning,
+            false => words.severity,
         },
     }
 }

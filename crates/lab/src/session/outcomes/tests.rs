@@ -1,4 +1,4 @@
-use highwater_diagram::outcomes::{Cell, Heading, Table, Tone};
+use highwater_diagram::outcomes::{Cell, Heading, Table};
 use highwater_diagram::part::Parts;
 use highwater_i18n::answer::Severity;
 
@@ -160,10 +160,10 @@ fn a_grid_tells_a_rejected_write_from_one_that_has_a_single_copy() {
         ]
     );
     let cells = table.rows.iter().flat_map(|(_, cells)| cells);
-    let [good, risky] = [Severity::Good, Severity::Warning].map(Tone::Of);
+    let [good, risky] = [Severity::Good, Severity::Warning];
     assert_eq!(
-        Vec::from_iter(cells.map(|cell| (cell.run, cell.tone))),
-        [(0, good), (1, Tone::Rejected), (2, good), (3, risky)]
+        Vec::from_iter(cells.map(|cell| (cell.run, cell.severity))),
+        [(0, good), (1, risky), (2, good), (3, risky)]
     );
 }
 
@@ -188,7 +188,7 @@ fn a_grid_names_an_isr_only_where_every_run_has_it() {
         "{cells:?}"
     );
     // A loss outweighs the stop of writes.
-    assert_eq!(cells[1].tone, Tone::Of(Severity::Loss));
+    assert_eq!(cells[1].severity, Severity::Loss);
     assert!(
         cells.iter().all(|cell| cell.value.starts_with("Data: ")),
         "{cells:?}"
