@@ -88,14 +88,14 @@ pub struct Story {
     /// The name of each broker's column. In a narrow layout, each cell repeats it.
     pub log_names: Vec<String>,
     /// The rows in order. In a comparison, a scene that differs has a row for A and then one for B.
-    pub rows: Vec<Arc<Row>>,
+    pub rows: Vec<Arc<StoryRow>>,
 }
 
 /// One scene of one run, or of both if it is the same in both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Row {
+pub struct StoryRow {
     /// The words that describe the scene.
-    pub heading: Heading,
+    pub heading: SceneHeading,
     /// The producer's acks.
     pub producer: ClientCell,
     /// Each broker's log at the end of the scene, in the order of [`Story::brokers`].
@@ -112,7 +112,7 @@ pub struct Row {
 
 /// The first cell of a row.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Heading {
+pub struct SceneHeading {
     /// The scene's number, from 1.
     pub number: usize,
     /// "A" or "B" if the row belongs to only one run of a comparison, and otherwise empty.
@@ -273,7 +273,7 @@ impl Story {
     }
 }
 
-impl Heading {
+impl SceneHeading {
     /// The heading as one line, such as "8. 10.1 s later: The controller declares broker 1 dead".
     pub fn describe(&self, text: &Text) -> String {
         let title = match self.pause.as_str() {
@@ -323,7 +323,7 @@ impl ReplicaCell {
     }
 }
 
-impl Row {
+impl StoryRow {
     /// The row as lines of plain text: its heading, then each cell that is not empty.
     pub fn describe(&self, text: &Text, brokers: &[BrokerId]) -> Vec<String> {
         let client = |name: String, cell: &ClientCell| {

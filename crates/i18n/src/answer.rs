@@ -17,7 +17,7 @@ pub struct PartText {
     pub name: String,
     /// The result, such as "stopped for 10.1 s".
     pub value: String,
-    /// A qualification, such as "1 send failed". May be empty.
+    /// A qualification, such as "1 send rejected". May be empty.
     pub note: String,
     /// The severity, which decides the result's colour.
     pub severity: Severity,
@@ -32,7 +32,7 @@ impl PartText {
         }
     }
 
-    /// The part on one line, such as "Writes: stopped for 10.1 s (1 send failed)".
+    /// The part on one line, such as "Writes: stopped for 10.1 s (1 send rejected)".
     pub fn line(&self, text: &Text) -> String {
         let value = self.full_value(text);
         say!(text, AnswerLine, name = self.name, value)

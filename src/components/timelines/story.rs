@@ -24,7 +24,7 @@ use row::SceneRow;
 
 /// The state that the rows share.
 #[derive(Clone, Copy)]
-struct Board {
+struct StoryState {
     lab: Lab,
     models: Models,
     options: Memo<Options>,
@@ -72,7 +72,7 @@ pub fn StoryView(
     });
     let opened = RwSignal::new(None);
     let logs = Memo::new(move |_| story.read().log_names.clone());
-    let board = Board {
+    let state = StoryState {
         lab,
         models,
         options,
@@ -93,9 +93,9 @@ pub fn StoryView(
             lab.dispatch(Command::ShowHops(false));
         }
     });
-    follow_playhead(board, scroller);
+    follow_playhead(state, scroller);
     let count = Memo::new(move |_| story.read().rows.len());
-    let shown = move |panel: Panel| board.panels.get().has(panel);
+    let shown = move |panel: Panel| state.panels.get().has(panel);
     let columns = move || {
         let count = if shown(Panel::Lag) {
             logs.read().len()
@@ -136,7 +136,7 @@ pub fn StoryView(
                     {client_heading(Panel::Visibility)}
                 </div>
                 // Rows are keyed by position, so a toggle updates their cells in place.
-                <For each=move || 0..count.get() key=|index| *index let:index><SceneRow board index /></For>
+                <For each=move || 0..count.get() key=|index| *index let:index><SceneRow state index /></For>
             </div>
         </div>
         <Legend entries=legend is_main=true />
@@ -144,14 +144,14 @@ pub fn StoryView(
 }
 
 /// Keeps the current scene in view, and the last one when playback ends.
-fn follow_playhead(board: Board, scroller: NodeRef<Div>) {
+fn follow_playhead(state: StoryState, scroller: NodeRef<Div>) {
     Effect::new(move |was_playing: Option<bool>| {
-        let playing = board.lab.playing.get();
-        let row = match board.current.get() {
+        let playing = state.lab.playing.get();
+        let row = match state.current.get() {
             Some(_) => Some(".st-row[aria-current]"),
             None => (was_playing == Some(true)).then_some(".st-row:last-of-type"),
         };
-        if let Some(row) = row.filter(|_| board.opened.get_untracked().is_none()) {
+        if let Some(row) = row.filter(|_| state.opened.get_untracked().is_none()) {
             scroll::reveal(scroller, row);
             // A page that has just loaded stays at its top.
             if playing || was_playing.is_some() {

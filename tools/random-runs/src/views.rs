@@ -16,7 +16,7 @@ use highwater_diagram::messages::idle::MessageIndex;
 use highwater_diagram::messages::{Diagram, Kind, Layout};
 use highwater_diagram::part::Parts;
 use highwater_diagram::steps::{Fill, Label, Line, Steps};
-use highwater_diagram::story::{Role, Row, Story, StoryFormat, StorySource};
+use highwater_diagram::story::{Role, Story, StoryFormat, StoryRow, StorySource};
 use highwater_diagram::timeline::{Lane, Timeline};
 use highwater_diagram::view::{Options, Source};
 use highwater_i18n::Text;
@@ -204,7 +204,7 @@ fn same_stops(story: &Story, name: &str, stops: &[ServiceStop]) -> Result<u64, S
 }
 
 /// The text in the producer's and the consumer's cells.
-fn labels(row: &Row) -> impl Iterator<Item = String> {
+fn labels(row: &StoryRow) -> impl Iterator<Item = String> {
     let both = row.producer.labels.iter().chain(&row.consumer.labels);
     both.map(Label::text)
 }

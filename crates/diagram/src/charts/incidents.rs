@@ -24,7 +24,7 @@ pub struct Incident {
 }
 
 /// All occurrences of one kind of incident.
-struct Group {
+struct IncidentGroup {
     broker: Option<BrokerId>,
     name: String,
     class: &'static str,
@@ -32,7 +32,7 @@ struct Group {
     occurrences: Vec<((Millis, Millis), Option<Millis>)>,
 }
 
-impl Group {
+impl IncidentGroup {
     fn incidents(&self, text: &Text) -> impl Iterator<Item = Incident> {
         let count = self.occurrences.len();
         let n = if count > MAX_SEPARATE { count } else { 1 };
@@ -59,13 +59,13 @@ impl Group {
 
 /// The incidents of a run within a time range.
 pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text) -> Vec<Incident> {
-    let mut groups: Vec<Group> = Vec::new();
+    let mut groups: Vec<IncidentGroup> = Vec::new();
     let mut add = |broker, name, class, occurrence| match groups
         .iter_mut()
         .find(|group| group.broker == broker && group.name == name)
     {
         Some(group) => group.occurrences.push(occurrence),
-        None => groups.push(Group {
+        None => groups.push(IncidentGroup {
             broker,
             name,
             class,

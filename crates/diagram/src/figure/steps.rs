@@ -58,7 +58,7 @@ pub fn steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) -> Fi
         let available = width - left;
         let side_by_side = available * BROKER_SHARE >= shares * COMFORTABLE_LANE;
         for sides in sides.chunks(if side_by_side { 2 } else { 1 }) {
-            tables.push(Table::new(section, sides, left, available, highlight).draw(text));
+            tables.push(TableLayout::new(section, sides, left, available, highlight).draw(text));
         }
     }
     tables.push(legend(&steps.legend(text), width));
@@ -126,14 +126,14 @@ impl Columns {
 }
 
 /// The table being drawn, with the rows of one run or of two runs side by side.
-struct Table<'a> {
+struct TableLayout<'a> {
     section: &'a Section,
     runs: Vec<Columns>,
     width: u32,
     highlight: Highlight,
 }
 
-impl<'a> Table<'a> {
+impl<'a> TableLayout<'a> {
     fn new(
         section: &'a Section,
         sides: &[usize],
@@ -152,7 +152,7 @@ impl<'a> Table<'a> {
             width = columns.right();
             runs.push(columns);
         }
-        Table {
+        TableLayout {
             section,
             runs,
             width,

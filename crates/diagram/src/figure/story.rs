@@ -10,7 +10,7 @@ use super::steps::{HATCH, background, style};
 use super::{Figure, TextStyle, legend};
 use crate::part::Parts;
 use crate::steps::{Label, Line, Tone};
-use crate::story::{ClientCell, Heading, ReplicaCell, Row, Story};
+use crate::story::{ClientCell, ReplicaCell, SceneHeading, Story, StoryRow};
 use crate::view::Panel;
 
 const PADDING: u32 = 4;
@@ -18,6 +18,7 @@ const PADDING: u32 = 4;
 const INSET: u32 = 10;
 /// The width that a broker's log needs.
 const MIN_LANE: u32 = 84;
+/// The relative width of a log's column.
 const LOG_SHARE: u32 = 4;
 /// The width that a title beside the lanes needs.
 const MIN_TITLE: u32 = 170;
@@ -184,7 +185,7 @@ pub fn story(text: &Text, story: &Story, panels: Parts, width: u32) -> Figure {
     figure
 }
 
-fn scene(text: &Text, grid: &Grid, row: &Row, log_names: &[String]) -> Figure {
+fn scene(text: &Text, grid: &Grid, row: &StoryRow, log_names: &[String]) -> Figure {
     let name = |key| match grid.names_cells {
         true => say!(text, AnswerLine, name = text.fill(key, &[]), value = ""),
         false => String::new(),
@@ -227,7 +228,7 @@ fn scene(text: &Text, grid: &Grid, row: &Row, log_names: &[String]) -> Figure {
     figure
 }
 
-fn number_style(heading: &Heading) -> TextStyle {
+fn number_style(heading: &SceneHeading) -> TextStyle {
     style(match heading.role {
         Role::Loss => Tone::Lost,
         _ if heading.is_cause => Tone::Leader,
@@ -235,7 +236,7 @@ fn number_style(heading: &Heading) -> TextStyle {
     })
 }
 
-fn title(row: &Row, width: u32) -> Figure {
+fn title(row: &StoryRow, width: u32) -> Figure {
     let heading = &row.heading;
     let effect = if heading.is_harmful {
         TextStyle::new("x-bad", 12, false)

@@ -45,20 +45,24 @@ pub fn cells(frame: &Frame<'_>, was_offline: bool) -> [ClientCell; 2] {
 
 /// The records that the producer considers written, and that are lost in a scene.
 pub fn lost(frame: &Frame<'_>) -> Vec<u64> {
-    Group::lost(frame).records
+    RecordGroup::lost(frame).records
 }
 
 /// The records that have one outcome in a scene, and the longest of their waits.
 #[derive(Default)]
-struct Group {
+struct RecordGroup {
     records: Vec<u64>,
     wait: Millis,
 }
 
-impl Group {
+impl RecordGroup {
     /// Collects the marks of a lane for which `wait_of` gives a wait.
-    fn of(frame: &Frame<'_>, lane: Lane, wait_of: &dyn Fn(&MarkKind) -> Option<Millis>) -> Group {
-        let mut group = Group::default();
+    fn of(
+        frame: &Frame<'_>,
+        lane: Lane,
+        wait_of: &dyn Fn(&MarkKind) -> Option<Millis>,
+    ) -> RecordGroup {
+        let mut group = RecordGroup::default();
         for mark in frame.marks(lane) {
             if let (Some(wait), Some(records)) = (wait_of(&mark.kind), mark.records) {
                 group
@@ -72,8 +76,8 @@ impl Group {
         group
     }
 
-    fn lost(frame: &Frame<'_>) -> Group {
-        Group::of(frame, Lane::Producer, &|kind| {
+    fn lost(frame: &Frame<'_>) -> RecordGroup {
+        RecordGroup::of(frame, Lane::Producer, &|kind| {
             (*kind == MarkKind::Lost).then_some(Millis(0))
         })
     }
@@ -91,8 +95,9 @@ impl Group {
 
 fn producer(frame: &Frame<'_>) -> Vec<Label> {
     let text = frame.text;
-    let group =
-        |wait_of: &dyn Fn(&MarkKind) -> Option<Millis>| Group::of(frame, Lane::Producer, wait_of);
+    let group = |wait_of: &dyn Fn(&MarkKind) -> Option<Millis>| {
+        RecordGroup::of(frame, Lane::Producer, wait_of)
+    };
     let without_ack = |why: Missing| {
         group(&|kind| match kind {
             MarkKind::NotAcked(outcome, (_, wait)) if Missing::of(*outcome) == why => Some(*wait),
@@ -105,7 +110,7 @@ fn producer(frame: &Frame<'_>) -> Vec<Label> {
     });
     let [rejected, unknown, unconfirmed] =
         [Missing::Rejected, Missing::Unknown, Missing::NotRequested].map(without_ack);
-    let after = |group: &Group| match group.wait {
+    let after = |group: &RecordGroup| match group.wait {
         wait if wait < NOTICEABLY_HIDDEN => String::new(),
         wait => say!(text, TimelineAfter, wait = duration(wait)),
     };
@@ -140,7 +145,7 @@ fn producer(frame: &Frame<'_>) -> Vec<Label> {
             Key::StoryRecords,
             say!(text, TimelineNoAck),
         ),
-        Group::lost(frame).label(
+        RecordGroup::lost(frame).label(
             frame,
             Tone::Lost,
             Key::TimelineLost,
@@ -154,12 +159,12 @@ fn producer(frame: &Frame<'_>) -> Vec<Label> {
 fn consumer(frame: &Frame<'_>) -> Vec<Label> {
     let text = frame.text;
     let group = |matches: fn(&MarkKind) -> bool| {
-        Group::of(frame, Lane::Consumer, &|kind| {
+        RecordGroup::of(frame, Lane::Consumer, &|kind| {
             matches(kind).then_some(Millis(0))
         })
     };
     let read = group(|kind| matches!(kind, MarkKind::Read(..)));
-    let readable = Group::of(frame, Lane::Consumer, &|kind| match kind {
+    let readable = RecordGroup::of(frame, Lane::Consumer, &|kind| match kind {
         MarkKind::Readable((_, wait)) => Some(*wait),
         _ => None,
     });

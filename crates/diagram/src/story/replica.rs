@@ -13,13 +13,13 @@ use crate::steps::{Fill, Line};
 use crate::timeline::{Lane, SpanKind};
 
 /// The words for each broker's role or fault, with which the next scene's are compared.
-pub type Roles = Option<Vec<String>>;
+pub type RoleWords = Option<Vec<String>>;
 
 pub fn cells(
     frame: &Frame<'_>,
     cluster: &Cluster,
     brokers: &[BrokerId],
-    previous: &mut Roles,
+    previous: &mut RoleWords,
 ) -> Vec<ReplicaCell> {
     let cell = |id: &BrokerId| {
         cluster

@@ -9,8 +9,8 @@ use highwater_summary::scenes::{LONG_PAUSE, Role, Scene};
 
 use super::frame::Frame;
 use super::{
-    Heading, ReplicaCell, Row, Story, StoryFormat, StorySource, causes, clients, consequences, log,
-    partition, replica, title,
+    ReplicaCell, SceneHeading, Story, StoryFormat, StoryRow, StorySource, causes, clients,
+    consequences, log, partition, replica, title,
 };
 use crate::cluster::history;
 use crate::steps::labels::duration;
@@ -108,7 +108,7 @@ fn rows(
     }: Extent<'_>,
     format: StoryFormat,
     text: &Text,
-) -> Vec<Row> {
+) -> Vec<StoryRow> {
     let (run, scenes, count) = (of.source.run, of.scenes.all(), numbers.len());
     let first = scenes[..count - 1].partition_point(|scene| scene.end.at < from);
     let has_loss = scenes.iter().any(|scene| scene.role == Role::Loss);
@@ -118,7 +118,7 @@ fn rows(
         false => Vec::new(),
     };
 
-    let mut rows: Vec<Row> = Vec::new();
+    let mut rows: Vec<StoryRow> = Vec::new();
     let (mut previous, mut expected) = (None, first);
     for index in shown(&scenes[..count], first) {
         let scene = &scenes[index];
@@ -167,7 +167,7 @@ fn rows(
             role == Role::Cause && has_loss && replicas.iter().any(ReplicaCell::drops_records);
         let is_cause =
             drops_before_loss || (!hides_future && causes::is_deciding_fault(run, scene));
-        let heading = Heading {
+        let heading = SceneHeading {
             number: numbers[index],
             run: "",
             pause: pause(text, scene, index),
@@ -179,7 +179,7 @@ fn rows(
             is_cause: format.causes && is_cause,
             is_harmful: role == Role::Loss || drops_before_loss,
         };
-        let row = Row {
+        let row = StoryRow {
             heading,
             producer,
             replicas,
@@ -220,10 +220,10 @@ fn pause(text: &Text, scene: &Scene, index: usize) -> String {
 }
 
 /// Merges the rows of A and B by their numbers. A scene that looks the same in both appears once.
-fn line_up(a: Vec<Row>, b: Vec<Row>) -> Vec<Row> {
+fn line_up(a: Vec<StoryRow>, b: Vec<StoryRow>) -> Vec<StoryRow> {
     let (mut a, mut b) = (a.into_iter().peekable(), b.into_iter().peekable());
     let mut rows = Vec::new();
-    let number = |row: &Row| row.heading.number;
+    let number = |row: &StoryRow| row.heading.number;
     while let Some(next) = [a.peek(), b.peek()].into_iter().flatten().map(number).min() {
         let [in_a, in_b] = [&mut a, &mut b].map(|rows| rows.next_if(|row| number(row) == next));
         match (in_a, in_b) {
@@ -246,8 +246,8 @@ fn line_up(a: Vec<Row>, b: Vec<Row>) -> Vec<Row> {
     rows
 }
 
-fn looks_same(a: &Row, b: &Row) -> bool {
-    let words = |row: &Row| {
+fn looks_same(a: &StoryRow, b: &StoryRow) -> bool {
+    let words = |row: &StoryRow| {
         (
             row.heading.pause.clone(),
             row.heading.title.clone(),

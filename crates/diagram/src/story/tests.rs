@@ -62,7 +62,7 @@ fn lines(runs: &[&Run], until: Option<Instant>) -> Vec<String> {
 }
 
 fn lines_of(story: &Story) -> Vec<String> {
-    let line = |row: &Arc<Row>| {
+    let line = |row: &Arc<StoryRow>| {
         row.describe(&Text::english(), &story.brokers)
             .join(" | ")
             .replace('\u{a0}', " ")
@@ -237,7 +237,7 @@ fn a_line_joins_the_rows_of_a_stop() {
         … 8. … writes resume after 10.1 s … reads resume after 10.1 s";
     assert_tells(&[&run("four-toggles")], stops);
     let rows = story_in(&Text::english(), &[&run("four-toggles")], None).rows;
-    let stopped = |cell: fn(&Row) -> &ClientCell| {
+    let stopped = |cell: fn(&StoryRow) -> &ClientCell| {
         let rows = rows
             .iter()
             .filter(|row| cell(row).line == Some(Line::Stopped));
@@ -354,7 +354,8 @@ fn the_causes_of_a_result_are_folded_last() {
     let mut scenario = parse(script).unwrap();
     highwater_core::scenario::names::set(&mut scenario.settings, "version", "0.10").unwrap();
     let headings = kept(&sim::run(&scenario), 4);
-    let is_truncation = |heading: &Heading| heading.consequences.contains("3 truncates to its HW");
+    let is_truncation =
+        |heading: &SceneHeading| heading.consequences.contains("3 truncates to its HW");
     assert!(headings.iter().any(is_truncation), "{headings:?}");
 }
 
@@ -408,11 +409,11 @@ fn runs_with_different_futures_look_the_same_at_a_question() {
         )
         .rows
     });
-    let shown = |rows: &[Arc<Row>]| {
+    let shown = |rows: &[Arc<StoryRow>]| {
         rows.iter()
-            .map(|row| Row {
+            .map(|row| StoryRow {
                 end: row.start,
-                ..Row::clone(row)
+                ..StoryRow::clone(row)
             })
             .collect::<Vec<_>>()
     };

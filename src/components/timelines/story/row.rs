@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use highwater_diagram::story::{Role, Row};
+use highwater_diagram::story::{Role, StoryRow};
 use highwater_diagram::view::{Options, Panel};
 use highwater_i18n::say;
 use highwater_lab::session::Command;
@@ -11,17 +11,17 @@ use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
-use super::Board;
+use super::StoryState;
 use super::cells::{ClientView, ReplicaView};
 use crate::components::timelines::steps::StepsView;
 use crate::i18n::use_text;
 
 #[component]
-pub(super) fn SceneRow(board: Board, index: usize) -> impl IntoView {
+pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     let text = use_text();
     // A row outlives its scene until the list removes it.
     let row = Memo::new(move |_| {
-        board
+        state
             .story
             .read()
             .rows
@@ -30,13 +30,13 @@ pub(super) fn SceneRow(board: Board, index: usize) -> impl IntoView {
             .unwrap_or_default()
     });
     let heading = Memo::new(move |_| row.read().heading.clone());
-    let is_open = Memo::new(move |_| board.opened.get() == Some(index));
+    let is_open = Memo::new(move |_| state.opened.get() == Some(index));
     // A row shows the end of its scene, so during playback it waits until the cluster has got there.
     let is_unfolding = Memo::new(move |_| {
-        board.lab.playing.get() && !is_open.get() && board.lab.playhead.get() < row.read().end
+        state.lab.playing.get() && !is_open.get() && state.lab.playhead.get() < row.read().end
     });
     let class = move || {
-        let (heading, current) = (heading.read(), board.current.get());
+        let (heading, current) = (heading.read(), state.current.get());
         let is_later = current.is_some_and(|current| current < heading.number);
         let outcome = match heading.role {
             _ if is_later => "st-pending st-later",
@@ -47,12 +47,12 @@ pub(super) fn SceneRow(board: Board, index: usize) -> impl IntoView {
         };
         format!("st-row {outcome}")
     };
-    let is_current = move || board.current.get() == Some(heading.read().number);
+    let is_current = move || state.current.get() == Some(heading.read().number);
     let toggle = move |_| {
-        board
+        state
             .opened
             .set((!is_open.get_untracked()).then_some(index));
-        board.lab.dispatch(Command::Seek(row.read_untracked().end));
+        state.lab.dispatch(Command::Seek(row.read_untracked().end));
     };
     let words = move || {
         let heading = heading.get();
@@ -65,7 +65,7 @@ pub(super) fn SceneRow(board: Board, index: usize) -> impl IntoView {
             </span>
         }
     };
-    let shown = move |panel: Panel| board.panels.get().has(panel);
+    let shown = move |panel: Panel| state.panels.get().has(panel);
     let logs = Memo::new(move |_| {
         if shown(Panel::Lag) {
             row.read().replicas.len()
@@ -74,8 +74,8 @@ pub(super) fn SceneRow(board: Board, index: usize) -> impl IntoView {
         }
     });
     view! {
-        <FoldedRows board index row />
-        <div class=class role="row" aria-current=move || is_current().then_some("step") hidden=move || board.folding.hides(index) on:click=toggle>
+        <FoldedRows state index row />
+        <div class=class role="row" aria-current=move || is_current().then_some("step") hidden=move || state.folding.hides(index) on:click=toggle>
             <div class="st-title" role="rowheader">
                 <button type="button" aria-expanded=move || is_open.get().to_string() on:keydown=move_focus>{words}</button>
             </div>
@@ -84,7 +84,7 @@ pub(super) fn SceneRow(board: Board, index: usize) -> impl IntoView {
             </Show>
             <For each=move || 0..logs.get() key=|column| *column let:column>
                 <ReplicaView
-                    name=Signal::derive(move || board.log_names.read().get(column).cloned().unwrap_or_default())
+                    name=Signal::derive(move || state.log_names.read().get(column).cloned().unwrap_or_default())
                     cell=Signal::derive(move || row.read().replicas.get(column).cloned().unwrap_or_default())
                 />
             </For>
@@ -92,17 +92,17 @@ pub(super) fn SceneRow(board: Board, index: usize) -> impl IntoView {
                 <ClientView name=say!(text, ClusterConsumer) cell=Signal::derive(move || row.read().consumer.clone()) />
             </Show>
         </div>
-        <Show when=move || is_open.get()><SceneSteps board row /></Show>
+        <Show when=move || is_open.get()><SceneSteps state row /></Show>
     }
 }
 
-/// Stands for the scenes just before a row that are folded or left out.
+/// The line that counts the folded or omitted scenes just before a row.
 #[component]
-fn FoldedRows(board: Board, index: usize, row: Memo<Arc<Row>>) -> impl IntoView {
+fn FoldedRows(state: StoryState, index: usize, row: Memo<Arc<StoryRow>>) -> impl IntoView {
     let text = use_text();
-    let count = Memo::new(move |_| board.folding.folded_before(index) + row.read().omitted);
+    let count = Memo::new(move |_| state.folding.folded_before(index) + row.read().omitted);
     move || {
-        let n = Some(count.get()).filter(|n| *n > 0 && !board.folding.hides(index))?;
+        let n = Some(count.get()).filter(|n| *n > 0 && !state.folding.hides(index))?;
         Some(
             view! { <div class="st-more" role="row"><div role="cell">{say!(text, StoryMore, n = n)}</div></div> },
         )
@@ -110,14 +110,14 @@ fn FoldedRows(board: Board, index: usize, row: Memo<Arc<Row>>) -> impl IntoView 
 }
 
 #[component]
-fn SceneSteps(board: Board, row: Memo<Arc<Row>>) -> impl IntoView {
+fn SceneSteps(state: StoryState, row: Memo<Arc<StoryRow>>) -> impl IntoView {
     let options = Memo::new(move |_| Options {
         range: Some((row.read().start.at, row.read().end.at)),
-        ..board.options.get()
+        ..state.options.get()
     });
     view! {
         <div class="st-steps" role="row">
-            <div role="cell"><StepsView models=board.models options is_nested=true /></div>
+            <div role="cell"><StepsView models=state.models options is_nested=true /></div>
         </div>
     }
 }
