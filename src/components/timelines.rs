@@ -53,7 +53,7 @@ pub fn Timelines(
     #[prop(into, default = Signal::stored(true))]
     has_switch: Signal<bool>,
 ) -> impl IntoView {
-    let (lab, text, models) = (use_lab(), use_text(), use_models());
+    let (lab, models) = (use_lab(), use_models());
     let options = lab.select(move |session| query::options(session, panels.get()));
     let style = lab.select(query::style);
     view! {

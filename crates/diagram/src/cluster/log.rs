@@ -8,7 +8,6 @@ use std::ops::Range;
 use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::ids::{LeaderEpoch, Offset};
-use highwater_core::kafka::log::Log;
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::record::{Batch, Payload};
 
