@@ -210,7 +210,7 @@ mod tests {
         for theme in Theme::ALL {
             for chinese in [false, true] {
                 let sheet = style_sheet(theme, chinese);
-                for sign in ["var(", "/*", "\n", "--", "{}", ":;", ": "] {
+                for sign in ["var(", "/*", "\n", "--", "{}", ":;", ":}", ": "] {
                     assert!(!sheet.contains(sign), "{sign}: {sheet}");
                 }
                 let parts = sheet.split("@media(prefers-color-scheme:dark){");
