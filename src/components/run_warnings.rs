@@ -1,7 +1,7 @@
 //! Warnings that qualify a verdict.
 
 use highwater_i18n::say;
-use highwater_i18n::warnings::{Severity, script_warnings};
+use highwater_i18n::warnings::{WarningSeverity, script_warnings};
 use highwater_lab::session::RunResult;
 use leptos::prelude::*;
 
@@ -13,7 +13,7 @@ use crate::store::use_lab;
 pub fn RunWarnings(
     /// Limits the list to one severity.
     #[prop(optional)]
-    only: Option<Severity>,
+    only: Option<WarningSeverity>,
 ) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     move || {
@@ -29,8 +29,8 @@ pub fn RunWarnings(
             .filter(|warning| only.is_none_or(|only| warning.severity == only))
             .map(|warning| {
                 let (class, role) = match warning.severity {
-                    Severity::Warning => ("lab-warning", "alert"),
-                    Severity::Note => ("quiet", "note"),
+                    WarningSeverity::Warning => ("lab-warning", "alert"),
+                    WarningSeverity::Note => ("quiet", "note"),
                 };
                 view! { <p class=class role=role>{warning.text}</p> }
             })

@@ -7,7 +7,7 @@ mod table;
 
 use highwater_diagram::part::{FigurePart, PartView};
 use highwater_i18n::say;
-use highwater_i18n::warnings::Severity;
+use highwater_i18n::warnings::WarningSeverity;
 use highwater_lab::export::main_settings;
 use highwater_lab::link::widget::caption_lines;
 use highwater_lab::question;
@@ -101,7 +101,7 @@ fn Content(widget: Widget) -> impl IntoView {
         {move || asking.get().then(Settings)}
         <Prediction widget />
         {(!figure.controls.is_empty()).then(|| view! { <Toggles which=figure.controls attr:hidden=asking /> })}
-        <RunWarnings only=Severity::Warning />
+        <RunWarnings only=WarningSeverity::Warning />
         {figure.answer.then(|| view! { <Verdict /><PreventedBy /> })}
         <div class="widget-diagrams">
             {figure.parts.has(FigurePart::Cluster).then(|| view! { <ClusterView parts /> })}
@@ -117,7 +117,7 @@ fn Content(widget: Widget) -> impl IntoView {
         </Show>
         <details class="widget-details widget-notes" hidden=move || !figure.answer && compact.get()>
             <summary>{say!(text, WidgetNotes)}</summary>
-            <RunWarnings only=Severity::Note />
+            <RunWarnings only=WarningSeverity::Note />
         </details>
     }
 }

@@ -11,7 +11,7 @@ use highwater_core::scenario::{Script, time};
 use highwater_core::sim::{self, json as run_json, replay};
 use highwater_i18n::answer;
 use highwater_i18n::transcript::{Detail, transcript, verdict_text};
-use highwater_i18n::warnings::{Severity, script_warnings, warnings};
+use highwater_i18n::warnings::{WarningSeverity, script_warnings, warnings};
 use highwater_i18n::{Locale, Text, other_clients, prevention, say};
 use highwater_summary::prevention::{Prevention, PreventionJson};
 use highwater_summary::{Answer, Summary};
@@ -137,8 +137,8 @@ impl Args {
         }
         for warning in script_warnings(&text, script, run) {
             let label = match warning.severity {
-                Severity::Warning => say!(text, RunWarning, text = warning.text),
-                Severity::Note => say!(text, RunNote, text = warning.text),
+                WarningSeverity::Warning => say!(text, RunWarning, text = warning.text),
+                WarningSeverity::Note => say!(text, RunNote, text = warning.text),
             };
             out.push_str(&format!("{label}\n"));
         }
@@ -148,7 +148,7 @@ impl Args {
     /// The tool output, logs and metrics after every event up to `--at`.
     fn operator_view(&self, run: &sim::Run) -> String {
         for warning in warnings(&Text::english(), run) {
-            if warning.severity == Severity::Warning {
+            if warning.severity == WarningSeverity::Warning {
                 terminal::warn(&format!("warning: {}", warning.text));
             }
         }

@@ -14,7 +14,7 @@ use crate::{Text, kafka_names, other_clients, say};
 
 /// How prominently to show a [`Warning`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Severity {
+pub enum WarningSeverity {
     /// The run did not follow the script, Kafka would refuse its settings, or its client would act otherwise.
     Warning,
     /// The run is valid, and the message explains a setting or the Kafka release.
@@ -25,7 +25,7 @@ pub enum Severity {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Warning {
     /// How prominently to show the warning.
-    pub severity: Severity,
+    pub severity: WarningSeverity,
     /// The warning's translated text.
     pub text: String,
 }
@@ -88,8 +88,8 @@ pub fn warnings(text: &Text, run: &Run) -> Vec<Warning> {
         .chain(release_notes(text, &scenario.settings));
     let with = |severity| move |text| Warning { severity, text };
     severe
-        .map(with(Severity::Warning))
-        .chain(notes.map(with(Severity::Note)))
+        .map(with(WarningSeverity::Warning))
+        .chain(notes.map(with(WarningSeverity::Note)))
         .collect()
 }
 
@@ -99,8 +99,8 @@ pub fn script_warnings(text: &Text, script: &Script, run: &Run) -> Vec<Warning> 
     let mut all = warnings(text, run);
     if let Some(client) = script.client() {
         let differences = other_clients::differences(text, client, run);
-        all.extend(differences.into_iter().map(with(Severity::Warning)));
-        all.extend(other_clients::java_logic(text, client).map(with(Severity::Note)));
+        all.extend(differences.into_iter().map(with(WarningSeverity::Warning)));
+        all.extend(other_clients::java_logic(text, client).map(with(WarningSeverity::Note)));
     }
     let voters = 0..script.placement().voters().len();
     let loses_voter = |statement: &Statement| {
@@ -111,7 +111,7 @@ pub fn script_warnings(text: &Text, script: &Script, run: &Run) -> Vec<Warning> 
     let names_active = script.placement().active_voter().is_some()
         && script.settings().rules.controller == ControllerKind::KRaft;
     if !names_active && script.statements().iter().any(loses_voter) {
-        all.push(with(Severity::Note)(say!(text, NoteVotersElection)));
+        all.push(with(WarningSeverity::Note)(say!(text, NoteVotersElection)));
     }
     all.sort_by_key(|warning| warning.severity);
     all

@@ -4,7 +4,7 @@ use highwater_core::scenario::parse;
 use highwater_core::sim::run;
 
 use highwater_i18n::transcript::{Detail, transcript, verdict_text};
-use highwater_i18n::warnings::{Severity, warnings};
+use highwater_i18n::warnings::{WarningSeverity, warnings};
 use highwater_i18n::{Text, every_language, say};
 
 /// Checks everything that is said about one of the core's test scripts.
@@ -96,7 +96,7 @@ fn a_cut_off_run_is_incomplete_in_every_language() {
     let run = run(&parse("at 0 produce\nat 3h produce").expect("a script"));
     for text in every_language() {
         let warning = &warnings(&text, &run)[0];
-        assert_eq!(warning.severity, Severity::Warning);
+        assert_eq!(warning.severity, WarningSeverity::Warning);
         let opening = format!("{}\n{}\n", say!(text, VerdictIncomplete), warning.text);
         assert!(verdict_text(&text, &run).starts_with(&opening));
     }

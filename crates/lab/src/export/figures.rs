@@ -7,7 +7,7 @@ use highwater_diagram::part::{FigurePart, Parts};
 use highwater_diagram::view::Style;
 use highwater_i18n::answer::{self, Part};
 use highwater_i18n::arg::millis;
-use highwater_i18n::warnings::{Severity, script_warnings};
+use highwater_i18n::warnings::{WarningSeverity, script_warnings};
 use highwater_i18n::{Text, prevention, say};
 use highwater_summary::Finding;
 use highwater_summary::prevention::Prevention;
@@ -143,8 +143,9 @@ fn verdict(text: &Text, session: &Session, result: &RunResult, width: u32) -> Fi
         cause = format!("{} · {cause}", say!(text, EndResult));
     }
     let warnings = script_warnings(text, &result.script, &result.run).into_iter();
-    let warnings = warnings
-        .filter(|warning| warning.severity == Severity::Warning && !cause.contains(&warning.text));
+    let warnings = warnings.filter(|warning| {
+        warning.severity == WarningSeverity::Warning && !cause.contains(&warning.text)
+    });
     let warnings = text.sentences(warnings.map(|warning| warning.text));
     // In a comparison, run B is the change that was tried.
     let prevented_by = (session.compared().is_none())

@@ -15,7 +15,7 @@ use std::sync::LazyLock;
 
 use highwater_core::clients::Client;
 use highwater_i18n::Text;
-use highwater_i18n::warnings::{Severity, warnings};
+use highwater_i18n::warnings::{WarningSeverity, warnings};
 use highwater_lessons::authoring::Course;
 use highwater_lessons::content::{Chapter, Lesson, Page};
 
@@ -113,7 +113,7 @@ fn a_run_opens_in_the_lab_with_a_translated_title_and_no_warning() {
                 lesson.entry.title.replace('`', "")
             );
             let mut caveats = warnings(text, &session.result().run);
-            caveats.retain(|caveat| caveat.severity == Severity::Warning);
+            caveats.retain(|caveat| caveat.severity == WarningSeverity::Warning);
             assert_eq!(caveats, [], "{}", lesson.entry.slug);
         }
     }

@@ -5,7 +5,7 @@ use highwater_core::kafka::settings::Defaults;
 use highwater_core::scenario::Script;
 use highwater_core::sim;
 use highwater_i18n::arg::list;
-use highwater_i18n::warnings::{self, Severity};
+use highwater_i18n::warnings::{self, WarningSeverity};
 use highwater_i18n::{Text, other_clients, say};
 
 use super::{RowText, setting};
@@ -55,7 +55,7 @@ pub fn warnings(text: &Text, cluster: &Script) -> Vec<String> {
     let mut scenario = cluster.scenario().clone();
     scenario.settings.auto_leader_rebalance = false;
     let mut all = warnings::warnings(text, &sim::run(&scenario));
-    all.retain(|warning| warning.severity == Severity::Warning);
+    all.retain(|warning| warning.severity == WarningSeverity::Warning);
     let brokers = layout::without_rack(cluster);
     let no_rack = (!brokers.is_empty()).then(|| say!(text, WhatIfNoRack, brokers));
     let all = all.into_iter().map(|warning| warning.text);
