@@ -32,8 +32,7 @@ pub fn keep_erased_components(sh: &Shell) {
 /// Builds the site into `dist/`.
 ///
 /// Builds the release site. Trunk would compile one binary after another, and each ends with a long stretch on one
-/// core, so
-/// they are compiled side by side first.
+/// core, so they are compiled side by side first.
 pub fn release(sh: &Shell) -> Result<()> {
     tools::wasm_target(sh)?;
     let phases = &Phases::new(4);

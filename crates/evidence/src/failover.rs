@@ -42,7 +42,7 @@ pub struct FailoverRecording {
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Take {
-    /// The failure.
+    /// The way in which the node failed.
     pub fault: NodeFault,
     /// Whether the failed node was the partition's leader.
     pub leader: bool,
@@ -89,7 +89,7 @@ impl NodeFault {
 /// All measurements of one failure, with the model's times for it.
 #[derive(Debug)]
 pub struct FailoverCase {
-    /// The failure.
+    /// The way in which the node failed.
     pub fault: NodeFault,
     /// Whether the failed node is the partition's leader.
     pub leader: bool,
@@ -123,7 +123,7 @@ pub enum KnownDifference {
 pub struct StopTimes {
     /// Kafka's times, shortest first. There is at least one.
     pub kafka: Vec<Millis>,
-    /// The model's time.
+    /// The time that What if's simulation gives.
     pub model: Millis,
 }
 

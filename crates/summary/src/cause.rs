@@ -120,7 +120,7 @@ pub enum FollowerFault {
 /// One cause of a stop or a wait.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WaitCause {
-    /// The condition.
+    /// The condition that kept the client waiting.
     pub cause: Cause,
     /// The timeout that ended the condition, or that will end it after the run.
     pub limit: Option<Limit>,
@@ -262,6 +262,7 @@ pub(crate) fn is_major_share(time: Millis, total: Millis) -> bool {
 }
 
 /// Reassigns parts of a wait to the blocker that decided their length.
+///
 /// The wait for a dead leader's session counts as a wait for a candidate if no other replica could replace it, because
 /// a shorter session timeout would not have helped. A new controller restarts a follower's session, so the time before
 /// its election counts as a wait for the controller.

@@ -9,9 +9,9 @@ pub const FOREVER: Millis = Millis(u64::MAX);
 /// A half-open period of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Period {
-    /// When it began.
+    /// The start of the period.
     pub start: Millis,
-    /// When it ended, or `None` if it outlasts the run.
+    /// The end of the period, or `None` if it outlasts the run.
     pub end: Option<Millis>,
 }
 

@@ -1,4 +1,4 @@
-//! Decides how much of the run's detail each event belongs to.
+//! Ranks events by how noticeable they are, so that each view can choose its level of detail.
 
 use highwater_core::kafka::cause::{Quantity, Value};
 use highwater_core::kafka::event::{Event, EventKind};

@@ -35,26 +35,26 @@ pub enum Service {
 /// An unbroken time in which a client was not served.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServiceStop {
-    /// When it began and ended.
+    /// The start and the end of the stop.
     pub period: Period,
-    /// Whether it outlasts the run, and no timer will end it.
+    /// Whether the stop outlasts the run, and no timer will end it.
     pub endless: bool,
     /// The result that a send would have had, if no send met this stop of writes.
     pub hypothetical: Option<UnmetSend>,
     /// The blocker of the stop's longest interval.
     pub blocker: Option<Blocker>,
-    /// Its causes, the deciding one first. A stop that outlasts the run has only the cause that applies at the end.
+    /// The stop's causes, the deciding one first. A stop without an end has only the cause that applies last.
     pub causes: Vec<WaitCause>,
 }
 
 /// The result that a send would have had during a stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UnmetSend {
-    /// It would have waited until the stop ended.
+    /// The send would have waited until the stop ended.
     Waits,
-    /// It would have gone to a silent or deposed leader, and waited for its request's timeout.
+    /// The send would have gone to a silent or deposed leader, and waited for its request's timeout.
     WaitsLonger,
-    /// The leader would have rejected it.
+    /// The leader would have rejected the send.
     Rejected,
 }
 

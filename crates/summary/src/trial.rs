@@ -89,11 +89,11 @@ impl SettingsTrial {
 /// How a part of an answer compares with the same part of an earlier one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PartChange {
-    /// It does less harm.
+    /// The part shows less harm than before.
     Better,
-    /// It is equal. Durations within 10 % of each other count as equal.
+    /// The part is the same as before. Durations within 10 % of each other count as equal.
     Same,
-    /// It does more harm.
+    /// The part shows more harm than before.
     Worse,
 }
 
@@ -178,8 +178,7 @@ impl AnswerDiff {
 }
 
 /// Returns a sort key for the outcome: its kind, then the number of records, then their numbers. The brokers that still
-/// have
-/// a lost record make no difference.
+/// have a lost record make no difference.
 fn data_rank(data: &Data) -> (u8, u64, &[u64], usize) {
     let (kind, records, detail): (u8, &[u64], usize) = match data {
         Data::Lost {

@@ -140,8 +140,7 @@ pub fn probe(cluster: &Script, prelude: &str, faults: &[String]) -> String {
 }
 
 /// Returns a script for each order in which the sessions of `brokers` can expire. Kafka has no fixed order. In the
-/// model
-/// the lowest id expires first, so the second script delays its heartbeats.
+/// model the lowest id expires first, so the second script delays its heartbeats.
 fn in_both_orders(cluster: &Script, brokers: &[BrokerId], fault: &str) -> Vec<String> {
     let mut preludes = vec![String::new()];
     if let (Some(lowest), 2..) = (brokers.iter().min(), brokers.len()) {

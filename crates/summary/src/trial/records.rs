@@ -11,11 +11,11 @@ use crate::NOTICEABLE;
 /// How a record fares differently after a change. Each variant has the record's number first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecordChange {
-    /// It has another outcome. For example, it is acknowledged in only one of the runs.
+    /// The record has another outcome. For example, it is acknowledged in only one of the runs.
     Outcome(u64),
-    /// It waits for the result of its send for these times, before and after the change.
+    /// The record's send waits for its result for these times, before and after the change.
     Ack(u64, [Millis; 2]),
-    /// It is hidden from the consumer for these times, before and after the change.
+    /// The record is hidden from the consumer for these times, before and after the change.
     Hidden(u64, [Millis; 2]),
 }
 
