@@ -8,7 +8,7 @@ use highwater_lab::question::Question;
 use serde::{Deserialize, Serialize};
 
 use crate::challenge::Rules;
-use crate::scene::LessonClip;
+use crate::clip::LessonClip;
 
 /// A page under `lessons/`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -111,7 +111,7 @@ pub struct Step {
     /// The label of the button that starts playback. `None` for a still picture, and for a question with the usual label.
     pub action: Option<String>,
     /// The part of a run that it plays.
-    pub scene: LessonClip,
+    pub clip: LessonClip,
     /// The settings of a single run that differ from the lab's, as a sentence.
     pub settings: Option<String>,
     /// The labels of its runs, if it shows two.

@@ -7,8 +7,8 @@ pub mod address;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod authoring;
 pub mod challenge;
+pub mod clip;
 pub mod content;
 pub mod difference;
 pub mod progress;
 pub mod query;
-pub mod scene;

@@ -88,7 +88,7 @@ impl Lesson {
             ..Scenario::default()
         });
         let title = printed.lines().next().unwrap_or_default();
-        let scripts = step.scene.scripts.iter().map(|script| {
+        let scripts = step.clip.scripts.iter().map(|script| {
             let body = match script.split_once('\n') {
                 Some((first, rest)) if first.starts_with("title ") => rest,
                 _ => script,

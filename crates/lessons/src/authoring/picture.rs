@@ -22,8 +22,8 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
     let step = &lesson.steps[index];
     let result = &lesson.runs[&step.show[0]];
     let shown = match step.question {
-        Some(_) => step.scene.pause,
-        None => step.scene.outcome,
+        Some(_) => step.clip.pause,
+        None => step.clip.outcome,
     };
     let until = Some(Instant::from(shown)).filter(|shown| *shown < result.end());
     let timeline = Timeline::new(
@@ -42,7 +42,7 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
     let steps = Steps::new(&[source], &Options::default(), text);
     let highlight = Highlight {
         playhead: until.map(|until| until.at),
-        record: step.scene.record,
+        record: step.clip.record,
     };
     let description: Vec<String> = steps
         .rows()
@@ -51,7 +51,7 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
     let query = link::write(&link::View {
         content: Content::Script(lesson.scripts(step, text.locale()).swap_remove(0)),
         playhead: until.map(|until| Playhead::At(until.at.0, until.position)),
-        record: step.scene.record.map(Some),
+        record: step.clip.record.map(Some),
         language: Some(text.locale().folder().to_owned()),
         ..link::View::default()
     });

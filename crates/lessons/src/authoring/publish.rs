@@ -15,8 +15,8 @@ use super::prose::Section;
 use super::question::{AnswerKey, Pick, QuestionKind};
 use super::step::Step;
 use super::{comparison, narration, recap};
+use crate::clip::LessonClip;
 use crate::content::{self, Chapter, Entry, Link, Page, Prediction, Scope, Solution, TraceLine};
-use crate::scene::LessonClip;
 
 /// The settings that set the simulator up. A reader would look for them in Kafka in vain.
 const SIMULATOR_SETTINGS: [&str; 14] = [
@@ -206,7 +206,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         trace.extend(comparison::differences(
             runs,
             letters,
-            step.scene.record,
+            step.clip.record,
             text,
         ));
         content::Comparison {
@@ -228,7 +228,7 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         ]
         .concat(),
     });
-    let plays = prediction.is_none() && step.scene.pause != step.scene.outcome;
+    let plays = prediction.is_none() && step.clip.pause != step.clip.outcome;
     let (body, after) = (section.body.split_once("<hr />"))
         .filter(|_| plays)
         .unwrap_or((&section.body, ""));
@@ -243,12 +243,12 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
         action: press
             .map(|press| press.label(text))
             .or_else(|| plays.then(|| say!(text, LessonWatch))),
-        scene: LessonClip {
+        clip: LessonClip {
             scripts: lesson.scripts(step, text.locale()),
-            ..step.scene.clone()
+            ..step.clip.clone()
         },
         settings: settings_caption(result, text)
-            .filter(|_| step.scene.narrate && comparison.is_none()),
+            .filter(|_| step.clip.narrate && comparison.is_none()),
         comparison,
         trace,
         prediction,
@@ -289,12 +289,12 @@ fn settings_caption(result: &RunResult, text: &Text) -> Option<String> {
 fn hw_choices(step: &Step, key: &AnswerKey, result: &RunResult) -> Vec<u64> {
     let leader = result
         .run
-        .at(step.scene.pause.into())
+        .at(step.clip.pause.into())
         .cluster()
         .controller
         .partition
         .leader;
-    let draggable = step.scene.spoilers.is_empty()
+    let draggable = step.clip.spoilers.is_empty()
         && leader.is_some_and(|id| key.kind == QuestionKind::Offset(format!("hw of {id}")));
     let offsets = key.choices.iter().filter_map(|choice| match choice.pick {
         Pick::Offset(offset) if draggable => Some(offset),

@@ -6,7 +6,7 @@ use highwater_i18n::Locale;
 use serde::Deserialize;
 use toml::Spanned;
 
-use crate::scene::View;
+use crate::clip::View;
 
 /// An expression with its position, for error messages.
 pub type Expression = Spanned<String>;

@@ -8,13 +8,13 @@ use super::diagnostic::Source;
 use super::press::Press;
 use super::question::{self, AnswerKey};
 use super::spec::{self, Expression};
+use crate::clip::{LessonClip, View};
 use crate::query::{Mismatch, anchor, eval};
-use crate::scene::{LessonClip, View};
 
 pub struct Step {
     /// The names of the one or two runs shown.
     pub show: Vec<String>,
-    pub scene: LessonClip,
+    pub clip: LessonClip,
     /// The events of the trace, each with its run.
     pub because: Vec<(String, EventId)>,
     pub question: Option<AnswerKey>,
@@ -103,7 +103,7 @@ impl Step {
                 (start.unwrap_or(moment), moment, moment)
             }
         };
-        let scene = LessonClip {
+        let clip = LessonClip {
             scripts: show
                 .iter()
                 .map(|name| runs[name].script.to_string())
@@ -127,7 +127,7 @@ impl Step {
         };
         Some(Step {
             show,
-            scene,
+            clip,
             because,
             question,
             optional: spec.ask.as_ref().is_some_and(|ask| ask.get_ref().optional),

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use highwater_i18n::Text;
 use highwater_lessons::authoring::Course;
-use highwater_lessons::scene::View;
+use highwater_lessons::clip::View;
 
 use super::{lessons, root};
 
@@ -158,7 +158,7 @@ fn a_comparison_that_asks_for_timelines_gets_two_clusters() {
         .unwrap()
         .pages(&Text::english());
     let step = &lessons(&pages).next().unwrap().steps[3];
-    assert_eq!(step.scene.views, [View::Cluster, View::Messages]);
+    assert_eq!(step.clip.views, [View::Cluster, View::Messages]);
     assert_eq!(step.action.as_deref(), Some("Watch it happen"));
 }
 

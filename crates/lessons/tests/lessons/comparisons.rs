@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use highwater_lessons::clip::View;
 use highwater_lessons::content::{Comparison, Step};
 use highwater_lessons::difference::telling_parts;
-use highwater_lessons::scene::View;
 use highwater_summary::Part;
 
 use super::{PAGES, lesson, lessons};
 
 fn parts(step: &Step) -> Vec<Part> {
-    let session = step.scene.session(true);
+    let session = step.clip.session(true);
     let b = &session.compared().unwrap().result;
     telling_parts(session.result().answer(), b.answer())
 }
@@ -18,10 +18,10 @@ fn parts(step: &Step) -> Vec<Part> {
 #[test]
 fn two_runs_are_two_named_clusters_and_never_interleaved() {
     for step in lessons(&PAGES).flat_map(|lesson| &lesson.steps) {
-        assert_eq!(step.comparison.is_some(), step.scene.scripts.len() == 2);
+        assert_eq!(step.comparison.is_some(), step.clip.scripts.len() == 2);
         if let Some(Comparison { names: [a, b], .. }) = &step.comparison {
             assert!(a != b && !a.is_empty() && !a.contains("rule."), "{a}");
-            assert!(!step.scene.views.contains(&View::Timelines), "{a}");
+            assert!(!step.clip.views.contains(&View::Timelines), "{a}");
         }
     }
 }
@@ -32,7 +32,7 @@ fn a_letter_names_one_run_throughout_a_lesson() {
         let mut scripts = BTreeMap::new();
         for step in &lesson.steps {
             let letters = step.comparison.iter().flat_map(|runs| runs.letters);
-            for (letter, script) in letters.zip(&step.scene.scripts) {
+            for (letter, script) in letters.zip(&step.clip.scripts) {
                 let first = *scripts.entry(letter).or_insert(script);
                 assert_eq!(first, script, "{letter} in {}", step.heading);
             }

@@ -107,7 +107,7 @@ fn a_run_opens_in_the_lab_with_a_translated_title_and_no_warning() {
     let text = &highwater_i18n::every_language()[1];
     for lesson in lessons(&COURSE.pages(text)) {
         for step in &lesson.steps {
-            let session = step.scene.sandbox();
+            let session = step.clip.sandbox();
             assert_eq!(
                 session.scenario().title,
                 lesson.entry.title.replace('`', "")

@@ -14,20 +14,20 @@ fn read(session: &Session, query: &str) -> String {
 #[test]
 fn a_step_stands_still_until_it_is_asked_to_play_to_its_outcome() {
     for step in lessons(&PAGES).flat_map(|lesson| &lesson.steps) {
-        let (scene, heading) = (&step.scene, &step.heading);
-        let mut session = scene.session(false);
+        let (clip, heading) = (&step.clip, &step.heading);
+        let mut session = clip.session(false);
         assert!(!session.playing(), "{heading}");
         let has_button = step.prediction.is_some() || step.action.is_some();
-        assert_eq!(has_button, scene.pause != scene.outcome, "{heading}");
+        assert_eq!(has_button, clip.pause != clip.outcome, "{heading}");
         if has_button {
             let leader = read(&session, "leader");
-            scene.play_outcome(&mut session);
-            assert!(session.playhead() < scene.outcome.into(), "{heading}");
+            clip.play_outcome(&mut session);
+            assert!(session.playhead() < clip.outcome.into(), "{heading}");
             while session.playing() {
                 session.apply(Command::Tick(100.0));
             }
-            assert_eq!(session.playhead(), scene.outcome.into(), "{heading}");
-            let shows_controller = scene.parts.has(FigurePart::Controller);
+            assert_eq!(session.playhead(), clip.outcome.into(), "{heading}");
+            let shows_controller = clip.parts.has(FigurePart::Controller);
             assert!(
                 shows_controller || read(&session, "leader") == leader,
                 "{heading}"
@@ -66,6 +66,6 @@ fn the_event_of_a_button_has_not_happened_when_the_step_opens() {
     ] {
         let step = &lesson(slug).steps[number - 1];
         assert_eq!(step.action.as_deref(), Some(label));
-        assert_eq!(read(&step.scene.session(false), query), before, "{slug}");
+        assert_eq!(read(&step.clip.session(false), query), before, "{slug}");
     }
 }

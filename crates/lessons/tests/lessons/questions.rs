@@ -4,8 +4,8 @@ use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
 use highwater_diagram::part::FigurePart;
 use highwater_i18n::Text;
 use highwater_lab::question::Mode;
+use highwater_lessons::clip::View;
 use highwater_lessons::content::{Prediction, Step};
-use highwater_lessons::scene::View;
 
 use super::{PAGES, lesson, lessons};
 
@@ -16,10 +16,10 @@ fn questions() -> impl Iterator<Item = (&'static Step, &'static Prediction)> {
 
 /// The labels and accessible names of the cluster view while the question is open.
 fn pending_picture(step: &Step) -> String {
-    let (scene, text) = (&step.scene, Text::english());
-    let session = scene.session(false);
+    let (clip, text) = (&step.clip, Text::english());
+    let session = clip.session(false);
     let snapshot = ClusterSnapshot::new(&session.result().run, session.playhead(), COLUMNS);
-    let parts = scene.parts.without(scene.spoilers.iter().copied());
+    let parts = clip.parts.without(clip.spoilers.iter().copied());
     let flights = snapshot
         .flights
         .iter()
@@ -77,7 +77,7 @@ fn parts_that_imply_the_answer_are_hidden_in_every_view() {
         let step = &lesson(slug).steps[number - 1];
         let picture = pending_picture(step);
         assert!(!picture.contains(spoiler), "{slug}: {picture}");
-        assert!(step.scene.gives_answer_away(View::Timelines), "{slug}");
+        assert!(step.clip.gives_answer_away(View::Timelines), "{slug}");
     }
 }
 
@@ -96,7 +96,7 @@ fn misconceptions_and_traces_wait_for_the_answer() {
             "{}",
             step.heading
         );
-        assert_eq!(step.scene.views[0], View::Cluster, "{}", step.heading);
+        assert_eq!(step.clip.views[0], View::Cluster, "{}", step.heading);
     }
     let refutation = lesson("hw-is-the-lowest-leo").steps[0]
         .prediction

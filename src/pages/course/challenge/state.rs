@@ -3,9 +3,9 @@
 use highwater_core::sim::Instant;
 use highwater_lab::session::{Command, Session};
 use highwater_lessons::challenge::{Attempt, Shortfall, present};
+use highwater_lessons::clip::OUTCOME_TIME;
 use highwater_lessons::content::Challenge;
 use highwater_lessons::query::Mismatch;
-use highwater_lessons::scene::OUTCOME_TIME;
 use leptos::prelude::*;
 use wasm_bindgen::JsValue;
 

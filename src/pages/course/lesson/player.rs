@@ -2,7 +2,7 @@
 
 use highwater_core::sim::Instant;
 use highwater_lab::session::Command;
-use highwater_lessons::scene::LessonClip;
+use highwater_lessons::clip::LessonClip;
 use leptos::prelude::*;
 
 use crate::browser::root::prefers_reduced_motion;
@@ -21,23 +21,23 @@ pub struct StepPlayer {
 }
 
 impl StepPlayer {
-    pub fn new(scene: StoredValue<LessonClip>, waiting: Signal<bool>) -> StepPlayer {
+    pub fn new(clip: StoredValue<LessonClip>, waiting: Signal<bool>) -> StepPlayer {
         let answered = !waiting.get_untracked();
-        let lab = Lab::new(scene.read_value().session(answered));
-        let outcome = Instant::from(scene.read_value().outcome);
+        let lab = Lab::new(clip.read_value().session(answered));
+        let outcome = Instant::from(clip.read_value().outcome);
         // The outcome stays reached when the reader rewinds, so that the explanation does not disappear.
         let reached = Memo::new(move |before: Option<&bool>| {
             !waiting.get() && (before == Some(&true) || lab.playhead.get() >= outcome)
         });
         let playing_outcome = Memo::new(move |_| !reached.get() && !waiting.get());
         let on_change = move |waiting: &bool, _: Option<&bool>, _| {
-            let scene = scene.read_value();
+            let clip = clip.read_value();
             lab.update(|session| {
                 if *waiting {
-                    return session.set_until(Some(scene.pause.into()));
+                    return session.set_until(Some(clip.pause.into()));
                 }
-                scene.play_outcome(session);
-                if !scene.is_animated() || prefers_reduced_motion() {
+                clip.play_outcome(session);
+                if !clip.is_animated() || prefers_reduced_motion() {
                     session.apply(Command::Seek(outcome));
                 }
             });

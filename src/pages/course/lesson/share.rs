@@ -25,7 +25,7 @@ pub fn Share(navigator: Navigator) -> impl IntoView {
         let (step, slug) = (&lesson.steps[number - 1], lesson.entry.slug.clone());
         let page = Route::Lesson(slug.clone()).path(text.locale());
         let link = format!("{}{page}?step={number}", site_url());
-        let session = step.scene.sandbox();
+        let session = step.clip.sandbox();
         let mut form = EmbedForm {
             lesson: Some(LessonStep {
                 slug,

@@ -3,7 +3,7 @@
 use highwater_i18n::say;
 use highwater_lab::controls::Controls;
 use highwater_lab::session::Session;
-use highwater_lessons::scene::View;
+use highwater_lessons::clip::View;
 use leptos::context::Provider;
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -11,7 +11,7 @@ use leptos::prelude::*;
 use super::difference::Difference;
 use super::metrics::Metrics;
 use super::player::StepPlayer;
-use super::views::{FoldedView, SceneView, StepFigure};
+use super::views::{ClipView, FoldedView, StepFigure};
 use crate::browser::{focus, scroll};
 use crate::components::cluster::{Additions, ClusterView};
 use crate::components::playback::Playback;
@@ -50,7 +50,7 @@ pub fn Stage(
             .runs
             .clone()
             .map(|runs| runs.map(|(letter, _)| letter));
-        let folded = figure.scene.read_value().views[1..].to_vec();
+        let folded = figure.clip.read_value().views[1..].to_vec();
         view! {
             <Provider value=player.lab>
                 <Provider value=additions><Picture figure player letters /></Provider>
@@ -75,7 +75,7 @@ pub fn Stage(
 
 #[component]
 fn Picture(figure: StepFigure, player: StepPlayer, letters: Option<[char; 2]>) -> impl IntoView {
-    let scene = figure.scene.get_value();
+    let clip = figure.clip.get_value();
     let element = NodeRef::<Div>::new();
     Effect::new(move || {
         if player.playing_outcome.get() {
@@ -85,14 +85,14 @@ fn Picture(figure: StepFigure, player: StepPlayer, letters: Option<[char; 2]>) -
     let outcome =
         (!LIVE && player.waiting.get_untracked()).then(|| view! { <StaticOutcome figure /> });
     // A still picture has its text beside it, and needs a caption only once the reader moves the playhead.
-    let still = (scene.pause == scene.outcome).then(|| player.lab.playhead.get_untracked());
-    let (kind, narrate) = (scene.views[0], scene.narrate && letters.is_none());
+    let still = (clip.pause == clip.outcome).then(|| player.lab.playhead.get_untracked());
+    let (kind, narrate) = (clip.views[0], clip.narrate && letters.is_none());
     let captioned =
         move || narrate && !player.waiting.get() && still != Some(player.lab.playhead.get());
     view! {
         <div class="lesson-picture" node_ref=element on:click=move |_| player.skip()>
-            <SceneView figure kind />
-            <Metrics metrics=scene.metrics letters />
+            <ClipView figure kind />
+            <Metrics metrics=clip.metrics letters />
             {letters.map(|letters| view! { <Show when=move || player.finished.get()><Difference letters /></Show> })}
             <Show when=captioned><SceneCaption /></Show>
         </div>
@@ -103,19 +103,19 @@ fn Picture(figure: StepFigure, player: StepPlayer, letters: Option<[char; 2]>) -
 /// The cluster after playback. Without the app, the style sheet shows it in place of the picture.
 #[component]
 fn StaticOutcome(figure: StepFigure) -> impl IntoView {
-    let lab = Lab::new(figure.scene.read_value().session(true));
+    let lab = Lab::new(figure.clip.read_value().session(true));
     let figure = StepFigure {
         waiting: false.into(),
         ..figure
     };
-    view! { <div class="lesson-outcome"><Provider value=lab><SceneView figure kind=View::Cluster /></Provider></div> }
+    view! { <div class="lesson-outcome"><Provider value=lab><ClipView figure kind=View::Cluster /></Provider></div> }
 }
 
 /// "Try it yourself". It has its own store, so nothing here affects the question.
 #[component]
 fn Sandbox(figure: StepFigure, experimenting: RwSignal<bool>) -> impl IntoView {
     let (text, root) = (use_text(), use_route().root());
-    let fresh = move || figure.scene.read_value().sandbox();
+    let fresh = move || figure.clip.read_value().sandbox();
     let lab = Lab::new(fresh());
     let reset = move |_| lab.update(|session| *session = fresh());
     let href = move || {

@@ -29,7 +29,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         body_html,
         after_html,
         action,
-        scene,
+        clip,
         settings,
         comparison,
         trace,
@@ -48,12 +48,12 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     let additions = Additions {
         runs: comparison
             .map(|runs| [0, 1].map(|side| (runs.letters[side], runs.names[side].replace('`', "")))),
-        producer_name: scene.group.then(|| say!(use_text(), LessonGroup)),
+        producer_name: clip.group.then(|| say!(use_text(), LessonGroup)),
         ..Additions::default()
     };
-    let scene = StoredValue::new(scene);
+    let clip = StoredValue::new(clip);
     let figure = StepFigure {
-        scene,
+        clip,
         number,
         waiting: unanswered.into(),
         hw_guess: asked
@@ -61,7 +61,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
             .and_then(|(prediction, answer)| answer.hw_guess(prediction.hw_choices.clone())),
     };
     let player = StepPlayer::new(
-        scene,
+        clip,
         Memo::new(move |_| unanswered.get() || !started.get()).into(),
     );
     let finished = player.finished;

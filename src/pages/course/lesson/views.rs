@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::Offset;
 use highwater_diagram::part::FigurePart;
 use highwater_i18n::say;
-use highwater_lessons::scene::{LessonClip, View};
+use highwater_lessons::clip::{LessonClip, View};
 use leptos::prelude::*;
 
 use crate::components::cluster::ClusterView;
@@ -15,10 +15,10 @@ use crate::pages::course::prose::Fold;
 
 const LIVE: bool = cfg!(target_arch = "wasm32");
 
-/// The scene of a step and the state of its question.
+/// The clip of a step and the state of its question.
 #[derive(Clone, Copy)]
 pub struct StepFigure {
-    pub scene: StoredValue<LessonClip>,
+    pub clip: StoredValue<LessonClip>,
     /// The number of the step.
     pub number: usize,
     /// Whether its question is still open.
@@ -28,12 +28,12 @@ pub struct StepFigure {
 
 /// One view of the store in context.
 #[component]
-pub fn SceneView(figure: StepFigure, kind: View) -> impl IntoView {
-    let scene = figure.scene.read_value();
+pub fn ClipView(figure: StepFigure, kind: View) -> impl IntoView {
+    let clip = figure.clip.read_value();
     match kind {
         View::Cluster => view! { <Cluster figure /> }.into_any(),
-        View::Timelines if scene.views.first() == Some(&kind) => {
-            view! { <Timelines panels=Signal::stored(scene.parts) has_switch=false /> }.into_any()
+        View::Timelines if clip.views.first() == Some(&kind) => {
+            view! { <Timelines panels=Signal::stored(clip.parts) has_switch=false /> }.into_any()
         }
         View::Timelines if LIVE => view! { <Timelines /> }.into_any(),
         // A static page has every step, and a folded image costs nothing until it is opened.
@@ -52,11 +52,11 @@ pub fn SceneView(figure: StepFigure, kind: View) -> impl IntoView {
 #[component]
 fn Cluster(figure: StepFigure) -> impl IntoView {
     move || {
-        let (scene, waiting) = (figure.scene.read_value(), figure.waiting.get());
-        let mut parts = scene
+        let (clip, waiting) = (figure.clip.read_value(), figure.waiting.get());
+        let mut parts = clip
             .parts
-            .without(scene.spoilers.iter().copied().filter(|_| waiting));
-        if scene.scripts.len() > 1 {
+            .without(clip.spoilers.iter().copied().filter(|_| waiting));
+        if clip.scripts.len() > 1 {
             parts.set(FigurePart::Messages, false);
         }
         match figure.hw_guess.filter(|_| LIVE && waiting) {
@@ -77,14 +77,14 @@ pub fn FoldedView(figure: StepFigure, kind: View) -> impl IntoView {
         View::Inspector => say!(text, LessonViewInspector),
     };
     let needs_app = matches!(kind, View::Messages | View::Inspector);
-    let locked = figure.scene.read_value().gives_answer_away(kind);
+    let locked = figure.clip.read_value().gives_answer_away(kind);
     let locked = move || locked && figure.waiting.get();
     // Static HTML has the view too, and the style sheet hides it until the answer is checked.
     let rendered = move || if LIVE { !locked() } else { !needs_app };
     view! {
         <Fold label needs_app>
             <Show when=locked><p class="quiet lesson-locked">{say!(text, LessonAfterAnswer)}</p></Show>
-            <Show when=rendered><SceneView figure kind /></Show>
+            <Show when=rendered><ClipView figure kind /></Show>
         </Fold>
     }
 }
