@@ -4,7 +4,7 @@ use super::png;
 
 /// An image format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum ImageFormat {
     /// An SVG file.
     Svg,
     /// A PNG file.
@@ -14,13 +14,13 @@ pub enum Kind {
 }
 
 /// The format of a file, if it is an image.
-pub fn kind(bytes: &[u8]) -> Option<Kind> {
+pub fn image_format(bytes: &[u8]) -> Option<ImageFormat> {
     if bytes.starts_with(png::SIGNATURE) {
-        return Some(Kind::Png);
+        return Some(ImageFormat::Png);
     }
     let is_riff = bytes.starts_with(b"RIFF") && bytes.get(8..12) == Some(b"WEBP");
     if is_riff || bytes.starts_with(b"\xff\xd8\xff") || bytes.starts_with(b"GIF8") {
-        return Some(Kind::Other);
+        return Some(ImageFormat::Other);
     }
     let start = bytes
         .get(..bytes.len().min(SVG_SEARCH_BYTES))
@@ -31,7 +31,7 @@ pub fn kind(bytes: &[u8]) -> Option<Kind> {
         .trim_start()
         .starts_with('<')
         && start.contains("<svg");
-    is_svg.then_some(Kind::Svg)
+    is_svg.then_some(ImageFormat::Svg)
 }
 
 /// How many bytes to search for `<svg`, which may follow a declaration or a comment.
@@ -39,10 +39,10 @@ const SVG_SEARCH_BYTES: usize = 4096;
 
 /// The link in an exported picture, unless an image optimiser has stripped it.
 pub fn link(bytes: &[u8]) -> Option<String> {
-    let link = match kind(bytes)? {
-        Kind::Png => png::text(bytes, png::LINK)?,
-        Kind::Svg => in_svg(&String::from_utf8_lossy(bytes))?,
-        Kind::Other => return None,
+    let link = match image_format(bytes)? {
+        ImageFormat::Png => png::text(bytes, png::LINK)?,
+        ImageFormat::Svg => in_svg(&String::from_utf8_lossy(bytes))?,
+        ImageFormat::Other => return None,
     };
     // Other programs write `<metadata>` too, so check that the text looks like a lab link.
     let link = link.trim();
@@ -65,20 +65,20 @@ mod tests {
     #[test]
     fn images_are_recognised_by_content() {
         for (bytes, expected) in [
-            (&b"\x89PNG\r\n\x1a\n"[..], Some(Kind::Png)),
-            (b"\xff\xd8\xff\xe0", Some(Kind::Other)),
-            (b"GIF89a", Some(Kind::Other)),
-            (b"RIFF....WEBPVP8 ", Some(Kind::Other)),
-            (b"<svg xmlns=\"x\"/>", Some(Kind::Svg)),
+            (&b"\x89PNG\r\n\x1a\n"[..], Some(ImageFormat::Png)),
+            (b"\xff\xd8\xff\xe0", Some(ImageFormat::Other)),
+            (b"GIF89a", Some(ImageFormat::Other)),
+            (b"RIFF....WEBPVP8 ", Some(ImageFormat::Other)),
+            (b"<svg xmlns=\"x\"/>", Some(ImageFormat::Svg)),
             (
                 b"\xef\xbb\xbf <?xml version=\"1.0\"?>\n<!-- a --><svg>",
-                Some(Kind::Svg),
+                Some(ImageFormat::Svg),
             ),
             (b"title <svg>\nat 0ms produce\n", None),
             (b"{\"kafka\":\"4.4.0\"}", None),
             (b"", None),
         ] {
-            assert_eq!(kind(bytes), expected, "{bytes:?}");
+            assert_eq!(image_format(bytes), expected, "{bytes:?}");
         }
     }
 
