@@ -1,5 +1,6 @@
 // A host that, like GitHub Pages, lets browsers cache every response for ten minutes.
 // Request interception would turn the cache off, so these tests use a real server.
+import { readdirSync, readFileSync } from "node:fs";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { button } from "../helpers/lab";
@@ -90,4 +91,11 @@ test("the app recovers from a cached 404 for its module", async ({ page, site })
   site.missing = /^$/;
   await button(page, "Reload the page").click();
   await ready(page);
+});
+
+test("Netlify's headers cache exactly the hashed files, so that a 404 is never kept", () => {
+  const site = process.env.HIGHWATER_SITE ?? "";
+  const cached = readFileSync(`${site}/_headers`, "utf8").match(/(?<=^\/).*(?=\n {2}Cache-Control)/gm);
+  const hashed = readdirSync(site).filter((name) => /-[0-9a-f]{16}\.\w+$/.test(name));
+  expect(cached?.sort()).toEqual(hashed.sort());
 });
