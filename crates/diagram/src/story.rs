@@ -263,7 +263,7 @@ impl Story {
                     3
                 }
                 // The scenes after a loss only complete it.
-                Role::Cause if is_before_loss => 2,
+                Role::Cause if is_before_loss && row.heading.is_cause => 2,
                 _ if has_failure && loss.is_none() => 2,
                 Role::Cause => 1,
                 Role::Context => u8::from(has_ack),
