@@ -461,7 +461,7 @@ fn the_hw_of_a_broker_that_lost_records_is_within_its_log() {
     assert_eq!((replica.hw, replica.leo), (Offset(1), Offset(1)));
     assert_eq!(
         labels::describe_log(&Text::english(), replica, Parts::leader_only()),
-        "on a broker that is down: m1; dropped from the log: m2"
+        "on a broker that is down: m1; dropped: m2"
     );
 }
 
