@@ -30,5 +30,5 @@ pub fn legend(entries: &[LegendEntry], width: u32) -> Figure {
         figure.place(&Figure::paragraph(style, meaning, room), indent, 0);
         figure
     };
-    Figure::rows(GAP, width, entries.iter().map(entry))
+    Figure::rows(2 * GAP, width, entries.iter().map(entry))
 }
