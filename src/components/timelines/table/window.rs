@@ -39,8 +39,16 @@ impl Table {
         }
     }
 
+    /// Fills the viewport twice. After a jump, a spacer that is shorter than the rows it replaces moves the new rows up.
+    pub fn on_scroll(self) {
+        self.fill_viewport();
+        request_animation_frame(move || {
+            self.fill_viewport();
+        });
+    }
+
     /// Measures the rendered rows of a long run, and renders others if a spacer is in view.
-    pub fn fill_viewport(self) -> Option<()> {
+    fn fill_viewport(self) -> Option<()> {
         let scroller = self
             .scroller
             .try_get_untracked()?
