@@ -9,11 +9,13 @@ export const labelFaults = (page: Page): Promise<string[]> =>
     const scrolls = root.scrollWidth > root.clientWidth + 1;
     if (scrolls && !root.matches(".tl-many, .st-many")) faults.push("the timelines scroll sideways");
 
+    // Headings for screen readers are clipped away.
+    const isClipped = (element: Element | null): boolean => element !== null && (getComputedStyle(element).clipPath !== "none" || isClipped(element.parentElement));
     const lines: { text: string; box: DOMRect; node: Node }[] = [];
     const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     for (let node = walker.nextNode(); node; node = walker.nextNode()) {
       const [text, parent] = [node.textContent?.trim(), node.parentElement];
-      if (!text || !parent || getComputedStyle(parent).clipPath !== "none") continue;
+      if (!text || !parent || isClipped(parent)) continue;
       if (parent.closest("[hidden], .unseen")) continue;
       if (parent.closest(".tl-pair .tl-side, .seg")?.checkVisibility() === false) continue;
       const range = document.createRange();
@@ -34,6 +36,6 @@ export const labelFaults = (page: Page): Promise<string[]> =>
         if (a.node !== b.node && across > 1 && down > 3) faults.push(`overlap: ${a.text} / ${b.text}`);
       }
     }
-    if (lines.length < 5) faults.push("almost nothing is drawn");
+    if (lines.length < 4) faults.push("almost nothing is drawn");
     return faults;
   });

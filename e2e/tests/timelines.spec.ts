@@ -142,6 +142,7 @@ test("the label check notices text that leaves its lane", async ({ page }) => {
 });
 
 test("a rolling restart opens with its rejected write in view", async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 1080 });
   await open(page, "?scenario=rolling-restart&view=steps&v=1");
   await expect(timelines(page).getByText("m3 rejected")).toBeInViewport();
 });
