@@ -86,6 +86,6 @@ test("a figure of long polling keeps the idle fetches", async ({ page }) => {
   await page.getByLabel("Show idle polling").check();
   const dialog = await openBuilder(page);
   expect(await snippetOf(dialog)).toContain("open=all");
-  await expect(preview(dialog).getByText(/^500 ms later/).first()).toBeAttached();
-  await expect(preview(dialog).getByText(/^1 s later|Idle polling is left out/)).toHaveCount(0);
+  await expect(preview(dialog).getByText(/^500\sms later/).first()).toBeAttached();
+  await expect(preview(dialog).getByText(/^1\ss later|Idle polling is left out/)).toHaveCount(0);
 });
