@@ -248,10 +248,10 @@ fn hidden_parts_of_the_cluster_are_not_drawn() {
     let link = "?scenario=leo-6-4-5&show=cluster&answer=off&at=2200";
     let draw = |hide| export_widget(&Text::english(), &format!("{link}&hide={hide}"), 358);
     let (whole, stripped) = (draw(""), draw("controller,messages"));
-    for words in ["Controller", "fetch"] {
+    for words in ["Controller", "write"] {
         assert!(draws(&whole, words) && !draws(&stripped, words), "{words}");
     }
-    assert!(draws(&stripped, "follower") && draws(&stripped, "HW = LEO 4"));
+    assert!(draws(&stripped, "follower") && draws(&stripped, "LEO 6"));
 }
 
 #[test]

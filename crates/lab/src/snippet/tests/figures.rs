@@ -136,7 +136,7 @@ fn a_ready_figure_keeps_its_options_in_the_form() {
 fn share_offers_every_part_that_can_be_hidden_and_each_changes_the_picture() {
     let (text, session) = (
         Text::english(),
-        Session::from_link("?scenario=four-toggles&at=520"),
+        Session::from_link("?scenario=four-toggles&at=end"),
     );
     let mut offered = Vec::new();
     for kind in [Kind::Cluster, Kind::Story, Kind::Table] {
