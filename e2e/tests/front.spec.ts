@@ -61,26 +61,28 @@ test("the puzzle names the price of a change, and ends with the one that has non
   await expect(verdict(page)).toContainText("nothing sent");
 });
 
-test("Play it shows the cluster in the answer's place, and ends with a next step @phone", async ({ page, isMobile }) => {
-  await page.setViewportSize(isMobile ? { width: 390, height: 664 } : { width: 1366, height: 650 });
-  await open(page);
-  const [player, before] = [page.getByRole("group", { name: "Playback" }), await box(story(page))];
-  await button(page, "Play it").click();
-  await expect(page.getByRole("group", { name: "Cluster", exact: true })).toBeInViewport({ ratio: 0.9 });
-  await expect(verdict(page)).toBeHidden();
-  if (!isMobile) expect(await box(story(page))).toEqual(before);
-  await button(player, "Pause").click();
-  await player.getByRole("slider").press("Home");
-  for (const title of ["Send m1", "Broker 2 shuts down", "Send m2"]) {
-    await button(player, "Step forward").click();
-    await expect(player).toContainText(title);
-  }
-  await expect(story(page).getByText("m3 rejected")).toBeHidden();
-  await expectAccessible(page);
-  await player.getByLabel("Speed").selectOption("8");
-  await button(player, "Play").click();
-  await expect(lessonLink(page)).toBeInViewport({ timeout: 30_000 });
-  await expect(player).toContainText("The controller declares broker 1 dead");
-  await toggle(page, ELR, "on").check();
-  await expect(verdict(page)).toContainText("nothing lost");
-});
+for (const screen of ["on a laptop", "@phone"]) {
+  test(`Play it shows the cluster in the answer's place, and ends with a next step ${screen}`, async ({ page, isMobile }) => {
+    await page.setViewportSize(isMobile ? { width: 390, height: 664 } : { width: 1366, height: 650 });
+    await open(page);
+    const [player, before] = [page.getByRole("group", { name: "Playback" }), await box(story(page))];
+    await button(page, "Play it").click();
+    await expect(page.getByRole("group", { name: "Cluster", exact: true })).toBeInViewport({ ratio: 0.9 });
+    await expect(verdict(page)).toBeHidden();
+    if (!isMobile) expect(await box(story(page))).toEqual(before);
+    await button(player, "Pause").click();
+    await player.getByRole("slider").press("Home");
+    for (const title of ["Send m1", "Broker 2 shuts down", "Send m2"]) {
+      await button(player, "Step forward").click();
+      await expect(player).toContainText(title);
+    }
+    await expect(story(page).getByText("m3 rejected")).toBeHidden();
+    await expectAccessible(page);
+    await player.getByLabel("Speed").selectOption("8");
+    await button(player, "Play").click();
+    await expect(lessonLink(page)).toBeInViewport({ timeout: 30_000 });
+    await expect(player).toContainText("The controller declares broker 1 dead");
+    await toggle(page, ELR, "on").check();
+    await expect(verdict(page)).toContainText("nothing lost");
+  });
+}
