@@ -49,6 +49,9 @@ fn a_letter_names_one_run_throughout_a_lesson() {
 fn a_comparison_shows_the_part_that_differs_and_its_cost() {
     for (slug, number, expected) in [
         ("unknown-outcome", 3, &[Part::Data][..]),
+        ("acks-on-one-script", 3, &[Part::Data]),
+        ("acks-on-one-script", 4, &[Part::Data, Part::Copies]),
+        ("offsets-topic", 3, &[Part::Writes]),
         ("dead-machine", 4, &[Part::Writes]),
         ("unclean-election", 4, &[Part::Data, Part::Writes]),
     ] {
