@@ -231,7 +231,7 @@ fn dev_to_gets_a_frame_only_from_netlify() {
     assert!(
         code("https://a.netlify.app/").starts_with("{% embed https://a.netlify.app/embed.html?")
     );
-    assert!(code("https://example.org/a.netlify.app/").starts_with("[!["));
+    assert!(code("https://example.org/a.netlify.app/").starts_with("[<img "));
 }
 
 #[test]
