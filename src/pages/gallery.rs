@@ -38,9 +38,9 @@ pub fn DestinationForm() -> impl IntoView {
         <div class="share-fields">
             <PlatformField />
             <p class="quiet" hidden=move || !is_live.get()>{move || text.fill(destination.platform.get().note(), &[])}</p>
-            <Setup setup />
             <div hidden=move || !is_live.get()><FilesField /></div>
             <AddressField is_optional />
+            <Setup setup />
         </div>
     }
 }
