@@ -67,7 +67,7 @@ pub fn StepsView(
             aria-label=say!(text, TabTimelines)
             on:keydown=keydown
             on:blur=move |_| table.lab.hovered.set(None)
-            on:scroll=move |_| table.on_scroll()
+            on:scroll=move |_| { table.fill_viewport(); }
         >
             <p class="unseen">{say!(text, TimelineKeys)}</p>
             <For each=sections key=|sides| *sides let:sides><SectionView table sides /></For>

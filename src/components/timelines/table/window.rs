@@ -39,16 +39,8 @@ impl Table {
         }
     }
 
-    /// Fills the viewport twice. After a jump, a spacer that is shorter than the rows it replaces moves the new rows up.
-    pub fn on_scroll(self) {
-        self.fill_viewport();
-        request_animation_frame(move || {
-            self.fill_viewport();
-        });
-    }
-
     /// Measures the rendered rows of a long run, and renders others if a spacer is in view.
-    fn fill_viewport(self) -> Option<()> {
+    pub fn fill_viewport(self) -> Option<()> {
         let scroller = self
             .scroller
             .try_get_untracked()?
@@ -84,6 +76,12 @@ impl Table {
                 .filter_map(area)
                 .take_while(|row| row.bottom() < view.top());
             self.render_from((from + passed.count() + rows_in(view.top() - bottom)).min(count - 1));
+        }
+        // A spacer is shorter than the rows that it replaces, so the new rows move up and may leave a gap.
+        if self.window.get_untracked() != (from, to) {
+            request_animation_frame(move || {
+                self.fill_viewport();
+            });
         }
         Some(())
     }
