@@ -84,11 +84,13 @@ fn Picture(figure: StepFigure, player: StepPlayer, letters: Option<[char; 2]>) -
     });
     let outcome =
         (!LIVE && player.waiting.get_untracked()).then(|| view! { <StaticOutcome figure /> });
-    // A still picture has its text beside it, and needs a caption only once the reader moves the playhead.
-    let still = (clip.pause == clip.outcome).then(|| player.lab.playhead.get_untracked());
+    // The step's text describes the moment at which the picture rests. Captions describe the others.
+    let rest = match clip.pause == clip.outcome {
+        true => player.lab.playhead.get_untracked(),
+        false => clip.outcome.into(),
+    };
     let (kind, narrate) = (clip.views[0], clip.narrate && letters.is_none());
-    let captioned =
-        move || narrate && !player.waiting.get() && still != Some(player.lab.playhead.get());
+    let captioned = move || narrate && !player.waiting.get() && player.lab.playhead.get() != rest;
     view! {
         <div class="lesson-picture" node_ref=element on:click=move |_| player.skip()>
             <ClipView figure kind />
