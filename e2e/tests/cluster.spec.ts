@@ -127,8 +127,14 @@ test("a crash shows the session timer, the decision and the new leader, and leav
   await press(button(card(page, "Broker 1"), "Crash"));
   const [controller, successor] = [card(page, "Controller"), card(page, "Broker 2")];
   await expect(controller.getByRole("timer")).toContainText(/broker 1's session expires in [5-9]/);
-  await page.waitForFunction(() => /expires in [0-3]/.test(document.body.innerText));
-  await page.waitForFunction(() => /Broker 2\s+elected/.test(document.body.innerText));
+  // These states last under a second, so they are polled on every frame.
+  const shows = async (part: Locator, words: string) =>
+    page.waitForFunction(([element, text]) => element?.textContent?.includes(text), [
+      await part.elementHandle(),
+      words,
+    ] as const);
+  await shows(controller, "expires in 1.");
+  await shows(successor, "elected");
   await expect(controller).toContainText("elected broker 2 from the ISR");
   await finished(page);
   await expect(successor.getByText("leader", { exact: true })).toBeVisible();
