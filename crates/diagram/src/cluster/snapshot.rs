@@ -215,7 +215,9 @@ impl ClusterSnapshot {
             )
         }));
         let running = |replica| timer::running(simulation, replica, instant.at);
-        let mut timers = Vec::from_iter(brokers.iter().flat_map(running));
+        // In a comparison the playhead can pass the end of the shorter run, which has no heartbeats from then on.
+        let simulated = brokers.iter().filter(|_| instant.at <= run.end);
+        let mut timers = Vec::from_iter(simulated.flat_map(running));
         timers.sort_by_key(|timer| timer.deadline);
 
         let consumer = Consumer::new(run, cluster, events);
@@ -305,11 +307,9 @@ impl ClusterSnapshot {
 
     /// The timer to draw on a node. A broker's soonest one counts, and a session's is on the controller if that is drawn.
     pub fn timer_on(&self, node: Node, parts: Parts) -> Option<Timer> {
-        let mut timers = self
-            .timers
-            .iter()
-            .copied()
-            .filter(|timer| parts.has(FigurePart::Isr) || timer.kind == TimerKind::Session);
+        let shows_lag = parts.has(FigurePart::Isr) && !parts.tree;
+        let all = self.timers.iter().copied();
+        let mut timers = all.filter(|timer| shows_lag || timer.kind == TimerKind::Session);
         let is_on_controller =
             |timer: &Timer| parts.has(FigurePart::Controller) && timer.kind == TimerKind::Session;
         match node {

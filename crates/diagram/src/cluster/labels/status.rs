@@ -226,7 +226,9 @@ fn broker_status(
     let is_in_isr = partition.isr.contains(id);
     let fetches = replica.is_up() && replica.leading.is_none();
     let is_paused = replica.paused && !snapshot.manual_fetch;
-    let is_left_out = parts.has(FigurePart::Isr) && is_assigned && !is_in_isr && replica.is_up();
+    let is_fenced = parts.has(FigurePart::Controller) && replica.fenced;
+    let is_left_out =
+        parts.has(FigurePart::Isr) && is_assigned && !is_in_isr && replica.is_up() && !is_fenced;
     let states = [
         (!replica.is_up(), Key::ClusterDown, None),
         (
@@ -243,11 +245,7 @@ fn broker_status(
         (is_left_out, Key::ClusterOutOfIsr, Some("isr")),
         (replica.frozen, Key::ClusterFrozen, None),
         (replica.blackholed, Key::ClusterBlackholed, None),
-        (
-            parts.has(FigurePart::Controller) && replica.fenced,
-            Key::ClusterFenced,
-            Some("fenced"),
-        ),
+        (is_fenced, Key::ClusterFenced, Some("fenced")),
         (partition.adding.contains(&id), Key::ClusterJoining, None),
         (partition.removing.contains(&id), Key::ClusterLeaving, None),
         (fetches && is_paused, Key::ClusterPaused, Some("fetch")),

@@ -379,6 +379,8 @@ fn a_healthy_cluster_has_no_timer_and_no_spare_slots() {
     for event in run.events.iter().filter(|event| !event.idle) {
         assert_eq!(checked(&run, run.after(event.id)).timers, []);
     }
+    let later = Instant::end_of(run.end.plus(Millis(60_000)));
+    assert_eq!(ClusterSnapshot::new(&run, later, COLUMNS).timers, []);
     let end = checked(&run, run.end());
     assert_eq!(names(&end, 0), "m1 m2 m3 m4 m5 m6 m7 m8");
     assert_eq!(end.brokers[0].cells.len(), 9);
@@ -386,7 +388,8 @@ fn a_healthy_cluster_has_no_timer_and_no_spare_slots() {
 
 #[test]
 fn folds_end_where_an_epoch_does() {
-    let run = simulate("start leader=1 isr=1\n  broker 1 log=0:20,1:10,2:10 hw=40\nat 0ms check");
+    let run =
+        simulate("start leader=1 isr=1 epoch=2\n  broker 1 log=0:20,1:10,2:10 hw=40\nat 0ms check");
     let start = checked(&run, Instant::default());
     assert!(
         names(&start, 0).starts_with("⋯e0 ⋯e1 ⋯e2"),
