@@ -5,11 +5,10 @@ use clap::{ArgGroup, Args, value_parser};
 use xshell::{Shell, cmd};
 
 /// The targets in `tools/fuzz`, and the longest input for each.
-const TARGETS: [(&str, &str); 6] = [
+const TARGETS: [(&str, &str); 5] = [
     ("scenario", "512"),
     ("json", "768"),
     ("trace", "1536"),
-    ("import", "1536"),
     ("message", "256"),
     ("import", "2048"),
 ];
