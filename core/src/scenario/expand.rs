@@ -22,6 +22,8 @@ const MAX_SIMULATIONS: u32 = 32;
 pub(super) struct Expander {
     placement: Placement,
     quorum: Quorum,
+    /// Whether a voter is part of its broker's process. A ZooKeeper server does not depend on its broker.
+    is_kraft: bool,
     /// Whether leaders write to the voters directly, so that stopping the controller does not stop ISR changes.
     writes_to_zookeeper: bool,
     /// The script's own `kill-controller` is in effect.
@@ -47,7 +49,8 @@ impl Expander {
         quorum
             .down
             .extend(down.map(|replica| Host::Broker(replica.broker)));
-        if scenario.settings.rules.controller == ControllerKind::KRaft {
+        let is_kraft = scenario.settings.rules.controller == ControllerKind::KRaft;
+        if is_kraft {
             quorum.active = placement.active_voter().map(|place| quorum.voters()[place]);
             // A voter that is down from the start has been replaced long ago.
             quorum.replace_active(&quorum.majority());
@@ -55,6 +58,7 @@ impl Expander {
         Expander {
             placement,
             quorum,
+            is_kraft,
             writes_to_zookeeper: scenario.settings.rules.leader_writes_isr(),
             ..Expander::default()
         }
@@ -249,7 +253,17 @@ impl Expander {
                 *wait &= !self.controller_down;
             }
             Action::Stop(broker) => {
-                self.unconfirmed.insert(*broker);
+                let host = Host::Broker(*broker);
+                let was_running =
+                    self.unconfirmed.insert(*broker) && self.quorum.resigned.contains(&host);
+                // A controlled shutdown cannot finish without a controller, so a restart's `start` will have no effect.
+                if was_running
+                    && self.controller_down
+                    && self.is_kraft
+                    && self.quorum.voters().contains(&host)
+                {
+                    self.quorum.stopping.insert(host);
+                }
                 self.actions.push(action);
                 return self.follow_quorum();
             }
@@ -344,17 +358,17 @@ impl Expander {
     }
 
     /// Simulates the script up to `when`, to learn which voters run. A node exits if it cannot register within a minute,
-    /// and cannot be started while it is still shutting down. A ZooKeeper server does not depend on its broker.
+    /// and cannot be started while it is still shutting down.
     fn confirm(&mut self, when: When, scenario: &Scenario) {
         let is_voter = |broker: &BrokerId| self.quorum.voters().contains(&Host::Broker(*broker));
         let voters = Vec::from_iter(self.unconfirmed.iter().filter(is_voter));
-        if voters.is_empty() || scenario.settings.rules.controller == ControllerKind::ZooKeeper {
+        if voters.is_empty() || !self.is_kraft {
             return;
         }
+        self.quorum.stopping = Default::default();
         let Some(state) = self.simulate(when, scenario) else {
             return;
         };
-        self.quorum.stopping = Default::default();
         for broker in voters {
             let host = Host::Broker(broker);
             match state.cluster().broker(broker).map(|broker| broker.process) {

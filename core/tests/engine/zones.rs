@@ -310,6 +310,16 @@ fn a_lost_majority_ends_the_election() {
     assert!(!run.last().cluster().controller.running && fencings(&run).is_empty());
 }
 
+#[test]
+fn a_voter_that_cannot_finish_its_shutdown_is_not_restarted() {
+    let run = run(
+        "set rf=4 broker.rack=1:a,2:c,3:c,4:a voters=1,2,3 / at 1s kill 1 / at 2s restart zone:c / after 30s check",
+    );
+    let cluster = run.last().cluster();
+    assert!(!cluster.controller.running);
+    assert_eq!(cluster.controller.partition.leader, Some(BrokerId(1)));
+}
+
 /// The zone of each of brokers 1 to 4.
 fn racks() -> impl Strategy<Value = [char; 4]> {
     prop::array::uniform4(prop::char::range('a', 'c'))
