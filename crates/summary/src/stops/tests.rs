@@ -73,6 +73,17 @@ fn too_few_replicas_stop_writes_for_good_but_not_reads() {
 }
 
 #[test]
+fn a_stop_is_not_endless_while_a_deposed_leader_takes_writes() {
+    for fault in ["kill 2", "freeze 2"] {
+        let (stops, _) = stops(&format!(
+            "set acks=0 rf=2 / at 1s isolate 1 / at 15s produce / at 16s kill-controller / at 17s {fault}"
+        ));
+        let stop = stops.writes.last().unwrap();
+        assert!(stop.period.end.is_none() && !stop.endless, "{fault}");
+    }
+}
+
+#[test]
 fn a_cut_off_consumer_stops_only_reads() {
     let (stops, _) = stops("at 1s cut consumer 1 / at 2s produce / at 5s check");
     let stop = only(&stops.reads);
