@@ -135,8 +135,9 @@ impl Client {
         }
     }
 
-    /// The setting that limits the client's own wait for a response, with its default, if that is not
-    /// [`ProducerDefaults::request_timeout`]. These clients use the latter only as the broker's wait for the replicas.
+    /// Returns the name and default of the setting that limits the client's wait for a response, if the client has a
+    /// separate one. In such a client, [`ProducerDefaults::request_timeout`] limits only the broker's wait for the
+    /// replicas.
     pub fn response_timeout(self) -> Option<(&'static str, Millis)> {
         match self {
             Client::Librdkafka => Some(("socket.timeout.ms", Millis(60_000))),

@@ -7,7 +7,7 @@ use highwater_core::kafka::ids::{BrokerId, Offset};
 use highwater_core::scenario::parse;
 use highwater_core::sim::{Run, impact, run};
 
-/// What happened to the consumer, in order.
+/// An event that the consumer observed.
 #[derive(Debug, PartialEq, Eq)]
 enum Seen {
     SentTo(u32, u32),

@@ -115,7 +115,7 @@ struct Step<'a, S> {
     /// A broker whose disk was replaced. It cannot be elected, because the partition's metadata still refers to the log
     /// directory on the old disk.
     new_disk: Option<BrokerId>,
-    /// False while ZooKeeper runs but no broker can act as the controller.
+    /// Whether a controller exists. Under ZooKeeper there is none while no broker works.
     has_controller: bool,
 }
 

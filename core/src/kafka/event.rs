@@ -40,7 +40,8 @@ impl Event {
         self.cause.value(Quantity::Leo(broker)).map(|_| broker)
     }
 
-    /// Whether this event ends the voters' election of a new active controller.
+    /// Whether this event is the start of a controller that the voters elected, rather than one that the script
+    /// started.
     pub fn elects_controller(&self) -> bool {
         self.kind == EventKind::ControllerStarted && self.cause.value(Quantity::Waited).is_some()
     }

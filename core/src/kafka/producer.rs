@@ -89,7 +89,7 @@ impl Producer {
         send
     }
 
-    /// Queues a batch of the idempotent producer `identity`, if any, without sending it.
+    /// Queues a batch without sending it. For an idempotent producer, `identity` is its index in `identities`.
     pub(crate) fn enqueue<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -239,7 +239,7 @@ impl Producer {
             self.refresh_metadata(lookup);
             let accepts = self.known_leader == lookup.leader && lookup.leader_up;
             if !self.is_ready(index, context, accepts) {
-                // The metadata may name the same silent leader again.
+                // The refreshed metadata may name the same silent leader, which starts another connection attempt.
                 self.reachability
                     .awaits_connection(self.known_leader, context);
                 return None;
@@ -400,7 +400,8 @@ impl Producer {
         });
     }
 
-    /// The cached leader, while the producer waits up to [`CONNECTION_SETUP_TIMEOUT`] for a connection to it.
+    /// Returns the silent leader that the producer is trying to connect to. An attempt lasts up to
+    /// [`CONNECTION_SETUP_TIMEOUT`].
     pub fn connecting_to(&self) -> Option<BrokerId> {
         let (broker, _) = self.reachability.connecting?;
         self.known_leader.filter(|leader| *leader == broker)

@@ -25,8 +25,8 @@ impl Reachability {
         !self.cut.contains(broker) && !self.silent.contains(broker)
     }
 
-    /// Starts or continues to connect to a blackholed broker. Returns false for any other broker, and when the attempt
-    /// times out. Only then does the client ask for metadata again (`NetworkClient.handleTimedOutConnections`).
+    /// Starts or continues a connection attempt to a blackholed broker, and returns whether the client is still
+    /// waiting. It asks for metadata only after the attempt times out (`NetworkClient.handleTimedOutConnections`).
     pub fn awaits_connection(&mut self, broker: Option<BrokerId>, context: &Context<'_>) -> bool {
         let has_timeout = context.settings.release().limits_connection_setup();
         let hangs = |id: &BrokerId| self.blackholed.contains(*id) && !self.cut.contains(*id);

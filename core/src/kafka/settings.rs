@@ -316,7 +316,7 @@ impl Settings {
             .release_defaults()
     }
 
-    /// Kafka's defaults for the chosen release and controller. The rules are the release's own.
+    /// Returns Kafka's defaults for the chosen release and controller, without any `rule.` overrides.
     pub(crate) fn release_defaults(&self) -> Settings {
         let release = self.release();
         let has = |feature| release.has(feature);

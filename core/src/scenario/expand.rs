@@ -15,7 +15,8 @@ use crate::kafka::message::Node;
 use crate::kafka::rules::ControllerKind;
 use crate::sim::{self, Instant, State};
 
-/// How often one script is simulated to learn whether its voters really started or stopped. Later steps are trusted.
+/// The most simulations that one script may use to learn whether its voters really started or stopped. After that,
+/// every step is assumed to have its effect.
 const MAX_SIMULATIONS: u32 = 32;
 
 #[derive(Default)]
@@ -26,16 +27,18 @@ pub(super) struct Expander {
     is_kraft: bool,
     /// Whether leaders write to the voters directly, so that stopping the controller does not stop ISR changes.
     writes_to_zookeeper: bool,
-    /// The script's own `kill-controller` is in effect.
+    /// Whether the script itself, rather than a lost majority, has stopped the controller.
     killed: bool,
-    /// The brokers for which the script's own `cut-controller` is in effect.
+    /// The brokers that the script itself has cut off from the controller.
     detached: BrokerSet,
-    /// The state of the simulator's controller and of its links, after the actions so far.
+    /// Whether the actions so far leave the simulator's controller stopped.
     controller_down: bool,
+    /// The brokers that the actions so far leave cut off from the simulator's controller.
     controller_cuts: BrokerSet,
-    /// The voters whose last `start` or `stop` may not have had its effect.
+    /// The voters whose last `start` or `stop` has not been confirmed by a simulation.
     unconfirmed: BrokerSet,
-    /// The last active controller, while it runs but is silent or cut off.
+    /// The previous active controller, if it still runs but is silent or cut off. It may return before the election
+    /// ends.
     missing: Option<Host>,
     simulations: u32,
     actions: Vec<Action>,
@@ -52,7 +55,7 @@ impl Expander {
         let is_kraft = scenario.settings.rules.controller == ControllerKind::KRaft;
         if is_kraft {
             quorum.active = placement.active_voter().map(|place| quorum.voters()[place]);
-            // A voter that is down from the start has been replaced long ago.
+            // If the active voter starts down, its successor is already active.
             quorum.replace_active(&quorum.majority());
         }
         Expander {
@@ -64,13 +67,13 @@ impl Expander {
         }
     }
 
-    /// The actions that bring the controller in line with the start section.
+    /// Returns the actions that stop or cut off the controller if the start section has voters down.
     pub fn initial_actions(&mut self) -> Vec<Action> {
         self.follow_quorum();
         std::mem::take(&mut self.actions)
     }
 
-    /// The voters that are down, unresponsive or cut off from the majority, as one bit each.
+    /// Returns a bit mask of the voters that are down, unresponsive or cut off from the majority.
     pub fn failed_voters(&self) -> u16 {
         let majority = self.quorum.majority();
         let has_failed = |voter| {
@@ -82,7 +85,7 @@ impl Expander {
             .sum()
     }
 
-    /// The position of the active controller among the voters, if the script names one and it works.
+    /// Returns the active controller's index among the voters, if the script names one and a controller is running.
     pub fn active_voter(&self) -> Option<usize> {
         let active = self.quorum.active.filter(|_| !self.controller_down)?;
         self.quorum
@@ -91,7 +94,7 @@ impl Expander {
             .position(|voter| *voter == active)
     }
 
-    /// The actions of a line that follows the steps of `scenario`. There is at least one.
+    /// Expands a line into at least one action. `scenario` holds the steps before that line.
     pub fn expand(&mut self, line: &StepLine, scenario: &Scenario) -> Vec<Action> {
         if line
             .targets
@@ -112,13 +115,13 @@ impl Expander {
         self.reinstate(line.when, scenario);
         self.follow_quorum();
         if self.actions.is_empty() {
-            // The line still takes its place in time.
+            // A line without an effect still needs a step, because the next line's time counts from it.
             self.actions.push(Action::Wait(Millis(0)));
         }
         std::mem::take(&mut self.actions)
     }
 
-    /// The first half of a restart.
+    /// Stops the target's running hosts, as the first half of a `restart`.
     fn stop(&mut self, target: &Target, scenario: &Scenario) {
         let running = |actions: &[Action]| {
             let brokers = actions.iter().filter_map(subject);
@@ -141,7 +144,7 @@ impl Expander {
         }
     }
 
-    /// Performs `each` on the zone's brokers, and the like of `action` on its separate controllers.
+    /// Performs the actions in `each` on the zone's brokers, and applies `action` to the zone's separate controllers.
     fn perform_in_zone(&mut self, zone: &str, action: &Action, each: &[Action]) {
         let is_inside = |host: &Host| match *host {
             Host::Broker(broker) => self.placement.zone_of(broker) == Some(zone),
@@ -191,7 +194,8 @@ impl Expander {
         }
     }
 
-    /// Heals every host, and then cuts the links inside the zone that were cut before.
+    /// Heals the links that leave a zone. Healing a host restores all its links, so the cuts inside the zone are made
+    /// again.
     fn heal(&mut self, inside: &[Host], heal: &Action) {
         let mut kept = pairs(inside, inside);
         kept.retain(|(a, b)| a < b && self.quorum.is_cut(*a, *b));
@@ -332,7 +336,8 @@ impl Expander {
         }
     }
 
-    /// The state at `when`, after the steps of `scenario`.
+    /// Simulates the steps of `scenario` and returns the state at `when`. Returns `None` if the steps are invalid, the
+    /// run ends earlier, or [`MAX_SIMULATIONS`] is used up.
     fn simulate(&mut self, when: When, scenario: &Scenario) -> Option<State> {
         if self.simulations == MAX_SIMULATIONS {
             return None;
@@ -357,8 +362,8 @@ impl Expander {
         }))
     }
 
-    /// Simulates the script up to `when`, to learn which voters run. A node exits if it cannot register within a minute,
-    /// and cannot be started while it is still shutting down.
+    /// Simulates the script up to `when`, to learn which voters run. A `start` can fail: a node exits if it cannot
+    /// register within a minute, and cannot start while it is shutting down.
     fn confirm(&mut self, when: When, scenario: &Scenario) {
         let is_voter = |broker: &BrokerId| self.quorum.voters().contains(&Host::Broker(*broker));
         let voters = Vec::from_iter(self.unconfirmed.iter().filter(is_voter));

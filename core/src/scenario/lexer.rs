@@ -17,7 +17,8 @@ pub(crate) struct Mark {
 }
 
 impl Mark {
-    /// Narrows the span of a comma-separated `list` to one of its items, if it has that item.
+    /// Narrows this mark, which covers the comma-separated `list`, to `item`. The mark is unchanged if the list lacks
+    /// it.
     pub(crate) fn of_item(self, list: &str, item: &str) -> Mark {
         let mut column = self.column;
         for other in list.split(',') {

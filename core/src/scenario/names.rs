@@ -270,7 +270,8 @@ pub(super) fn is_client(name: &str) -> bool {
 }
 
 /// Sets one setting by name. `replicas` and `replication.factor` also set `brokers`, and `kafka.version` sets every
-/// version-dependent rule except a chosen controller. If this changes other settings' defaults, those still at their old default take the new one.
+/// version-dependent rule except a chosen controller. If this changes the defaults of other settings, those that still
+/// have their old default take the new one.
 pub fn set(settings: &mut Settings, name: &str, value: &str) -> Result<(), SettingError> {
     if is_client(name) {
         return set_client(settings, value);

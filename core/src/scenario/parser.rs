@@ -165,7 +165,7 @@ fn parse_exact(text: &str) -> Result<Script, Vec<ScriptError>> {
     parser.finish(text.into())
 }
 
-/// Reads a valid script again, under other settings than its own. Does not validate the result.
+/// Parses a valid script again, with `setup` in place of its own settings. Does not validate the result.
 pub(super) fn expand_again(source: &Arc<str>, setup: Setup) -> Result<Script, Vec<ScriptError>> {
     let mut parser = Parser::default();
     parser.parsed.scenario.settings = setup.settings.clone();
@@ -196,7 +196,7 @@ struct Parser {
     setup: Setup,
     /// Whether a setting is invalid, so that the zones are not known.
     has_invalid_setting: bool,
-    /// Created at the first step.
+    /// The expander, which is created at the first step because it needs the start section.
     expander: Option<Expander>,
     statements: Vec<Statement>,
     names_zones: bool,

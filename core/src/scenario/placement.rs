@@ -1,4 +1,4 @@
-//! Where the brokers and the controllers run: zones (`broker.rack`) and voters.
+//! Describes where the brokers and the controllers run: their zones (`broker.rack`) and the voters.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -65,8 +65,8 @@ impl Placement {
         &self.voters.all
     }
 
-    /// The position of the voter that starts as KRaft's active controller. If the script names none, the active
-    /// controller is always one that survives.
+    /// Returns the index of the voter that starts as KRaft's active controller. If the script names none, the active
+    /// controller is assumed to be a voter that survives.
     pub fn active_voter(&self) -> Option<usize> {
         self.voters.active
     }
@@ -107,12 +107,11 @@ impl Placement {
         inside.map(|(broker, _)| *broker).collect()
     }
 
-    /// The value of the `voters` setting.
     pub(super) fn print_voters(&self) -> String {
         self.voters_with_active(self.active_voter())
     }
 
-    /// The value of the `voters` setting that makes the voter at position `active` the active controller.
+    /// Formats the `voters` setting, with the voter at index `active` marked as the active controller.
     pub fn voters_with_active(&self, active: Option<usize>) -> String {
         if self.voters().is_empty() {
             return "none".to_owned();
@@ -221,8 +220,8 @@ fn suggest_voter(item: &str) -> Option<String> {
     }
 }
 
-/// Keeps a zone's name for the life of the process, because [`Expected::Words`] holds static strings and the enum cannot
-/// gain a variant. Only errors need this, and the memory is bounded.
+/// Leaks a zone's name, because [`Expected::Words`] holds static strings and that public enum cannot gain a variant.
+/// Only errors call this, and the number of leaked names is limited.
 fn intern(word: String) -> &'static str {
     const MAX_WORDS: usize = 4_096;
     static WORDS: Mutex<BTreeSet<&str>> = Mutex::new(BTreeSet::new());

@@ -6,7 +6,7 @@ use crate::kafka::ids::BrokerId;
 use crate::kafka::map::Set;
 use crate::kafka::message::Node;
 
-/// A machine of the cluster.
+/// A broker or a separate controller, as the target of a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Host {
     /// A broker, which may also be a voter.
@@ -15,7 +15,7 @@ pub(super) enum Host {
     Controller(usize),
 }
 
-/// The faults that are in effect.
+/// The hosts of a cluster, and the faults that the script's steps have caused so far.
 #[derive(Default)]
 pub(super) struct Quorum {
     hosts: Vec<Host>,
@@ -60,7 +60,7 @@ impl Quorum {
         &self.voters
     }
 
-    /// Applies to `host` what the action does to the broker that it names.
+    /// Applies an action to `host`, instead of the broker that the action names.
     pub fn apply(&mut self, action: &Action, host: Host) {
         match action {
             // A frozen process does not react to SIGTERM.
@@ -148,7 +148,8 @@ impl Quorum {
                 .any(|place| self.completes(peers[place], &peers[place + 1..], size - 1))
     }
 
-    /// Makes the next member of the majority active if the active controller is not one, and returns the previous.
+    /// Replaces an active controller that is outside the majority by the next voter that is inside it. Returns the
+    /// controller that was replaced.
     pub fn replace_active(&mut self, majority: &[Host]) -> Option<Host> {
         let lost = self.active.filter(|active| !majority.contains(active))?;
         let mut later = self.voters.iter().skip_while(|voter| **voter != lost);
@@ -156,7 +157,8 @@ impl Quorum {
         self.active.replace(*next.or(majority.first())?)
     }
 
-    /// Whether a broker has a link to the active controller, or to any member of the majority if that is not known.
+    /// Whether a broker has a link to the active controller. If the script names none, any member of the majority
+    /// counts.
     pub fn reaches(&self, broker: BrokerId, majority: &[Host]) -> bool {
         let has_link = |voter: &Host| !self.is_cut(Host::Broker(broker), *voter);
         match self.active.filter(|active| majority.contains(active)) {

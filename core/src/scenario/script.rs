@@ -28,7 +28,7 @@ use crate::kafka::settings::Settings;
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Script {
-    /// The text in the exact syntax. `setup` takes precedence over its `set` lines.
+    /// The script's text, in the exact syntax. `setup` takes precedence over its `set` lines.
     pub(super) source: Arc<str>,
     pub(super) setup: Setup,
     pub(super) parsed: Parsed,
@@ -50,7 +50,7 @@ pub struct Statement {
     pub steps: Range<usize>,
     pub(super) failed_voters: u16,
     pub(super) active_voter: Option<usize>,
-    /// The action for an arbitrary broker, if the statement's first target is a zone.
+    /// The statement's action, if its first target is a zone. The broker in it is a placeholder.
     pub(super) on_zone: Option<Action>,
     /// Whether the statement itself names an action on the controller or on a link to it.
     pub(super) on_controller: bool,
@@ -60,17 +60,18 @@ pub struct Statement {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum StepOrigin<'a> {
-    /// Its statement names the action.
+    /// The script names the step's action itself.
     Written,
-    /// Its statement acts on one whole zone.
+    /// The step is part of a statement that acts on one whole zone.
     #[non_exhaustive]
     Zone {
         /// The zone's name.
         name: &'a str,
-        /// The statement's action. The broker in it has no meaning.
+        /// The statement's action. The broker in it is a placeholder.
         action: &'a Action,
     },
-    /// The voters lost or regained their majority, or a broker its link to that majority.
+    /// The step follows from the voters: they lost or regained their majority or their active controller, or a broker
+    /// lost or regained its link to them.
     Quorum,
 }
 
@@ -92,7 +93,8 @@ impl Statement {
         place < u16::BITS as usize && self.failed_voters >> place & 1 == 1
     }
 
-    /// The position of the voter that is active or being elected after this statement, if the script names the first.
+    /// Returns the index of the voter that is active or being elected after this statement. Returns `None` if the
+    /// script marks no voter as `:active`, or if the controller is down.
     pub fn active_voter(&self) -> Option<usize> {
         self.active_voter
     }
@@ -105,7 +107,7 @@ impl Statement {
         (!zone.contains(',')).then_some((verb, zone))
     }
 
-    /// The origin of its steps, apart from those that the voters add.
+    /// Returns the origin of the statement's steps, apart from those that follow from the voters.
     pub fn origin(&self) -> StepOrigin<'_> {
         match (self.zone_action(), &self.on_zone) {
             (Some((_, name)), Some(action)) => StepOrigin::Zone { name, action },
@@ -125,7 +127,7 @@ impl Script {
         &self.parsed.scenario
     }
 
-    /// The settings of the scenario.
+    /// The current settings, including the changes made since parsing.
     pub fn settings(&self) -> &Settings {
         &self.setup.settings
     }
@@ -273,7 +275,7 @@ impl From<Script> for Scenario {
     }
 }
 
-/// The script with its current settings and its unexpanded steps, without comments.
+/// Prints the script with its current settings and its unexpanded steps, without comments.
 impl fmt::Display for Script {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&print_header(self.scenario(), &self.setup.entries()))?;

@@ -14,7 +14,7 @@ pub(super) struct Setup {
     pub settings: Settings,
     pub placement: Placement,
     pub client: Option<Client>,
-    /// The `rule.` settings that were given. They outlast a change of release.
+    /// The `rule.` settings that were given explicitly. They are applied again after a change of release.
     rules: Vec<(&'static str, String)>,
 }
 
@@ -34,7 +34,8 @@ impl Setup {
         }
     }
 
-    /// Like [`names::set_all`], which applies the valid pairs even if others are not.
+    /// Applies settings as [`names::set_all`] does, including `voters`. Valid pairs are applied even if others are
+    /// invalid.
     pub fn set_all(&mut self, pairs: &[(&str, &str)]) -> Result<(), Errors> {
         let canonical = |name| names::find(name).map(|setting| setting.name);
         let is_given = |name| pairs.iter().any(|pair| canonical(pair.0) == Some(name));
@@ -106,7 +107,7 @@ impl Setup {
     }
 }
 
-/// The index of the pair to blame for a broker or a zone that no longer exists.
+/// Returns the index of the pair to report when a change removes a broker or a zone that the script uses.
 pub(super) fn placing_pair(pairs: &[(&str, &str)]) -> usize {
     let position = |wanted| {
         let canonical = |name| names::find(name).map_or(name, |setting| setting.name);

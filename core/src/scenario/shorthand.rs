@@ -1,4 +1,4 @@
-//! Syntax that stands for several steps: `repeat N`, a list of brokers or zones, and `restart`.
+//! Shorthand for several steps: `repeat N`, a list of brokers or zones, and `restart`.
 
 use super::check::MAX_STEPS;
 use super::error::{Counted, Expected, ScriptError, SettingError};

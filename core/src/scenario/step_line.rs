@@ -35,7 +35,7 @@ pub(super) enum Target {
     Single(Action),
     Zone {
         name: String,
-        /// The action for an arbitrary broker, because a zone may have none.
+        /// The action with a placeholder for the broker. A zone that holds only voters has no entry in `each`.
         action: Action,
         /// The action for each of the zone's brokers.
         each: Vec<Action>,

@@ -29,7 +29,7 @@ pub enum Due {
         /// Whether a response was sent and then lost.
         response_lost: bool,
     },
-    /// The transaction coordinator and the voters wake up to check their deadlines.
+    /// The transaction coordinator and the voters check their deadlines.
     Coordinator(Coordinated),
     /// A timer fires.
     Timer {

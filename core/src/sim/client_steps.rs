@@ -50,7 +50,8 @@ impl Simulation {
                     stamp,
                     own_sequence: true,
                 };
-                // A producer that has since taken a new id no longer owns the batch.
+                // If the producer has taken a new id since the first attempt, the retry does not count towards its
+                // sequence numbers.
                 let identities = &self.cluster.producer.identities;
                 let owns = |own: &usize| stamp.is_some_and(|stamp| stamp.id == identities[*own].id);
                 (spec, first.identity.filter(owns))

@@ -70,7 +70,8 @@ pub(super) struct ReadReplica {
     pub broker: BrokerId,
     /// The offset up to which the consumer may read there.
     pub readable: Offset,
-    /// The offset of a waiting fetch that the follower does not complete when it has records (KAFKA-14334).
+    /// The offset of the consumer's waiting fetch, in releases where a follower's new HW does not complete it
+    /// (KAFKA-14334).
     pub waiting_at: Option<Offset>,
 }
 
@@ -212,11 +213,12 @@ fn read_replica(simulation: &Simulation) -> Option<ReadReplica> {
     })
 }
 
-/// What limits a leader's HW.
+/// The reason that a leader's HW cannot advance further.
 pub(super) enum HwLimit {
     /// The HW stays where it is while the ISR is below this minimum.
     MinIsr(u32),
-    /// The HW can rise to `candidate`, where `holders` keep it. It is `None` until they have fetched from this leader.
+    /// The HW can rise to `candidate`, the LEO of the replicas in `holders`. `candidate` is `None` until they have
+    /// fetched from this leader.
     Followers {
         candidate: Option<Offset>,
         holders: BrokerSet,

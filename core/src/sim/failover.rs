@@ -21,9 +21,9 @@ const RECONNECT_BACKOFF_MAX: Millis = Millis(1_000);
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Failover {
     pub ends: Millis,
-    /// Whether only one voter was lost, so that the next to return is the previous controller.
+    /// Whether the previous controller can cancel the election by returning. A second failover rules that out.
     pub is_reversible: bool,
-    /// The loss of the previous controller.
+    /// The event in which the previous controller stopped.
     trigger: EventId,
 }
 
@@ -68,7 +68,7 @@ impl Simulation {
         StepOutcome::Done
     }
 
-    /// Lets the active controller go on, with the sessions that it had, if the voters have not replaced it yet.
+    /// Cancels a pending election, so that the previous controller continues with its broker sessions.
     pub(super) fn cancel_failover(
         &mut self,
         step: EventId,

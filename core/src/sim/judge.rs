@@ -316,8 +316,8 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// The aborted records from offset `from` on. The producer's next marker in this broker's log decides, even if it
-    /// belongs to a later transaction.
+    /// Returns the aborted records in a broker's log, starting at offset `from`. The producer's next marker in that log
+    /// decides each record, even if the marker belongs to a later transaction.
     fn aborted_from(&self, broker: BrokerId, from: Offset) -> BTreeSet<u64> {
         let log = self
             .logs

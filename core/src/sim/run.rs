@@ -229,7 +229,7 @@ impl Run {
     /// state after all of them.
     pub fn at(&self, instant: Instant) -> State {
         let wanted = self.events_before(instant);
-        // The millisecond in which a run was cut off may never end, so it is not replayed to its end.
+        // Replaying the millisecond in which the run was cut off might never end, so the stored last state is returned.
         if self.cut_off && wanted == self.events.len() && instant.at >= self.end {
             return self.last.clone();
         }

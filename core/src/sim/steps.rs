@@ -29,8 +29,8 @@ impl Simulation {
             When::Settled => {
                 let quiet_since = self.progress.done_at.max(last_significant);
                 let settled = quiet_since.plus(self.cluster.settings.settle);
-                // Limit the wait, in case the cluster never settles. What is due at the limit happens first, such as
-                // the expiry of a send with the default `delivery.timeout.ms`.
+                // The wait is limited, in case the cluster never settles. The extra millisecond lets events that are
+                // due at the limit happen first, such as the expiry of a send with the default `delivery.timeout.ms`.
                 let limit = self.progress.done_at.plus(AWAIT_LIMIT).plus(Millis(1));
                 Some(settled.min(limit).max(self.now))
             }

@@ -222,7 +222,7 @@ impl Simulation {
         }
     }
 
-    /// Gives a transaction the producer id of the one that it has waited for.
+    /// Gives a transaction the producer id of its predecessor, once that has completed.
     fn continue_producer(&mut self, index: usize) {
         let all = &mut self.transactions.all;
         let Some(previous) = all[index].follows.take().map(|previous| &all[previous]) else {

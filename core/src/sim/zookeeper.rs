@@ -29,7 +29,7 @@ impl Simulation {
             && !self.cluster.brokers.iter().any(can_control)
     }
 
-    /// Fires one of the controller's timers while ZooKeeper is alone.
+    /// Fires one of the controller's timers while no broker is the controller.
     pub(super) fn fire_without_controller(&mut self, timer: Timer, recorder: &mut Recorder) {
         if timer == Timer::SessionCheck {
             self.with_outputs(recorder, None, |simulation, outputs| {
@@ -40,13 +40,13 @@ impl Simulation {
                     });
             });
         }
-        // A stopped controller only sets the timer again.
+        // The controller is marked as stopped meanwhile, so that it only schedules the timer again.
         self.cluster.controller.running = false;
         self.input(recorder, None, &Input::Timer(timer));
         self.cluster.controller.running = true;
     }
 
-    /// Performs an admin step while ZooKeeper is alone. Returns `None` if that makes no difference to the step.
+    /// Performs an admin step while no broker is the controller. Returns `None` for a step that works as usual.
     pub(super) fn perform_without_controller(
         &mut self,
         action: &Action,

@@ -1,4 +1,4 @@
-//! ZooKeeper while no broker is the controller, and the next controller's first steps (`kafka-rules.md` 5.8).
+//! Models ZooKeeper while no broker is the controller, and the next controller's startup (`kafka-rules.md` 5.8).
 
 use super::{Controller, Step};
 use crate::kafka::context::Context;

@@ -44,7 +44,7 @@ fn a_range_that_is_cut_keeps_its_record_and_sequence_numbers() {
     assert!(log.truncate_to(Offset(1_239_742_833)));
     assert_eq!(log.contains_record(3), Some(Offset(1_239_742_832)));
     assert_eq!(log.contains_record(4), None);
-    // What is left is a batch of 3 with the sequence numbers 2147483646, 2147483647, 0: the next is 1.
+    // The remaining batch has the sequence numbers 2147483646, 2147483647 and 0, so the next is 1.
     let entry = log.producers().entry(ProducerId(7)).expect("known");
     assert_eq!(entry.batches.last().map(|b| b.last_sequence), Some(0));
     assert!(log.append_follower(tail[0]));
@@ -304,7 +304,7 @@ fn apply(log: &mut Log, step: Step) {
     }
 }
 
-/// What holds of every log.
+/// Asserts the invariants that hold for every log.
 fn assert_sound(log: &Log) {
     assert!(log.log_start() <= log.hw() && log.hw() <= log.leo());
     assert!(log.lso() <= log.hw() && log.lso() >= log.log_start());

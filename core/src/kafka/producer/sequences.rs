@@ -253,9 +253,9 @@ impl Producer {
         }
     }
 
-    /// Lets transaction `next` continue with the producer id of `previous`. It starts a new epoch if the last marker
-    /// raised the epoch (`is_fenced`) or a batch failed (KIP-360). Does nothing if `next` has used its own id already,
-    /// as a raw request does.
+    /// Passes the producer id of transaction `previous` on to transaction `next`. The epoch is raised if the last
+    /// marker raised it (`is_fenced`) or a batch failed (KIP-360). Does nothing if `next` has already sent a batch
+    /// under its own id, which happens with raw requests.
     pub(crate) fn succeed(&mut self, previous: usize, next: usize, is_fenced: bool) {
         if self.identities[next].next_sequence != 0 {
             return;

@@ -66,7 +66,7 @@ fn checkpoint_files_are_read() {
     );
 }
 
-/// What is said of a text that cannot be read.
+/// Returns the error message, if the text could not be read.
 fn told<T>(result: Result<T, ReadError>) -> Option<String> {
     result.err().map(|mistake| mistake.to_string())
 }

@@ -217,7 +217,7 @@ pub(super) fn writes(run: &Run, verdict: &Verdict) -> Vec<Write> {
     writes
 }
 
-/// When the record was aborted. If its own marker was lost, the producer's next marker decides.
+/// Returns when the record was aborted. If its transaction's marker was lost, the producer's next marker decides.
 fn aborted_at(run: &Run, record: &RecordVerdict) -> Option<Millis> {
     let simulation = &run.last().simulation;
     let producer = &simulation.cluster.producer;
@@ -239,7 +239,7 @@ fn aborted_at(run: &Run, record: &RecordVerdict) -> Option<Millis> {
     run.events.get(index).map(|event| event.at)
 }
 
-/// Whether the final leader's log has the record as aborted. `None` unless the record is below its LSO.
+/// Returns whether the record is aborted in the final leader's log, or `None` if it is not below that log's LSO.
 fn is_aborted_in_log(run: &Run, record: &RecordVerdict) -> Option<bool> {
     let (log, append) = (
         &run.last().cluster().acting_leader()?.log,

@@ -7,10 +7,10 @@ use crate::kafka::event::EventKind;
 use crate::kafka::ids::{BrokerId, BrokerSet, Millis};
 use crate::sim::{Run, Simulation};
 
-/// Every order of four brokers.
+/// The most orders that a replay tries, which is every order of four brokers.
 const MAX_ORDERS: usize = 24;
 
-/// The orders, other than the model's own, in which the sessions that expire together in `run` could have expired.
+/// Returns the other orders in which the sessions that expire together in `run` could have expired.
 pub(super) fn alternatives(run: &Run) -> Vec<Vec<BrokerId>> {
     let expiries = Vec::from_iter(run.events.iter().filter_map(|event| match event.kind {
         EventKind::BrokerFenced {
@@ -44,7 +44,8 @@ fn permutations(brokers: &BrokerSet) -> Vec<Vec<BrokerId>> {
         .collect()
 }
 
-/// Breaks ties between silent brokers, by dating the last heartbeat of the one that is earlier in `order` 1 ms back.
+/// Makes sessions expire in `order`. If two silent brokers sent their last heartbeats at the same time, that of the
+/// first in `order` is moved back by 1 ms.
 pub(super) fn impose(order: &[BrokerId], simulation: &mut Simulation) {
     let overdue = simulation
         .now

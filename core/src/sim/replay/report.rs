@@ -91,7 +91,8 @@ pub struct StepComparison {
 }
 
 impl Report {
-    /// The order in which the replay let simultaneous sessions expire, if a run of the same script uses another.
+    /// Returns the order in which simultaneous sessions expired in the replay, if it differs from the simulator's
+    /// default.
     pub fn expiry_order(&self) -> Option<&[BrokerId]> {
         (!self.expiry_order.is_empty()).then_some(&self.expiry_order)
     }

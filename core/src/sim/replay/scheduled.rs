@@ -9,7 +9,8 @@ use crate::scenario::Scenario;
 use crate::scenario::trace::{Known, Trace};
 use crate::sim::{Run, run};
 
-/// Also returns the order of simultaneous session expiries that fits best, which is empty if it is the model's own.
+/// Replays a recorded script. Also returns the order of simultaneous session expiries that fits best, which is empty if
+/// the simulator's default does.
 pub(super) fn replay(
     trace: &Trace,
     scenario: &Scenario,

@@ -124,7 +124,7 @@ impl Lab {
             let set_config = |c: &mut Controller, change, sink: &mut Record| {
                 c.set_config(rules, settings, now, change, sink)
             };
-            // What comes back is an error or not; the state is what is looked at.
+            // The result is ignored, because this test checks only the state.
             let _ = match input {
                 Input::Fence(b) => c.fence(rules, settings, now, BrokerId(*b), sink),
                 Input::Propose(isr) => c.propose(rules, settings, now, &set(isr), sink),
