@@ -26,7 +26,7 @@ const layout = (page) =>
 for (const [locale, word] of [
   ["en-GB", "m2 lost after its ack"],
   ["ko-KR", "레코드"],
-  ["zh-CN", "记录"],
+  ["zh-CN", "m2 确认后丢失"],
 ]) {
   test.describe(locale, () => {
     test.use({ locale });

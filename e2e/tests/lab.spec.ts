@@ -13,7 +13,8 @@ test("the lab opens with the answer, toggles, cluster and playback @phone", asyn
   await expectAccessible(page);
   if (isMobile) await story(page).scrollIntoViewIfNeeded();
   await expect(story(page)).toBeInViewport();
-  await expect(page.getByRole("tabpanel").getByText(/visibility$/)).toBeInViewport();
+  // A phone has no room for the column's heading, so each row names the consumer.
+  await expect(page.getByRole("tabpanel").getByText(isMobile ? "reads m1" : /visibility$/).first()).toBeInViewport();
 });
 
 test("each toggle changes the opening verdict", async ({ page }) => {
