@@ -8,7 +8,7 @@ try {
 } catch {
   importScripts(js + retry);
 }
-// @ts-expect-error The imported script declares this global, with the exports of src/bin/worker.rs.
+// @ts-expect-error The imported script declares this global, with the exports of crates/worker.
 const bindings = wasm_bindgen;
 const loaded = bindings({ module_or_path: wasm }).catch(() => bindings({ module_or_path: wasm + retry }));
 

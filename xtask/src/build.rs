@@ -63,11 +63,13 @@ fn without_progress_bar(sh: &Shell) -> Shell {
 }
 
 fn compile_wasm(sh: &Shell) -> Result<()> {
-    Ok(cmd!(
-        sh,
-        "cargo build --locked --bins --profile wasm-release --target {WASM_TARGET}"
-    )
-    .run()?)
+    for (package, profile) in [
+        ("highwater", "wasm-release"),
+        ("highwater-worker", "wasm-worker"),
+    ] {
+        cmd!(sh, "cargo build --locked --package {package} --bins --profile {profile} --target {WASM_TARGET}").run()?;
+    }
+    Ok(())
 }
 
 fn bundle(sh: &Shell, trunk: &Trunk) -> Result<()> {

@@ -28,7 +28,7 @@ pub struct Shell {
     pub lab_url: Option<String>,
 }
 
-/// The files of one binary in `src/bin`.
+/// The files of one wasm binary.
 #[derive(Clone)]
 pub struct Module {
     pub js: String,

@@ -12,7 +12,7 @@ use wasm_bindgen_futures::{JsFuture, future_to_promise};
 
 use crate::browser::root;
 
-// The worker's script defines the global `wasm_bindgen`, with the exports of `src/bin/worker.rs`.
+// The worker's script defines the global `wasm_bindgen`, with the exports of `crates/worker`.
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_name = wasm_bindgen)]

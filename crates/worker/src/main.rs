@@ -1,4 +1,4 @@
-//! Entry point of the web worker. It does not use the app's library, so it contains no Leptos.
+//! Entry point of the web worker. It is a package of its own, so that it can have a faster profile than the app.
 
 use gloo_worker::{Bincode, Codec};
 use highwater_jobs::{Job, Request};
