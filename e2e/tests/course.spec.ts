@@ -136,7 +136,7 @@ test("the reader causes the event, and the explanation arrives with its outcome 
   await next(page).click();
   await expect(page.getByRole("group", { name: "Over the whole run" })).toContainText(/A.*m3 lost.*B/);
   await next(page).click();
-  await expect(cluster(page).getByRole("group", { name: "C", exact: true })).toContainText("acks=0");
+  await expect(cluster(page).getByRole("group", { name: "B", exact: true })).toContainText("acks=0");
 });
 
 test("a step without a question waits for its button, and explains afterwards @phone", async ({ page }) => {

@@ -38,8 +38,8 @@ const HALF_COLUMNS: u64 = 5;
 /// The additions of a lesson to the cluster views below it. Provide it as context.
 #[derive(Clone, Default)]
 pub struct Additions {
-    /// Replaces the letters and names of the two runs.
-    pub runs: Option<[(char, String); 2]>,
+    /// Replaces the names of runs A and B.
+    pub run_names: Option<[String; 2]>,
     /// Replaces the producer's name.
     pub producer_name: Option<String>,
     /// Buttons on nodes.
@@ -124,9 +124,9 @@ fn setting_label(text: &Text, name: &str, value: &str) -> String {
 #[component]
 fn Nodes(board: Board, is_b: bool) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
-    let runs = use_context::<Additions>().and_then(|additions| additions.runs);
-    let (letter, name) = runs.map(|[a, b]| if is_b { b } else { a }).unzip();
-    let letter = letter.unwrap_or(if is_b { 'B' } else { 'A' });
+    let names = use_context::<Additions>().and_then(|additions| additions.run_names);
+    let name = names.map(|[a, b]| if is_b { b } else { a });
+    let letter = if is_b { 'B' } else { 'A' };
     let heading = move || {
         let compared = lab.run_b.get()?;
         let changed = compared.changed(&lab.run.read().script);

@@ -114,21 +114,12 @@ pub struct Step {
     pub clip: LessonClip,
     /// The settings of a single run that differ from the lab's, as a sentence.
     pub settings: Option<String>,
-    /// The labels of its runs, if it shows two.
-    pub comparison: Option<Comparison>,
+    /// The names of runs A and B, if it compares two.
+    pub comparison: Option<[String; 2]>,
     /// The events behind the text.
     pub trace: Vec<TraceLine>,
     /// Its question.
     pub prediction: Option<Prediction>,
-}
-
-/// The labels of two runs that are shown side by side.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Comparison {
-    /// The letter of each run, which is the same throughout its lesson.
-    pub letters: [char; 2],
-    /// The name of each run.
-    pub names: [String; 2],
 }
 
 /// The question of a step.

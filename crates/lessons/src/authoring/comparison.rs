@@ -18,6 +18,9 @@ use crate::query::anchor;
 /// The author's names for the runs.
 pub type Titles = BTreeMap<String, Translated>;
 
+/// The letters of the first and the second run of a step.
+pub const LETTERS: [char; 2] = ['A', 'B'];
+
 const VERSION: &str = "kafka.version";
 
 fn same_script([a, b]: [&RunResult; 2]) -> bool {
@@ -112,12 +115,7 @@ pub fn check(spec: &spec::Lesson, runs: &Runs, allowed: &Allowed, source: &mut S
 }
 
 /// The first difference in outcome, or else the differences in timing of one record.
-pub fn differences(
-    runs: [&RunResult; 2],
-    letters: [char; 2],
-    selected: Option<u64>,
-    text: &Text,
-) -> Vec<TraceLine> {
+pub fn differences(runs: [&RunResult; 2], selected: Option<u64>, text: &Text) -> Vec<TraceLine> {
     let [a, b] = runs;
     let line = |text| TraceLine {
         text,
@@ -129,7 +127,7 @@ pub fn differences(
             .into_iter()
             .chain(a.verdict.records.iter().map(|record| record.record));
         let delays = records
-            .map(|record| delays(runs, letters, record, text))
+            .map(|record| delays(runs, record, text))
             .find(|lines| !lines.is_empty());
         return [say!(text, TraceSame)]
             .into_iter()
@@ -143,7 +141,7 @@ pub fn differences(
         .filter_map(|(side, moment)| {
             let event = narration::event(text, runs[side], moment.as_ref()?.event?);
             Some(TraceLine {
-                label: format!("{} · {}", letters[side], event.label),
+                label: format!("{} · {}", LETTERS[side], event.label),
                 ..event
             })
         });
@@ -153,8 +151,7 @@ pub fn differences(
         .collect()
 }
 
-fn delays(runs: [&RunResult; 2], letters: [char; 2], record: u64, text: &Text) -> Vec<String> {
-    let [left, right] = letters.map(String::from);
+fn delays(runs: [&RunResult; 2], record: u64, text: &Text) -> Vec<String> {
     let record = format!("m{record}");
     let differing = |fact: &str| {
         let [a, b] = runs.map(|result| {
@@ -165,10 +162,9 @@ fn delays(runs: [&RunResult; 2], letters: [char; 2], record: u64, text: &Text) -
     };
     let lines = [
         differing("acknowledged")
-            .map(|(a, b)| say!(text, TraceAcknowledged, record = record, a, b, left, right)),
-        differing("committed")
-            .map(|(a, b)| say!(text, TraceCommitted, record = record, a, b, left, right)),
-        differing("read").map(|(a, b)| say!(text, TraceRead, record = record, a, b, left, right)),
+            .map(|(a, b)| say!(text, TraceAcknowledged, record = record, a, b)),
+        differing("committed").map(|(a, b)| say!(text, TraceCommitted, record = record, a, b)),
+        differing("read").map(|(a, b)| say!(text, TraceRead, record = record, a, b)),
     ];
     lines.into_iter().flatten().collect()
 }

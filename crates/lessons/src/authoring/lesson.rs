@@ -98,24 +98,6 @@ impl Lesson {
         scripts.collect()
     }
 
-    /// The letters of the runs that a step compares. Each run gets the next free letter in its first comparison and
-    /// keeps it.
-    pub(super) fn letters(&self, step: &Step) -> Option<[char; 2]> {
-        let mut compared: Vec<&String> = Vec::new();
-        let comparisons = self.steps.iter().filter(|step| step.show.len() == 2);
-        for name in comparisons.flat_map(|step| &step.show) {
-            if !compared.contains(&name) {
-                compared.push(name);
-            }
-        }
-        let letter = |name| {
-            ('A'..='Z')
-                .cycle()
-                .nth(compared.iter().position(|run| *run == name)?)
-        };
-        Some([letter(step.show.first()?)?, letter(step.show.get(1)?)?])
-    }
-
     /// The number of steps.
     pub fn step_count(&self) -> usize {
         self.steps.len()

@@ -201,18 +201,10 @@ fn recording_links(lesson: &Lesson, text: &Text) -> impl Iterator<Item = Link> {
 fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) -> content::Step {
     let result: &RunResult = &lesson.runs[&step.show[0]];
     let mut trace = events(lesson, step, &step.because, text);
-    let comparison = lesson.letters(step).map(|letters| {
-        let runs = [result, &lesson.runs[&step.show[1]]];
-        trace.extend(comparison::differences(
-            runs,
-            letters,
-            step.clip.record,
-            text,
-        ));
-        content::Comparison {
-            letters,
-            names: comparison::names(&lesson.titles, &step.show, runs, text),
-        }
+    let comparison = step.show.get(1).map(|other| {
+        let runs = [result, &lesson.runs[other]];
+        trace.extend(comparison::differences(runs, step.clip.record, text));
+        comparison::names(&lesson.titles, &step.show, runs, text)
     });
     let prediction = step.question.as_ref().map(|key| Prediction {
         prompt: section.prompt.clone().unwrap_or_default(),
@@ -264,9 +256,9 @@ fn events(
     let lines = events.iter().map(|(run, id)| {
         let line = narration::event(text, &lesson.runs[run], *id);
         let side = step.show.iter().position(|shown| shown == run);
-        match side.zip(lesson.letters(step)) {
-            Some((side, letters)) => TraceLine {
-                label: format!("{} · {}", letters[side], line.label),
+        match side.filter(|_| step.show.len() == 2) {
+            Some(side) => TraceLine {
+                label: format!("{} · {}", comparison::LETTERS[side], line.label),
                 ..line
             },
             None => line,

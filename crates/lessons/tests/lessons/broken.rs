@@ -146,6 +146,24 @@ fn a_released_folder_loads_and_its_prose_has_no_length_limit() {
 }
 
 #[test]
+fn a_released_folder_keeps_a_and_b_in_a_later_comparison() {
+    let repository = repository("letters");
+    let path = repository.join(format!("lessons/{LESSON}/lesson.toml"));
+    let changed = fs::read_to_string(&path)
+        .unwrap()
+        .replace("[runs]", "[runs]\nC = 'scenario.hw acks=0'")
+        + "show = 'B C'\nbecause = ['B: m2.appended', 'C: m2.appended']";
+    fs::write(&path, changed).unwrap();
+    let pages = Course::load(&repository, None)
+        .unwrap()
+        .pages(&Text::english());
+    let step = &lessons(&pages).next().unwrap().steps[4];
+    assert_eq!(step.comparison.as_ref().unwrap(), &["`acks=1`", "`acks=0`"]);
+    let letters = [0, 1].map(|line| &step.trace[line].label[..1]);
+    assert_eq!(letters, ["A", "B"]);
+}
+
+#[test]
 fn a_comparison_that_asks_for_timelines_gets_two_clusters() {
     let repository = repository("interleaved");
     let path = repository.join(format!("lessons/{LESSON}/lesson.toml"));

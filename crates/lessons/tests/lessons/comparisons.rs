@@ -1,13 +1,11 @@
 //! Steps that show two runs.
 
-use std::collections::BTreeMap;
-
 use highwater_lessons::clip::View;
-use highwater_lessons::content::{Comparison, Step};
+use highwater_lessons::content::Step;
 use highwater_lessons::difference::telling_parts;
 use highwater_summary::Part;
 
-use super::{PAGES, lesson, lessons};
+use super::{COURSE, PAGES, lesson, lessons};
 
 fn parts(step: &Step) -> Vec<Part> {
     let session = step.clip.session(true);
@@ -19,7 +17,7 @@ fn parts(step: &Step) -> Vec<Part> {
 fn two_runs_are_two_named_clusters_and_never_interleaved() {
     for step in lessons(&PAGES).flat_map(|lesson| &lesson.steps) {
         assert_eq!(step.comparison.is_some(), step.clip.scripts.len() == 2);
-        if let Some(Comparison { names: [a, b], .. }) = &step.comparison {
+        if let Some([a, b]) = &step.comparison {
             assert!(a != b && !a.is_empty() && !a.contains("rule."), "{a}");
             assert!(!step.clip.views.contains(&View::Timelines), "{a}");
         }
@@ -27,22 +25,18 @@ fn two_runs_are_two_named_clusters_and_never_interleaved() {
 }
 
 #[test]
-fn a_letter_names_one_run_throughout_a_lesson() {
-    for lesson in lessons(&PAGES) {
-        let mut scripts = BTreeMap::new();
-        for step in &lesson.steps {
-            let letters = step.comparison.iter().flat_map(|runs| runs.letters);
-            for (letter, script) in letters.zip(&step.clip.scripts) {
-                let first = *scripts.entry(letter).or_insert(script);
-                assert_eq!(first, script, "{letter} in {}", step.heading);
+fn prose_and_traces_call_the_runs_of_every_step_a_and_b() {
+    for text in highwater_i18n::every_language() {
+        let pages = COURSE.pages(&text);
+        let steps = lessons(&pages).flat_map(|lesson| &lesson.steps);
+        for step in steps.filter(|step| step.comparison.is_some()) {
+            let prose = step.body_html.split(|c: char| !c.is_ascii_alphanumeric());
+            let labels = step.trace.iter().flat_map(|line| line.label.split(' '));
+            for word in prose.chain(labels) {
+                assert!(!matches!(word, "C" | "D" | "E" | "F"), "{}", step.heading);
             }
         }
     }
-    let letters = |number: usize| {
-        let step = &lesson("acks-on-one-script").steps[number - 1];
-        step.comparison.as_ref().unwrap().letters
-    };
-    assert_eq!([letters(3), letters(4)], [['A', 'B'], ['A', 'C']]);
 }
 
 #[test]
@@ -64,7 +58,7 @@ fn two_kafka_versions_are_named_by_the_version_alone() {
     let comparison = lesson("refused-before-or-after").steps[2]
         .comparison
         .as_ref();
-    let name = &comparison.unwrap().names[1];
+    let name = &comparison.unwrap()[1];
     assert!(
         name.starts_with("Kafka 3.6") && !name.contains('`'),
         "{name}"

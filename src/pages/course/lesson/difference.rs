@@ -9,17 +9,17 @@ use crate::i18n::use_text;
 use crate::store::use_lab;
 
 #[component]
-pub fn Difference(letters: [char; 2]) -> impl IntoView {
+pub fn Difference() -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let runs = untrack(|| [lab.result(false), lab.result(true)]);
     let parts = telling_parts(runs[0].answer(), runs[1].answer());
-    let result = |side: usize| {
+    let result = |side: usize, letter: char| {
         let lines = parts.iter().map(|part| {
             let words = answer::part(text, runs[side].answer(), *part);
             let line = say!(text, AnswerLine, name = words.name, value = words.value);
             view! { <dd class=tone_class(words.severity)><strong>{line}</strong>" "<small>{words.note}</small></dd> }
         });
-        view! { <dl><dt>{letters[side]}</dt>{lines.collect_view()}</dl> }
+        view! { <dl><dt>{letter}</dt>{lines.collect_view()}</dl> }
     };
     // The picture may show an earlier moment than the end.
     let heading = say!(text, LessonWholeRuns);
@@ -27,8 +27,8 @@ pub fn Difference(letters: [char; 2]) -> impl IntoView {
         view! {
             <div class="lesson-difference" role="group" aria-label=heading.clone()>
                 <p class="quiet" aria-hidden="true">{heading.clone()}</p>
-                {result(0)}
-                {result(1)}
+                {result(0, 'A')}
+                {result(1, 'B')}
             </div>
         }
     })

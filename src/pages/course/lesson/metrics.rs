@@ -13,7 +13,7 @@ use crate::store::use_lab;
 
 /// Shows metrics such as `IsrShrinksPerSec of 1`.
 #[component]
-pub fn Metrics(metrics: Vec<String>, letters: Option<[char; 2]>) -> impl IntoView {
+pub fn Metrics(metrics: Vec<String>) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let tile = |metric: &String| {
         let (name, owner) = metric.split_once(" of ").unwrap_or_default();
@@ -27,10 +27,8 @@ pub fn Metrics(metrics: Vec<String>, letters: Option<[char; 2]>) -> impl IntoVie
                 query::eval::value(result, lab.playhead.get(), &query)
                     .map_or_else(|_| "–".to_owned(), |value| value.localized(text))
             };
-            match (read(&lab.run.get()), lab.run_b.get().zip(letters)) {
-                (a, Some((b, [left, right]))) => {
-                    format!("{left} {a} · {right} {}", read(&b.result))
-                }
+            match (read(&lab.run.get()), lab.run_b.get()) {
+                (a, Some(b)) => format!("A {a} · B {}", read(&b.result)),
                 (a, None) => a,
             }
         };

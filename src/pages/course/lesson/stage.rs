@@ -46,14 +46,10 @@ pub fn Stage(
     let returning = StoredValue::new(false);
     let authored = move || {
         let (additions, children) = (additions.clone(), children.clone());
-        let letters = additions
-            .runs
-            .clone()
-            .map(|runs| runs.map(|(letter, _)| letter));
         let folded = figure.clip.read_value().views[1..].to_vec();
         view! {
             <Provider value=player.lab>
-                <Provider value=additions><Picture figure player letters /></Provider>
+                <Provider value=additions><Picture figure player /></Provider>
                 <More open=returning.get_value()>
                     {LIVE.then(|| view! { <ModeButton experimenting label=say!(text, LessonTry) /> })}
                     {children()}
@@ -74,7 +70,7 @@ pub fn Stage(
 }
 
 #[component]
-fn Picture(figure: StepFigure, player: StepPlayer, letters: Option<[char; 2]>) -> impl IntoView {
+fn Picture(figure: StepFigure, player: StepPlayer) -> impl IntoView {
     let clip = figure.clip.get_value();
     let element = NodeRef::<Div>::new();
     Effect::new(move || {
@@ -89,13 +85,14 @@ fn Picture(figure: StepFigure, player: StepPlayer, letters: Option<[char; 2]>) -
         true => player.lab.playhead.get_untracked(),
         false => clip.outcome.into(),
     };
-    let (kind, narrate) = (clip.views[0], clip.narrate && letters.is_none());
+    let compares = clip.scripts.len() == 2;
+    let (kind, narrate) = (clip.views[0], clip.narrate && !compares);
     let captioned = move || narrate && !player.waiting.get() && player.lab.playhead.get() != rest;
     view! {
         <div class="lesson-picture" node_ref=element on:click=move |_| player.skip()>
             <ClipView figure kind />
-            <Metrics metrics=clip.metrics letters />
-            {letters.map(|letters| view! { <Show when=move || player.finished.get()><Difference letters /></Show> })}
+            <Metrics metrics=clip.metrics />
+            <Show when=move || compares && player.finished.get()><Difference /></Show>
             <Show when=captioned><SceneCaption /></Show>
         </div>
         {outcome}

@@ -46,8 +46,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     let watches = watch_label.is_some();
     let started = RwSignal::new(!watches);
     let additions = Additions {
-        runs: comparison
-            .map(|runs| [0, 1].map(|side| (runs.letters[side], runs.names[side].replace('`', "")))),
+        run_names: comparison.map(|names| names.map(|name| name.replace('`', ""))),
         producer_name: clip.group.then(|| say!(use_text(), LessonGroup)),
         ..Additions::default()
     };
