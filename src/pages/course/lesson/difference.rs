@@ -1,5 +1,6 @@
 //! The part of the answer in which two runs differ.
 
+use highwater_core::sim::Instant;
 use highwater_i18n::{answer, say};
 use highwater_lessons::difference::telling_parts;
 use leptos::prelude::*;
@@ -9,20 +10,28 @@ use crate::i18n::use_text;
 use crate::store::use_lab;
 
 #[component]
-pub fn Difference() -> impl IntoView {
+pub fn Difference(
+    /// The instant that the picture shows.
+    shown: Instant,
+) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let runs = untrack(|| [lab.result(false), lab.result(true)]);
     let parts = telling_parts(runs[0].answer(), runs[1].answer());
+    let has_ended = runs.iter().all(|run| run.end() <= shown);
     let result = |side: usize, letter: char| {
         let lines = parts.iter().map(|part| {
             let words = answer::part(text, runs[side].answer(), *part);
             let line = say!(text, AnswerLine, name = words.name, value = words.value);
-            view! { <dd class=tone_class(words.severity)><strong>{line}</strong>" "<small>{words.note}</small></dd> }
+            // A note describes the final state, which would contradict an earlier picture.
+            let note = has_ended.then(|| view! { " "<small>{words.note}</small> });
+            view! { <dd class=tone_class(words.severity)><strong>{line}</strong>{note}</dd> }
         });
         view! { <dl><dt>{letter}</dt>{lines.collect_view()}</dl> }
     };
-    // The picture may show an earlier moment than the end.
-    let heading = say!(text, LessonWholeRuns);
+    let heading = match has_ended {
+        true => say!(text, LessonWholeRuns),
+        false => say!(text, LessonLater),
+    };
     (!parts.is_empty()).then(|| {
         view! {
             <div class="lesson-difference" role="group" aria-label=heading.clone()>

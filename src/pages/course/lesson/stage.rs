@@ -85,6 +85,7 @@ fn Picture(figure: StepFigure, player: StepPlayer) -> impl IntoView {
         true => player.lab.playhead.get_untracked(),
         false => clip.outcome.into(),
     };
+    let shown = clip.outcome.into();
     let compares = clip.scripts.len() == 2;
     let (kind, narrate) = (clip.views[0], clip.narrate && !compares);
     let captioned = move || narrate && !player.waiting.get() && player.lab.playhead.get() != rest;
@@ -92,7 +93,7 @@ fn Picture(figure: StepFigure, player: StepPlayer) -> impl IntoView {
         <div class="lesson-picture" node_ref=element on:click=move |_| player.skip()>
             <ClipView figure kind />
             <Metrics metrics=clip.metrics />
-            <Show when=move || compares && player.finished.get()><Difference /></Show>
+            <Show when=move || compares && player.finished.get()><Difference shown /></Show>
             <Show when=captioned><SceneCaption /></Show>
         </div>
         {outcome}
