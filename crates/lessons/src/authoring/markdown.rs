@@ -13,6 +13,9 @@ use crate::query::Mismatch;
 
 const TERMS_FILE: &str = "lessons/terms.toml";
 
+/// Code without spaces stays on one line up to this length, which fits the narrowest phone.
+const LONGEST_NAME: usize = 36;
+
 /// The wordings of each glossary term, by its id.
 #[derive(Default)]
 pub struct Terms(BTreeMap<String, Spanned<Vec<String>>>);
@@ -104,14 +107,18 @@ pub fn render(
                 Event::End(TagEnd::Strong),
             ]),
             (Event::Text(text), _) if !verbatim => terms.mark(&text, marked, &mut events),
-            (Event::Code(code), _)
-                if !verbatim
-                    && terms
-                        .find(&code, marked)
-                        .is_some_and(|(start, ..)| start == 0) =>
-            {
-                events.push(Event::InlineHtml("<code>".into()));
-                terms.mark(&code, marked, &mut events);
+            (Event::Code(code), _) => {
+                let is_name = !code.contains(' ') && code.len() <= LONGEST_NAME;
+                let tag = if is_name {
+                    r#"<code class="name">"#
+                } else {
+                    "<code>"
+                };
+                events.push(Event::InlineHtml(tag.into()));
+                match terms.find(&code, marked) {
+                    Some((0, ..)) if !verbatim => terms.mark(&code, marked, &mut events),
+                    _ => events.push(Event::Text(code)),
+                }
                 events.push(Event::InlineHtml("</code>".into()));
             }
             (event, _) => events.push(event),

@@ -71,14 +71,14 @@ impl Value {
         }
     }
 
-    /// Formats it for prose.
+    /// Formats it for prose. A duration or a set has no-break spaces.
     pub fn localized(&self, text: &Text) -> String {
         match self {
             Value::Number(number) => number.to_string(),
             Value::Broker(broker) => {
                 broker.map_or_else(|| say!(text, ValueNone), |b| b.to_string())
             }
-            Value::Brokers(brokers) => arg::set(brokers),
+            Value::Brokers(brokers) => arg::set(brokers).replace(' ', "\u{a0}"),
             Value::Records(records) if records.is_empty() => say!(text, ValueNone),
             Value::Records(records) if records.len() > 4 => record_names(text, records),
             Value::Records(records) => {

@@ -103,6 +103,19 @@ fn the_opening_lesson_introduces_one_term_at_a_time() {
 }
 
 #[test]
+fn durations_sets_and_names_cannot_break_across_lines() {
+    for (slug, number, expected) in [
+        ("unclean-election", 4, "7.7\u{a0}s"),
+        ("hw-is-the-lowest-leo", 3, "{1,\u{a0}3}"),
+        ("unclean-election", 4, r#""name">kafka-leader-election.sh<"#),
+        ("what-an-operator-sees", 3, "<code>[Partition"),
+    ] {
+        let html = &lesson(slug).steps[number - 1].body_html;
+        assert!(html.contains(expected), "{html}");
+    }
+}
+
+#[test]
 fn a_run_opens_in_the_lab_with_a_translated_title_and_no_warning() {
     let text = &highwater_i18n::every_language()[1];
     for lesson in lessons(&COURSE.pages(text)) {
