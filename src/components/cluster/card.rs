@@ -30,6 +30,10 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
         Node::Consumer => false,
         _ => board.controls.get() != Controls::NONE || (is_broker && has_added_button),
     };
+    let leads =
+        board.select(move |snapshot, _| snapshot.partition.leader.map(Node::Broker) == Some(node));
+    // The followers repeat the leader's terms, and would only add tab stops.
+    let focusable = Signal::derive(move || leads.get() || !is_broker);
     view! {
         <div
             class="cl-card"
@@ -42,11 +46,11 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
         >
             <div class="cl-head">
                 <b data-term=(node == Node::Controller).then_some("controller")>{name.clone()}</b>
-                <Badges labels=roles />
+                <Badges labels=roles focusable />
             </div>
-            {is_broker.then(|| view! { <div class="cl-body"><Log board node /><Countdown board node /></div> })}
+            {is_broker.then(|| view! { <div class="cl-body"><Log board node leads /><Countdown board node /></div> })}
             <div class="cl-status">
-                <Badges labels=status />
+                <Badges labels=status focusable=is_broker />
                 {(node == Node::Controller).then(|| view! { <Countdown board node /> })}
             </div>
             <Actions offer name=labels::name(text, node) node />
@@ -55,9 +59,15 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
 }
 
 #[component]
-pub fn Badges(labels: Memo<Vec<Label>>) -> impl IntoView {
-    let badge = |label: Label| {
-        view! { <span class=format!("cl-badge {}", label.tone.class()) data-term=label.term>{label.text}</span>" " }
+pub fn Badges(
+    labels: Memo<Vec<Label>>,
+    /// Lets the keyboard reach the glossary terms.
+    #[prop(optional, into)]
+    focusable: Signal<bool>,
+) -> impl IntoView {
+    let badge = move |label: Label| {
+        let tabindex = (label.term.is_some() && focusable.get()).then_some("0");
+        view! { <span class=format!("cl-badge {}", label.tone.class()) data-term=label.term tabindex=tabindex>{label.text}</span>" " }
     };
     move || labels.get().into_iter().map(badge).collect_view()
 }

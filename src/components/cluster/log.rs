@@ -13,7 +13,7 @@ use crate::i18n::use_text;
 use crate::store::use_lab;
 
 /// The lines of a log's marks, and their names beside the log. The lines keep their elements, so that they slide.
-fn marks_view(marks: Vec<OffsetMark>) -> impl IntoView {
+fn marks_view(marks: Vec<OffsetMark>, focusable: bool) -> impl IntoView {
     let line = |term| {
         let style = format!(
             "--at:{}",
@@ -22,15 +22,15 @@ fn marks_view(marks: Vec<OffsetMark>) -> impl IntoView {
         Some(view! { <i class=format!("cl-line cl-{term}") style=style /> })
     };
     let label = |mark: &OffsetMark| {
-        view! { <span class=format!("cl-{}", mark.term) data-term=mark.term>{format!("{} {}", mark.name, mark.offset)}</span> }
+        view! { <span class=format!("cl-{}", mark.term) data-term=mark.term tabindex=focusable.then_some("0")>{format!("{} {}", mark.name, mark.offset)}</span> }
     };
     let labels = (!marks.is_empty())
-        .then(|| view! { <div class="cl-marks">{marks.iter().map(label).collect_view()}</div> });
+        .then(|| view! { <div class="cl-marks" aria-hidden=(!focusable).then_some("true")>{marks.iter().map(label).collect_view()}</div> });
     view! { <div class="cl-lines">{line("leo")}{line("lso")}{line("hw")}</div>{labels} }
 }
 
 #[component]
-pub fn Log(board: Board, node: Node) -> impl IntoView {
+pub fn Log(board: Board, node: Node, leads: Memo<bool>) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());
     let cells = board.select(move |snapshot, parts| {
         snapshot.replica(node).map_or_else(Vec::new, |replica| {
@@ -50,7 +50,6 @@ pub fn Log(board: Board, node: Node) -> impl IntoView {
             labels::describe_log(text, replica, board.parts.get())
         })
     };
-    let leads = move || board.snapshot.read().partition.leader.map(Node::Broker) == Some(node);
     // One effect for the whole row is much cheaper than several for each cell.
     let row = move || {
         let highlighted = lab.hovered.get().or(lab.selected.get());
@@ -71,18 +70,20 @@ pub fn Log(board: Board, node: Node) -> impl IntoView {
     };
     view! {
         <div class="cl-log" style=style>
-            <div role="img" aria-label=description>
+            <div class="cl-row">
                 <div
                     class="cl-cells"
+                    role="img"
+                    aria-label=description
                     on:click=select
                     on:pointerover=move |event| hover(record_at(&event))
                     on:pointerleave=move |_| hover(None)
                 >
                     {row}
                 </div>
-                {move || marks.get().map(marks_view)}
+                {move || marks.get().map(|marks| marks_view(marks, leads.get()))}
             </div>
-            {board.hw_guess.map(|on_guess| view! { <Show when=leads><HwGuess board node on_guess /></Show> })}
+            {board.hw_guess.map(|on_guess| view! { <Show when=move || leads.get()><HwGuess board node on_guess /></Show> })}
         </div>
     }
 }
