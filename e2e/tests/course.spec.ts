@@ -15,6 +15,15 @@ const status = (page: Page) => page.locator(".question").getByRole("status");
 
 const next = (page: Page) => page.getByRole("link", { name: "Next", exact: true });
 
+/** Presses the phone's "Read on" until the step is finished. */
+async function readOn(page: Page): Promise<void> {
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  while (await button(page, "Read on").isVisible()) {
+    await button(page, "Read on").click();
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+  }
+}
+
 const more = (page: Page) => page.getByText("More", { exact: true }).click();
 const broker = (page: Page, id: number) => page.getByRole("group", { name: `Broker ${id}`, exact: true });
 
@@ -33,6 +42,18 @@ async function expectQuestionClearOfPicture(page: Page): Promise<void> {
   }
 }
 
+/** Expects exactly one main button to be wholly on the screen and uncovered, and every broker to be above it or beside it. */
+async function expectActionAndBrokersInView(page: Page): Promise<void> {
+  const inView = (nodes: Element[]) =>
+    nodes.filter((node) => {
+      const { left, right, top, bottom } = node.getBoundingClientRect();
+      return [top + 1, bottom - 1].every((y) => node.contains(document.elementFromPoint((left + right) / 2, y)));
+    }).length;
+  await expect.poll(() => page.locator(".btn.main").evaluateAll(inView), { message: page.url() }).toBe(1);
+  const brokers = cluster(page).getByRole("group", { name: /^Broker/ });
+  expect.soft(await brokers.evaluateAll(inView), page.url()).toBe(await brokers.count());
+}
+
 async function expectBesidePicture(page: Page, element: Locator): Promise<void> {
   await expect.soft(cluster(page), page.url()).toBeInViewport({ ratio: 0.99 });
   await expect.soft(element, page.url()).toBeInViewport({ ratio: 0.99 });
@@ -47,7 +68,7 @@ for (const viewport of [
   { width: 390, height: 664 },
   { width: 1366, height: 650 },
 ]) {
-  test(`no question of the core path covers a broker on a ${viewport.width}×${viewport.height} screen`, async ({ page }) => {
+  test(`every step of the core path opens with its action and its brokers uncovered on a ${viewport.width}×${viewport.height} screen`, async ({ page }) => {
     test.slow();
     await page.setViewportSize(viewport);
     await open(page, "lessons/en/");
@@ -58,7 +79,7 @@ for (const viewport of [
       for (const link of await page.getByRole("list", { name: "Steps" }).getByRole("link").all()) {
         await link.click();
         await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
-        await expect.soft(page.locator(".btn.main:visible"), page.url()).toHaveCount(1);
+        await expectActionAndBrokersInView(page);
         if (!(await button(page, "Show me").count())) continue;
         await expect(broker(page, 1)).toBeVisible();
         await expectQuestionClearOfPicture(page);
@@ -95,6 +116,38 @@ for (const viewport of [
     await expect(page.locator(".challenge-explanation")).toBeInViewport({ ratio: 0.99 });
   });
 }
+
+test("on a phone the pager leads to a question or to text below the screen", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, "lessons/en/first-ten-minutes/?step=6");
+  await button(page, "Answer the question").press("Enter");
+  await expect(page.getByRole("group", { name: /^Who is in the ISR/ })).toBeFocused();
+  await expect(button(page, "Send m2")).toBeInViewport({ ratio: 1 });
+  await expect(button(page, "Answer the question")).toBeHidden();
+
+  await page.getByRole("link", { name: /^Step 7 / }).click();
+  await expect(next(page)).toBeHidden();
+  await button(page, "Read on").press("Enter");
+  await expect(page.getByText("B is faster but promises less")).toBeInViewport({ ratio: 1 });
+  await expect(next(page)).toBeFocused();
+  await page.getByRole("heading", { level: 1 }).scrollIntoViewIfNeeded();
+  await expect(next(page)).toBeInViewport({ ratio: 1 });
+});
+
+test("a paused comparison does not describe the final state as the present", async ({ page }) => {
+  await open(page, "lessons/en/unclean-election/?step=4");
+  await expect(cluster(page).getByRole("group", { name: "B", exact: true })).toContainText("no leader");
+  const results = page.getByRole("group", { name: "Later, when both runs have ended" });
+  await expect(results).toContainText("nothing lost");
+  await expect(results).not.toContainText("new leader");
+});
+
+test("the keyboard reaches the terms on the leader's card", async ({ page }) => {
+  await open(page, "lessons/en/first-ten-minutes/?step=6");
+  await broker(page, 1).getByText("ISR", { exact: true }).press("Tab");
+  await expect(broker(page, 1).getByText("HW 1")).toBeFocused();
+  await expect(page.getByRole("tooltip")).toContainText(/high watermark/i);
+});
 
 test("nothing gives the answer away until the reader has answered", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
@@ -135,6 +188,8 @@ test("the reader causes the event, and the explanation arrives with its outcome 
   await expect(status(page)).toContainText("Correct.");
   await next(page).click();
   await expect(page.getByRole("group", { name: "Over the whole run" })).toContainText(/A.*m3 lost.*B/);
+  await page.clock.resume();
+  await readOn(page);
   await next(page).click();
   await expect(cluster(page).getByRole("group", { name: "B", exact: true })).toContainText("acks=0");
 });
@@ -174,6 +229,7 @@ test("a lesson and the core path end with a score, and a missed question can be 
   await expectAccessible(page);
 
   await open(page, "lessons/en/unclean-election/?step=6");
+  await readOn(page);
   await page.getByRole("link", { name: "Recap of the core path" }).click();
   await page.waitForURL(/core-recap/);
   await ready(page);

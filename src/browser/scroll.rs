@@ -1,8 +1,9 @@
-//! Scrolls the page to the result of an action.
+//! Scrolls the page to the result of an action, or to content below the screen.
 
 use leptos::html::Div;
 use leptos::prelude::*;
-use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 
 /// Scrolls just far enough to show an element, once pending changes have been rendered.
 pub fn reveal(node: NodeRef<Div>) {
@@ -13,4 +14,28 @@ pub fn reveal(node: NodeRef<Div>) {
             element.scroll_into_view_with_scroll_into_view_options(&options);
         }
     });
+}
+
+/// The height of the viewport in px.
+pub fn window_height() -> f64 {
+    let height = window().inner_height().ok();
+    height
+        .and_then(|height| height.as_f64())
+        .unwrap_or_default()
+}
+
+/// The lowest bottom edge of the elements that match `selector`, in px from the top of the viewport.
+pub fn lowest_edge(selector: &str) -> f64 {
+    let Ok(nodes) = document().query_selector_all(selector) else {
+        return 0.0;
+    };
+    let elements = (0..nodes.length()).filter_map(|index| nodes.item(index)?.dyn_into().ok());
+    let edges = elements.map(|element: Element| element.get_bounding_client_rect().bottom());
+    edges.fold(0.0, f64::max)
+}
+
+/// Scrolls a little further than `distance` px, but less than one screen, so that nothing is skipped.
+pub fn down_by(distance: f64) {
+    const MARGIN: f64 = 16.0;
+    window().scroll_by_with_x_and_y(0.0, (distance + MARGIN).min(window_height() * 0.8));
 }

@@ -129,6 +129,7 @@ pub fn Question(
         Mode::Order => view! { <NumberedChoices form /> }.into_any(),
         Mode::One | Mode::Many => view! { <Choices form name=id.clone() /> }.into_any(),
     };
+    let choices_id = format!("{id}-choices");
     let fieldset = NodeRef::<html::Fieldset>::new();
     let explanation = move || children.as_ref().map(|children| children());
     let feedback = if LIVE {
@@ -143,7 +144,7 @@ pub fn Question(
     };
     view! {
         <div class="question" class:question-graded=graded class:question-scriptless=!LIVE id=id>
-            <fieldset node_ref=fieldset tabindex="-1" disabled=move || form.answered()>
+            <fieldset id=choices_id node_ref=fieldset tabindex="-1" disabled=move || form.answered()>
                 <legend>{prompt.run()}</legend>
                 <p class="quiet question-hint">{hint}</p>
                 {choices}

@@ -8,6 +8,7 @@ mod navigation;
 mod pager;
 mod player;
 mod reference;
+mod scroll_cue;
 mod share;
 mod stage;
 mod step;

@@ -7,6 +7,7 @@ use leptos::ev;
 use leptos::prelude::*;
 
 use super::navigation::Navigator;
+use super::scroll_cue::{CueTarget, ScrollCue};
 use crate::i18n::use_text;
 use crate::pages::course::prose::{inline, link_target};
 
@@ -19,6 +20,8 @@ pub fn Pager(
     finished: Signal<bool>,
     /// Whether Next is offered before that.
     can_skip: bool,
+    /// The part of the step that comes before Next, and may be below the screen.
+    cue: Signal<Option<CueTarget>>,
     /// The step's own button.
     children: Children,
 ) -> impl IntoView {
@@ -47,11 +50,13 @@ pub fn Pager(
         view! { <a class="btn plain" href=format!("#step-{}", current - 1) on:click=follow>{say!(text, LessonBack)}</a> }
     });
     let target = link_target().filter(|_| next_step.is_none());
+    let pager = NodeRef::new();
     view! {
-        <div class="lesson-pager">
+        <div class="lesson-pager" node_ref=pager>
             {back}
             {children()}
-            <a class="btn" class:main=finished hidden=move || !can_skip && !finished.get() href=next.href target=target on:click=advance>
+            {cfg!(target_arch = "wasm32").then(|| view! { <ScrollCue target=cue pager number=current /> })}
+            <a id=format!("next-{current}") class="btn" class:main=finished hidden=move || !can_skip && !finished.get() href=next.href target=target on:click=advance>
                 <span>{inline(&next.label)}</span>
             </a>
         </div>

@@ -10,6 +10,7 @@ use super::navigation::{Navigator, StepList};
 use super::pager::Pager;
 use super::player::StepPlayer;
 use super::reference::Reference;
+use super::scroll_cue::CueTarget;
 use super::share::Share;
 use super::stage::Stage;
 use super::views::StepFigure;
@@ -45,6 +46,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     let watch_label = action.clone().filter(|_| asked.is_none());
     let watches = watch_label.is_some();
     let started = RwSignal::new(!watches);
+    let is_still_comparison = comparison.is_some() && !watches;
     let additions = Additions {
         run_names: comparison.map(|names| names.map(|name| name.replace('`', ""))),
         producer_name: clip.group.then(|| say!(use_text(), LessonGroup)),
@@ -68,11 +70,16 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         || asked
             .as_ref()
             .is_some_and(|(prediction, _)| prediction.optional);
+    let cue = Signal::derive(move || match answer {
+        Some(_) => unanswered.get().then_some(CueTarget::Question),
+        None => (!watches).then_some(CueTarget::Content),
+    });
     let ending = (number == lesson.steps.len()).then(|| view! { <Ending navigator finished /> });
     view! {
         <section
             class="lesson-step"
             class:lesson-asking=move || answer.is_some() && !finished.get()
+            class:lesson-comparison=is_still_comparison
             class:lesson-watch=watches
             id=format!("step-{number}")
             aria-labelledby=format!("heading-{number}")
@@ -86,7 +93,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
                 {asked.map(|(prediction, answer)| view! { <Ask prediction answer action player number /> })}
                 {watches.then(|| view! { <Afterword html=after_html player /> })}
                 {ending}
-                <Pager navigator current=number finished can_skip>
+                <Pager navigator current=number finished can_skip cue>
                     {watch_label.map(|label| view! { <WatchButton label started player /> })}
                 </Pager>
             </div>

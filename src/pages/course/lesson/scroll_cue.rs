@@ -1,0 +1,86 @@
+//! The pager's button on a phone while the rest of the step is below the screen.
+
+use highwater_i18n::say;
+use leptos::prelude::*;
+use leptos::{ev, html};
+
+use crate::browser::observe::on_window;
+use crate::browser::{focus, scroll};
+use crate::i18n::use_text;
+
+/// The part of a step that the reader must see before going on.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum CueTarget {
+    /// The question, down to its buttons.
+    Question,
+    /// The text, the picture and the score of a step in which nothing plays.
+    Content,
+}
+
+impl CueTarget {
+    /// The distance in px that the page must scroll to show all of it.
+    fn distance(self, pager: NodeRef<html::Div>) -> Option<f64> {
+        Some(match self {
+            // The pager leaves the screen's edge as soon as the question's own button fits.
+            CueTarget::Question => {
+                scroll::lowest_edge(".question-actions") - scroll::window_height()
+            }
+            CueTarget::Content => {
+                let parts = ".lesson-text .lesson-prose > *, .lesson-ending, \
+                    .lesson-picture .cl-boards, .lesson-picture > :not(.cluster-view)";
+                let pager = pager.try_get_untracked()??.get_bounding_client_rect();
+                scroll::lowest_edge(parts) - pager.top()
+            }
+        })
+    }
+}
+
+/// Scrolls to its target, and then passes the focus on. The style sheet shows it only in the one-column layout.
+#[component]
+pub fn ScrollCue(
+    /// `None` while the step has a button of its own in the pager, or is playing.
+    target: Signal<Option<CueTarget>>,
+    pager: NodeRef<html::Div>,
+    /// The number of the step.
+    number: usize,
+) -> impl IntoView {
+    let (text, is_below, was_read) = (use_text(), RwSignal::new(false), StoredValue::new(false));
+    let distance = move || target.try_get_untracked()??.distance(pager);
+    let measure = move || {
+        let below = distance().is_some_and(|distance| distance > 1.0);
+        is_below.try_set(below && was_read.try_get_value() == Some(false));
+    };
+    let on_scroll = move || {
+        measure();
+        // A reader who scrolls back up to the picture keeps Next.
+        if target.get_untracked() == Some(CueTarget::Content) && !is_below.get_untracked() {
+            was_read.set_value(true);
+        }
+    };
+    Effect::new(move || {
+        target.track();
+        request_animation_frame(measure);
+    });
+    on_window(ev::resize, move |_| measure());
+    on_window(ev::scroll, move |_| on_scroll());
+
+    let asks = move || target.get() == Some(CueTarget::Question);
+    let press = move |_| {
+        scroll::down_by(distance().unwrap_or_default());
+        let successor = match untrack(asks) {
+            true => format!("question-{number}-choices"),
+            false => format!("next-{number}"),
+        };
+        // The scroll event, which hides this button, fires before the next frame.
+        request_animation_frame(move || focus::without_scrolling(&successor));
+    };
+    let label = move || match asks() {
+        true => say!(text, LessonToQuestion),
+        false => say!(text, LessonReadOn),
+    };
+    view! {
+        <button class="btn main lesson-cue" hidden=move || !is_below.get() on:click=press>
+            {label}<span aria-hidden="true">"↓"</span>
+        </button>
+    }
+}
