@@ -61,7 +61,7 @@ fn outcome(text: &Text, claim: Key, facts: &Facts) -> (String, bool) {
                 say!(
                     text,
                     EvidenceDiverged,
-                    offset = *offset,
+                    offset,
                     records = records.join(" ≠ ")
                 ),
                 true,
@@ -74,7 +74,7 @@ fn outcome(text: &Text, claim: Key, facts: &Facts) -> (String, bool) {
                 say!(
                     text,
                     EvidenceStillInLog,
-                    record = record,
+                    record,
                     error = refused.error.name()
                 ),
                 false,

@@ -48,8 +48,7 @@ pub fn Failovers<'a>(
     let numbers = [say!(text, AnswerWrites), say!(text, AnswerReads)]
         .iter()
         .flat_map(|part| {
-            (sources.iter())
-                .map(move |source| say!(text, AnswerLine, name = *part, value = *source))
+            (sources.iter()).map(move |source| say!(text, AnswerLine, name = part, value = source))
         })
         .collect::<Vec<_>>();
     view! {
@@ -109,11 +108,11 @@ fn name(text: &Text, case: &FailoverCase) -> String {
         say!(text, EvidenceFailoverFollower)
     };
     match case.fault {
-        NodeFault::Stop => say!(text, EvidenceFailoverStop, node = node),
-        NodeFault::Kill => say!(text, EvidenceFailoverKill, node = node),
-        NodeFault::Blackhole => say!(text, EvidenceFailoverBlackhole, node = node),
-        NodeFault::Freeze => say!(text, EvidenceFailoverFreeze, node = node),
-        NodeFault::PauseFetch => say!(text, EvidenceFailoverPauseFetch, node = node),
+        NodeFault::Stop => say!(text, EvidenceFailoverStop, node),
+        NodeFault::Kill => say!(text, EvidenceFailoverKill, node),
+        NodeFault::Blackhole => say!(text, EvidenceFailoverBlackhole, node),
+        NodeFault::Freeze => say!(text, EvidenceFailoverFreeze, node),
+        NodeFault::PauseFetch => say!(text, EvidenceFailoverPauseFetch, node),
     }
 }
 
@@ -123,7 +122,7 @@ fn note(text: &Text, case: &FailoverCase) -> Option<String> {
         Some(KnownDifference::Handover) => Some(say!(text, EvidenceFailoverStopNote)),
         Some(KnownDifference::LagCheck { shortest, longest }) => {
             let (from, to) = (duration(shortest), duration(longest));
-            Some(say!(text, EvidenceFailoverLagNote, from = from, to = to))
+            Some(say!(text, EvidenceFailoverLagNote, from, to))
         }
         None => (case.fault == NodeFault::Blackhole).then(|| say!(text, EvidenceFailoverProxyNote)),
     }

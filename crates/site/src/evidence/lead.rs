@@ -83,7 +83,7 @@ fn caption(text: &Text, history: &History, at: usize) -> String {
         .filter(|(id, ack)| matches!(ack, Ack::Success(_)) && before.acks.get(*id) != Some(ack));
     if let Some(sent) = acked.find_map(|(id, _)| history.sent.get(id)) {
         let records = record_range(sent.first, sent.records);
-        return say!(text, EvidenceAcked, records = records, acks = sent.acks);
+        return say!(text, EvidenceAcked, records, acks = sent.acks);
     }
     if let Some(Some(leader)) = moment
         .state
@@ -125,7 +125,7 @@ fn Logs<'a>(state: &'a Observation) -> impl IntoView + use<> {
         };
         view! {
             <div class="evidence-log" class:down=is_down(broker)>
-                <b><span class="unseen">{say!(text, ClusterBroker, broker = broker)}</span><span aria-hidden="true">{broker.to_string()}</span></b>" "
+                <b><span class="unseen">{say!(text, ClusterBroker, broker)}</span><span aria-hidden="true">{broker.to_string()}</span></b>" "
                 {cells.collect_view()}
                 <small>{role}</small>
             </div>

@@ -56,7 +56,7 @@ pub fn Summary<'a>(measured: &'a Measured) -> impl IntoView + use<> {
             </Table>
         </Section>
         <p class="quiet">
-            {say!(text, EvidenceCommit, commit = commit)} " " <a href="../checked.json">{say!(text, EvidenceData)}</a>
+            {say!(text, EvidenceCommit, commit)} " " <a href="../checked.json">{say!(text, EvidenceData)}</a>
         </p>
     }
 }
