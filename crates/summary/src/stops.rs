@@ -116,8 +116,7 @@ fn needs_operator(facts: Facts<'_>, cause: &WaitCause) -> bool {
         && (partition.replicas.first())
             .is_some_and(|id| partition.isr.contains(*id) && partition.leader != Some(*id));
     // Clients keep using a replaced leader for as long as no broker names another.
-    let responds = |id| !status.frozen.contains(id) && !status.silent.contains(id);
-    let is_deposed = |id| partition.leader != Some(id) && responds(id);
+
     let has_deposed_leader = matches!(
         facts.verdict.unavailable,
         Some(
@@ -125,7 +124,9 @@ fn needs_operator(facts: Facts<'_>, cause: &WaitCause) -> bool {
                 | Unavailable::LeaderDown(_)
                 | Unavailable::LeaderUnresponsive(_)
         )
-    ) && status.leaders.iter().any(is_deposed);
+    ) && status
+        .deposed_leaders()
+        .any(|id| !status.is_unresponsive(id));
     match cause.cause {
         _ if facts.run.cut_off || cause.limit.is_some() => false,
         Cause::MarkerLost { .. } | Cause::ConsumerStopped { .. } => true,

@@ -107,6 +107,16 @@ impl ClusterStatus {
             .or(is_paused.then_some(BrokerFault::Paused))
     }
 
+    /// The brokers that still act as leader, although the controller has chosen another or none.
+    pub(crate) fn deposed_leaders(&self) -> impl Iterator<Item = BrokerId> {
+        (self.leaders.iter()).filter(|id| self.role_of(*id) == ReplicaRole::Deposed)
+    }
+
+    /// Whether a broker is frozen or silent, so that requests to it time out.
+    pub(crate) fn is_unresponsive(&self, broker: BrokerId) -> bool {
+        self.frozen.contains(broker) || self.silent.contains(broker)
+    }
+
     /// Whether the link between two nodes is cut.
     pub fn is_cut(&self, a: Node, b: Node) -> bool {
         self.cuts.contains(&(a, b))

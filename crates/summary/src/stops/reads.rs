@@ -134,7 +134,7 @@ fn silent_read_replica(facts: Facts<'_>) -> Option<BrokerId> {
     let replica = settings
         .consumer_reads_from
         .filter(|_| settings.rules.follower_reads);
-    replica.filter(|id| status.frozen.contains(*id) || status.silent.contains(*id))
+    replica.filter(|id| status.is_unresponsive(*id))
 }
 
 /// The time of the first fault that could keep broker `to` from answering the consumer's request.

@@ -164,12 +164,12 @@ fn idle_stalls(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval> {
 fn unmet_send(facts: Facts<'_>, gap: &Gap) -> UnmetSend {
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
     let status = facts.index.at(gap.period().until());
-    let has_deposed_leader = status.replaced.iter().any(|id| status.leaders.contains(id));
+
     // The leader's status is checked too, because a controller outage hides an unresponsive leader among the blockers.
     let first = facts.index.at(gap.period().start.plus(Millis(1)));
-    let is_silent = |id| first.silent.contains(id) || first.frozen.contains(id);
-    if has_deposed_leader
-        || first.partition.leader.is_some_and(is_silent)
+
+    if status.deposed_leaders().next().is_some()
+        || (first.partition.leader).is_some_and(|id| first.is_unresponsive(id))
         || blockers().any(|by| matches!(by, Blocker::LeaderUnresponsive(_)))
     {
         UnmetSend::WaitsLonger
