@@ -79,7 +79,7 @@ fn RemedyItem(remedy: Remedy) -> impl IntoView {
         prevention::change(text, &remedy),
         prevention::price(text, &remedy),
     );
-    let change = remedy.trial.change;
+    let change = remedy.change;
     let title = say!(
         text,
         PreventionApply,

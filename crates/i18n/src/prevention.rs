@@ -29,7 +29,7 @@ pub fn change(text: &Text, remedy: &Remedy) -> String {
         "retries" => format!("retries≥{value}"),
         _ => setting(text, name, value),
     };
-    Vec::from_iter(remedy.trial.change.pairs().map(each)).join(" + ")
+    Vec::from_iter(remedy.change.pairs().map(each)).join(" + ")
 }
 
 /// The costs of a remedy in brackets, to follow its [`change`].

@@ -65,7 +65,7 @@ fn a_newer_release_can_help_apart_from_its_defaults() {
     // Without `defaults=kafka`, unclean election stays on in 0.11.
     let script = FULL_DISKS.replace("defaults=kafka", "unclean=true acks=1 min.isr=1");
     let remedies = search(&script).unwrap().remedies;
-    let mut changes = remedies.iter().map(|remedy| &remedy.trial.change);
+    let mut changes = remedies.iter().map(|remedy| &remedy.change);
     assert!(changes.any(|change| change.pairs().eq([("kafka.version", "0.11")])));
 }
 

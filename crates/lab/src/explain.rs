@@ -7,7 +7,7 @@ use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::Run;
 use highwater_i18n::Key;
 use highwater_summary::prevention::{ChangeCost, Harm};
-use highwater_summary::trial::{AnswerDiff, PartChange, RecordChange};
+use highwater_summary::trial::{AnswerDiff, RecordChange};
 
 use crate::session::run_result::RunResult;
 use crate::toggle::Toggle;
@@ -56,7 +56,9 @@ pub fn same_answer(toggle: Toggle, before: &RunResult, after: &RunResult) -> Opt
         both.map(|result| result.verdict.unavailable.as_ref().map(discriminant));
     if old == new
         || both.iter().any(|result| result.run.cut_off)
-        || AnswerDiff::new(before.answer(), after.answer()).overall() != PartChange::Same
+        || AnswerDiff::new(before.answer(), after.answer())
+            .leading_part()
+            .is_some()
     {
         return None;
     }

@@ -15,7 +15,7 @@ pub use harm::Harm;
 pub use json::PreventionJson;
 
 use crate::Answer;
-use crate::trial::{SettingsChange, SettingsTrial};
+use crate::trial::SettingsChange;
 use candidates::{Candidate, candidates};
 
 /// The most events in one run of a search. A page cannot respond during a run.
@@ -37,8 +37,10 @@ pub struct Prevention {
 /// A change whose run does not have the harm.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remedy {
-    /// The change and its answer.
-    pub trial: SettingsTrial,
+    /// The settings that were changed.
+    pub change: SettingsChange,
+    /// The answer with the change.
+    pub answer: Answer,
     /// Everything that the change makes worse.
     pub costs: Vec<ChangeCost>,
 }
@@ -95,8 +97,8 @@ impl PreventionSearch {
         };
         if let Some(remedy) = self.attempt(change) {
             // Larger changes, and other values of the same settings, are no longer the smallest.
-            let works = &remedy.trial.change;
-            (self.pending).retain(|next| next.size == size && !next.change.covers(works));
+
+            (self.pending).retain(|next| next.size == size && !next.change.covers(&remedy.change));
             self.found.remedies.push(remedy);
             (self.found.remedies).sort_by_key(|remedy| cost::sort_key(&remedy.costs));
         }
@@ -124,7 +126,11 @@ impl PreventionSearch {
             [&self.answer, &answer],
             [&self.verdict, &verdict],
         );
-        let trial = SettingsTrial::new(&self.answer, change, answer);
-        Some(Remedy { trial, costs })
+
+        Some(Remedy {
+            change,
+            answer,
+            costs,
+        })
     }
 }

@@ -58,34 +58,6 @@ impl SettingsChange {
     }
 }
 
-/// A change of settings that has been run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SettingsTrial {
-    /// The settings that were changed.
-    pub change: SettingsChange,
-    /// The answer with the change.
-    pub answer: Answer,
-    /// How that answer compares with the one before the change.
-    pub diff: AnswerDiff,
-}
-
-impl SettingsTrial {
-    /// Runs `script`, whose answer is `before`, with a change. Returns `None` if the change does not apply to it.
-    pub fn run(script: &Script, before: &Answer, change: SettingsChange) -> Option<SettingsTrial> {
-        let answer = change.answer(script)?;
-        Some(SettingsTrial::new(before, change, answer))
-    }
-
-    /// Compares the answer of a change that the caller has run.
-    pub fn new(before: &Answer, change: SettingsChange, answer: Answer) -> SettingsTrial {
-        SettingsTrial {
-            diff: AnswerDiff::new(before, &answer),
-            change,
-            answer,
-        }
-    }
-}
-
 /// How a part of an answer compares with the same part of an earlier one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PartChange {
@@ -169,11 +141,6 @@ impl AnswerDiff {
     /// The most serious part that differs.
     pub fn leading_part(self) -> Option<Part> {
         (AnswerDiff::BY_WEIGHT.into_iter()).find(|part| self.differs(*part))
-    }
-
-    /// How the whole answer compares, which its most serious difference decides.
-    pub fn overall(self) -> PartChange {
-        (self.leading_part()).map_or(PartChange::Same, |part| self.of(part))
     }
 }
 

@@ -6,7 +6,7 @@ use highwater_diagram::view::Style;
 use highwater_i18n::arg::millis;
 use highwater_i18n::{Text, say};
 use highwater_summary::Part;
-use highwater_summary::trial::{AnswerDiff, SettingsChange, SettingsTrial};
+use highwater_summary::trial::{AnswerDiff, SettingsChange};
 
 use crate::link::Playhead;
 use crate::session::{Session, query};
@@ -85,11 +85,12 @@ pub(super) fn influence(session: &Session) -> Vec<(Toggle, Part)> {
         }
         let mut others = toggle.values(settings);
         others.retain(|value| *value != toggle.value(settings));
-        let trials = Vec::from_iter(others.into_iter().filter_map(|value| {
+        let diffs = Vec::from_iter(others.into_iter().filter_map(|value| {
             let change = SettingsChange::from_iter([(toggle.name(), value)]);
-            SettingsTrial::run(&result.script, result.answer(), change)
+            let answer = change.answer(&result.script)?;
+            Some(AnswerDiff::new(result.answer(), &answer))
         }));
-        let differs = |part: &Part| trials.iter().any(|trial| trial.diff.differs(*part));
+        let differs = |part: &Part| diffs.iter().any(|diff| diff.differs(*part));
         AnswerDiff::BY_WEIGHT.into_iter().find(differs)
     };
     (Toggle::ALL.into_iter())

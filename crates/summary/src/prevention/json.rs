@@ -24,9 +24,9 @@ struct RemedyJson {
 impl PreventionJson {
     /// `prevention` is `None` for a run that did no harm.
     pub fn new(answer: &Answer, prevention: Option<&Prevention>) -> PreventionJson {
-        let remedy = |Remedy { trial, .. }: &Remedy| RemedyJson {
-            set: Vec::from_iter((trial.change.pairs()).map(|(name, to)| format!("{name}={to}"))),
-            answer: AnswerJson::from(&trial.answer),
+        let remedy = |Remedy { change, answer, .. }: &Remedy| RemedyJson {
+            set: Vec::from_iter(change.pairs().map(|(name, to)| format!("{name}={to}"))),
+            answer: AnswerJson::from(answer),
         };
         let remedies = prevention.into_iter().flat_map(|found| &found.remedies);
         PreventionJson {

@@ -77,17 +77,12 @@ fn a_listed_change_applies_as_one_edit_and_gives_the_listed_answer() {
         let before = session.result().clone();
         let found = Prevention::of(&before.script, &before.verdict, before.answer());
         for remedy in found.into_iter().flat_map(|found| found.remedies) {
-            session.apply(Command::ChangeSettings(remedy.trial.change));
+            session.apply(Command::ChangeSettings(remedy.change));
             assert!(
                 matches!(session.remark(), Some(Remark::Prevented(_, costs)) if *costs == remedy.costs)
             );
             let reopened = Session::from_link(&session.link(None));
-            assert_eq!(
-                *reopened.result().answer(),
-                remedy.trial.answer,
-                "{}",
-                entry.id
-            );
+            assert_eq!(*reopened.result().answer(), remedy.answer, "{}", entry.id);
             session.apply(Command::Undo);
             assert_eq!(session.result().answer(), before.answer());
             applied += 1;
