@@ -64,7 +64,7 @@ pub(crate) fn without_rack(cluster: &Script) -> Vec<BrokerId> {
 /// replaces the usual one that has the same label.
 pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
     let choice = |placed: &Script| {
-        let mut counts = replicas_per_zone(placed);
+        let mut counts = Vec::from_iter(replicas_by_zone(placed).iter().map(|(_, ids)| ids.len()));
         counts.sort_by(|a, b| b.cmp(a));
         let label = Vec::from_iter(counts.iter().map(usize::to_string)).join(" + ");
         Some((placed.get(RACKS)?, label)).filter(|_| !counts.is_empty())
@@ -80,17 +80,15 @@ pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
     (1..=most).rev().filter_map(usual).collect()
 }
 
-/// The number of replicas in each zone that has any.
-fn replicas_per_zone(cluster: &Script) -> Vec<usize> {
-    let count = |zone| {
-        let brokers = cluster.placement().brokers_in(zone);
-        brokers
-            .iter()
-            .filter(|id| cluster.settings().replicas.contains(id))
-            .count()
+/// The zones that hold a replica, each with its replicas.
+pub(crate) fn replicas_by_zone(cluster: &Script) -> Vec<(&str, Vec<BrokerId>)> {
+    let with_replicas = |zone| {
+        let mut brokers = cluster.placement().brokers_in(zone);
+        brokers.retain(|broker| cluster.settings().replicas.contains(broker));
+        (!brokers.is_empty()).then_some((zone, brokers))
     };
-    let counts = cluster.placement().zones().into_iter().map(count);
-    counts.filter(|count| *count > 0).collect()
+    let zones = cluster.placement().zones().into_iter();
+    zones.filter_map(with_replicas).collect()
 }
 
 /// A value for `voters` that puts them on three brokers, in different zones where possible.
@@ -171,7 +169,7 @@ pub(crate) fn reassignment(cluster: &Script, factor: usize, spread: bool) -> Que
 /// Changes the replication factor, and places the new brokers in as many zones and with as many voters as before.
 pub fn set_replication_factor(query: &mut Query, factor: &str) {
     let (before, _) = query.resolve();
-    let zones = replicas_per_zone(&before).len();
+    let zones = replicas_by_zone(&before).len();
     query.remove("brokers");
     query.remove(RACKS);
     query.set("replication.factor", factor);

@@ -202,7 +202,7 @@ impl FailoverRecording {
                 NodeFault::Stop => Some(KnownDifference::Handover),
                 NodeFault::PauseFetch => Some(KnownDifference::LagCheck {
                     shortest: lag,
-                    longest: Millis(lag.0 * 3 / 2),
+                    longest: lag.plus(cluster.settings().lag_check_period()),
                 }),
                 NodeFault::Kill | NodeFault::Blackhole | NodeFault::Freeze => None,
             },

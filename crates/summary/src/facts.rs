@@ -103,6 +103,12 @@ impl<'a> Facts<'a> {
         counts.fold(2, usize::max)
     }
 
+    /// Whether the script neither sends a record nor starts with any.
+    pub fn has_no_records(self) -> bool {
+        self.verdict.records.is_empty() && self.run.scenario.start.is_none()
+    }
+
+    /// Whether a record belongs to an aborted transaction.
     pub fn is_aborted(self, record: &RecordVerdict) -> bool {
         self.impact
             .record(record.record)

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::incident::Incident;
 use super::scripts::{led_by, recovery_time};
 use super::simulated::Simulated;
-use crate::layout::{list, without_rack};
+use crate::layout::{list, replicas_by_zone, without_rack};
 
 /// The fate of a record that is acknowledged while the followers in other zones lag. A variant's text is a script that
 /// shows it.
@@ -66,15 +66,9 @@ pub(super) fn exposed_zones(cluster: &Script) -> Vec<(&str, Vec<BrokerId>)> {
         Acks::All => settings.effective_min_isr(settings.min_insync_replicas) as usize,
         Acks::Leader | Acks::None => 1,
     };
-    let with_replicas = |zone| {
-        let mut replicas = cluster.placement().brokers_in(zone);
-        replicas.retain(|broker| settings.replicas.contains(broker));
-        (zone, replicas)
-    };
-    let zones = cluster.placement().zones().into_iter().map(with_replicas);
+    let mut zones = replicas_by_zone(cluster);
+    zones.retain(|(_, replicas)| replicas.len() >= copies);
     zones
-        .filter(|(_, replicas)| replicas.len() >= copies)
-        .collect()
 }
 
 /// Stalls the followers outside the zone until they have left the ISR, writes a record, and fails the zone.

@@ -118,12 +118,13 @@ pub fn led_by(cluster: &Script, leader: BrokerId) -> Script {
 
 /// The time within which a lagging follower leaves the ISR, a session expires and the clients time out.
 pub fn recovery_time(settings: &Settings) -> Millis {
-    let shrink = settings.replica_lag_time_max.0 * 3 / 2;
+    let shrink = settings.replica_lag_time_max.0 + settings.lag_check_period().0;
     let clients = settings
         .request_timeout
         .max(settings.consumer_request_timeout)
         .0;
-    let longest = shrink.max(clients).max(settings.session_timeout.0 * 9 / 8);
+    let session = settings.session_timeout.0 + settings.session_check_period().0;
+    let longest = shrink.max(clients).max(session);
     Millis((longest.div_ceil(5_000) + 1) * 5_000).min(Millis(3_600_000))
 }
 

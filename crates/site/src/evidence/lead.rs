@@ -3,6 +3,7 @@
 use highwater::i18n::use_text;
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::trace::{Ack, LogEntry, Observation};
+use highwater_evidence::claim::version;
 use highwater_evidence::history::{History, Moment, Replay};
 use highwater_i18n::arg::record_range;
 use highwater_i18n::step::step_words;
@@ -21,8 +22,7 @@ pub fn Answer<'a>(replays: &'a [Replay]) -> impl IntoView + use<> {
     let reports = || replays.iter().map(|replay| &replay.report);
     let values: usize = reports().map(|report| report.compared()).sum();
     let versions = || replays.iter().map(|replay| &replay.trace.kafka);
-    let numbers =
-        |version: &&String| -> Vec<u32> { version.split('.').flat_map(str::parse).collect() };
+    let numbers = |release: &&String| version(release);
     let sentence = say!(
         text,
         EvidenceAnswer,

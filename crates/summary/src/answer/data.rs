@@ -54,7 +54,7 @@ impl Data {
     /// Classifies a run in which no record came to harm.
     pub(super) fn unharmed(facts: Facts<'_>) -> Data {
         let all = &facts.verdict.records;
-        if all.is_empty() && facts.run.scenario.start.is_none() {
+        if facts.has_no_records() {
             Data::NothingSent
         } else if facts.final_cluster().acting_leader().is_none() {
             Data::NothingLostYet

@@ -15,9 +15,7 @@ use crate::finding::Finding;
 /// Returns informational findings. A run without problems (`uneventful`) also gets details such as its latency.
 pub fn notes(facts: Facts<'_>, uneventful: bool) -> impl Iterator<Item = Finding> {
     let mut notes = vec![
-        facts
-            .records(&|r| facts.is_aborted(r) && r.in_final_log)
-            .map(Finding::Aborted),
+        aborted(facts),
         open_transaction(facts),
         facts
             .records(&|r| r.deleted.is_some())
@@ -31,11 +29,16 @@ pub fn notes(facts: Facts<'_>, uneventful: bool) -> impl Iterator<Item = Finding
         notes.extend([
             latency(facts),
             acked_without(facts),
-            (facts.verdict.records.is_empty() && facts.run.scenario.start.is_none())
-                .then_some(Finding::SendHint),
+            facts.has_no_records().then_some(Finding::SendHint),
         ]);
     }
     notes.into_iter().flatten()
+}
+
+/// Reports the records of aborted transactions that are still in the log.
+pub fn aborted(facts: Facts<'_>) -> Option<Finding> {
+    let records = facts.records(&|r| facts.is_aborted(r) && r.in_final_log)?;
+    Some(Finding::Aborted(records))
 }
 
 fn open_transaction(facts: Facts<'_>) -> Option<Finding> {

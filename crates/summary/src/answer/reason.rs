@@ -132,17 +132,16 @@ pub(super) fn cause_findings(causes: &[WaitCause], period: Period) -> Vec<Findin
 fn describe_quiet_run(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<Finding> {
     let failure = failures(facts).into_iter().flatten().next();
     let risk = || weakest.filter(|ack| ack.copies.is_at_risk());
-    let aborted = || facts.records(&|r| facts.is_aborted(r) && r.in_final_log);
-    let nothing_sent = facts.verdict.records.is_empty() && facts.run.scenario.start.is_none();
+
     failure
         .or_else(|| risk().map(|ack| explain_weakest_ack(facts, ack)))
         .or_else(|| notes::stuck_reassignment(facts))
-        .or_else(|| aborted().map(Finding::Aborted))
+        .or_else(|| notes::aborted(facts))
         .or_else(|| handover(facts))
         .or_else(|| notes::acked_without(facts))
         .or_else(|| notes::unconfirmed(facts))
         .or_else(|| weakest.map(|ack| explain_weakest_ack(facts, ack)))
-        .or(nothing_sent.then_some(Finding::SendHint))
+        .or(facts.has_no_records().then_some(Finding::SendHint))
 }
 
 /// Says which setting let the record with the fewest copies be acknowledged.

@@ -93,6 +93,20 @@ fn zone_change(statement: &Statement) -> Option<(ZoneChange, String)> {
     Some((change, name.to_owned()))
 }
 
+fn empty_scene(opening: Opening, first_event: u32, start: Instant) -> Scene {
+    Scene {
+        opening,
+        steps: Vec::new(),
+        quorum_steps: Vec::new(),
+        events: first_event..first_event,
+        start,
+        end: start,
+        pause: Millis(0),
+        role: Role::Context,
+        zone: None,
+    }
+}
+
 struct SceneBuilder<'a> {
     run: &'a Run,
     script: &'a Script,
@@ -109,22 +123,11 @@ struct SceneBuilder<'a> {
 
 impl<'a> SceneBuilder<'a> {
     fn new(script: &'a Script, run: &'a Run) -> SceneBuilder<'a> {
-        let first = Scene {
-            opening: Opening::Start,
-            steps: Vec::new(),
-            quorum_steps: Vec::new(),
-            events: 0..0,
-            start: Instant::default(),
-            end: Instant::default(),
-            pause: Millis(0),
-            role: Role::Context,
-            zone: None,
-        };
         SceneBuilder {
             run,
             script,
             has_traffic: has_traffic(run),
-            scenes: vec![first],
+            scenes: vec![empty_scene(Opening::Start, 0, Instant::default())],
             last_action: Millis(0),
             has_changed: false,
             has_timed_out: [false; 2],
@@ -268,17 +271,9 @@ impl<'a> SceneBuilder<'a> {
         {
             first = EventId(0);
         }
-        let start = self.run.after(event.id);
         self.scenes.push(Scene {
-            opening,
-            steps: Vec::new(),
-            quorum_steps: Vec::new(),
-            events: first.0..first.0,
-            start,
-            end: start,
             pause: event.at.since(self.last_action),
-            role: Role::Context,
-            zone: None,
+            ..empty_scene(opening, first.0, self.run.after(event.id))
         });
         (self.last_action, self.has_changed) = (event.at, false);
     }
