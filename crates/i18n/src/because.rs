@@ -22,15 +22,14 @@ mod zookeeper;
 pub use links::Link;
 pub use numbers::{NumberLine, label, value};
 
-use std::cell::OnceCell;
-
-use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::event::Event;
 use highwater_core::kafka::ids::{MessageId, SendId};
 use highwater_core::kafka::message::{Body, Message};
+use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::settings::Settings;
 use highwater_core::sim::Run;
 
-use super::{Arg, Text};
+use super::{Arg, Key, Text};
 use crate::say;
 
 /// The explanation of an event.
@@ -42,43 +41,30 @@ pub struct Sentence {
     pub links: Vec<Link>,
 }
 
-/// Explains one event. To explain many events of a run, reuse a [`Narrator`].
+/// Explains one event of a run.
 pub fn because(text: &Text, run: &Run, event: &Event) -> Sentence {
     Narrator::new(text, run).because(event)
 }
 
-/// The record numbers that one produce call sends.
-#[derive(Clone, Copy, Debug)]
-struct SentRecords {
-    first: u64,
-    count: u64,
+/// The records that a produce call of the run sends.
+pub(crate) fn sent_records(run: &Run, send: SendId) -> Arg<'static> {
+    match run.last().cluster().producer.calls.get(send.0 as usize) {
+        Some(call) => payload(&call.batch),
+        None => Arg::Unnamed(u64::from(send.0)),
+    }
 }
 
-/// Collects the records of each produce call in a run, indexed by [`SendId`].
-fn calls(run: &Run) -> Vec<Option<SentRecords>> {
-    let mut calls: Vec<Option<SentRecords>> = Vec::new();
-    for event in &run.events {
-        if let EventKind::ProduceCalled {
-            send,
-            first_record,
-            count,
-            ..
-        } = event.kind
-        {
-            let index = send.0 as usize;
-            // Send ids are consecutive. The upper bound keeps a corrupt id from causing a huge allocation.
-            if index >= calls.len() && index <= run.events.len() {
-                calls.resize(index + 1, None);
-            }
-            if let Some(slot) = calls.get_mut(index) {
-                *slot = Some(SentRecords {
-                    first: first_record,
-                    count,
-                });
-            }
-        }
+/// Converts a batch's content (records or a transaction marker) to an argument for a translated message.
+fn payload(batch: &Batch) -> Arg<'static> {
+    match batch.payload {
+        Payload::Records { first } => Arg::Records {
+            first,
+            count: batch.count,
+        },
+        Payload::Marker { commit: true } => Arg::Said(Key::MarkerCommit),
+        Payload::Marker { commit: false } => Arg::Said(Key::MarkerAbort),
+        Payload::Before => Arg::SomeRecords(batch.count),
     }
-    calls
 }
 
 /// Writes captions and explanations for the events of one run.
@@ -86,15 +72,12 @@ fn calls(run: &Run) -> Vec<Option<SentRecords>> {
 pub struct Narrator<'a> {
     text: &'a Text,
     run: &'a Run,
-    /// Indexed by [`SendId`]. Built lazily, because it takes a pass over all events and most captions do not need it.
-    calls: OnceCell<Vec<Option<SentRecords>>>,
 }
 
 impl<'a> Narrator<'a> {
     /// Creates a narrator for a run.
     pub fn new(text: &'a Text, run: &'a Run) -> Narrator<'a> {
-        let calls = OnceCell::new();
-        Narrator { text, run, calls }
+        Narrator { text, run }
     }
 
     /// The language of the captions.
@@ -119,20 +102,8 @@ impl<'a> Narrator<'a> {
         &self.run.scenario.settings
     }
 
-    /// The records of a produce call.
     fn records(&self, send: SendId) -> Arg<'static> {
-        match self.call(send) {
-            Some(call) => Arg::Records {
-                first: call.first,
-                count: call.count,
-            },
-            None => Arg::Unnamed(u64::from(send.0)),
-        }
-    }
-
-    fn call(&self, send: SendId) -> Option<SentRecords> {
-        let calls = self.calls.get_or_init(|| calls(self.run));
-        calls.get(send.0 as usize).copied().flatten()
+        sent_records(self.run, send)
     }
 
     fn message(&self, id: MessageId) -> Option<&'a Message> {

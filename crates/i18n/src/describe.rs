@@ -1,4 +1,4 @@
-//! Plain-text descriptions of records and config values. Also re-exports the step descriptions of [`super::step`].
+//! Plain-text descriptions of records and config values.
 
 use highwater_core::kafka::cause::Value;
 use highwater_core::kafka::event::Outcome;
@@ -7,7 +7,7 @@ use highwater_core::sim::{Impact, RecordVerdict};
 
 use super::arg::record_range;
 use super::because::value;
-pub use super::step::{outcome, step_of_run, step_words, steps};
+
 use crate::{Key, Text, say};
 
 /// Formats a config value. Booleans stay `true` and `false` in every language.

@@ -7,52 +7,27 @@ use highwater_core::sim::compare::{Difference, Moment, Subject, Told};
 
 use super::Text;
 use super::arg::{Arg, millis, set};
+use crate::because::sent_records;
 use crate::say;
-
-/// Returns the first record number and the record count that a difference between two runs is about. Returns `None` for
-/// a difference in the partition's state.
-pub fn records(subject: Subject, run: &Run) -> Option<(u64, u64)> {
-    match subject {
-        Subject::Answer { send, .. } => records_of(run, send),
-        Subject::Committed(record)
-        | Subject::Visible(record)
-        | Subject::Lost(record)
-        | Subject::Duplicated(record)
-        | Subject::Reordered(record)
-        | Subject::Skipped(record) => Some((record, 1)),
-        _ => None,
-    }
-}
-
-fn records_of(run: &Run, of: SendId) -> Option<(u64, u64)> {
-    run.events.iter().find_map(|event| match event.kind {
-        EventKind::ProduceCalled {
-            send,
-            first_record,
-            count,
-            ..
-        } if send == of => Some((first_record, count)),
-        _ => None,
-    })
-}
 
 /// Describes a difference between runs A and B in one sentence.
 pub fn sentence(text: &Text, difference: &Difference, runs: [&Run; 2]) -> String {
     let subject = difference.subject;
     let [a, b] = runs;
-    let (first, count) = records(subject, a).unwrap_or_default();
-    let records = Arg::Records { first, count };
+    let one = |first| Arg::Records { first, count: 1 };
     let said = match subject {
-        Subject::Answer { .. } => say!(text, DifferenceAnswer, records),
+        Subject::Answer { send, .. } => {
+            say!(text, DifferenceAnswer, records = sent_records(a, send))
+        }
         Subject::Leader => say!(text, DifferenceLeader),
         Subject::Isr => "ISR".to_owned(),
         Subject::Elr => "ELR".to_owned(),
-        Subject::Committed(_) => say!(text, DifferenceCommitted, records),
-        Subject::Visible(_) => say!(text, DifferenceVisible, records),
-        Subject::Lost(_) => say!(text, DifferenceLost, records),
-        Subject::Duplicated(_) => say!(text, DifferenceDuplicated, records),
-        Subject::Reordered(_) => say!(text, DifferenceReordered, records),
-        Subject::Skipped(_) => say!(text, DifferenceSkipped, records),
+        Subject::Committed(n) => say!(text, DifferenceCommitted, records = one(n)),
+        Subject::Visible(n) => say!(text, DifferenceVisible, records = one(n)),
+        Subject::Lost(n) => say!(text, DifferenceLost, records = one(n)),
+        Subject::Duplicated(n) => say!(text, DifferenceDuplicated, records = one(n)),
+        Subject::Reordered(n) => say!(text, DifferenceReordered, records = one(n)),
+        Subject::Skipped(n) => say!(text, DifferenceSkipped, records = one(n)),
         Subject::LostInitial => say!(text, DifferenceLostInitial),
         Subject::CutOff => say!(text, DifferenceCutOff),
         Subject::Unavailable => say!(text, DifferenceUnavailable),

@@ -5,7 +5,6 @@ mod finding;
 
 use highwater_summary::Answer;
 
-pub use crate::arg::record_names;
 pub use cause::{clause, limit};
 pub use finding::cut_off;
 pub(crate) use finding::sentence;

@@ -16,7 +16,7 @@ pub fn steps(text: &Text, scenario: &Scenario) -> Vec<String> {
         .steps
         .iter()
         .map(|step| {
-            let words = step_words(text, &step.action, records_of(step, next_record));
+            let words = step_words(text, &step.action, Some(next_record));
             next_record = next_record.saturating_add(new_records(step));
             words
         })
@@ -31,16 +31,7 @@ pub fn step_of_run(text: &Text, run: &Run, index: u32) -> String {
     };
     let before = steps.iter().take(index as usize);
     let first_record = before.fold(1_u64, |next, step| next.saturating_add(new_records(step)));
-    step_words(text, &step.action, records_of(step, first_record))
-}
-
-fn records_of(step: &Step, first: u64) -> Option<(u64, u64)> {
-    match &step.action {
-        Action::Produce(call) => {
-            Some((first, first.saturating_add(call.records.saturating_sub(1))))
-        }
-        _ => None,
-    }
+    step_words(text, &step.action, Some(first_record))
 }
 
 /// The number of new records that a step sends. A resent batch adds none.
@@ -51,10 +42,10 @@ fn new_records(step: &Step) -> u64 {
     }
 }
 
-/// Describes a script action. For a send, `records` holds the numbers of its first and last record.
-pub fn step_words(text: &Text, action: &Action, records: Option<(u64, u64)>) -> String {
+/// Describes a script action. For a send, `first_record` is the number of its first record, if that is known.
+pub fn step_words(text: &Text, action: &Action, first_record: Option<u64>) -> String {
     match action {
-        Action::Produce(call) => produce(text, call, records),
+        Action::Produce(call) => produce(text, call, first_record),
         Action::Freeze(broker) => say!(text, StepFreeze, broker),
         Action::Thaw(broker) => say!(text, StepThaw, broker),
         Action::Wipe(broker) => say!(text, StepWipe, broker),
@@ -175,11 +166,11 @@ pub fn step_words(text: &Text, action: &Action, records: Option<(u64, u64)>) -> 
     }
 }
 
-fn produce(text: &Text, call: &Produce, records: Option<(u64, u64)>) -> String {
-    let records = match records {
-        Some((first, last)) => Arg::Records {
+fn produce(text: &Text, call: &Produce, first_record: Option<u64>) -> String {
+    let records = match first_record {
+        Some(first) => Arg::Records {
             first,
-            count: last.saturating_sub(first).saturating_add(1),
+            count: call.records,
         },
         None => Arg::SomeRecords(call.records),
     };

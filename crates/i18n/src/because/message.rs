@@ -6,7 +6,7 @@ use highwater_core::kafka::message::{
     AlterPartitionResponse, Body, FetchResponse, HeartbeatResponse, MetadataImage, Node,
     ProduceResponse,
 };
-use highwater_core::kafka::record::{Batch, Payload};
+use highwater_core::kafka::record::Batch;
 
 use super::Narrator;
 use crate::say;
@@ -78,7 +78,7 @@ impl Narrator<'_> {
     }
 
     /// Describes a message's content as a noun phrase.
-    pub fn describe_body(&self, body: &Body) -> String {
+    fn describe_body(&self, body: &Body) -> String {
         let text = self.text;
         match body {
             Body::ProduceRequest(request) => {
@@ -191,19 +191,6 @@ impl Narrator<'_> {
                 epoch = partition.leader_epoch,
                 isr = &partition.isr,
             ),
-        }
-    }
-
-    /// Converts a batch's content (records or a transaction marker) to an argument for a translated message.
-    pub(super) fn payload(&self, batch: &Batch) -> Arg<'static> {
-        match batch.payload {
-            Payload::Records { first } => Arg::Records {
-                first,
-                count: batch.count,
-            },
-            Payload::Marker { commit: true } => Arg::Said(Key::MarkerCommit),
-            Payload::Marker { commit: false } => Arg::Said(Key::MarkerAbort),
-            Payload::Before => Arg::SomeRecords(batch.count),
         }
     }
 }

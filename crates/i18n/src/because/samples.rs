@@ -219,7 +219,7 @@ fn messages() -> Vec<EventKind> {
 }
 
 fn producer() -> Vec<EventKind> {
-    let send = SendId(0);
+    let send = SendId(1);
     let sent = |send, attempt| EventKind::ProduceSent {
         send,
         attempt,
@@ -233,7 +233,7 @@ fn producer() -> Vec<EventKind> {
             acks: Acks::Leader,
         },
         EventKind::ProduceCalled {
-            send: SendId(1),
+            send: SendId(2),
             first_record: 4,
             count: 5,
             acks: Acks::All,
@@ -275,7 +275,7 @@ fn logs() -> Vec<EventKind> {
         why,
     };
     vec![
-        appended(Payload::Records { first: 3 }, Some(SendId(0))),
+        appended(Payload::Records { first: 3 }, Some(SendId(1))),
         appended(Payload::Records { first: 3 }, None),
         appended(Payload::Marker { commit: true }, None),
         appended(Payload::Marker { commit: false }, None),
@@ -307,7 +307,7 @@ fn logs() -> Vec<EventKind> {
 }
 
 fn leader() -> Vec<EventKind> {
-    let send = SendId(0);
+    let send = SendId(1);
     let served = |end, error, diverging| EventKind::FetchServed {
         broker: B1,
         by: Node::Broker(B2),
@@ -409,7 +409,7 @@ pub(super) fn run() -> Run {
             end_event: None,
         });
     let scenario = Scenario {
-        steps: vec![produce(2), step(Action::Kill(B1)), produce(1)],
+        steps: vec![produce(2), step(Action::Kill(B1)), produce(1), produce(5)],
         ..Scenario::default()
     };
     let mut run = highwater_core::sim::run(&scenario);

@@ -3,7 +3,7 @@ use super::*;
 use crate::every_language;
 use highwater_core::kafka::cause::{Cause, Quantity, Rule};
 use highwater_core::kafka::error::KafkaError;
-use highwater_core::kafka::event::{ChangeReason, Election, HwHold, LinkState, Outcome};
+use highwater_core::kafka::event::{ChangeReason, Election, EventKind, HwHold, LinkState, Outcome};
 use highwater_core::kafka::ids::{BrokerId, EventId, LeaderEpoch, Millis, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::partition::PartitionState;
@@ -132,7 +132,7 @@ fn an_append_says_where_and_what_the_leo_is() {
     let kind = EventKind::Appended {
         broker: BrokerId(1),
         batch: batch(Payload::Records { first: 3 }),
-        send: Some(SendId(0)),
+        send: Some(SendId(1)),
         leo: Offset(3),
     };
     assert_eq!(
@@ -253,7 +253,7 @@ fn an_election_says_whose_session_ended_and_why_that_broker() {
 #[test]
 fn an_answer_with_a_retry_says_when_it_comes() {
     let kind = EventKind::ProduceAnswered {
-        send: SendId(0),
+        send: SendId(1),
         attempt: 1,
         outcome: Outcome::Refused(KafkaError::NotEnoughReplicas),
         retry: true,

@@ -4,11 +4,11 @@ use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::{Event, EventKind, HwHold, LinkState, Outcome, Stop};
 
-use super::Narrator;
-use super::clients::decided_by_client;
 use super::numbers::find;
-use crate::describe::{config_value, step_of_run};
+use super::{Narrator, payload};
+use crate::describe::config_value;
 use crate::say;
+use crate::step::step_of_run;
 
 impl Narrator<'_> {
     /// Describes an event without explaining it.
@@ -221,7 +221,7 @@ impl Narrator<'_> {
                 send,
                 leo,
             } => {
-                let records = self.payload(batch);
+                let records = payload(batch);
                 let offsets = batch.base..batch.end();
                 let is_own = matches!(event.cause.rule, Rule::LeaderAppend | Rule::Transaction);
                 if send.is_some() || is_own {

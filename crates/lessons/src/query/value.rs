@@ -2,8 +2,8 @@
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::scenario::time;
-use highwater_i18n::arg::{self, list};
-use highwater_i18n::headline::record_names;
+
+use highwater_i18n::arg::{self, list, record_names};
 use highwater_i18n::{Text, say};
 
 use super::anchor::{self, record_number};

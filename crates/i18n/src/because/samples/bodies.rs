@@ -26,7 +26,7 @@ pub fn bodies() -> Vec<Body> {
 fn client_bodies() -> Vec<Body> {
     let produced = |result| {
         Body::ProduceResponse(ProduceResponse {
-            send: SendId(0),
+            send: SendId(1),
             attempt: 1,
             result,
         })
@@ -68,7 +68,7 @@ fn client_bodies() -> Vec<Body> {
     };
     vec![
         Body::ProduceRequest(ProduceRequest {
-            send: SendId(0),
+            send: SendId(1),
             attempt: 1,
             acks: Acks::All,
             timeout: Millis(30_000),

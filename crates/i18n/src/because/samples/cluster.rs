@@ -157,7 +157,7 @@ pub fn clients() -> Vec<EventKind> {
     ];
     kinds.push(EventKind::ProduceQueued {
         broker: B1,
-        send: SendId(0),
+        send: SendId(1),
     });
     kinds.push(EventKind::ConsumerMoved {
         from: Offset(4),
