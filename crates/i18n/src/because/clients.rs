@@ -16,9 +16,9 @@ pub(super) fn decided_by_client(event: &Event) -> bool {
 }
 
 impl Narrator<'_> {
-    pub(super) fn client_event(&self, event: &Event) -> String {
+    pub(super) fn client_caption(&self, event: &Event) -> Option<String> {
         let text = self.text;
-        match event.kind {
+        Some(match event.kind {
             EventKind::ProduceAnswered {
                 send,
                 outcome: Outcome::Refused(error),
@@ -26,7 +26,7 @@ impl Narrator<'_> {
             } if event.cause.rule == Rule::ProducerRequestTimeout => {
                 say!(text, ProducerTimedOut, records = self.records(send), error)
             }
-            EventKind::ProduceAnswered { send, .. } => {
+            EventKind::ProduceAnswered { send, .. } if decided_by_client(event) => {
                 say!(text, ProducerDiscarded, records = self.records(send))
             }
             EventKind::ProduceQueued { broker, send } => {
@@ -59,7 +59,7 @@ impl Narrator<'_> {
             EventKind::TransactionEndFailed {
                 transaction, error, ..
             } => say!(text, TransactionAbortFailed, transaction, error),
-            _ => String::new(),
-        }
+            _ => return None,
+        })
     }
 }

@@ -11,9 +11,9 @@ use super::Narrator;
 use crate::say;
 
 impl Narrator<'_> {
-    pub(super) fn roles(&self, event: &Event) -> String {
+    pub(super) fn role_caption(&self, event: &Event) -> Option<String> {
         let text = self.text;
-        match &event.kind {
+        Some(match &event.kind {
             EventKind::BecameLeader {
                 broker,
                 epoch,
@@ -64,13 +64,13 @@ impl Narrator<'_> {
                 None => say!(text, BackedOffBroken, broker, until),
             },
             EventKind::FetchFailed { broker, error } => say!(text, FetchFailed, broker, error),
-            _ => String::new(),
-        }
+            _ => return None,
+        })
     }
 
-    pub(super) fn controller(&self, event: &Event) -> String {
+    pub(super) fn controller_caption(&self, event: &Event) -> Option<String> {
         let text = self.text;
-        match &event.kind {
+        Some(match &event.kind {
             EventKind::PartitionChanged {
                 before,
                 after,
@@ -102,8 +102,8 @@ impl Narrator<'_> {
             EventKind::BrokerFenced { broker, .. } => say!(text, Fenced, broker),
             EventKind::BrokerUnfenced { broker } => say!(text, Unfenced, broker),
             EventKind::ControlledShutdownBegan { broker } => say!(text, ShutdownBegan, broker),
-            _ => String::new(),
-        }
+            _ => return None,
+        })
     }
 
     /// Describes a change to the partition's state. Omits the final period, because the caller appends the reason.
@@ -205,9 +205,9 @@ impl Narrator<'_> {
         }
     }
 
-    pub(super) fn consumer(&self, kind: &EventKind) -> String {
+    pub(super) fn consumer_caption(&self, kind: &EventKind) -> Option<String> {
         let text = self.text;
-        match kind {
+        Some(match kind {
             EventKind::Consumed {
                 from,
                 to,
@@ -233,8 +233,8 @@ impl Narrator<'_> {
                 TransactionState::Committed => say!(text, TransactionCommitted, transaction),
                 TransactionState::Aborted => say!(text, TransactionAborted, transaction),
             },
-            _ => String::new(),
-        }
+            _ => return None,
+        })
     }
 
     fn answer(&self, answer: &QueryAnswer) -> String {

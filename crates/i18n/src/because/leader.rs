@@ -7,9 +7,9 @@ use super::Narrator;
 use crate::say;
 
 impl Narrator<'_> {
-    pub(super) fn leader_produce(&self, event: &Event) -> String {
+    pub(super) fn produce_caption(&self, event: &Event) -> Option<String> {
         let text = self.text;
-        match &event.kind {
+        Some(match &event.kind {
             EventKind::AppendRefused {
                 broker,
                 send,
@@ -64,13 +64,13 @@ impl Narrator<'_> {
                     Err(error) => say!(text, CompletedError, broker, error, records),
                 }
             }
-            _ => String::new(),
-        }
+            _ => return None,
+        })
     }
 
-    pub(super) fn leader_fetch(&self, kind: &EventKind) -> String {
+    pub(super) fn fetch_caption(&self, kind: &EventKind) -> Option<String> {
         let text = self.text;
-        match kind {
+        Some(match kind {
             EventKind::FetchParked {
                 broker,
                 by,
@@ -122,7 +122,7 @@ impl Narrator<'_> {
                 Ok(isr) => say!(text, IsrAccepted, leader, isr),
                 Err(error) => say!(text, IsrRefused, leader, error),
             },
-            _ => String::new(),
-        }
+            _ => return None,
+        })
     }
 }

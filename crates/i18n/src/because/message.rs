@@ -14,9 +14,9 @@ use crate::{Arg, Key};
 
 impl Narrator<'_> {
     /// Describes a message being sent, received, lost, held or ignored.
-    pub(super) fn message_event(&self, kind: &EventKind) -> String {
+    pub(super) fn message_caption(&self, kind: &EventKind) -> Option<String> {
         let text = self.text;
-        match kind {
+        Some(match kind {
             EventKind::MessageSent { message } => {
                 let (from, to, what) = self.message_parts(*message);
                 say!(text, MessageSent, from, to, what)
@@ -31,8 +31,8 @@ impl Narrator<'_> {
             }
             EventKind::MessageLost { message, why } => self.lost(*message, *why),
             EventKind::MessageIgnored { message, by, why } => self.ignored(*message, *by, *why),
-            _ => String::new(),
-        }
+            _ => return None,
+        })
     }
 
     fn lost(&self, message: MessageId, why: Loss) -> String {

@@ -13,12 +13,26 @@ use crate::step::step_of_run;
 impl Narrator<'_> {
     /// Describes an event without explaining it.
     pub fn caption(&self, event: &Event) -> String {
-        if let Some(caption) = self.zookeeper_caption(event) {
-            return caption;
-        }
-        let (text, rule) = (self.text, event.cause.rule);
         let kind = &event.kind;
-        match kind {
+        self.zookeeper_caption(event)
+            .or_else(|| self.special_caption(event))
+            .or_else(|| self.script_caption(kind))
+            .or_else(|| self.message_caption(kind))
+            .or_else(|| self.client_caption(event))
+            .or_else(|| self.producer_caption(kind))
+            .or_else(|| self.log_caption(event))
+            .or_else(|| self.produce_caption(event))
+            .or_else(|| self.fetch_caption(kind))
+            .or_else(|| self.role_caption(event))
+            .or_else(|| self.controller_caption(event))
+            .or_else(|| self.consumer_caption(kind))
+            .unwrap_or_default()
+    }
+
+    /// Describes an incident, or an event for which the usual caption of its kind would be misleading.
+    fn special_caption(&self, event: &Event) -> Option<String> {
+        let (text, rule) = (self.text, event.cause.rule);
+        Some(match &event.kind {
             EventKind::Incident { broker, what } => self.incident(*broker, *what),
             EventKind::BrokerStopped { broker, .. } if self.is_wiped_next(*broker, event) => {
                 say!(text, StoppedForWipe, broker)
@@ -51,72 +65,13 @@ impl Narrator<'_> {
                 result: Err(_),
             } if rule == Rule::AlterPartitionAnswer => say!(text, IsrSuperseded, leader),
 
-            EventKind::Step { .. }
-            | EventKind::BrokerStopped { .. }
-            | EventKind::BrokerStarted { .. }
-            | EventKind::BrokerExited { .. }
-            | EventKind::ControllerStopped
-            | EventKind::ControllerStarted
-            | EventKind::LinkChanged { .. }
-            | EventKind::ConfigSet { .. }
-            | EventKind::ElectionAnswered { .. } => self.scripted_event(kind),
-            EventKind::MessageSent { .. }
-            | EventKind::MessageArrived { .. }
-            | EventKind::MessageLost { .. }
-            | EventKind::MessageHeld { .. }
-            | EventKind::MessageIgnored { .. } => self.message_event(kind),
-            EventKind::ProduceAnswered { .. } if decided_by_client(event) => {
-                self.client_event(event)
-            }
-            EventKind::ProduceQueued { .. }
-            | EventKind::ClientDisconnected { .. }
-            | EventKind::ConsumerMoved { .. }
-            | EventKind::ConsumerStopped { .. }
-            | EventKind::TransactionEndFailed { .. } => self.client_event(event),
-            EventKind::ProduceCalled { .. }
-            | EventKind::ProduceSent { .. }
-            | EventKind::ProduceAnswered { .. }
-            | EventKind::DeliveryTimedOut { .. } => self.producer(kind),
-            EventKind::Appended { .. }
-            | EventKind::Truncated { .. }
-            | EventKind::HwChanged { .. }
-            | EventKind::HwHeld { .. }
-            | EventKind::LsoChanged { .. }
-            | EventKind::EpochAssigned { .. } => self.log(event),
-            EventKind::AppendRefused { .. }
-            | EventKind::DuplicateRecognised { .. }
-            | EventKind::ProduceParked { .. }
-            | EventKind::ProduceCompleted { .. } => self.leader_produce(event),
-            EventKind::FetchParked { .. }
-            | EventKind::FetchServed { .. }
-            | EventKind::FollowerStateUpdated { .. }
-            | EventKind::IsrProposed { .. }
-            | EventKind::IsrAnswered { .. } => self.leader_fetch(kind),
-            EventKind::BecameLeader { .. }
-            | EventKind::IsrLearned { .. }
-            | EventKind::BecameFollower { .. }
-            | EventKind::MetadataApplied { .. }
-            | EventKind::Diverged { .. }
-            | EventKind::FetchBackedOff { .. }
-            | EventKind::FetchFailed { .. } => self.roles(event),
-            EventKind::PartitionChanged { .. }
-            | EventKind::AlterPartitionRefused { .. }
-            | EventKind::BrokerRegistered { .. }
-            | EventKind::RegistrationRefused { .. }
-            | EventKind::BrokerFenced { .. }
-            | EventKind::BrokerUnfenced { .. }
-            | EventKind::ControlledShutdownBegan { .. } => self.controller(event),
-            EventKind::Consumed { .. }
-            | EventKind::ConsumerFailed { .. }
-            | EventKind::ConsumerSentTo { .. }
-            | EventKind::QueryAnswered { .. }
-            | EventKind::TransactionChanged { .. } => self.consumer(kind),
-        }
+            _ => return None,
+        })
     }
 
-    fn scripted_event(&self, kind: &EventKind) -> String {
+    fn script_caption(&self, kind: &EventKind) -> Option<String> {
         let text = self.text;
-        match kind {
+        Some(match kind {
             EventKind::Step { step } => {
                 say!(text, StepDone, step = step_of_run(text, self.run, *step))
             }
@@ -169,13 +124,13 @@ impl Narrator<'_> {
                 Err(KafkaError::UnknownServerError) => say!(text, ElectionWithoutWinner),
                 Err(error) => say!(text, ElectionRefused, error),
             },
-            _ => String::new(),
-        }
+            _ => return None,
+        })
     }
 
-    fn producer(&self, kind: &EventKind) -> String {
+    fn producer_caption(&self, kind: &EventKind) -> Option<String> {
         let text = self.text;
-        match kind {
+        Some(match kind {
             EventKind::ProduceCalled { send, acks, .. } => {
                 say!(text, ProduceCalled, records = self.records(*send), acks)
             }
@@ -208,13 +163,13 @@ impl Narrator<'_> {
             EventKind::DeliveryTimedOut { send } => {
                 say!(text, DeliveryTimedOut, records = self.records(*send))
             }
-            _ => String::new(),
-        }
+            _ => return None,
+        })
     }
 
-    fn log(&self, event: &Event) -> String {
+    fn log_caption(&self, event: &Event) -> Option<String> {
         let text = self.text;
-        match &event.kind {
+        Some(match &event.kind {
             EventKind::Appended {
                 broker,
                 batch,
@@ -273,8 +228,8 @@ impl Narrator<'_> {
                 epoch,
                 start,
             } => say!(text, EpochAssigned, broker, epoch, start),
-            _ => String::new(),
-        }
+            _ => return None,
+        })
     }
 }
 

@@ -82,10 +82,8 @@ impl Narrator<'_> {
     fn why_broker_responded(&self, event: &Event, of: SendId) -> Option<String> {
         let before = self.run.events.get(..event.id.0 as usize)?;
         let decided = before.iter().rev().find(|event| {
-            matches!(event.kind,
-                EventKind::ProduceCompleted { send, .. } | EventKind::AppendRefused { send, .. } if send == of)
-        });
-        let decided = decided?;
+            matches!(event.kind, EventKind::ProduceCompleted { send, .. } | EventKind::AppendRefused { send, .. } if send == of)
+        })?;
         let settings = self.settings();
         if decided.cause.rule == Rule::NotLeader
             && settings.producer_metadata == ProducerMetadata::Cached
