@@ -20,8 +20,7 @@ pub enum Error {
         target: String,
         source: std::io::Error,
     },
-    #[error(transparent)]
-    Json(#[from] serde_json::Error),
+
     #[error(transparent)]
     Raster(#[from] RasterError),
     #[error(transparent)]

@@ -145,8 +145,7 @@ fn kept(state: &Observation) -> BTreeSet<u64> {
 
 fn truncations(history: &History) -> Vec<Truncation> {
     let mut truncations = Vec::new();
-    for (place, pair) in history.moments.windows(2).enumerate() {
-        let [before, after] = pair else { continue };
+    for (place, [before, after]) in history.moments.array_windows().enumerate() {
         for (broker, to) in &after.state.leo {
             let Some(from) = before.state.leo.get(broker).filter(|from| *from > to) else {
                 continue;
@@ -177,8 +176,7 @@ fn truncations(history: &History) -> Vec<Truncation> {
 
 fn replaced(history: &History) -> Vec<Replaced> {
     let mut list = Vec::new();
-    for pair in history.moments.windows(2) {
-        let [before, after] = pair else { continue };
+    for [before, after] in history.moments.array_windows() {
         for (broker, log) in &after.state.logs {
             let had = before.state.logs.get(broker).map(Vec::as_slice);
             let places = had.unwrap_or_default().iter().zip(log).enumerate();
@@ -265,8 +263,7 @@ fn below(state: &Observation, min_isr: u32) -> bool {
 }
 
 fn emptied(history: &History) -> Option<Emptied> {
-    for (place, pair) in history.moments.windows(2).enumerate() {
-        let [before, after] = pair else { continue };
+    for (place, [before, after]) in history.moments.array_windows().enumerate() {
         let changed = after
             .actions
             .iter()

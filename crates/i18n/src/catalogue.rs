@@ -1,7 +1,7 @@
 //! The messages of one language, indexed by key.
 
 use std::borrow::Cow;
-use std::fmt;
+
 use std::ops::Range;
 
 use super::keys::Key;
@@ -15,23 +15,11 @@ pub struct Catalogue {
 }
 
 /// A language file has the wrong number of lines: it is truncated, or the server sent an error page.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("found {found} messages, expected {}", Key::ALL.len())]
 pub struct CatalogueError {
     found: usize,
 }
-
-impl fmt::Display for CatalogueError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(
-            f,
-            "found {} messages, expected {}",
-            self.found,
-            Key::ALL.len()
-        )
-    }
-}
-
-impl std::error::Error for CatalogueError {}
 
 impl Catalogue {
     /// The embedded English messages.

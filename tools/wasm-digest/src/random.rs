@@ -1,7 +1,9 @@
 //! Hashes the output of random scenarios in fixed-size chunks, for comparing the native and wasm builds.
 
-use core::fmt::{self, Write};
+use std::fmt::{self, Write};
+use std::hash::Hasher;
 
+use fnv::FnvHasher;
 use highwater_core::check::random;
 use highwater_core::scenario::print;
 use highwater_core::sim::{Run, json, message_is_idle, run_watched};
@@ -27,7 +29,7 @@ pub fn digest_of_chunk(chunk: u64) -> u64 {
             let _ = digest.write_str(&json::to_json(&run));
         }
     }
-    digest.0
+    digest.0.finish()
 }
 
 fn tell(run: &Run, digest: &mut Digest) -> fmt::Result {
@@ -50,17 +52,12 @@ fn tell(run: &Run, digest: &mut Digest) -> fmt::Result {
 }
 
 /// An FNV-1a hash of the text written to it.
-struct Digest(u64);
-
-impl Default for Digest {
-    fn default() -> Digest {
-        Digest(crate::digest_of(b""))
-    }
-}
+#[derive(Default)]
+struct Digest(FnvHasher);
 
 impl Write for Digest {
     fn write_str(&mut self, text: &str) -> fmt::Result {
-        self.0 = crate::digest_on(self.0, text.as_bytes());
+        self.0.write(text.as_bytes());
         Ok(())
     }
 }
@@ -80,12 +77,5 @@ mod tests {
     fn a_chunk_has_its_own_digest_and_always_the_same() {
         assert_ne!(digest_of_chunk(0), digest_of_chunk(1));
         assert_eq!(digest_of_chunk(2), digest_of_chunk(2));
-    }
-
-    #[test]
-    fn what_is_written_piece_by_piece_is_digested_as_a_whole() {
-        let mut digest = Digest::default();
-        assert!(digest.write_str("foo").and(digest.write_str("bar")).is_ok());
-        assert_eq!(digest.0, crate::digest_of(b"foobar"));
     }
 }

@@ -348,8 +348,7 @@ fn count(replay: &Replay, wanted: impl Fn(&Action) -> bool) -> usize {
 fn left_elr_on_return(replay: &Replay) -> bool {
     let killed = killed(replay);
     let mut left = Vec::new();
-    for pair in replay.recorded.moments.windows(2) {
-        let [before, after] = pair else { continue };
+    for [before, after] in replay.recorded.moments.array_windows() {
         let starts = after.actions.iter().filter_map(|action| match action {
             Action::Start { broker, .. } if killed.contains(broker) => Some(*broker),
             _ => None,
