@@ -1,6 +1,7 @@
 //! A recording as a sequence of states, as the cluster reported them and as the model computes them.
 
 use std::collections::BTreeMap;
+use std::fmt::Display;
 
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::trace::{Known, Observation, Trace};
@@ -53,24 +54,18 @@ impl Replay {
     pub fn of(trace: Trace) -> Replay {
         let report = replay::report(&trace);
         let mut known = Known::at_start(&trace);
-        let mut recorded = vec![Moment {
-            actions: Vec::new(),
-            state: without_unknown(&known.state, &known),
-        }];
-        let mut observed = vec![known.clone()];
+        let mut steps = vec![(Vec::new(), known.clone())];
         for step in &trace.steps {
             known.after(&trace, step);
-            recorded.push(Moment {
-                actions: step.actions.clone(),
-                state: without_unknown(&known.state, &known),
-            });
-            observed.push(known.clone());
+            steps.push((step.actions.clone(), known.clone()));
         }
-        let model = report.steps.iter().zip(&observed).zip(&recorded);
-        let model = model.map(|((comparison, known), moment)| Moment {
-            actions: moment.actions.clone(),
-            state: as_recorded(&comparison.model, known),
-        });
+        let moment = |(actions, known): &(Vec<Action>, Known), state: &Observation| Moment {
+            actions: actions.clone(),
+            state: comparable_values(state, known),
+        };
+        let recorded = steps.iter().map(|step| moment(step, &step.1.state));
+        let model = steps.iter().zip(&report.steps);
+        let model = model.map(|(step, comparison)| moment(step, &comparison.model));
         let sent = sent(&trace);
         Replay {
             model: History {
@@ -78,7 +73,7 @@ impl Replay {
                 sent: sent.clone(),
             },
             recorded: History {
-                moments: recorded,
+                moments: recorded.collect(),
                 sent,
             },
             trace,
@@ -87,79 +82,35 @@ impl Replay {
     }
 }
 
-/// Returns `state` without the values that are unknown at this step of the recording.
-fn without_unknown(state: &Observation, known: &Known) -> Observation {
-    let mut state = state.clone();
-    let unknown = |name: &str| known.unknown.contains(name);
-    let missing = |name: &str, of: &dyn std::fmt::Display| unknown(&format!("{name}/{of}"));
-    state.leo.retain(|broker, _| !missing("leo", broker));
-    state.hw.retain(|broker, _| !missing("hw", broker));
-    state.epochs.retain(|broker, _| !missing("epochs", broker));
-    state.logs.retain(|broker, _| !missing("logs", broker));
-    state.acks.retain(|id, _| !missing("acks", id));
-    clear_if(&mut state.leader, unknown("leader"));
-    clear_if(&mut state.leader_epoch, unknown("leader_epoch"));
-    clear_if(&mut state.partition_epoch, unknown("partition_epoch"));
-    clear_if(&mut state.isr, unknown("isr"));
-    clear_if(&mut state.elr, unknown("elr"));
-    clear_if(&mut state.last_known_elr, unknown("last_known_elr"));
-    clear_if(&mut state.recovery, unknown("recovery"));
-    clear_if(&mut state.fenced, unknown("fenced"));
-    clear_if(&mut state.running, unknown("running"));
-    clear_if(&mut state.consumed, unknown("consumed"));
-    clear_if(&mut state.consumer_end, unknown("consumer_end"));
-    clear_if(&mut state.read_committed_end, unknown("read_committed_end"));
-    state
-}
-
-fn clear_if<T>(value: &mut Option<T>, condition: bool) {
-    value.take_if(|_| condition);
-}
-
-/// Limits the simulator's state to the values that the recording has. Log entries lose their epochs if the recorded log
-/// has none.
-fn as_recorded(model: &Observation, known: &Known) -> Observation {
-    let mut state = without_unknown(model, known);
-    let observed = &known.state;
-    clear_if(&mut state.leader, observed.leader.is_none());
-    clear_if(&mut state.leader_epoch, observed.leader_epoch.is_none());
-    clear_if(
-        &mut state.partition_epoch,
-        observed.partition_epoch.is_none(),
-    );
-    clear_if(&mut state.isr, observed.isr.is_none());
-    clear_if(&mut state.elr, observed.elr.is_none());
-    clear_if(&mut state.last_known_elr, observed.last_known_elr.is_none());
-    clear_if(&mut state.recovery, observed.recovery.is_none());
-    clear_if(&mut state.fenced, observed.fenced.is_none());
-    clear_if(&mut state.running, observed.running.is_none());
-    clear_if(&mut state.consumed, observed.consumed.is_none());
-    clear_if(&mut state.consumer_end, observed.consumer_end.is_none());
-    clear_if(
-        &mut state.read_committed_end,
-        observed.read_committed_end.is_none(),
-    );
-
-    state
-        .leo
-        .retain(|broker, _| observed.leo.contains_key(broker));
-    state
-        .hw
-        .retain(|broker, _| observed.hw.contains_key(broker));
-    state
-        .epochs
-        .retain(|broker, _| observed.epochs.contains_key(broker));
-    state
-        .logs
-        .retain(|broker, _| observed.logs.contains_key(broker));
-    state.acks.retain(|id, _| observed.acks.contains_key(id));
-    for (broker, log) in &mut state.logs {
-        let entries = observed.logs.get(broker).into_iter().flatten();
-        if entries.clone().all(|entry| entry.epoch.is_none()) && entries.count() > 0 {
-            log.iter_mut().for_each(|entry| entry.epoch = None);
-        }
+/// Returns the values of `state` that the evidence page uses, if the recording has them at this step.
+fn comparable_values(state: &Observation, known: &Known) -> Observation {
+    let seen = &known.state;
+    let has = |name: &str, is_seen: bool| is_seen && !known.unknown.contains(name);
+    Observation {
+        leader: (state.leader).filter(|_| has("leader", seen.leader.is_some())),
+        isr: (state.isr.clone()).filter(|_| has("isr", seen.isr.is_some())),
+        elr: (state.elr.clone()).filter(|_| has("elr", seen.elr.is_some())),
+        running: (state.running.clone()).filter(|_| has("running", seen.running.is_some())),
+        leo: known_entries("leo", &state.leo, &seen.leo, known),
+        hw: known_entries("hw", &state.hw, &seen.hw, known),
+        logs: known_entries("logs", &state.logs, &seen.logs, known),
+        acks: known_entries("acks", &state.acks, &seen.acks, known),
+        ..Observation::default()
     }
-    state
+}
+
+/// Returns the entries of the map called `name` whose keys the recording has `seen` and still knows.
+fn known_entries<K: Clone + Ord + Display, V: Clone>(
+    name: &str,
+    values: &BTreeMap<K, V>,
+    seen: &BTreeMap<K, V>,
+    known: &Known,
+) -> BTreeMap<K, V> {
+    let mut values = values.clone();
+    values.retain(|key, _| {
+        seen.contains_key(key) && !known.unknown.contains(&format!("{name}/{key}"))
+    });
+    values
 }
 
 /// Returns a recording's produce calls by id. Records are numbered consecutively across all calls, including calls that

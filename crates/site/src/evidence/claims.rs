@@ -57,28 +57,13 @@ fn outcome(text: &Text, claim: Key, facts: &Facts) -> (String, bool) {
                 .values()
                 .map(|record| format!("m{record}"))
                 .collect();
-            (
-                say!(
-                    text,
-                    EvidenceDiverged,
-                    offset,
-                    records = records.join(" ≠ ")
-                ),
-                true,
-            )
+            let records = records.join(" ≠ ");
+            (say!(text, EvidenceDiverged, offset, records), true)
         }
         (Key::FindingDivergenceTitle, None, _) => (say!(text, EvidenceLogsAgree), false),
         (Key::FindingAfterAppendTitle, _, Some(refused)) => {
-            let record = format!("m{}", refused.first);
-            (
-                say!(
-                    text,
-                    EvidenceStillInLog,
-                    record,
-                    error = refused.error.name()
-                ),
-                false,
-            )
+            let (record, error) = (format!("m{}", refused.first), refused.error);
+            (say!(text, EvidenceStillInLog, record, error), false)
         }
         (Key::FindingMinIsrChangeTitle, ..) => (say!(text, EvidenceNoCandidate), false),
         _ if facts.lost.is_empty() => (say!(text, EvidenceKept), false),
