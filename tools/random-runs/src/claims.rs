@@ -6,12 +6,12 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::{Acks, FetchMode, IsrMode};
 use highwater_core::scenario::{Action, Produce, Scenario, Step, When, names};
 use highwater_core::sim::impact::Blocker;
-use highwater_core::sim::{self, Impact, RecordVerdict, Run, Verdict};
+use highwater_core::sim::{self, RecordVerdict};
 use highwater_summary::answer::Period;
-use highwater_summary::{LONG_WAIT, Limit, Summary, UnmetSend};
+use highwater_summary::{LONG_WAIT, Limit, UnmetSend};
 
-use crate::MOST_EVENTS;
 use crate::incidents::SEND_INTERVAL;
+use crate::{MOST_EVENTS, SummarizedRun};
 
 /// A wait that outlasts `metadata.max.age.ms`, the longest of the clients' timers.
 const PAST_EVERY_TIMER: Millis = Millis(310_000);
@@ -21,13 +21,6 @@ const PROBE_ATTEMPTS: usize = 3;
 
 /// The most by which a retrying send can outlast a stop: one back-off, and the round trips.
 const RETRY_SLACK: Millis = Millis(1_200);
-
-struct SummarizedRun {
-    run: Run,
-    verdict: Verdict,
-    impact: Impact,
-    summary: Summary,
-}
 
 impl SummarizedRun {
     fn of(scenario: &Scenario) -> Option<SummarizedRun> {
@@ -40,14 +33,7 @@ impl SummarizedRun {
             return None;
         }
         let run = sim::run_watched(scenario, most_events, &mut |_, _| {});
-        let verdict = Some(sim::verdict(&run)).filter(|_| !run.cut_off)?;
-        let impact = Impact::new(&run, &verdict);
-        Some(SummarizedRun {
-            summary: Summary::new(&run, &verdict, &impact),
-            run,
-            verdict,
-            impact,
-        })
+        (!run.cut_off).then(|| SummarizedRun::new(run))
     }
 
     /// The `acks` of the writes whose stops the answer reports.

@@ -10,6 +10,8 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use highwater_core::check::{Property, random, same_again, shrink, trial};
 use highwater_core::scenario::{Scenario, print};
+use highwater_core::sim::{self, Impact, Run, Verdict};
+use highwater_summary::Summary;
 
 /// The maximum number of candidates to try when shrinking a failing scenario.
 const SHRINK_BUDGET: usize = 600;
@@ -20,6 +22,28 @@ pub const MOST_EVENTS: u32 = 6_000;
 
 /// Seeds that are multiples of this number are run twice, to check that the simulation is deterministic.
 const TWICE: u64 = 8;
+
+/// A run with its verdict, impact and summary.
+struct SummarizedRun {
+    run: Run,
+    verdict: Verdict,
+    impact: Impact,
+    summary: Summary,
+}
+
+impl SummarizedRun {
+    fn new(run: Run) -> SummarizedRun {
+        let verdict = sim::verdict(&run);
+        let impact = Impact::new(&run, &verdict);
+        let summary = Summary::new(&run, &verdict, &impact);
+        SummarizedRun {
+            run,
+            verdict,
+            impact,
+            summary,
+        }
+    }
+}
 
 /// A check of what the product says about a run. Most take several more runs, so they use only some seeds.
 pub struct Experiment {

@@ -6,10 +6,12 @@ use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::{Scenario, Script, print};
 use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::verdict::Unavailable;
-use highwater_core::sim::{self, Impact, RecordVerdict, Run, Verdict};
+use highwater_core::sim::{self, RecordVerdict};
+use highwater_summary::AnswerJson;
 use highwater_summary::prevention::{Harm, Prevention, PreventionJson};
-use highwater_summary::{Answer, AnswerJson};
 use serde_json::json;
+
+use crate::{MOST_EVENTS, SummarizedRun};
 
 /// Runs every change that the JSON answer of a scenario lists. Returns how many there were.
 ///
@@ -18,13 +20,13 @@ use serde_json::json;
 /// A harm that was overlooked, or a change that is invalid, leaves the harm or has another answer than the printed one.
 pub fn check(scenario: &Scenario) -> Result<u64, String> {
     let script = Script::parse(&print(scenario)).map_err(|errors| format!("{errors:?}"))?;
-    let run = sim::run_watched(script.scenario(), crate::MOST_EVENTS, &mut |_, _| {});
+    let run = sim::run_watched(script.scenario(), MOST_EVENTS, &mut |_, _| {});
     if run.cut_off {
         return Ok(0);
     }
-    let before = JudgedRun::new(run);
-    let answer = Answer::with_verdict(&before.run, &before.verdict);
-    let prevention = Prevention::of(&script, &before.verdict, &answer);
+    let before = SummarizedRun::new(run);
+    let answer = &before.summary.answer;
+    let prevention = Prevention::of(&script, &before.verdict, answer);
     let harm = prevention.as_ref().map(|found| &found.harm);
     let is_ranked_right = match harm {
         Some(Harm::Loss(_)) => before.loses(),
@@ -35,7 +37,7 @@ pub fn check(scenario: &Scenario) -> Result<u64, String> {
     if !is_ranked_right {
         return Err(format!("the worst harm is not {harm:?}"));
     }
-    let printed = json!(PreventionJson::new(&answer, prevention.as_ref()));
+    let printed = json!(PreventionJson::new(answer, prevention.as_ref()));
     let remedies = printed["prevented_by"].as_array();
     let remedies = remedies.ok_or("the answer has no list of changes")?;
     for remedy in remedies {
@@ -44,36 +46,20 @@ pub fn check(scenario: &Scenario) -> Result<u64, String> {
         let mut changed = script.clone();
         (changed.set_all(&pairs))
             .map_err(|errors| format!("--set rejects {pairs:?}: {errors:?}"))?;
-        let after = JudgedRun::new(sim::run(changed.scenario()));
+        let after = SummarizedRun::new(sim::run(changed.scenario()));
         if after.run.cut_off || harm.is_none_or(|harm| after.has(harm)) {
             return Err(format!(
                 "a listed change leaves the harm: {pairs:?}, {harm:?}"
             ));
         }
-        if json!(AnswerJson::from(&Answer::of(&after.run))) != remedy["answer"] {
+        if json!(AnswerJson::from(&after.summary.answer)) != remedy["answer"] {
             return Err(format!("a listed change has another answer: {pairs:?}"));
         }
     }
     Ok(remedies.len() as u64)
 }
 
-struct JudgedRun {
-    run: Run,
-    verdict: Verdict,
-    impact: Impact,
-}
-
-impl JudgedRun {
-    fn new(run: Run) -> JudgedRun {
-        let verdict = sim::verdict(&run);
-        let impact = Impact::new(&run, &verdict);
-        JudgedRun {
-            run,
-            verdict,
-            impact,
-        }
-    }
-
+impl SummarizedRun {
     fn has(&self, harm: &Harm) -> bool {
         match *harm {
             Harm::Loss(_) => self.loses(),
