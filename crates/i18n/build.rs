@@ -12,7 +12,7 @@ mod source;
 #[path = "src/template.rs"]
 mod template;
 
-use source::Source;
+use source::LanguageFile;
 
 const ROOT: &str = "../..";
 
@@ -48,7 +48,7 @@ fn generate() -> Result<(), Box<dyn Error>> {
         return Err(errors.join("\n").into());
     }
 
-    let all = Source {
+    let all = LanguageFile {
         file: "locales/en".to_owned(),
         entries: english.into_iter().flat_map(|file| file.entries).collect(),
     };
@@ -56,7 +56,7 @@ fn generate() -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-fn read(language: &str, names: &[String]) -> Result<Vec<Source>, String> {
+fn read(language: &str, names: &[String]) -> Result<Vec<LanguageFile>, String> {
     let read_one = |name| {
         let file = format!("locales/{language}/{name}");
         let text = fs::read_to_string(Path::new(ROOT).join(&file))
@@ -66,10 +66,10 @@ fn read(language: &str, names: &[String]) -> Result<Vec<Source>, String> {
     names.iter().map(read_one).collect()
 }
 
-fn duplicate_keys(sources: &[Source]) -> Vec<String> {
+fn duplicate_keys(sources: &[LanguageFile]) -> Vec<String> {
     let mut seen = BTreeMap::new();
     let mut errors = Vec::new();
-    for Source { file, entries } in sources {
+    for LanguageFile { file, entries } in sources {
         for source::Entry { key, line, .. } in entries {
             if let Some(first) = seen.insert(key, file) {
                 errors.push(format!(

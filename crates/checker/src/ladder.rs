@@ -154,7 +154,7 @@ impl Ladder {
             if !is_own && task.purpose == Purpose::Rung && result.is_violated() {
                 result = search();
             }
-            self.record(task, result);
+            self.record_result(task, result);
         }
         LadderReport {
             done: true,
@@ -188,7 +188,7 @@ impl Ladder {
         })
     }
 
-    fn record(&mut self, task: Task, result: SearchReport) {
+    fn record_result(&mut self, task: Task, result: SearchReport) {
         let rung = &mut self.report.rungs[task.failure as usize];
         let unknown = Vec::from_iter(self.alternative.pairs().map(|(name, _)| name.to_owned()));
         match task.purpose {
@@ -260,7 +260,7 @@ impl Iterator for Ladder {
         };
         let progress = search.next()?;
         if progress.outcome.is_some() {
-            self.record(task, progress);
+            self.record_result(task, progress);
         } else {
             if !matches!(task.purpose, Purpose::Fix(_)) {
                 self.report.rungs[task.failure as usize] = progress;

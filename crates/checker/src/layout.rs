@@ -13,7 +13,7 @@ pub const RACKS: &str = "broker.rack";
 const ZONES: [&str; 3] = ["a", "b", "c"];
 
 /// Spreads the brokers as evenly as possible over one to three zones. The earlier zones get the larger shares.
-fn racks(cluster: &Script, zones: usize) -> String {
+fn spread_racks(cluster: &Script, zones: usize) -> String {
     let settings = cluster.settings();
     let spare = settings
         .brokers
@@ -72,7 +72,7 @@ pub fn zone_choices(cluster: &Script) -> Vec<(String, String)> {
     let own = choice(cluster).filter(|_| without_rack(cluster).is_empty());
     let usual = |zones| {
         let mut placed = cluster.clone();
-        placed.set(RACKS, &racks(cluster, zones)).ok()?;
+        placed.set(RACKS, &spread_racks(cluster, zones)).ok()?;
         let usual = choice(&placed)?;
         Some(own.clone().filter(|own| own.1 == usual.1).unwrap_or(usual))
     };
@@ -175,7 +175,7 @@ pub fn set_replication_factor(query: &mut Query, factor: &str) {
     query.set("replication.factor", factor);
     let (after, _) = query.resolve();
     if zones > 0 {
-        query.set(RACKS, &racks(&after, zones.min(ZONES.len())));
+        query.set(RACKS, &spread_racks(&after, zones.min(ZONES.len())));
     }
     let is_broker = |voter: &Voter| matches!(voter, Voter::Broker(_));
     if before.placement().voters().iter().any(is_broker) {

@@ -97,7 +97,7 @@ impl Query {
         self.resolve()
             .0
             .get(name)
-            .unwrap_or_else(|| self.raw(name).to_owned())
+            .unwrap_or_else(|| self.raw_value(name).to_owned())
     }
 
     /// How often a fault may happen: a number or `unbounded`.
@@ -132,15 +132,15 @@ impl Query {
 
     /// The question that a custom search asks.
     pub fn question(&self) -> Result<Question, InvalidParameter> {
-        let name = self.raw("property");
+        let name = self.raw_value("property");
         let known = || Expected::Words(Property::ALL.map(Property::name).into());
         let property =
             Property::from_name(name).ok_or_else(|| invalid("property", name, known()))?;
         Ok(Question {
             faults: self.faults()?,
             bounds: Bounds {
-                records: self.bound("records", Bounds::MOST_RECORDS)?,
-                epochs: self.bound("epochs", Bounds::MOST_EPOCHS)?,
+                records: self.parse_bound("records", Bounds::MOST_RECORDS)?,
+                epochs: self.parse_bound("epochs", Bounds::MOST_EPOCHS)?,
             },
             properties: [property].into_iter().collect(),
             ..Question::of(self.settings()?)
@@ -185,7 +185,7 @@ impl Query {
         (cluster, first)
     }
 
-    fn raw(&self, name: &str) -> &str {
+    fn raw_value(&self, name: &str) -> &str {
         self.pairs()
             .chain(SEARCH_PARAMETERS)
             .find(|(other, _)| *other == name)
@@ -193,7 +193,7 @@ impl Query {
     }
 
     fn faults(&self) -> Result<Budget, InvalidParameter> {
-        Budget::read(self.raw("faults")).map_err(|error| match error {
+        Budget::read(self.raw_value("faults")).map_err(|error| match error {
             NoBudget::Kind(kind) => {
                 let known = Fault::ALL.map(Fault::name).into();
                 invalid("faults", &kind, Expected::Words(known))
@@ -202,8 +202,8 @@ impl Query {
         })
     }
 
-    fn bound(&self, name: &str, max: u8) -> Result<u8, InvalidParameter> {
-        let value = self.raw(name);
+    fn parse_bound(&self, name: &str, max: u8) -> Result<u8, InvalidParameter> {
+        let value = self.raw_value(name);
         let number = value.parse().ok().filter(|n| (1..=max).contains(n));
         number.ok_or_else(|| out_of_range(name, value, 1, max))
     }

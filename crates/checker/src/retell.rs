@@ -22,7 +22,7 @@ pub fn retell(replay: &str, settings: &Settings) -> Option<String> {
     };
     let mut stories = [Restarts::Last, Restarts::Stalled]
         .into_iter()
-        .map(|restarts| story(&replay, settings, restarts));
+        .map(|restarts| build_scenario(&replay, settings, restarts));
     stories.find(loses).as_ref().map(print)
 }
 
@@ -35,7 +35,7 @@ enum Restarts {
     Stalled,
 }
 
-fn story(replay: &Scenario, settings: &Settings, restarts: Restarts) -> Scenario {
+fn build_scenario(replay: &Scenario, settings: &Settings, restarts: Restarts) -> Scenario {
     let mut postponed = Vec::new();
     let mut story = RetoldScript {
         scenario: Scenario {
@@ -57,17 +57,17 @@ fn story(replay: &Scenario, settings: &Settings, restarts: Restarts) -> Scenario
         match step.action.clone() {
             Action::Produce(call) => {
                 let leader = call.to.or(partition.leader);
-                let mut behind = idle_replicas(replay, index);
+                let mut behind = non_fetching_replicas(replay, index);
                 behind.retain(|broker| Some(*broker) != leader);
                 story.send(&behind);
             }
             Action::ProposeIsr(isr) => story.change_isr(&partition.isr, isr),
             fault @ (Action::Kill(broker) | Action::PowerLoss { broker, .. }) => {
                 story.down.insert(broker);
-                story.fail(fault, broker);
+                story.fail_and_await_fencing(fault, broker);
             }
             Action::Fence(broker) if !story.down.contains(broker) => {
-                story.fail(Action::Isolate(broker), broker);
+                story.fail_and_await_fencing(Action::Isolate(broker), broker);
             }
             Action::Unfence(broker) => story.then(Action::Heal(broker)),
             Action::Start { broker, .. } => {
@@ -81,7 +81,7 @@ fn story(replay: &Scenario, settings: &Settings, restarts: Restarts) -> Scenario
                     continue;
                 }
                 story.down.remove(broker);
-                if idle_replicas(replay, index).contains(&broker) {
+                if non_fetching_replicas(replay, index).contains(&broker) {
                     story.pause(&[broker]);
                 }
                 story.then(start);
@@ -94,7 +94,7 @@ fn story(replay: &Scenario, settings: &Settings, restarts: Restarts) -> Scenario
 }
 
 /// The replicas that do not fetch between the step at `index` and the next fault.
-fn idle_replicas(replay: &Scenario, index: usize) -> Vec<BrokerId> {
+fn non_fetching_replicas(replay: &Scenario, index: usize) -> Vec<BrokerId> {
     let mut idle = replay.settings.replicas.clone();
     for step in &replay.steps[index..] {
         match step.action {
@@ -172,7 +172,7 @@ impl RetoldScript {
         }
     }
 
-    fn fail(&mut self, fault: Action, broker: BrokerId) {
+    fn fail_and_await_fencing(&mut self, fault: Action, broker: BrokerId) {
         self.then(fault);
         self.add(When::After(Millis(0)), Action::AwaitFenced(broker));
     }

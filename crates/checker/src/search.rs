@@ -204,12 +204,12 @@ fn outcome(checker: &Checker, property: Property, example: Option<&Counterexampl
         Answer::Unknown { none_up_to } => Outcome::Unknown(none_up_to),
         Answer::Violated { length } => Outcome::Violated {
             events: length,
-            script: example.and_then(|example| script(checker, example)),
+            script: example.and_then(|example| replay_script(checker, example)),
         },
     }
 }
 
-fn script(checker: &Checker, example: &Counterexample) -> Option<String> {
+fn replay_script(checker: &Checker, example: &Counterexample) -> Option<String> {
     let mut scenario = example.scenario(checker.question()).ok()?;
     scenario.title.clear();
     Some(print(&scenario))

@@ -109,7 +109,7 @@ impl WhatIf {
     }
 
     /// Takes the ladder's new results, and retells each new counterexample.
-    fn record(&mut self, mut ladder: LadderReport) {
+    fn record_ladder(&mut self, mut ladder: LadderReport) {
         for (new, old) in ladder.rungs.iter_mut().zip(&self.report.ladder.rungs) {
             if old.outcome.is_some() {
                 *new = old.clone();
@@ -138,7 +138,7 @@ impl Iterator for WhatIf {
                 .rows
                 .extend(WhatIfRow::new(incident, &self.cluster));
         } else if let Some(ladder) = self.ladder.next() {
-            self.record(ladder);
+            self.record_ladder(ladder);
         } else {
             self.report.advice = advice::all(&self.query, &self.cluster, &self.report);
             self.report.done = true;

@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::answer::{Availability, Data};
 pub use highwater_summary::{Answer, AnswerJson, Limit, Part, Severity};
-use highwater_summary::{ServiceStop, UnmetSend};
+use highwater_summary::{HypotheticalSend, ServiceStop};
 
 use crate::arg::{Arg, broker_list, record_range};
 use crate::headline::{clause, sentence};
@@ -279,8 +279,8 @@ fn availability(
         );
     };
     let (value, others) = match (of.hypothetical, of.count) {
-        (Some(unmet), n) => (
-            unmet_send(text, unmet, time),
+        (Some(send), n) => (
+            hypothetical_send(text, send, time),
             other_stops(n.saturating_sub(1)),
         ),
         (None, ..2) => (say!(text, AnswerStopped, time = duration(time)), None),
@@ -299,11 +299,11 @@ fn availability(
 }
 
 /// Words a stop of writes that no send met.
-pub(crate) fn unmet_send(text: &Text, unmet: UnmetSend, time: Millis) -> String {
+pub(crate) fn hypothetical_send(text: &Text, send: HypotheticalSend, time: Millis) -> String {
     let time = duration(time);
-    match unmet {
-        UnmetSend::Waits => say!(text, AnswerWouldWait, time),
-        UnmetSend::WaitsLonger => say!(text, AnswerWouldWaitLonger, time),
-        UnmetSend::Rejected => say!(text, AnswerWouldBeRejected, time),
+    match send {
+        HypotheticalSend::Waits => say!(text, AnswerWouldWait, time),
+        HypotheticalSend::WaitsLonger => say!(text, AnswerWouldWaitLonger, time),
+        HypotheticalSend::Rejected => say!(text, AnswerWouldBeRejected, time),
     }
 }

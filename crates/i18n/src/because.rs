@@ -19,7 +19,7 @@ mod what;
 mod why;
 mod zookeeper;
 
-pub use links::Link;
+pub use links::SourceLink;
 pub use numbers::{NumberLine, label, value};
 
 use highwater_core::kafka::event::Event;
@@ -38,7 +38,7 @@ pub struct Sentence {
     /// A sentence that describes the event. A second sentence gives the reason, unless the first already does.
     pub text: String,
     /// Links to the Kafka method and the KIP behind the event.
-    pub links: Vec<Link>,
+    pub links: Vec<SourceLink>,
 }
 
 /// Explains one event of a run.

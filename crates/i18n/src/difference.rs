@@ -15,7 +15,7 @@ pub fn sentence(text: &Text, difference: &Difference, runs: [&Run; 2]) -> String
     let subject = difference.subject;
     let [a, b] = runs;
     let one = |first| Arg::Records { first, count: 1 };
-    let said = match subject {
+    let name = match subject {
         Subject::Answer { send, .. } => {
             say!(text, DifferenceAnswer, records = sent_records(a, send))
         }
@@ -55,7 +55,7 @@ pub fn sentence(text: &Text, difference: &Difference, runs: [&Run; 2]) -> String
     say!(
         text,
         DifferenceOf,
-        subject = said,
+        subject = name,
         a = value(&difference.a, a),
         b = value(&difference.b, b)
     )

@@ -116,7 +116,7 @@ impl Text {
     fn write_slot(&self, out: &mut String, arg: &Arg<'_>, form: Form<'_>) {
         match form {
             Form::Plain => out.push_str(&arg.write(self)),
-            Form::Capital => out.push_str(&capital(&arg.write(self))),
+            Form::Capital => out.push_str(&capitalize(&arg.write(self))),
             Form::Count(one, many) => out.push_str(if arg.count() == 1 { one } else { many }),
             Form::Particle(after_consonant, after_vowel) => {
                 let value = arg.write(self);
@@ -141,7 +141,7 @@ pub fn every_language() -> Vec<Text> {
     Locale::ALL.map(Text::bundled).into()
 }
 
-fn capital(word: &str) -> String {
+fn capitalize(word: &str) -> String {
     let mut chars = word.chars();
     match chars.next() {
         Some(first) => first.to_ascii_uppercase().to_string() + chars.as_str(),

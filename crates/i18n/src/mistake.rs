@@ -11,7 +11,7 @@ use crate::say;
 pub fn mistake(text: &Text, error: &ScriptError) -> String {
     let (line, column, found) = (error.line, error.column, quoted(&error.found));
     let expected = expected(text, &error.expected);
-    let said = if let Some(setting) = error.expected.unmodelled(&error.found) {
+    let message = if let Some(setting) = error.expected.unmodelled(&error.found) {
         let problem = say!(text, ScriptUnmodelled, line, column, name = found);
         let lesson = setting.lesson.map(|name| say!(text, ScriptSeeLesson, name));
         text.sentences(std::iter::once(problem).chain(lesson))
@@ -20,18 +20,18 @@ pub fn mistake(text: &Text, error: &ScriptError) -> String {
     } else {
         say!(text, ScriptMistake, line, column, found, expected)
     };
-    let said = if error.path.is_empty() {
-        said
+    let message = if error.path.is_empty() {
+        message
     } else {
-        format!("{}: {said}", error.path)
+        format!("{}: {message}", error.path)
     };
-    with_instead(text, said, error.instead.as_deref())
+    with_instead(text, message, error.instead.as_deref())
 }
 
 /// Appends a suggested replacement, if there is one, to an error message.
-pub fn with_instead(text: &Text, said: String, word: Option<&str>) -> String {
+pub fn with_instead(text: &Text, message: String, word: Option<&str>) -> String {
     let instead = word.map(|word| say!(text, ScriptInstead, word = quoted(word)));
-    text.sentences(std::iter::once(said).chain(instead))
+    text.sentences(std::iter::once(message).chain(instead))
 }
 
 /// Quotes user input.
@@ -173,8 +173,11 @@ mod tests {
     fn everything_that_was_expected_has_words_in_every_language() {
         for text in crate::every_language() {
             for what in all() {
-                let said = expected(&text, &what);
-                assert!(!said.is_empty() && !said.contains('{'), "{what:?}: {said}");
+                let message = expected(&text, &what);
+                assert!(
+                    !message.is_empty() && !message.contains('{'),
+                    "{what:?}: {message}"
+                );
             }
         }
     }
@@ -183,9 +186,9 @@ mod tests {
     fn a_mistake_says_where_what_and_what_instead() {
         let error =
             highwater_core::scenario::parse("at 5ms kil 1\n").expect_err("there is no such action");
-        let said: Vec<String> = error.iter().map(|e| mistake(&Text::english(), e)).collect();
+        let message: Vec<String> = error.iter().map(|e| mistake(&Text::english(), e)).collect();
         assert_eq!(
-            said,
+            message,
             [
                 "Line 1, column 8: found `kil`, expected an action such as produce, kill or pause-fetch. Did you mean `kill`?"
             ]

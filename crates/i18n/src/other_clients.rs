@@ -23,7 +23,7 @@ pub fn differences(text: &Text, client: Client, run: &Run) -> Vec<String> {
     let writes = Impact::new(run, &verdict).writes;
     let mut found = Vec::new();
 
-    if counts_connections(client, run) && writes.iter().any(waited_for_leader) {
+    if retries_failed_connections(client, run) && writes.iter().any(waited_for_leader) {
         found.push(say!(
             text,
             ClientRetriesConnections,
@@ -67,10 +67,10 @@ pub fn differences(text: &Text, client: Client, run: &Run) -> Vec<String> {
 /// Whether `client` would use up retries in this run where the Java client only waits for a leader.
 pub fn spends_retries(client: Client, run: &Run) -> bool {
     let writes = || Impact::new(run, &sim::verdict(run)).writes;
-    counts_connections(client, run) && writes().iter().any(waited_for_leader)
+    retries_failed_connections(client, run) && writes().iter().any(waited_for_leader)
 }
 
-fn counts_connections(client: Client, run: &Run) -> bool {
+fn retries_failed_connections(client: Client, run: &Run) -> bool {
     matches!(client, Client::Sarama | Client::KafkaGo | Client::KafkaJs)
         && run.scenario.settings.retries < UNLIMITED_RETRIES
 }

@@ -18,7 +18,7 @@ pub struct Entry {
 
 /// A language file, with one `Key = message` per line. Blank lines and `#` comments are ignored.
 #[derive(Clone, Debug)]
-pub struct Source {
+pub struct LanguageFile {
     /// The name of the file.
     pub file: String,
     /// The file's messages, in order.
@@ -29,7 +29,7 @@ pub struct Source {
 ///
 /// # Errors
 /// One error for each malformed line, duplicate key or invalid slot.
-pub fn read(tag: &str, file: &str, text: &str) -> Result<Source, Vec<String>> {
+pub fn read(tag: &str, file: &str, text: &str) -> Result<LanguageFile, Vec<String>> {
     let mut entries: Vec<Entry> = Vec::new();
     let mut errors = Vec::new();
     for (index, line) in text.lines().enumerate() {
@@ -61,7 +61,7 @@ pub fn read(tag: &str, file: &str, text: &str) -> Result<Source, Vec<String>> {
         });
     }
     if errors.is_empty() {
-        Ok(Source {
+        Ok(LanguageFile {
             file: file.to_owned(),
             entries,
         })
@@ -149,7 +149,7 @@ fn slots(message: &str, values_only: bool) -> BTreeSet<String> {
 }
 
 /// Checks that a translation has the same keys as the English file, in the same order and with the same placeholders.
-pub fn compare(english: &Source, other: &Source) -> Vec<String> {
+pub fn compare(english: &LanguageFile, other: &LanguageFile) -> Vec<String> {
     let mut errors = Vec::new();
     for entry in &english.entries {
         match other.entries.iter().find(|o| o.key == entry.key) {
@@ -199,18 +199,18 @@ pub fn compare(english: &Source, other: &Source) -> Vec<String> {
 }
 
 /// The catalogue that the app embeds: one English message per line, in key order, without the keys.
-pub fn messages(english: &Source) -> String {
+pub fn messages(english: &LanguageFile) -> String {
     let entries = english.entries.iter();
     entries.flat_map(|entry| [&entry.message, "\n"]).collect()
 }
 
 /// Generates the `Key` enum, and for each key a struct with one field per placeholder. The structs let the compiler
 /// check `say!` calls.
-pub fn keys(english: &Source) -> String {
+pub fn keys(english: &LanguageFile) -> String {
     let [mut variants, mut all, mut structs, mut numbers] = [const { String::new() }; 4];
     let mut names = BTreeSet::new();
     for Entry { key, message, .. } in &english.entries {
-        let (doc, slots) = (doc(message), slots(message, false));
+        let (doc, slots) = (doc_comment(message), slots(message, false));
         let fields = String::from_iter(slots.iter().map(|name| format!("pub {name}: (), ")));
         variants += &format!("/// {doc}\n{key},\n");
         all += &format!("Key::{key},\n");
@@ -245,7 +245,7 @@ pub mod slot {{ {numbers} }}
     )
 }
 
-fn doc(message: &str) -> String {
+fn doc_comment(message: &str) -> String {
     format!("`{}`", message.replace('`', "'"))
 }
 
@@ -256,7 +256,7 @@ mod tests {
     const ENGLISH: &str =
         "# a comment\n\nMoved = HW moves to {hw}.\nGone = {n} {n|record|records}: {names}\n";
 
-    fn english() -> Source {
+    fn english() -> LanguageFile {
         read("en", "en.txt", ENGLISH).expect("it is well formed")
     }
 

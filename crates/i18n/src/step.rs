@@ -202,13 +202,13 @@ pub fn outcome(text: &Text, outcome: &StepOutcome) -> Option<String> {
         StepOutcome::Impossible(reason) => Some(say!(
             text,
             OutcomeImpossible,
-            reason = impossible(text, reason)
+            reason = skip_reason(text, reason)
         )),
     }
 }
 
 /// Translates the simulator's reason for skipping a step. An unknown reason stays in English.
-fn impossible(text: &Text, reason: &str) -> String {
+fn skip_reason(text: &Text, reason: &str) -> String {
     match reason {
         "no broker is running" => say!(text, ImpossibleNoBroker),
         "no transaction is open" => say!(text, ImpossibleNoTransaction),

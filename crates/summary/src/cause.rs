@@ -190,7 +190,9 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
             ..
         } => transaction::holding_lso(facts, interval, transaction, offset),
         &Blocker::FollowerHw(broker) => followers::unaware_of_hw(facts, interval, broker),
-        Blocker::FetchWait(_) => Cause::ConsumerFetchWait.limited_by(clients::fetch_wait(facts)),
+        Blocker::FetchWait(_) => {
+            Cause::ConsumerFetchWait.limited_by(clients::fetch_wait_limit(facts))
+        }
         &Blocker::WrongLeader(broker) => {
             clients::producer_at_former_leader(facts, interval, broker)
         }

@@ -11,7 +11,7 @@ use crate::answer::{Data, Part};
 use crate::cause::WaitCause;
 use crate::interval::Period;
 use crate::limit::Limit;
-use crate::stops::UnmetSend;
+use crate::stops::HypotheticalSend;
 
 /// Record numbers in ascending order: m1 is 1.
 pub type Records = Vec<u64>;
@@ -105,7 +105,7 @@ pub enum Finding {
     Stopped {
         part: Part,
         period: Period,
-        hypothetical: Option<UnmetSend>,
+        hypothetical: Option<HypotheticalSend>,
         is_longest: bool,
     },
     /// The longest wait of a record that no stop explains: for its ack, or for the consumer.

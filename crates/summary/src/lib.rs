@@ -28,7 +28,7 @@ pub use finding::{Finding, LONG_WAIT, Records, Severity};
 pub use index::{BrokerFault, ClusterStatus, ReplicaRole, RunIndex, StatusSpan};
 pub use limit::Limit;
 pub use prominence::Prominence;
-pub use stops::{Service, ServiceStop, Stops, UnmetSend};
+pub use stops::{HypotheticalSend, Service, ServiceStop, Stops};
 
 /// A run's index, and the answer that is derived from it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -27,7 +27,7 @@ pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<
         // If no election loses the record, the verdict dates the loss to the run's last event, which shows nothing.
         let promise = record.acknowledged.or(record.visible);
         let is_cause = |event: &&Event| {
-            promise.is_some_and(|since| since.event == event.id) || changes_copies(&event.kind)
+            promise.is_some_and(|since| since.event == event.id) || affects_logs(&event.kind)
         };
         let cause = run
             .events
@@ -59,7 +59,7 @@ pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<
 }
 
 /// Whether an event can change a log, or which logs can be elected.
-fn changes_copies(kind: &EventKind) -> bool {
+fn affects_logs(kind: &EventKind) -> bool {
     matches!(
         kind,
         EventKind::BecameLeader { .. }

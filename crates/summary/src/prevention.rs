@@ -95,7 +95,7 @@ impl PreventionSearch {
         let Some(Candidate { size, change }) = self.pending.pop_front() else {
             return;
         };
-        if let Some(remedy) = self.attempt(change) {
+        if let Some(remedy) = self.try_change(change) {
             // Larger changes, and other values of the same settings, are no longer the smallest.
 
             (self.pending).retain(|next| next.size == size && !next.change.covers(&remedy.change));
@@ -108,7 +108,7 @@ impl PreventionSearch {
         }
     }
 
-    fn attempt(&mut self, change: SettingsChange) -> Option<Remedy> {
+    fn try_change(&mut self, change: SettingsChange) -> Option<Remedy> {
         let script = change.apply(&self.script)?;
         let run = sim::run_watched(script.scenario(), MAX_RUN_EVENTS, &mut |_, _| {});
         self.events_left = self.events_left.saturating_sub(run.events.len());

@@ -157,7 +157,7 @@ impl Scenes {
             let is_own_step = |e: &Event| matches!(e.kind, EventKind::Step { step } if scene.steps.last() == Some(&step));
             let last = events
                 .iter()
-                .rposition(|e| changes_picture(e) || is_own_step(e));
+                .rposition(|e| changes_cluster_view(e) || is_own_step(e));
             // The events of one millisecond are shown together.
             let settled = last.and_then(|last| {
                 let same_time = events[last..]
@@ -173,7 +173,7 @@ impl Scenes {
 
 /// Whether an event changes the cluster view. A failed attempt that will be repeated does not, and neither does a
 /// proposed ISR: it can come long after the rest of its scene, and only the controller's decision shows.
-fn changes_picture(event: &Event) -> bool {
+fn changes_cluster_view(event: &Event) -> bool {
     let is_attempt = matches!(
         event.kind,
         EventKind::MessageLost { .. }

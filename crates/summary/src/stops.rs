@@ -40,7 +40,7 @@ pub struct ServiceStop {
     /// Whether the stop outlasts the run, and no timer will end it.
     pub endless: bool,
     /// The result that a send would have had, if no send met this stop of writes.
-    pub hypothetical: Option<UnmetSend>,
+    pub hypothetical: Option<HypotheticalSend>,
     /// The blocker of the stop's longest interval.
     pub blocker: Option<Blocker>,
     /// The stop's causes, the deciding one first. A stop without an end has only the cause that applies last.
@@ -49,7 +49,7 @@ pub struct ServiceStop {
 
 /// The result that a send would have had during a stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum UnmetSend {
+pub enum HypotheticalSend {
     /// The send would have waited until the stop ended.
     Waits,
     /// The send would have gone to a silent or deposed leader, and waited for its request's timeout.

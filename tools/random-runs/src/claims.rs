@@ -8,7 +8,7 @@ use highwater_core::scenario::{Action, Produce, Scenario, Step, When, names};
 use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::{self, RecordVerdict};
 use highwater_summary::answer::Period;
-use highwater_summary::{LONG_WAIT, Limit, UnmetSend};
+use highwater_summary::{HypotheticalSend, LONG_WAIT, Limit};
 
 use crate::incidents::SEND_INTERVAL;
 use crate::{MOST_EVENTS, SummarizedRun};
@@ -186,7 +186,7 @@ pub fn hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     };
     let writes = before.summary.answer.writes;
     let (
-        Some(UnmetSend::Waits),
+        Some(HypotheticalSend::Waits),
         Some(Period {
             start,
             end: Some(end),

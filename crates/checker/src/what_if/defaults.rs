@@ -32,7 +32,7 @@ pub fn cluster(query: &Query) -> Result<Script, InvalidParameter> {
 
 /// The release's defaults for those main settings that the user did not give and for which the table uses another
 /// value.
-pub(super) fn overridden(query: &Query, cluster: &Script) -> Query {
+pub(super) fn overridden_defaults(query: &Query, cluster: &Script) -> Query {
     let settings = cluster.settings();
     let own = Settings::kafka_defaults(settings.release());
     let is_chosen = |name: &str| match name {

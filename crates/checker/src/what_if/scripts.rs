@@ -20,7 +20,7 @@ const METADATA_REFRESH: &str = "at 310s check\n";
 
 /// The scripts for the variants of a failure. The table shows the worst of them.
 pub fn variants(incident: Incident, cluster: &Script) -> Vec<String> {
-    let scripts = faults(incident, cluster).into_iter();
+    let scripts = fault_scripts(incident, cluster).into_iter();
     scripts.map(activate_failed_voter).collect()
 }
 
@@ -44,9 +44,9 @@ fn activate_failed_voter(text: String) -> String {
     changed.unwrap_or(text)
 }
 
-fn faults(incident: Incident, cluster: &Script) -> Vec<String> {
+fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
     let of_each = |brokers: &[BrokerId], verb: &str| {
-        let script = |broker| probe(cluster, "", &[format!("{verb} {broker}")]);
+        let script = |broker| probe_script(cluster, "", &[format!("{verb} {broker}")]);
         Vec::from_iter(brokers.iter().map(script))
     };
     let single = |verb| of_each(&representative_brokers(cluster), verb);
@@ -64,7 +64,7 @@ fn faults(incident: Incident, cluster: &Script) -> Vec<String> {
                 .map(|verb| of_each(&followers, verb))
                 .concat()
         }
-        Incident::Two => (pairs(cluster).iter())
+        Incident::Two => (representative_pairs(cluster).iter())
             .flat_map(|pair| in_both_orders(cluster, pair, &format!("kill {}", list(pair))))
             .collect(),
         Incident::Zone => zone_failures(cluster, "kill"),
@@ -74,7 +74,7 @@ fn faults(incident: Incident, cluster: &Script) -> Vec<String> {
             let crashed = replicas[1..].iter().take(2);
             let mut faults = Vec::from_iter(crashed.map(|broker| format!("kill {broker}")));
             faults.push(format!("blackhole {}", replicas[0]));
-            vec![probe(cluster, "", &faults)]
+            vec![probe_script(cluster, "", &faults)]
         }
     }
 }
@@ -96,8 +96,8 @@ fn zone_failures(cluster: &Script, verb: &str) -> Vec<String> {
     }
     let mut in_zones = brokers_with_roles(cluster);
     in_zones.retain(|broker| cluster.placement().zone_of(*broker).is_some());
-    for broker in distinct(in_zones, |broker| roles(cluster, *broker)) {
-        scripts.push(probe(cluster, "", &[format!("{verb} {broker}")]));
+    for broker in unique_by_key(in_zones, |broker| roles(cluster, *broker)) {
+        scripts.push(probe_script(cluster, "", &[format!("{verb} {broker}")]));
     }
     scripts
 }
@@ -129,7 +129,7 @@ pub fn recovery_time(settings: &Settings) -> Millis {
 }
 
 /// Sends a record before the faults, one just after them, and one when the cluster should have recovered.
-pub fn probe(cluster: &Script, prelude: &str, faults: &[String]) -> String {
+pub fn probe_script(cluster: &Script, prelude: &str, faults: &[String]) -> String {
     // The followers must have learned the HW. A consumer that is ahead of its new leader's HW gets empty responses at
     // once, and would use up the run's events.
     let at = time::print(cluster.settings().replica_fetch_wait_max.plus(Millis(100)));
@@ -148,7 +148,7 @@ fn in_both_orders(cluster: &Script, brokers: &[BrokerId], fault: &str) -> Vec<St
         let latency = time::print(cluster.settings().link_latency.plus(Millis(1)));
         preludes.push(format!("at 0ms slow {lowest} controller {latency}\n"));
     }
-    let script = |prelude: &String| probe(cluster, prelude, &[fault.to_owned()]);
+    let script = |prelude: &String| probe_script(cluster, prelude, &[fault.to_owned()]);
     preludes.iter().map(script).collect()
 }
 
@@ -204,13 +204,13 @@ fn brokers_with_roles(cluster: &Script) -> Vec<BrokerId> {
 
 /// One broker for each combination of roles.
 fn representative_brokers(cluster: &Script) -> Vec<BrokerId> {
-    distinct(brokers_with_roles(cluster), |broker| {
+    unique_by_key(brokers_with_roles(cluster), |broker| {
         roles(cluster, *broker)
     })
 }
 
 /// One pair for each combination of roles, or the only broker.
-fn pairs(cluster: &Script) -> Vec<Vec<BrokerId>> {
+fn representative_pairs(cluster: &Script) -> Vec<Vec<BrokerId>> {
     let brokers = brokers_with_roles(cluster);
     if brokers.len() == 1 {
         return vec![brokers];
@@ -220,12 +220,12 @@ fn pairs(cluster: &Script) -> Vec<Vec<BrokerId>> {
         Vec::from_iter(later.map(|other| vec![brokers[place], *other]))
     };
     let all = (0..brokers.len()).flat_map(with_later).collect();
-    distinct(all, |pair: &Vec<BrokerId>| {
+    unique_by_key(all, |pair: &Vec<BrokerId>| {
         [roles(cluster, pair[0]), roles(cluster, pair[1])]
     })
 }
 
-fn distinct<T, K: Ord>(mut items: Vec<T>, key: impl Fn(&T) -> K) -> Vec<T> {
+fn unique_by_key<T, K: Ord>(mut items: Vec<T>, key: impl Fn(&T) -> K) -> Vec<T> {
     let mut seen = std::collections::BTreeSet::new();
     items.retain(|item| seen.insert(key(item)));
     items

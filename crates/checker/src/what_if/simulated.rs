@@ -8,7 +8,7 @@ use highwater_summary::trial::PartChange;
 use highwater_summary::{Answer, Part};
 
 /// The delay that stands for records that stay hidden. It ranks above any stop that ends, and below one that does not.
-const ALMOST_ENDLESS: Millis = Millis(u64::MAX / 2);
+const HIDDEN_RECORDS_DELAY: Millis = Millis(u64::MAX / 2);
 
 /// A script that has been run.
 pub struct Simulated {
@@ -25,7 +25,11 @@ pub struct Simulated {
 impl Simulated {
     /// Runs one fault, such as `kill 1`, with the sends that the table's rows use.
     pub fn of_fault(cluster: &Script, step: &str) -> Option<Simulated> {
-        Simulated::of(&super::scripts::probe(cluster, "", &[step.to_owned()]))
+        Simulated::of(&super::scripts::probe_script(
+            cluster,
+            "",
+            &[step.to_owned()],
+        ))
     }
 
     /// Runs a script. Returns `None` if it is invalid.
@@ -46,7 +50,7 @@ impl Simulated {
         let stop = reads.stop.map_or(Millis(0), |stop| stop.length());
         match part {
             Part::Writes => self.answer.writes.delay(),
-            _ if self.hides_new_records() => stop.max(ALMOST_ENDLESS),
+            _ if self.hides_new_records() => stop.max(HIDDEN_RECORDS_DELAY),
             // While writes stay stopped, an unacknowledged record stays hidden too, which says nothing more about
             // reads.
             _ if self.stays_stopped() => stop,

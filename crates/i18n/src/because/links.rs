@@ -5,7 +5,7 @@ use highwater_core::kafka::event::{Event, EventKind, Stop};
 
 /// A link to Kafka's source, its documentation or a KIP.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Link {
+pub struct SourceLink {
     /// The link's text: a `Class.method` in Kafka's source, a config name or `KIP-n`.
     pub label: String,
     /// The URL that the link opens.
@@ -94,7 +94,7 @@ const FOLDERS: [(&str, &[&str]); 12] = [
 
 /// Links to the Kafka source behind an event. For a send, a lost message or a scripted broker stop, the links point to
 /// the code that handles it.
-pub fn of(event: &Event) -> Vec<Link> {
+pub fn of(event: &Event) -> Vec<SourceLink> {
     match (&event.kind, event.cause.rule) {
         (EventKind::ProduceCalled { .. }, _) => of_source("KafkaProducer.send", None),
         (EventKind::MessageLost { .. }, _) => of_source("NetworkClient.processDisconnection", None),
@@ -106,26 +106,29 @@ pub fn of(event: &Event) -> Vec<Link> {
     }
 }
 
-fn of_rule(rule: Rule) -> Vec<Link> {
+fn of_rule(rule: Rule) -> Vec<SourceLink> {
     of_source(rule.source(), rule.kip())
 }
 
 /// Links to a Kafka method or config, if `source` names one, and to the KIP, if any.
-fn of_source(source: &str, kip: Option<u32>) -> Vec<Link> {
+fn of_source(source: &str, kip: Option<u32>) -> Vec<SourceLink> {
     let mut links = Vec::new();
-    if let Some(path) = source.split_once('.').and_then(|(class, _)| path(class)) {
-        links.push(Link {
+    if let Some(path) = source
+        .split_once('.')
+        .and_then(|(class, _)| source_path(class))
+    {
+        links.push(SourceLink {
             label: source.to_owned(),
             url: format!("https://github.com/apache/kafka/blob/{COMMIT}/{path}"),
         });
     } else if source.contains('.') {
-        links.push(Link {
+        links.push(SourceLink {
             label: source.to_owned(),
             url: format!("https://kafka.apache.org/documentation/#brokerconfigs_{source}"),
         });
     }
     if let Some(kip) = kip {
-        links.push(Link {
+        links.push(SourceLink {
             label: format!("KIP-{kip}"),
             url: format!(
                 "https://cwiki.apache.org/confluence/dosearchsite.action?queryString=KIP-{kip}"
@@ -135,7 +138,7 @@ fn of_source(source: &str, kip: Option<u32>) -> Vec<Link> {
     links
 }
 
-fn path(class: &str) -> Option<String> {
+fn source_path(class: &str) -> Option<String> {
     // Kafka's `Processor` class is defined inside another class's source file.
     if class == "Processor" {
         return Some("core/src/main/scala/kafka/network/SocketServer.scala".to_owned());

@@ -152,7 +152,7 @@ impl Narrator<'_> {
         if response.diverging.is_some() {
             return say!(text, BodyFetchDiverging);
         }
-        match span(&response.batches) {
+        match covered_offsets(&response.batches) {
             Some(offsets) => say!(text, BodyFetchData, offsets, hw),
             None => say!(text, BodyFetchEmpty, hw),
         }
@@ -196,7 +196,7 @@ impl Narrator<'_> {
 }
 
 /// The offsets that batches cover; none when there are no batches.
-fn span(batches: &[Batch]) -> Option<Arg<'static>> {
+fn covered_offsets(batches: &[Batch]) -> Option<Arg<'static>> {
     let from: Offset = batches.first()?.base;
     let end = batches.last()?.end();
     Some(Arg::Offsets { from, end })

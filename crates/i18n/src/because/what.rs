@@ -4,7 +4,7 @@ use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::{Event, EventKind, HwHold, LinkState, Outcome, Stop};
 
-use super::numbers::find;
+use super::numbers::find_input;
 use super::{Narrator, payload};
 use crate::describe::config_value;
 use crate::say;
@@ -212,7 +212,7 @@ impl Narrator<'_> {
                     let isr_quantity = |q: &Quantity| {
                         matches!(q, Quantity::CommittedIsr(_) | Quantity::MaximalIsr(_))
                     };
-                    match find(&event.cause, isr_quantity) {
+                    match find_input(&event.cause, isr_quantity) {
                         Some(Value::Brokers(set)) => say!(text, HwHeldBelowMinSet, at, set, min),
                         _ => say!(text, HwHeldBelowMin, at, isr, min),
                     }

@@ -10,7 +10,7 @@ use highwater_core::kafka::settings::ProducerMetadata;
 
 use super::Narrator;
 use super::clients::decided_by_client;
-use super::numbers::find;
+use super::numbers::find_input;
 use crate::say;
 
 impl Narrator<'_> {
@@ -18,7 +18,7 @@ impl Narrator<'_> {
     pub(super) fn why(&self, event: &Event) -> Option<String> {
         match event.kind {
             EventKind::ProduceAnswered { retry: true, .. } => {
-                return Some(self.retry(&event.cause));
+                return Some(self.why_retry(&event.cause));
             }
             EventKind::ProduceAnswered {
                 send,
@@ -64,8 +64,8 @@ impl Narrator<'_> {
                 say!(self.text, WhyElrUnproven)
             }
             Rule::Fence if is_clean_shutdown(&event.kind) => say!(self.text, WhyLeavesCleanly),
-            Rule::LeaderHw => self.leader_hw(event),
-            Rule::UnstableOffset => self.lso(&event.cause),
+            Rule::LeaderHw => self.why_leader_hw(event),
+            Rule::UnstableOffset => self.why_lso(&event.cause),
             Rule::FetchRead if !asked_by_a_broker(&event.kind) => return None,
             rule => self
                 .why_zookeeper(rule)
@@ -101,8 +101,8 @@ impl Narrator<'_> {
         self.why(decided)
     }
 
-    fn retry(&self, cause: &Cause) -> String {
-        match millis(cause, Quantity::Backoff) {
+    fn why_retry(&self, cause: &Cause) -> String {
+        match millis_input(cause, Quantity::Backoff) {
             _ if cause.rule == Rule::ProducerEpochBump => say!(self.text, WhyProducerEpochBump),
             _ if cause.rule == Rule::ProducerNewLeader => say!(self.text, WhyProducerNewLeader),
             _ if cause.rule == Rule::ProducerSequenceRestart => {
@@ -118,24 +118,24 @@ impl Narrator<'_> {
         Some(match rule {
             Rule::Script => say!(text, WhyScript),
             Rule::Start => say!(text, WhyStart),
-            Rule::Link => say!(text, WhyLink, wait = millis(cause, Quantity::Waited)?),
+            Rule::Link => say!(text, WhyLink, wait = millis_input(cause, Quantity::Waited)?),
             Rule::LinkBroken => say!(text, WhyLinkBroken),
             Rule::AcksNone => say!(text, WhyAcksNone),
             Rule::AcksLeader => say!(text, WhyAcksLeader),
             Rule::AcksAll => say!(text, WhyAcksAll),
             Rule::ProducerSend => say!(text, WhyProducerSend),
             Rule::ProducerAnswer => say!(text, WhyProducerAnswer),
-            Rule::ProducerRetry => match millis(cause, Quantity::Backoff) {
+            Rule::ProducerRetry => match millis_input(cause, Quantity::Backoff) {
                 Some(backoff) => say!(text, WhyProducerRetryAfter, backoff),
                 None => say!(text, WhyProducerRetry),
             },
             Rule::ProducerRequestTimeout => {
-                let timeout = millis(cause, Quantity::RequestTimeout);
+                let timeout = millis_input(cause, Quantity::RequestTimeout);
                 let timeout = timeout.unwrap_or(self.settings().request_timeout);
                 say!(text, WhyRequestTimeout, timeout)
             }
             Rule::ProducerDeliveryTimeout => {
-                let timeout = millis(cause, Quantity::DeliveryTimeout);
+                let timeout = millis_input(cause, Quantity::DeliveryTimeout);
                 let timeout = timeout.unwrap_or(self.settings().delivery_timeout);
                 say!(text, WhyDeliveryTimeout, timeout)
             }
@@ -144,10 +144,10 @@ impl Narrator<'_> {
     }
 
     /// Explains why the leader's HW advanced. Names the ISR, and the follower that was the last to fetch the records.
-    fn leader_hw(&self, event: &Event) -> String {
+    fn why_leader_hw(&self, event: &Event) -> String {
         let (text, cause) = (self.text, &event.cause);
-        let isr = find(cause, |q| matches!(q, Quantity::MaximalIsr(_)))
-            .or_else(|| find(cause, |q| matches!(q, Quantity::CommittedIsr(_))));
+        let isr = find_input(cause, |q| matches!(q, Quantity::MaximalIsr(_)))
+            .or_else(|| find_input(cause, |q| matches!(q, Quantity::CommittedIsr(_))));
         let Some(Value::Brokers(isr)) = isr else {
             return say!(text, WhyLeaderHwPlain);
         };
@@ -166,7 +166,7 @@ impl Narrator<'_> {
         }
     }
 
-    fn lso(&self, cause: &Cause) -> String {
+    fn why_lso(&self, cause: &Cause) -> String {
         match cause.value(Quantity::FirstUnstable) {
             Some(Value::Offset(None)) => say!(self.text, WhyLsoFollowsHw),
             _ => say!(self.text, WhyUnstable),
@@ -177,13 +177,13 @@ impl Narrator<'_> {
         let (text, cause) = (self.text, &event.cause);
         Some(match rule {
             Rule::LeaderAppend => say!(text, WhyLeaderAppend),
-            Rule::MinIsrGate => self.min_isr_gate(cause),
+            Rule::MinIsrGate => self.why_min_isr_gate(cause),
             Rule::ValidAcks => say!(text, WhyValidAcks),
             Rule::NotLeader => say!(text, WhyNotLeader),
             Rule::Duplicate => say!(text, WhyDuplicate),
             Rule::SequenceCheck => match (
-                count(cause, Quantity::Sequence),
-                count(cause, Quantity::ExpectedSequence),
+                count_input(cause, Quantity::Sequence),
+                count_input(cause, Quantity::ExpectedSequence),
             ) {
                 (Some(sequence), Some(expected)) => say!(text, WhySequence, sequence, expected),
                 _ => say!(text, WhySequencePlain),
@@ -191,13 +191,13 @@ impl Narrator<'_> {
             Rule::ProducerEpochCheck => say!(text, WhyProducerEpoch),
             Rule::HwFreeze => say!(text, WhyHwFreeze),
             Rule::DelayedProduceCheck => {
-                let hw = find(cause, |q| matches!(q, Quantity::Hw(_))).and_then(offset_of);
-                match (hw, offset(cause, Quantity::RequiredOffset)) {
+                let hw = find_input(cause, |q| matches!(q, Quantity::Hw(_))).and_then(offset_of);
+                match (hw, offset_input(cause, Quantity::RequiredOffset)) {
                     (Some(hw), Some(required)) => say!(text, WhyHwReached, hw, required),
                     _ => say!(text, WhyDelayedProduce),
                 }
             }
-            Rule::DelayedProduceExpired => match offset(cause, Quantity::RequiredOffset) {
+            Rule::DelayedProduceExpired => match offset_input(cause, Quantity::RequiredOffset) {
                 Some(required) => say!(text, WhyProduceExpired, required),
                 None => say!(text, WhyProduceExpiredPlain),
             },
@@ -205,9 +205,9 @@ impl Narrator<'_> {
             Rule::NotEnoughAfterAppend => say!(text, WhyNotEnoughAfterAppend),
             Rule::FetchRead => say!(text, WhyFetchRead),
             Rule::FetchEpochCheck => {
-                let own =
-                    find(cause, |q| matches!(q, Quantity::BrokerLeaderEpoch(_))).and_then(epoch_of);
-                match (find_epoch(cause, Quantity::RequestEpoch), own) {
+                let own = find_input(cause, |q| matches!(q, Quantity::BrokerLeaderEpoch(_)))
+                    .and_then(epoch_of);
+                match (epoch_input(cause, Quantity::RequestEpoch), own) {
                     (Some(request), Some(own)) => say!(text, WhyFetchEpoch, request, own),
                     _ => say!(text, WhyFetchEpochDiffers),
                 }
@@ -223,11 +223,11 @@ impl Narrator<'_> {
             Rule::FollowerState => say!(text, WhyFollowerState),
             Rule::PreviousFetch => say!(text, WhyPreviousFetch),
             Rule::FetchBrokerEpoch => say!(text, WhyFetchBrokerEpoch),
-            Rule::IsrShrink => self.isr_shrink(cause),
+            Rule::IsrShrink => self.why_isr_shrink(cause),
             Rule::IsrExpand => {
-                let leo =
-                    find(cause, |q| matches!(q, Quantity::FollowerLeo { .. })).and_then(offset_of);
-                let hw = find(cause, |q| matches!(q, Quantity::Hw(_))).and_then(offset_of);
+                let leo = find_input(cause, |q| matches!(q, Quantity::FollowerLeo { .. }))
+                    .and_then(offset_of);
+                let hw = find_input(cause, |q| matches!(q, Quantity::Hw(_))).and_then(offset_of);
                 match (leo, hw) {
                     (Some(leo), Some(hw)) => say!(text, WhyIsrExpandAt, leo, hw),
                     _ => say!(text, WhyIsrExpand),
@@ -241,9 +241,10 @@ impl Narrator<'_> {
         })
     }
 
-    fn isr_shrink(&self, cause: &Cause) -> String {
+    fn why_isr_shrink(&self, cause: &Cause) -> String {
         let settings = self.settings();
-        let max = millis(cause, Quantity::LagTimeMax).unwrap_or(settings.replica_lag_time_max);
+        let max =
+            millis_input(cause, Quantity::LagTimeMax).unwrap_or(settings.replica_lag_time_max);
         let caught_up: Vec<Option<Millis>> = cause
             .numbers
             .iter()
@@ -259,15 +260,15 @@ impl Narrator<'_> {
         }
     }
 
-    fn min_isr_gate(&self, cause: &Cause) -> String {
+    fn why_min_isr_gate(&self, cause: &Cause) -> String {
         let text = self.text;
-        let isr = count(cause, Quantity::IsrSize).or_else(|| {
-            match find(cause, |q| matches!(q, Quantity::CommittedIsr(_))) {
+        let isr = count_input(cause, Quantity::IsrSize).or_else(|| {
+            match find_input(cause, |q| matches!(q, Quantity::CommittedIsr(_))) {
                 Some(Value::Brokers(isr)) => Some(isr.len() as u64),
                 _ => None,
             }
         });
-        match (isr, count(cause, Quantity::MinIsr)) {
+        match (isr, count_input(cause, Quantity::MinIsr)) {
             (Some(isr), Some(min)) => say!(text, WhyMinIsrGate, isr, min),
             _ => say!(text, WhyMinIsrGatePlain),
         }
@@ -286,12 +287,12 @@ impl Narrator<'_> {
             Rule::TruncateToHw => say!(text, WhyTruncateToHw),
             Rule::FollowerOutOfRange => say!(text, WhyFollowerOutOfRange),
             Rule::FetchBackoff => {
-                let wait = millis(cause, Quantity::Backoff);
+                let wait = millis_input(cause, Quantity::Backoff);
                 let wait = wait.unwrap_or(self.settings().replica_fetch_backoff);
                 say!(text, WhyFetchBackoff, wait)
             }
             Rule::TruncationDelay => {
-                let wait = millis(cause, Quantity::Backoff);
+                let wait = millis_input(cause, Quantity::Backoff);
                 say!(text, WhyTruncationDelay, wait = wait.unwrap_or_default())
             }
             Rule::PartitionFenced => say!(text, WhyPartitionFenced),
@@ -312,7 +313,7 @@ impl Narrator<'_> {
             Rule::DuplicateRegistration => say!(text, WhyDuplicateRegistration),
             Rule::ShutdownDetection => say!(text, WhyShutdownDetection),
             Rule::SessionExpired => {
-                let max = millis(cause, Quantity::SessionTimeout);
+                let max = millis_input(cause, Quantity::SessionTimeout);
                 let max = max.unwrap_or(self.settings().session_timeout);
                 say!(text, WhySessionExpired, max)
             }
@@ -450,21 +451,21 @@ fn last_follower_to_fetch(cause: &Cause, isr: &BrokerSet) -> Option<BrokerId> {
     }
 }
 
-fn millis(cause: &Cause, quantity: Quantity) -> Option<Millis> {
+fn millis_input(cause: &Cause, quantity: Quantity) -> Option<Millis> {
     match cause.value(quantity) {
         Some(Value::Millis(time)) => *time,
         _ => None,
     }
 }
 
-fn count(cause: &Cause, quantity: Quantity) -> Option<u64> {
+fn count_input(cause: &Cause, quantity: Quantity) -> Option<u64> {
     match cause.value(quantity) {
         Some(Value::Count(count)) => Some(*count),
         _ => None,
     }
 }
 
-fn offset(cause: &Cause, quantity: Quantity) -> Option<Offset> {
+fn offset_input(cause: &Cause, quantity: Quantity) -> Option<Offset> {
     cause.value(quantity).and_then(offset_of)
 }
 
@@ -475,7 +476,7 @@ fn offset_of(value: &Value) -> Option<Offset> {
     }
 }
 
-fn find_epoch(cause: &Cause, quantity: Quantity) -> Option<LeaderEpoch> {
+fn epoch_input(cause: &Cause, quantity: Quantity) -> Option<LeaderEpoch> {
     cause.value(quantity).and_then(epoch_of)
 }
 

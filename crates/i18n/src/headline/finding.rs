@@ -3,10 +3,10 @@
 use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::verdict::CutOff;
 use highwater_summary::answer::{Data, Period};
-use highwater_summary::{Finding, Part, UnmetSend};
+use highwater_summary::{Finding, HypotheticalSend, Part};
 
 use super::cause::{self, clause};
-use crate::answer::unmet_send;
+use crate::answer::hypothetical_send;
 use crate::arg::{Arg, assignment, broker_list, list, record_range};
 use crate::impact::duration;
 use crate::{Text, say};
@@ -263,14 +263,18 @@ fn data(text: &Text, data: &Data) -> String {
     }
 }
 
-fn stop(text: &Text, part: Part, period: Period, unmet: Option<UnmetSend>) -> String {
+fn stop(text: &Text, part: Part, period: Period, send: Option<HypotheticalSend>) -> String {
     let at = duration(period.start);
-    match (part, period.duration(), unmet) {
+    match (part, period.duration(), send) {
         (Part::Writes, None, _) if period.start.0 == 0 => say!(text, OutageWritesThroughout),
         (Part::Writes, None, _) => say!(text, OutageWritesSince, at),
         (_, None, _) => say!(text, OutageReadsSince, at),
-        (_, Some(time), Some(unmet)) => {
-            say!(text, CauseWhole, cause = unmet_send(text, unmet, time))
+        (_, Some(time), Some(send)) => {
+            say!(
+                text,
+                CauseWhole,
+                cause = hypothetical_send(text, send, time)
+            )
         }
         (Part::Writes, Some(time), _) => say!(text, OutageWrites, time = duration(time)),
         (_, Some(time), _) => say!(text, OutageReads, time = duration(time)),

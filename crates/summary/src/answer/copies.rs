@@ -116,20 +116,20 @@ impl ReplayedLog {
     }
 
     fn append(&mut self, batch: Batch) {
-        self.counts(batch).iter_mut().for_each(|n| *n += 1);
+        self.occurrences_of(batch).iter_mut().for_each(|n| *n += 1);
         self.batches.push(batch);
     }
 
     fn truncate(&mut self, end: Offset) {
         while let Some(batch) = self.batches.pop_if(|batch| batch.end() > end) {
-            self.counts(batch).iter_mut().for_each(|n| *n -= 1);
+            self.occurrences_of(batch).iter_mut().for_each(|n| *n -= 1);
             if let Some(kept) = batch.up_to(end) {
                 self.append(kept);
             }
         }
     }
 
-    fn counts(&mut self, batch: Batch) -> &mut [u32] {
+    fn occurrences_of(&mut self, batch: Batch) -> &mut [u32] {
         let Payload::Records { first } = batch.payload else {
             return &mut [];
         };

@@ -14,7 +14,7 @@ use crate::finding::{Finding, LONG_WAIT};
 use crate::stops::ServiceStop;
 
 /// The most stops of writes, and of reads, that the full verdict lists. They are the longest.
-const MOST_STOPS: usize = 8;
+const MAX_STOPS: usize = 8;
 
 /// The full verdict of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,12 +38,12 @@ impl FullVerdict {
         };
         let mut problems: Vec<Vec<Finding>> = harms.iter().map(of_harm).collect();
         problems.extend(notes::falling_latest_offset(facts));
-        problems.extend(stops(writes, &[]));
-        problems.extend(stops(reads, writes.stops));
+        problems.extend(stop_findings(writes, &[]));
+        problems.extend(stop_findings(reads, writes.stops));
         problems.extend(failures(facts));
         problems.extend(controller_down(facts, writes).map(|finding| vec![finding]));
         problems.extend(notes::stuck_reassignment(facts).map(|finding| vec![finding]));
-        problems.extend(waits(facts, writes, reads));
+        problems.extend(wait_findings(facts, writes, reads));
         problems.extend(lost_contact(facts));
         problems.extend(notes::unenforced_min_isr(facts));
 
@@ -86,7 +86,7 @@ fn absence_of_loss(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Fi
 
 /// Lists the longest stop, then the others of a second or more. Omits a stop if an overlapping one in `reported` has
 /// the same causes.
-fn stops(service: &ServiceDelays<'_>, reported: &[ServiceStop]) -> Vec<Vec<Finding>> {
+fn stop_findings(service: &ServiceDelays<'_>, reported: &[ServiceStop]) -> Vec<Vec<Finding>> {
     let mut stops: Vec<&ServiceStop> = service.stops.iter().collect();
     stops.sort_by_key(|stop| std::cmp::Reverse(stop.length()));
     let is_reported = |stop: &ServiceStop| {
@@ -94,7 +94,7 @@ fn stops(service: &ServiceDelays<'_>, reported: &[ServiceStop]) -> Vec<Vec<Findi
         let causes = overlapping.flat_map(|other| &other.causes);
         (stop.causes.iter()).all(|own| causes.clone().any(|other| other.cause == own.cause))
     };
-    let listed = stops.into_iter().take(MOST_STOPS).enumerate();
+    let listed = stops.into_iter().take(MAX_STOPS).enumerate();
     listed
         .filter(|(rank, stop)| (*rank == 0 || stop.length() >= LONG_WAIT) && !is_reported(stop))
         .map(|(rank, stop)| {
@@ -110,7 +110,7 @@ fn stops(service: &ServiceDelays<'_>, reported: &[ServiceStop]) -> Vec<Vec<Findi
 }
 
 /// The longest wait for an ack, and the longest for the consumer, that no stop explains.
-fn waits(
+fn wait_findings(
     facts: Facts<'_>,
     writes: &ServiceDelays<'_>,
     reads: &ServiceDelays<'_>,

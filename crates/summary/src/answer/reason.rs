@@ -16,7 +16,7 @@ use crate::finding::{Finding, LONG_WAIT};
 use crate::interval::Period;
 
 /// The most causes that the answer gives for one harm or one stop. The full verdict has the others.
-const MOST_CAUSES: usize = 2;
+const MAX_CAUSES: usize = 2;
 
 /// Chooses the causes of the worst harm and of any stop that outlasts the run. If no record was harmed, chooses those
 /// of the longest stop or wait.
@@ -27,7 +27,7 @@ pub(super) fn reasons(
     weakest: Option<WeakestAck>,
 ) -> Vec<Finding> {
     let of_harm = harm.iter().flat_map(|harm| &harm.causes);
-    let mut reasons: Vec<Finding> = of_harm.take(MOST_CAUSES).cloned().collect();
+    let mut reasons: Vec<Finding> = of_harm.take(MAX_CAUSES).cloned().collect();
     if !reasons.is_empty() {
         let is_new =
             |found: &Finding| !reasons.iter().any(|r| r.wait_cause() == found.wait_cause());
@@ -42,7 +42,7 @@ pub(super) fn reasons(
     reasons.extend(lossless_election(facts));
     match services.iter().find_map(explain_lasting_stop) {
         Some(lasting) if !reasons.is_empty() => reasons.push(lasting),
-        _ => reasons.extend(explain_delay(facts, services, MOST_CAUSES - reasons.len())),
+        _ => reasons.extend(explain_delay(facts, services, MAX_CAUSES - reasons.len())),
     }
     if reasons.is_empty() {
         reasons.extend(describe_quiet_run(facts, weakest));

@@ -9,7 +9,7 @@ use crate::facts::{Facts, SHORTEST_STALL};
 use crate::finding::LONG_WAIT;
 use crate::interval::Period;
 use crate::limit::Limit;
-use crate::stops::{self, ServiceStop, UnmetSend};
+use crate::stops::{self, HypotheticalSend, ServiceStop};
 use crate::trial::PartChange;
 
 /// How well writes or reads were served.
@@ -20,7 +20,7 @@ pub struct Availability {
     /// Whether that stop outlasts the run, and no timer will end it.
     pub endless: bool,
     /// The result that a send would have had, if no send met that stop.
-    pub hypothetical: Option<UnmetSend>,
+    pub hypothetical: Option<HypotheticalSend>,
     /// The number of stops of a second or more.
     pub count: usize,
     /// The longest wait of a record: from its send to its ack, or from its append until the consumer received it.

@@ -92,12 +92,12 @@ pub fn consumer_cause(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
 /// Blames `fetch.max.wait.ms` for the time between a record becoming readable and its delivery, if a fetch waited that
 /// long.
 pub fn consumer_fetch_wait(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause> {
-    let limit = fetch_wait(facts);
+    let limit = fetch_wait_limit(facts);
     (limit.can_explain(interval) && fetch_wait_expired(facts, interval, Node::Consumer))
         .then(|| Cause::ConsumerFetchWait.limited_by(limit))
 }
 
-pub(super) fn fetch_wait(facts: Facts<'_>) -> Limit {
+pub(super) fn fetch_wait_limit(facts: Facts<'_>) -> Limit {
     Limit::new(
         "fetch.max.wait.ms",
         facts.settings().consumer_fetch_wait_max,

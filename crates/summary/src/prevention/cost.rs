@@ -107,7 +107,7 @@ impl Harm {
         [before, after]: [&Answer; 2],
         verdicts: [&Verdict; 2],
     ) -> Vec<ChangeCost> {
-        let (refused, unacknowledged) = without_ack(self.records(), verdicts);
+        let (refused, unacknowledged) = refused_and_unacknowledged(self.records(), verdicts);
         let explained = before.failed + (refused.len() + unacknowledged.len()) as u64;
         let mut costs = Vec::new();
         if !refused.is_empty() {
@@ -168,7 +168,10 @@ fn weakens_durability([before, after]: [&Settings; 2]) -> bool {
 }
 
 /// The harmed records that are refused after the change, and the others that get no ack.
-fn without_ack(harmed: &[u64], [before, after]: [&Verdict; 2]) -> (Records, Records) {
+fn refused_and_unacknowledged(
+    harmed: &[u64],
+    [before, after]: [&Verdict; 2],
+) -> (Records, Records) {
     let (mut refused, mut unacknowledged) = (Vec::new(), Vec::new());
     for &record in harmed {
         let was_acked = find_record(before, record).is_some_and(|old| old.acknowledged.is_some());

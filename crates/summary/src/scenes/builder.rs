@@ -15,10 +15,10 @@ use crate::{NOTICEABLE, Service, Stops};
 /// The scenes of a run, without their ends and roles.
 pub fn scenes(script: &Script, run: &Run, stops: &Stops) -> Vec<Scene> {
     let ends = |service| {
-        let met = stops
+        let with_sends = stops
             .long(service)
             .filter(|stop| stop.hypothetical.is_none());
-        met.filter_map(move |stop| Some((stop.period.end?, service)))
+        with_sends.filter_map(move |stop| Some((stop.period.end?, service)))
     };
     let mut recoveries = Map::new();
     for (at, service) in ends(Service::Reads).chain(ends(Service::Writes)) {
@@ -151,7 +151,7 @@ impl<'a> SceneBuilder<'a> {
         if let EventKind::Step { step } = event.kind {
             return self.add_step(step, event);
         }
-        if !event.idle && self.is_timer(event) {
+        if !event.idle && self.opens_timer_scene(event) {
             match timed_out_client(event) {
                 Some(client) => self.has_timed_out[client] = true,
                 None => self.has_timed_out = [false; 2],
@@ -226,7 +226,7 @@ impl<'a> SceneBuilder<'a> {
         }
     }
 
-    fn is_timer(&self, event: &Event) -> bool {
+    fn opens_timer_scene(&self, event: &Event) -> bool {
         let since = event.at.since(self.last_action);
         let last = &self.scenes[self.scenes.len() - 1];
         let last_step = last

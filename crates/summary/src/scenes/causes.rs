@@ -58,12 +58,12 @@ pub fn mark(scenes: &mut Scenes, run: &Run, verdict: &Verdict, impact: &Impact, 
         }
     }
     for found in answer.reasons.iter().filter_map(Finding::wait_cause) {
-        origins(run, answer, &found.cause).for_each(|event| mark(event, Role::Cause));
+        origin_events(run, answer, &found.cause).for_each(|event| mark(event, Role::Cause));
     }
 }
 
 /// For each broker that a cause names, the event in which it left the ISR or stopped fetching.
-fn origins<'a>(
+fn origin_events<'a>(
     run: &'a Run,
     answer: &Answer,
     cause: &'a Cause,

@@ -46,11 +46,11 @@ fn a_stop_of_writes_lasts_from_the_fault_to_the_next_ack() {
 #[test]
 fn a_stop_that_no_send_met_says_what_a_send_would_have_got() {
     for (faults, expected) in [
-        ("at 1s kill 1", UnmetSend::Waits),
-        ("at 1s freeze 1", UnmetSend::WaitsLonger),
+        ("at 1s kill 1", HypotheticalSend::Waits),
+        ("at 1s freeze 1", HypotheticalSend::WaitsLonger),
         (
             "at 1s stop 2 / then stop 3 / after 5s start 3",
-            UnmetSend::Rejected,
+            HypotheticalSend::Rejected,
         ),
     ] {
         let (stops, _) = stops(&format!(

@@ -8,7 +8,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::{Acks, FetchMode};
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
-use super::{ServiceStop, UnmetSend};
+use super::{HypotheticalSend, ServiceStop};
 use crate::cause::explain;
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::finding::LONG_WAIT;
@@ -18,8 +18,9 @@ use crate::interval::{FOREVER, Gap, Interval, Period, flatten, of_waits, overlay
 pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     let waits_for_isr = facts.uses_acks_all();
     let calls = facts.calls();
-    let counts = |write: &&Write| !waits_for_isr || calls[write.send.0 as usize].acks == Acks::All;
-    let writes: Vec<&Write> = facts.impact.writes.iter().filter(counts).collect();
+    let is_relevant =
+        |write: &&Write| !waits_for_isr || calls[write.send.0 as usize].acks == Acks::All;
+    let writes: Vec<&Write> = facts.impact.writes.iter().filter(is_relevant).collect();
     // Each send's time from its call to its result. With `acks=0` that is one millisecond.
     let sends = writes.iter().map(|write| match &write.ack {
         Some(wait) => Period::from(wait),
@@ -32,12 +33,12 @@ pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     let sends: Vec<Period> = sends.collect();
     let stop = |gap: &Gap| {
         let period = gap.period();
-        let is_met = sends.iter().any(|send| {
+        let has_send = sends.iter().any(|send| {
             period.overlap(*send) > Millis(0)
                 || (period.start..period.until()).contains(&send.start)
         });
         ServiceStop {
-            hypothetical: (!is_met).then(|| unmet_send(facts, gap)),
+            hypothetical: (!has_send).then(|| hypothetical_send(facts, gap)),
             ..ServiceStop::new(facts, gap, explain)
         }
     };
@@ -61,8 +62,8 @@ fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let layers = [
         specific,
         unreachable_leader(facts),
-        abandoned_records(facts, writes),
-        idle_stalls(facts, &faults),
+        uncommitted_after_failure(facts, writes),
+        stalls_that_stop_sends(facts, &faults),
         vague,
     ];
     let blocked = (layers.iter()).fold(outages.clone(), |upper, lower| overlay(upper, lower));
@@ -70,7 +71,7 @@ fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let mut gaps = Gap::all(&blocked, &acks);
     gaps.retain(|gap| {
         let period = gap.period();
-        let during = |list: &[Interval], least| {
+        let overlaps = |list: &[Interval], least| {
             (list.iter()).any(|other| other.period().overlap(period) >= least)
         };
         let is_misdirected = |part: &Interval| {
@@ -81,13 +82,13 @@ fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
         };
         match period.length() {
             time if time < NOTICEABLE => false,
-            time if time < SHORTEST_STALL => during(&outages, NOTICEABLE),
+            time if time < SHORTEST_STALL => overlaps(&outages, NOTICEABLE),
             // Without a fault, a slow follower or link makes acks late, but does not stop them.
             time => {
                 let has_no_ack = acks.binary_search(&period.until()).is_err();
                 (has_no_ack && time >= LONG_WAIT)
-                    || during(&outages, Millis(1))
-                    || during(&faults, Millis(1))
+                    || overlaps(&outages, Millis(1))
+                    || overlaps(&faults, Millis(1))
                     || gap.intervals().iter().any(is_misdirected)
             }
         }
@@ -105,7 +106,7 @@ fn unreachable_leader(facts: Facts<'_>) -> Vec<Interval> {
 
 /// The periods in which followers kept an `acks=all` record uncommitted although its send had failed. The next send would
 /// have waited behind it, so the failure does not end the stop.
-fn abandoned_records(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interval> {
+fn uncommitted_after_failure(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interval> {
     if !waits_for_followers(facts) {
         return Vec::new();
     }
@@ -139,7 +140,7 @@ fn follower_faults(facts: Facts<'_>) -> Vec<Interval> {
 }
 
 /// The parts of the followers' faults that would have stopped a send, whether or not one was made.
-fn idle_stalls(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval> {
+fn stalls_that_stop_sends(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval> {
     // Without writes, a stalled follower can stay in the ISR indefinitely. A write would have had it removed within
     // this time, so a longer stall is no stop.
     let settings = facts.settings();
@@ -161,7 +162,7 @@ fn idle_stalls(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval> {
     flatten(stalls.collect())
 }
 
-fn unmet_send(facts: Facts<'_>, gap: &Gap) -> UnmetSend {
+fn hypothetical_send(facts: Facts<'_>, gap: &Gap) -> HypotheticalSend {
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
     let status = facts.index.at(gap.period().until());
 
@@ -172,10 +173,10 @@ fn unmet_send(facts: Facts<'_>, gap: &Gap) -> UnmetSend {
         || (first.partition.leader).is_some_and(|id| first.is_unresponsive(id))
         || blockers().any(|by| matches!(by, Blocker::LeaderUnresponsive(_)))
     {
-        UnmetSend::WaitsLonger
+        HypotheticalSend::WaitsLonger
     } else if blockers().all(|by| matches!(by, Blocker::BelowMinIsr { .. })) {
-        UnmetSend::Rejected
+        HypotheticalSend::Rejected
     } else {
-        UnmetSend::Waits
+        HypotheticalSend::Waits
     }
 }

@@ -24,8 +24,9 @@ impl RecordChange {
     /// the change and the run after it.
     pub fn first(verdicts: [&Verdict; 2], impacts: [&Impact; 2]) -> Option<RecordChange> {
         let [before, after] = verdicts.map(|verdict| &verdict.records);
-        let other_outcome = (0..before.len().max(after.len()))
-            .find(|&index| before.get(index).map(outcome) != after.get(index).map(outcome));
+        let other_outcome = (0..before.len().max(after.len())).find(|&index| {
+            before.get(index).map(outcome_flags) != after.get(index).map(outcome_flags)
+        });
         if let Some(index) = other_outcome {
             return Some(RecordChange::Outcome(index as u64 + 1));
         }
@@ -39,7 +40,7 @@ impl RecordChange {
     }
 }
 
-fn outcome(record: &RecordVerdict) -> [bool; 9] {
+fn outcome_flags(record: &RecordVerdict) -> [bool; 9] {
     [
         record.acknowledged.is_some(),
         record.visible.is_some(),

@@ -12,7 +12,7 @@ use super::{RowText, setting};
 use crate::ladder::LadderReport;
 use crate::layout;
 use crate::query::Query;
-use crate::what_if::defaults::{MAIN_SETTINGS, overridden};
+use crate::what_if::defaults::{MAIN_SETTINGS, overridden_defaults};
 
 /// Lists the release, the main settings and every other setting that the user gave.
 pub fn settings(text: &Text, query: &Query, cluster: &Script) -> String {
@@ -42,7 +42,7 @@ pub fn defaults(text: &Text, query: &Query, cluster: &Script) -> String {
         (_, None) => say!(text, WhatIfJavaDefaults, version),
         (_, Some(client)) => say!(text, WhatIfClientDefaults, version, name = client.name()),
     };
-    let own = overridden(query, cluster);
+    let own = overridden_defaults(query, cluster);
     let own = Vec::from_iter(own.pairs().map(|(name, value)| setting(text, name, value)));
     let own =
         (!own.is_empty()).then(|| say!(text, WhatIfOwnDefaults, version, list = list(text, own)));
