@@ -14,7 +14,7 @@ use highwater_core::scenario::print;
 use crate::error::{Error, Result};
 use crate::overrides::Overrides;
 use crate::terminal::{self, ProgressLine};
-use report::{CheckReport, Violation};
+use report::{CheckReport, ReportedViolation};
 
 /// The number of states expanded between progress updates.
 const SLICE: u64 = 20_000;
@@ -89,14 +89,14 @@ impl Args {
     }
 
     /// The counterexamples to print. Without `--property`, only a lost record gets one.
-    fn violations(&self, checker: &Checker) -> Vec<Violation> {
+    fn violations(&self, checker: &Checker) -> Vec<ReportedViolation> {
         let question = checker.question();
         checker
             .found()
             .iter()
             .filter(|found| !self.properties.is_empty() || found.property == Property::AckedDurable)
             .map(|found| checker.counterexample(found))
-            .map(|counterexample| Violation {
+            .map(|counterexample| ReportedViolation {
                 fewest_faults: fewest_faults(question, &counterexample),
                 script: counterexample
                     .scenario(question)

@@ -27,7 +27,7 @@ impl Overrides {
         reject(
             check(scenario)
                 .iter()
-                .map(|fault| format!("{source} with --set: {}", describe(scenario, fault))),
+                .map(|fault| format!("{source} with --set: {}", describe_fault(scenario, fault))),
         )
     }
 
@@ -58,7 +58,7 @@ pub fn parse_pair(text: &str) -> Result<(String, String)> {
     }
 }
 
-fn describe(scenario: &Scenario, fault: &Fault) -> String {
+fn describe_fault(scenario: &Scenario, fault: &Fault) -> String {
     let place = match fault.place {
         Place::Title => "title".to_owned(),
         Place::Start(argument) => format!("start, {argument}"),

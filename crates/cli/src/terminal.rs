@@ -7,14 +7,14 @@ use crate::error::{Error, Result};
 
 /// Writes to standard output. A closed pipe (`| head`) is not an error.
 pub fn print(text: &str) -> Result {
-    check(
-        Escaped
+    ignore_broken_pipe(
+        EscapedStdout
             .write_all(text.as_bytes())
-            .and_then(|()| Escaped.flush()),
+            .and_then(|()| EscapedStdout.flush()),
     )
 }
 
-fn check(written: io::Result<()>) -> Result {
+fn ignore_broken_pipe(written: io::Result<()>) -> Result {
     match written {
         Err(source) if source.kind() != ErrorKind::BrokenPipe => Err(Error::Write {
             target: "standard output".to_owned(),
@@ -26,9 +26,9 @@ fn check(written: io::Result<()>) -> Result {
 
 /// Writes a value to standard output as indented JSON.
 pub fn print_json(value: &impl serde::Serialize) -> Result {
-    let mut out = BufWriter::new(Escaped);
+    let mut out = BufWriter::new(EscapedStdout);
     let written = serde_json::to_writer_pretty(&mut out, value).map_err(io::Error::from);
-    check(
+    ignore_broken_pipe(
         written
             .and_then(|()| writeln!(out))
             .and_then(|()| out.flush()),
@@ -36,9 +36,9 @@ pub fn print_json(value: &impl serde::Serialize) -> Result {
 }
 
 /// Standard output. Each write must hold whole characters, as those of `serde_json` do.
-struct Escaped;
+struct EscapedStdout;
 
-impl Write for Escaped {
+impl Write for EscapedStdout {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         io::stdout().write_all(escape(&String::from_utf8_lossy(bytes)).as_bytes())?;
         Ok(bytes.len())

@@ -30,7 +30,7 @@ pub fn analyze(
     ignore: &[String],
 ) -> Result<ImportReport, InputLimit> {
     let mut config = Config::resolve(&mut reading, edits);
-    let examples = examples(&reading, &config).into_iter();
+    let examples = example_partitions(&reading, &config).into_iter();
     let examples = examples.map(|partition| (None, partition));
     let read = std::mem::take(&mut reading.partitions).into_iter();
     let read = read.map(|(at, partition)| (Some(at), partition));
@@ -50,7 +50,7 @@ pub fn analyze(
     let partitions = read
         .chain(examples)
         .filter(|(_, partition)| keep(&partition.topic));
-    let (mut findings, profiles) = group(partitions, &config, &reading)?;
+    let (mut findings, profiles) = group_into_profiles(partitions, &config, &reading)?;
     if profiles.iter().any(|profile| profile.is_unknown(MIN_ISR)) {
         config.mark_min_isr_unknown();
     }
@@ -59,7 +59,7 @@ pub fn analyze(
 
     let mut simulator = Simulator::new(&profiles);
     for finding in &mut findings {
-        assess(finding, &mut simulator);
+        assess_partition(finding, &mut simulator);
     }
     let loses_record =
         (0..profiles.len()).any(|profile| simulator.loses_record(profile) == Some(true));
@@ -91,7 +91,7 @@ pub fn analyze(
         unread_settings: config.unread.clone(),
         settings: config.into_rows(&findings),
         epochs: reading.checkpoints.into_iter().next(),
-        brokers: brokers(&findings, &cluster, &mut simulator),
+        brokers: broker_reports(&findings, &cluster, &mut simulator),
         simulations: simulator.runs(),
         ignored: ignored.into_iter().collect(),
         assessment: Assessment::default(),
@@ -105,7 +105,7 @@ pub fn analyze(
 
 /// Invents a healthy partition for each topic of which the input has only settings. If it names no topic at all,
 /// invents one for a new topic.
-fn examples(reading: &Reading, config: &Config) -> Vec<Partition> {
+fn example_partitions(reading: &Reading, config: &Config) -> Vec<Partition> {
     let mut topics: BTreeSet<&str> = reading.topics.keys().map(|topic| &**topic).collect();
     let has_only_quorum = reading.quorum.is_described
         && !reading.has_files
@@ -126,7 +126,7 @@ fn examples(reading: &Reading, config: &Config) -> Vec<Partition> {
     topics.into_iter().map(example).collect()
 }
 
-fn group(
+fn group_into_profiles(
     partitions: impl Iterator<Item = (Option<Location>, Partition)>,
     config: &Config,
     reading: &Reading,
@@ -175,7 +175,7 @@ fn check_findings(findings: &[PartitionHealth], reading: &mut Reading) {
     }
 }
 
-fn assess(finding: &mut PartitionHealth, simulator: &mut Simulator) {
+fn assess_partition(finding: &mut PartitionHealth, simulator: &mut Simulator) {
     let (partition, profile) = (&finding.partition, finding.profile);
     let mut crash = |brokers: &[u32]| simulator.run(profile, partition, Outage::Crash, brokers);
     let now = crash(&[]);
@@ -209,7 +209,7 @@ fn assess(finding: &mut PartitionHealth, simulator: &mut Simulator) {
     });
 }
 
-fn brokers(
+fn broker_reports(
     findings: &[PartitionHealth],
     cluster: &Cluster,
     simulator: &mut Simulator,

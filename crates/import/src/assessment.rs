@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::answer::{Assessment, ImportAnswer, Reason, Trigger};
 
-use crate::finding::{Impact, OutageEffect, PartitionHealth, Status, described};
+use crate::finding::{OutageEffect, OutageImpact, PartitionHealth, Status, described};
 use crate::impacts::impacts;
 use crate::keys::{ACKS, CONTROLLED_SHUTDOWN, MIN_ISR, VOTERS};
 use crate::location::Location;
@@ -23,7 +23,7 @@ impl Assessment {
 
     /// Adds the problems that the cluster has now. Callers add them first, so that they precede the effects of a
     /// failure.
-    fn add_present(&mut self, report: &ImportReport) {
+    fn add_current_problems(&mut self, report: &ImportReport) {
         if problems(report).any(|problem| *problem == Problem::NoQuorumLeader) {
             self.add(Reason::Hazard(Problem::NoQuorumLeader));
         }
@@ -34,11 +34,11 @@ impl Assessment {
     }
 
     fn add_partitions(&mut self, report: &ImportReport, status: Status) {
-        let count = report.read_with_status(status).count();
+        let count = report.described_with_status(status).count();
         self.add_count(count, |n| Reason::Partitions(status, n));
     }
 
-    fn add_input(&mut self, report: &ImportReport) {
+    fn add_input_problems(&mut self, report: &ImportReport) {
         if problems(report).any(Problem::is_damage) {
             self.add(Reason::Damaged);
         }
@@ -110,7 +110,7 @@ pub struct PlannedStop {
     /// The brokers to stop, including every node of `zones`.
     pub brokers: Vec<u32>,
     /// The effects on their partitions, worst first.
-    pub impacts: Vec<Impact>,
+    pub impacts: Vec<OutageImpact>,
     /// Whether the stop is safe.
     pub assessment: Assessment,
 }
@@ -153,7 +153,7 @@ pub fn stop_together(report: &ImportReport, brokers: &[u32]) -> PlannedStop {
     let impacts = impacts(hosted, &mut simulator, outage, &sorted);
 
     let mut assessment = Assessment::default();
-    assessment.add_present(report);
+    assessment.add_current_problems(report);
     let harmful = impacts.iter().filter(|impact| impact.effect.is_harm());
     assessment.add_count(
         harmful.map(|impact| impact.partitions.len()).sum(),
@@ -167,7 +167,7 @@ pub fn stop_together(report: &ImportReport, brokers: &[u32]) -> PlannedStop {
         simulator.common_result(finding.profile, now.iter().map(|effect| effect.is_harm()));
     }
 
-    assessment.add_input(report);
+    assessment.add_input_problems(report);
     if let Some(at) = report.cluster.filtered {
         assessment.add(Reason::Filtered(at));
     }
@@ -211,7 +211,7 @@ pub(crate) fn one_failure(
 ) -> Assessment {
     let mut assessment = Assessment::default();
     let findings = || report.findings.iter();
-    assessment.add_present(report);
+    assessment.add_current_problems(report);
     assessment.add_partitions(report, Status::OneFailureAway);
     let quorum = &report.cluster.quorum;
     match quorum.too_few_voters() {
@@ -238,7 +238,7 @@ pub(crate) fn one_failure(
     if let Some(at) = report.unknown_software.filter(|_| rests_on_files) {
         assessment.add_unverified(report, at);
     }
-    assessment.add_input(report);
+    assessment.add_input_problems(report);
     assessment.add_unknown(deciding);
     let unread = report.unread_settings.iter().map(String::as_str);
     // Controlled shutdown and the voters matter only for stopping a node, which needs a running cluster.

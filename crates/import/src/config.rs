@@ -15,7 +15,7 @@ use crate::keys::{
 use crate::location::Location;
 use crate::precedence;
 use crate::problem::Problem;
-use crate::reading::{Reading, TopicConfigs};
+use crate::reading::{Reading, ShownConfigs};
 use crate::setting::{Edit, Origin, SettingRow, Target};
 
 /// The settings that decide whether a record can be lost. They are listed even if the input lacks them.
@@ -43,7 +43,7 @@ pub struct Config {
 
 /// The settings in which topics can differ, apart from their replicas.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub struct TopicConfig<'a> {
+pub struct TopicSettings<'a> {
     min_isr: &'a str,
     unclean: &'a str,
     pub lowest_min_isr: Option<u32>,
@@ -238,21 +238,21 @@ impl Config {
     }
 
     /// The settings of a topic. `is_running` says whether its partitions are in the input.
-    pub fn topic(&self, topic: &str, is_running: bool, reading: &Reading) -> TopicConfig<'_> {
+    pub fn topic(&self, topic: &str, is_running: bool, reading: &Reading) -> TopicSettings<'_> {
         let index = |name| self.own_row(topic, name).unwrap_or(self.shared[name]);
         let shown = reading
             .topics
             .get(topic)
             .map(|topic| topic.configs)
             .unwrap_or_default();
-        let overrides_are_known = !is_running || shown == TopicConfigs::Overrides;
-        let default_applies = shown == TopicConfigs::Effective
+        let overrides_are_known = !is_running || shown == ShownConfigs::Overrides;
+        let default_applies = shown == ShownConfigs::Effective
             || (overrides_are_known
                 && !reading.broker_sections.is_empty()
                 && !self.is_unread(MIN_ISR));
         let min_isr = &self.rows[index(MIN_ISR)];
         let internal = keys::internal_topic(topic);
-        let mut config = TopicConfig {
+        let mut config = TopicSettings {
             min_isr: &min_isr.value,
             unclean: &self.rows[index(UNCLEAN)].value,
             lowest_min_isr: self.lowest_min_isr.get(&index(MIN_ISR)).copied(),
@@ -266,7 +266,7 @@ impl Config {
         };
         // Kafka creates these topics with a min ISR of their own.
         if let Some(internal) = internal.filter(|internal| internal.min_isr != MIN_ISR)
-            && shown == TopicConfigs::Hidden
+            && shown == ShownConfigs::Hidden
             && self.own_row(topic, MIN_ISR).is_none()
         {
             config.min_isr = self.row(internal.min_isr).map_or("2", |row| &row.value);
@@ -277,7 +277,7 @@ impl Config {
     }
 
     /// The model's settings for a topic, except the replicas.
-    pub fn query(&self, topic: &TopicConfig) -> Query {
+    pub fn query(&self, topic: &TopicSettings) -> Query {
         let mut query = self.shared_query();
         for (name, value) in [(MIN_ISR, topic.min_isr), (UNCLEAN, topic.unclean)] {
             query.set(name, value);

@@ -98,7 +98,7 @@ pub(crate) fn described(
 
 /// The partitions on which an outage has one effect.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Impact {
+pub struct OutageImpact {
     /// The effect that all of `partitions` share.
     pub effect: OutageEffect,
     /// Indexes in [`crate::ImportReport::findings`]; never empty.

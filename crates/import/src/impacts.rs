@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::finding::{Impact, OutageEffect, PartitionHealth, Status};
-use crate::partition::Role;
+use crate::finding::{OutageEffect, OutageImpact, PartitionHealth, Status};
+use crate::partition::ReplicaState;
 use crate::scenario::Outage;
 use crate::simulator::Simulator;
 
@@ -13,14 +13,14 @@ pub fn impacts<'a>(
     simulator: &mut Simulator,
     outage: Outage,
     brokers: &[u32],
-) -> Vec<Impact> {
+) -> Vec<OutageImpact> {
     let mut groups: BTreeMap<OutageEffect, Vec<usize>> = BTreeMap::new();
     for (index, finding) in findings {
         let replicas = finding.partition.replicas.iter().copied();
         let brokers = Vec::from_iter(replicas.filter(|id| brokers.binary_search(id).is_ok()));
         let shrinks_isr = brokers
             .iter()
-            .any(|broker| finding.partition.role(*broker) <= Role::InSync);
+            .any(|broker| finding.partition.role(*broker) <= ReplicaState::InSync);
         // A partition that is offline already does not count as harmed by the outage.
         let effect = match finding.status {
             Status::Offline => OutageEffect::Unchanged,
@@ -38,6 +38,6 @@ pub fn impacts<'a>(
     }
     groups
         .into_iter()
-        .map(|(effect, partitions)| Impact { effect, partitions })
+        .map(|(effect, partitions)| OutageImpact { effect, partitions })
         .collect()
 }

@@ -6,7 +6,7 @@ use highwater_i18n::Text;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
-use crate::finding::{Impact, OutageEffect, Status, described};
+use crate::finding::{OutageEffect, OutageImpact, Status, described};
 use crate::keys::{self, VERSION};
 use crate::location::Location;
 use crate::quorum::Majority;
@@ -76,7 +76,7 @@ struct BrokerJson<'a> {
     crash: Vec<ImpactJson<'a>>,
 }
 
-/// The serializable form of an [`Impact`]. Only partitions at risk are named.
+/// The serializable form of an [`OutageImpact`]. Only partitions at risk are named.
 #[derive(Serialize)]
 pub struct ImpactJson<'a> {
     effect: OutageEffect,
@@ -162,8 +162,8 @@ may_lose_quorum: zone.majority != Majority::Kept,
 }
 
 /// Summarizes the impacts of one outage.
-pub fn impacts<'a>(report: &'a ImportReport, impacts: &'a [Impact]) -> Vec<ImpactJson<'a>> {
-    let summary = |impact: &'a Impact| ImpactJson {
+pub fn impacts<'a>(report: &'a ImportReport, impacts: &'a [OutageImpact]) -> Vec<ImpactJson<'a>> {
+    let summary = |impact: &'a OutageImpact| ImpactJson {
         effect: impact.effect,
         count: impact.partitions.len(),
         partitions: impact

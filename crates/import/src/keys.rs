@@ -182,12 +182,12 @@ pub fn find(key: &str) -> Option<(&'static str, Owner)> {
         .chain(aliases);
     spellings.find_map(|(spelling, name, owner)| {
         let prefix = key.strip_suffix(spelling)?;
-        (prefix.is_empty() || accepts(prefix.strip_suffix('.')?, name, owner))
+        (prefix.is_empty() || prefix_allows(prefix.strip_suffix('.')?, name, owner))
             .then_some((name, owner))
     })
 }
 
-fn accepts(prefix: &str, name: &str, owner: Owner) -> bool {
+fn prefix_allows(prefix: &str, name: &str, owner: Owner) -> bool {
     let words = || prefix.rsplit('.');
     let has = |word| words().any(|other| other == word);
     let in_container = words()

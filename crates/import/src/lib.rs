@@ -40,7 +40,7 @@ pub use answer::{Assessment, ImportAnswer, Reason, Trigger};
 pub use assessment::{PlannedStop, stop_together, stop_zones};
 pub use cluster::Cluster;
 pub use detect::looks_like_kafka_text;
-pub use finding::{Impact, OutageEffect, PartitionHealth, Status};
+pub use finding::{OutageEffect, OutageImpact, PartitionHealth, Status};
 pub use limit::InputLimit;
 pub use location::Location;
 pub use partition::Partition;

@@ -17,7 +17,7 @@ pub struct NodeValues {
 
 impl NodeValues {
     pub fn add_listed(&mut self, node: u32, value: &str) {
-        insert(&mut self.listed, node, name(value));
+        insert_unless_conflicting(&mut self.listed, node, literal_name(value));
     }
 
     pub fn listed_count(&self) -> usize {
@@ -34,7 +34,7 @@ impl NodeValues {
 
     pub fn add_configured(&mut self, section: Section, value: &str) {
         let (_, values) = self.configured.entry(section).or_default();
-        values.push(name(value));
+        values.push(literal_name(value));
     }
 
     /// Each node that was seen, with its value. A running cluster overrides a file.
@@ -47,7 +47,7 @@ impl NodeValues {
             // Ids and values are paired by position, which is reliable only if their counts match.
             if nodes.len() == values.len() {
                 for (node, value) in nodes.into_iter().zip(values) {
-                    insert(&mut all, node, value);
+                    insert_unless_conflicting(&mut all, node, value);
                 }
             }
         }
@@ -56,14 +56,18 @@ impl NodeValues {
     }
 }
 
-fn insert(values: &mut BTreeMap<u32, Option<String>>, node: u32, value: Option<String>) {
+fn insert_unless_conflicting(
+    values: &mut BTreeMap<u32, Option<String>>,
+    node: u32,
+    value: Option<String>,
+) {
     let known = values.entry(node).or_insert_with(|| value.clone());
     if *known != value {
         *known = None;
     }
 }
 
-fn name(value: &str) -> Option<String> {
+fn literal_name(value: &str) -> Option<String> {
     let name = value.trim().trim_matches(['"', '\'']);
     let is_literal = !name.contains(['$', '{', '<', '%', '`']) && !name.contains(char::is_control);
     (is_literal && !["", "null"].contains(&name) && name.len() <= MAX_NAME_BYTES)

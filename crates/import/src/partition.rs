@@ -31,7 +31,7 @@ pub struct Partition {
 
 /// A replica's part in a partition. Partitions with the same roles behave alike.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Role {
+pub(crate) enum ReplicaState {
     Leader,
     InSync,
     Eligible,
@@ -61,15 +61,15 @@ impl Partition {
         format!("{topic}-{}", self.number)
     }
 
-    pub(crate) fn role(&self, broker: u32) -> Role {
+    pub(crate) fn role(&self, broker: u32) -> ReplicaState {
         if self.leader == Some(broker) {
-            Role::Leader
+            ReplicaState::Leader
         } else if self.isr.contains(&broker) {
-            Role::InSync
+            ReplicaState::InSync
         } else if self.elr.contains(&broker) {
-            Role::Eligible
+            ReplicaState::Eligible
         } else {
-            Role::Lagging
+            ReplicaState::Lagging
         }
     }
 

@@ -28,7 +28,7 @@ pub fn resolve<'a>(
     for entry in reading
         .entries
         .iter()
-        .filter(|entry| applies(entry, reading))
+        .filter(|entry| is_profile_active(entry, reading))
     {
         groups
             .entry((entry.layer.topic(), entry.name))
@@ -45,8 +45,8 @@ pub fn resolve<'a>(
         let entries = || entries.iter().copied();
         let worst = entries()
             .rev()
-            .min_by_key(|entry| (safety(entry), entry.layer.is_uncertain));
-        let best = entries().max_by_key(|entry| safety(entry));
+            .min_by_key(|entry| (safety_rank(entry), entry.layer.is_uncertain));
+        let best = entries().max_by_key(|entry| safety_rank(entry));
         let Some((worst, best)) = worst.zip(best) else {
             continue;
         };
@@ -54,7 +54,10 @@ pub fn resolve<'a>(
             let omission = Problem::ControllerOmits(worst.name.to_owned());
             worst.layer.is_uncertain || reading.problems.iter().any(|(_, other)| *other == omission)
         };
-        if safety(worst) != safety(best) && best.layer.scope >= Scope::Static && !is_explained() {
+        if safety_rank(worst) != safety_rank(best)
+            && best.layer.scope >= Scope::Static
+            && !is_explained()
+        {
             let problem = Problem::Disagreement(worst.name.to_owned(), worst.value.clone());
             problems.push((worst.at, problem));
         }
@@ -70,7 +73,7 @@ pub fn resolve<'a>(
     }
     // One producer's idempotence must not be combined with another's acks=1.
     if let Some(ValueRange { worst, best, .. }) = ranges.get(&(None, ACKS))
-        && safety(worst) != safety(best)
+        && safety_rank(worst) != safety_rank(best)
         && ranges
             .get(&(None, IDEMPOTENCE))
             .is_some_and(|range| range.worst.value == "true")
@@ -81,7 +84,7 @@ pub fn resolve<'a>(
 }
 
 /// Orders the values of a setting, least safe first. A high min ISR is the first to stop writes.
-fn safety(entry: &Entry) -> i64 {
+fn safety_rank(entry: &Entry) -> i64 {
     let value = entry.value.as_str();
     let number = match value {
         "all" | "-1" => i64::MAX,
@@ -97,7 +100,7 @@ fn safety(entry: &Entry) -> i64 {
 }
 
 /// Whether the entry's profile is, or may be, active.
-fn applies(entry: &Entry, reading: &Reading) -> bool {
+fn is_profile_active(entry: &Entry, reading: &Reading) -> bool {
     let (Some(profiles), Some(active)) = (&entry.layer.profile, reading.profiles.active()) else {
         return true;
     };
@@ -140,7 +143,7 @@ fn keep_last_of_each_key(
         let Some(next) = later.insert((layer.section, &layer.key), entry) else {
             return true;
         };
-        if safety(next) != safety(entry) {
+        if safety_rank(next) != safety_rank(entry) {
             problems.push((next.at, Problem::Conflict(entry.name.to_owned())));
         }
         false

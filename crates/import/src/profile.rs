@@ -6,7 +6,7 @@ use highwater_checker::Query;
 use highwater_core::kafka::release::Version;
 use serde::{Deserialize, Serialize};
 
-use crate::config::{Config, TopicConfig};
+use crate::config::{Config, TopicSettings};
 use crate::keys::{ACKS, CONTROLLER, ELR, MIN_ISR, REPLICATION_FACTOR, UNCLEAN, VERSION};
 use crate::partition::{Partition, ids};
 
@@ -28,7 +28,7 @@ pub struct Profile {
 }
 
 impl Profile {
-    pub(crate) fn new(config: &Config, topic: &TopicConfig, partition: &Partition) -> Profile {
+    pub(crate) fn new(config: &Config, topic: &TopicSettings, partition: &Partition) -> Profile {
         let replicas = partition.replicas.len();
         let mut query = config.query(topic);
         if partition.is_consistent() {
@@ -134,7 +134,7 @@ impl Profile {
     }
 
     /// The unknown settings that change a result, given the result for each of the [`Profile::variants`].
-    pub(crate) fn deciding(&self, results: &[bool]) -> BTreeSet<&str> {
+    pub(crate) fn deciding_settings(&self, results: &[bool]) -> BTreeSet<&str> {
         let variants = self.variants();
         let with = |wanted| {
             variants

@@ -48,7 +48,7 @@ pub enum Format {
 
 /// How much of a topic's config the input shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum TopicConfigs {
+pub enum ShownConfigs {
     #[default]
     Hidden,
     /// The topic's own values, but perhaps not those that it inherits from the brokers.
@@ -58,8 +58,8 @@ pub enum TopicConfigs {
 }
 
 #[derive(Default)]
-pub struct Topic {
-    pub configs: TopicConfigs,
+pub struct TopicReading {
+    pub configs: ShownConfigs,
     /// The topic's header, and the number of partitions that it announces.
     pub partition_count: Option<(Location, usize)>,
     /// Where `kafka-configs.sh` shows that the topic exists.
@@ -132,7 +132,7 @@ pub struct Reading {
     /// Positions in `partitions`, while they are being read.
     pub index: BTreeMap<(String, u32), usize>,
     /// The topics that have a header, a definition or settings.
-    pub topics: BTreeMap<Rc<str>, Topic>,
+    pub topics: BTreeMap<Rc<str>, TopicReading>,
     /// The topics that `kafka-topics.sh` or kcat should have printed a header for.
     pub expected_headers: BTreeMap<String, Location>,
     pub entries: Vec<Entry>,
@@ -203,10 +203,12 @@ pub struct Reading {
     pub exceeded: Option<InputLimit>,
     /// The number of values parsed so far, for [`InputLimit::Values`].
     pub values: usize,
-    replicas: usize,
-    sections: Section,
+    /// The number of replicas of all partitions so far.
+    replica_count: usize,
+    last_section: Section,
+    /// The hints that were recorded, each with the index of its source.
     hints: BTreeSet<(usize, Scope, &'static str, String)>,
-    warnings: HashMap<Discriminant<Problem>, usize>,
+    warning_counts: HashMap<Discriminant<Problem>, usize>,
 }
 
 impl Reading {
@@ -219,14 +221,17 @@ impl Reading {
     }
 
     pub fn new_section(&mut self) -> Section {
-        self.sections += 1;
-        self.sections
+        self.last_section += 1;
+        self.last_section
     }
 
     pub fn warn(&mut self, at: Location, problem: Problem) {
         self.unread_settings
             .extend(problem.unread_setting().map(str::to_owned));
-        let count = self.warnings.entry(discriminant(&problem)).or_default();
+        let count = self
+            .warning_counts
+            .entry(discriminant(&problem))
+            .or_default();
         *count += 1;
         if *count <= MAX_WARNINGS {
             self.problems.push((at, problem));
@@ -264,7 +269,7 @@ impl Reading {
     }
 
     /// Records that a topic exists. One whose name is a variable gets a placeholder, so that its settings stay its own.
-    pub fn add_topic(&mut self, name: Option<&str>, configs: TopicConfigs) -> Scope {
+    pub fn add_topic(&mut self, name: Option<&str>, configs: ShownConfigs) -> Scope {
         let name: Rc<str> = name.map_or_else(
             || format!("unnamed{}", self.topics.len() + 1).into(),
             Rc::from,
@@ -278,7 +283,7 @@ impl Reading {
 
     /// Records a topic whose configs `kafka-configs.sh` lists.
     pub fn add_listed_topic(&mut self, at: Location, name: &str) -> Scope {
-        let scope = self.add_topic(Some(name), TopicConfigs::Overrides);
+        let scope = self.add_topic(Some(name), ShownConfigs::Overrides);
         if let Some(topic) = self.topics.get_mut(name) {
             topic.listed.get_or_insert(at);
         }
@@ -296,7 +301,7 @@ impl Reading {
     }
 
     pub fn add_header(&mut self, at: Location, topic: &str, partitions: usize) {
-        self.add_topic(Some(topic), TopicConfigs::Hidden);
+        self.add_topic(Some(topic), ShownConfigs::Hidden);
         if let Some(topic) = self.topics.get_mut(topic)
             && topic
                 .partition_count
@@ -327,9 +332,9 @@ impl Reading {
     /// replaces an earlier one, and never a tool's output.
     pub fn add_partition(&mut self, format: Format, at: Location, mut partition: Partition) {
         self.formats.insert(format);
-        self.replicas += partition.replicas.len();
+        self.replica_count += partition.replicas.len();
         if !self.allows(InputLimit::Partitions, self.partitions.len() + 1)
-            || !self.allows(InputLimit::Replicas, self.replicas)
+            || !self.allows(InputLimit::Replicas, self.replica_count)
         {
             return;
         }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::answer::Assessment;
 use crate::cluster::Cluster;
-use crate::finding::{Impact, PartitionHealth, Status, described};
+use crate::finding::{OutageImpact, PartitionHealth, Status, described};
 use crate::location::Location;
 use crate::problem::Problem;
 use crate::profile::Profile;
@@ -33,9 +33,9 @@ pub struct BrokerReport {
     /// The broker's id.
     pub id: u32,
     /// The effects of a controlled shutdown.
-    pub stop: Vec<Impact>,
+    pub stop: Vec<OutageImpact>,
     /// The effects of a crash.
-    pub crash: Vec<Impact>,
+    pub crash: Vec<OutageImpact>,
 }
 
 impl BrokerReport {
@@ -109,7 +109,7 @@ impl ImportReport {
     }
 
     /// The partitions with this status, apart from examples.
-    pub fn read_with_status(&self, status: Status) -> impl Iterator<Item = &PartitionHealth> {
+    pub fn described_with_status(&self, status: Status) -> impl Iterator<Item = &PartitionHealth> {
         let findings = self.findings.iter();
         findings.filter(move |finding| !finding.is_example() && finding.status == status)
     }

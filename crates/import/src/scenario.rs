@@ -7,7 +7,7 @@ use highwater_core::scenario::names::MAX_REPLICAS;
 use highwater_core::scenario::{Action, Produce, Scenario, Start, StartReplica, Step, When};
 use serde::{Deserialize, Serialize};
 
-use crate::partition::{Partition, Role};
+use crate::partition::{Partition, ReplicaState};
 
 /// The tools do not print offsets, so the current epoch gets this many committed records.
 const RECORDS: u64 = 2;
@@ -59,7 +59,7 @@ fn start(partition: &Partition, settings: &Settings, epochs: &[(u32, u64)]) -> S
     let (epoch, epoch_start) = epochs.last().copied().unwrap_or_default();
     let replica = |&broker: &u32| {
         let role = partition.role(broker);
-        let records = if role == Role::Lagging {
+        let records = if role == ReplicaState::Lagging {
             RECORDS - 1
         } else {
             RECORDS
@@ -68,7 +68,7 @@ fn start(partition: &Partition, settings: &Settings, epochs: &[(u32, u64)]) -> S
             .windows(2)
             .map(|pair| (LeaderEpoch(pair[0].0), pair[1].1 - pair[0].1));
         // If a replica that may lead were running, the partition would have a leader.
-        let may_lead = role != Role::Lagging
+        let may_lead = role != ReplicaState::Lagging
             || settings.unclean_leader_election
             || partition.last_known_elr.contains(&broker);
         StartReplica {

@@ -10,7 +10,7 @@ use highwater_core::sim::{self, verdict::Unavailable};
 
 use crate::finding::OutageEffect;
 use crate::keys::ACKS;
-use crate::partition::{Partition, Role};
+use crate::partition::{Partition, ReplicaState};
 use crate::profile::Profile;
 use crate::scenario::{self, Outage};
 
@@ -27,7 +27,7 @@ struct OutageShape {
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct ReplicaShape {
-    role: Role,
+    role: ReplicaState,
     offline: bool,
     last_known: bool,
     failing: bool,
@@ -133,7 +133,7 @@ impl<'a> Simulator<'a> {
         let profiles = self.profiles;
         self.disagreements
             .iter()
-            .flat_map(|(profile, results)| profiles[*profile].deciding(results))
+            .flat_map(|(profile, results)| profiles[*profile].deciding_settings(results))
             .collect()
     }
 }
@@ -202,11 +202,11 @@ fn simulate(
         .is_some_and(|leader| brokers.contains(&leader));
     scenario::build(partition, settings, &[], outage, brokers)
         .map_or(OutageEffect::NotSimulated, |scenario| {
-            judge(&scenario, leader_fails)
+            classify_effect(&scenario, leader_fails)
         })
 }
 
-fn judge(scenario: &Scenario, leader_fails: bool) -> OutageEffect {
+fn classify_effect(scenario: &Scenario, leader_fails: bool) -> OutageEffect {
     let verdict = sim::verdict(&sim::run(scenario));
     let unacknowledged = scenario.settings.acks == Acks::None;
     let mut missing = verdict.records.iter().filter(|record| !record.in_final_log);

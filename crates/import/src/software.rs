@@ -63,7 +63,7 @@ pub enum ValueType {
     Map,
 }
 
-const NOTHING: Software = Software {
+const BLANK: Software = Software {
     name: "",
     source: "",
     configs: &[],
@@ -98,7 +98,7 @@ pub const KAFKA: Software = Software {
     source: "apache/kafka: KafkaConfig, ProducerConfig",
     configs: &[""],
     has_kafka_defaults: true,
-    ..NOTHING
+    ..BLANK
 };
 
 /// A container that runs no broker, but may run Kafka's command-line tools.
@@ -106,7 +106,7 @@ pub const TOOLS: Software = Software {
     name: "Kafka's tools",
     source: "apache/kafka: TopicCommand, ConfigCommand",
     configs: COMMANDS,
-    ..NOTHING
+    ..BLANK
 };
 
 /// A broker's container that starts from the user's `server.properties` instead of from its variables.
@@ -115,11 +115,11 @@ pub const OWN_CONFIG: Software = Software {
     source: "apache/kafka: Kafka.getPropsFromArgs; bitnami/charts: README.md, \"To 24.0.0\"",
     configs: COMMANDS,
     ignores: &["environment.kafka.*", "env.kafka.*"],
-    ..NOTHING
+    ..BLANK
 };
 
 /// A ConfigMap or any other container. It passes files and variables to one of the [`APPLICATIONS`].
-pub const PLATFORM: Software = NOTHING;
+pub const PLATFORM: Software = BLANK;
 
 // Images
 
@@ -127,7 +127,7 @@ const IMAGE: Software = Software {
     configs: COMMANDS,
     variables: &["environment", "env"],
     has_kafka_defaults: true,
-    ..NOTHING
+    ..BLANK
 };
 
 pub const APACHE_IMAGE: Software = Software {
@@ -204,7 +204,7 @@ pub const STRIMZI: Software = Software {
     source: "strimzi/strimzi-kafka-operator: KafkaClusterSpec, KafkaConfiguration, KafkaTopicSpec",
     configs: &["spec.kafka.config"],
     has_kafka_defaults: true,
-    ..NOTHING
+    ..BLANK
 };
 
 pub const STRIMZI_NODE_POOL: Software = Software {
@@ -229,14 +229,14 @@ pub const STRIMZI_CONNECT: Software = Software {
         "spec.config.producer.override",
         "spec.mirrors.*.connector.config.producer.override",
     ],
-    ..NOTHING
+    ..BLANK
 };
 
 pub const STRIMZI_BRIDGE: Software = Software {
     name: "Strimzi's HTTP bridge",
     source: "strimzi/strimzi-kafka-operator: KafkaBridgeProducerSpec",
     client_configs: &["spec.producer.config"],
-    ..NOTHING
+    ..BLANK
 };
 
 /// Confluent's operator generates settings of its own, so those that a resource omits are unknown.
@@ -247,7 +247,7 @@ pub const CONFLUENT_OPERATOR: Software = Software {
     lists: &["spec.config.overrides.server"],
     keys: &["spec.replicas"],
     topics: &[""],
-    ..NOTHING
+    ..BLANK
 };
 
 /// The defaults that Confluent's operator applies to a cluster with this many brokers.
@@ -281,7 +281,7 @@ const BITNAMI_CHART: Software = Software {
         "broker.extra.config.*",
     ],
     has_kafka_defaults: true,
-    ..NOTHING
+    ..BLANK
 };
 
 pub const BITNAMI_CHART_23: Software = Software {
@@ -353,7 +353,7 @@ pub const CP_HELM: Software = Software {
     configs: &["configuration.overrides"],
     variables: &["custom.env"],
     has_kafka_defaults: true,
-    ..NOTHING
+    ..BLANK
 };
 
 // Terraform and CloudFormation
@@ -364,7 +364,7 @@ pub const MSK: Software = Software {
     source: "AWS: \"Default Amazon MSK configuration\"",
     configs: &["server.properties"],
     texts: &["server.properties"],
-    ..NOTHING
+    ..BLANK
 };
 
 /// MSK's defaults for a cluster in so many availability zones. Express brokers count as tiered storage.
@@ -384,7 +384,7 @@ pub const TERRAFORM_TOPIC: Software = Software {
     configs: &["config"],
     keys: &["replication.factor"],
     topics: &[""],
-    ..NOTHING
+    ..BLANK
 };
 
 pub const AIVEN_TOPIC: Software = Software {
@@ -396,7 +396,7 @@ pub const AIVEN_TOPIC: Software = Software {
         "config.unclean.leader.election.enable",
     ],
     topics: &[""],
-    ..NOTHING
+    ..BLANK
 };
 
 /// The defaults are Confluent Cloud's, whose replication factor cannot be changed.
@@ -407,7 +407,7 @@ pub const CONFLUENT_CLOUD_TOPIC: Software = Software {
     configs: &["config"],
     topics: &[""],
     defaults: &[(DEFAULT_REPLICATION_FACTOR, "3"), (keys::MIN_ISR, "2")],
-    ..NOTHING
+    ..BLANK
 };
 
 // Clients and frameworks
@@ -443,7 +443,7 @@ const SPRING: Software = Software {
         "spring.kafka.consumer.properties.*",
         "spring.kafka.properties.min.insync.replicas",
     ],
-    ..NOTHING
+    ..BLANK
 };
 
 /// Cloud Stream's default `acks` was 1 up to 5.0.1 and has been `all` since, and its files do not show the version.
@@ -464,7 +464,7 @@ const CLOUD_STREAM: Software = Software {
         "spring.cloud.stream.kafka.*.producer.configuration",
     ],
     topics: &["spring.cloud.stream.kafka.*.topic"],
-    ..NOTHING
+    ..BLANK
 };
 
 pub const QUARKUS: Software = Software {
@@ -478,7 +478,7 @@ pub const QUARKUS: Software = Software {
     ],
     defaults: &[(keys::ACKS, "1")],
     markers: &["mp.messaging", "MP_MESSAGING", "outgoing:", "quarkus"],
-    ..NOTHING
+    ..BLANK
 };
 
 /// The config of a Connect worker or of a connector. Connect's producers default to `acks=all`.
@@ -487,7 +487,7 @@ const CONNECT: Software = Software {
     source: "apache/kafka: Worker.baseProducerConfigs",
     client_configs: &["producer", "producer.override", "config.producer.override"],
     markers: &[".converter", "offset.storage.", "producer.override."],
-    ..NOTHING
+    ..BLANK
 };
 
 const STREAMS: Software = Software {
@@ -495,7 +495,7 @@ const STREAMS: Software = Software {
     source: "apache/kafka: StreamsConfig",
     client_configs: &["producer"],
     markers: &["application.id"],
-    ..NOTHING
+    ..BLANK
 };
 
 /// MirrorMaker's default replication factor applies to the topics that it copies.
@@ -507,7 +507,7 @@ pub const MIRROR_MAKER: Software = Software {
     client_configs: &["*.producer"],
     defaults: &[(keys::REPLICATION_FACTOR, "2")],
     markers: &["clusters=", "clusters =", "MirrorSourceConnector"],
-    ..NOTHING
+    ..BLANK
 };
 
 /// The client libraries' defaults are in `highwater_core::clients`.
@@ -520,11 +520,11 @@ pub const LIBRARIES: Software = Software {
         "request.required.acks",
         "enable.idempotence",
     ],
-    ..NOTHING
+    ..BLANK
 };
 
 /// A key in the input, and the setting that it resembles.
-pub struct Key<'a> {
+pub struct InputKey<'a> {
     /// The path of the map or string that holds it.
     pub parent: &'a str,
     /// The key as the input spells it.
@@ -548,7 +548,7 @@ pub fn join(parent: &str, path: &str) -> String {
     [parent, dot, path].concat()
 }
 
-fn matches(patterns: Paths, path: &str) -> bool {
+fn matches_any(patterns: Paths, path: &str) -> bool {
     patterns
         .iter()
         .any(|pattern| match pattern.split_once('*') {
@@ -558,8 +558,8 @@ fn matches(patterns: Paths, path: &str) -> bool {
 }
 
 impl Software {
-    pub fn usage(&self, key: &Key) -> Usage {
-        if is_variable(key.text) && matches(self.variables, key.parent) {
+    pub fn usage(&self, key: &InputKey) -> Usage {
+        if is_variable(key.text) && matches_any(self.variables, key.parent) {
             return if !key.is_for_client && self.maps_variable(key.text, key.setting) {
                 Usage::Read
             } else {
@@ -575,14 +575,14 @@ impl Software {
         let is_read = if key.is_for_client {
             let prefix = path.strip_suffix(key.setting);
             let prefix = prefix.and_then(|prefix| prefix.strip_suffix('.'));
-            matches(self.client_keys, &path)
-                || prefix.is_some_and(|prefix| matches(self.client_configs, prefix))
+            matches_any(self.client_keys, &path)
+                || prefix.is_some_and(|prefix| matches_any(self.client_configs, prefix))
         } else {
-            matches(self.keys, &path)
+            matches_any(self.keys, &path)
         };
         if is_read {
             Usage::Read
-        } else if matches(self.ignores, &path) {
+        } else if matches_any(self.ignores, &path) {
             Usage::Ignored
         } else {
             Usage::Unknown
@@ -591,7 +591,7 @@ impl Software {
 
     /// Whether the map or string at this path goes to Kafka unchanged.
     pub fn holds_config(&self, path: &str) -> bool {
-        matches(self.configs, path)
+        matches_any(self.configs, path)
     }
 
     /// The type that the software expects for the settings at this path.
@@ -601,12 +601,14 @@ impl Software {
             (self.lists, ValueType::List),
             (self.configs, ValueType::Map),
         ];
-        let found = types.into_iter().find(|(paths, _)| matches(paths, path));
+        let found = types
+            .into_iter()
+            .find(|(paths, _)| matches_any(paths, path));
         found.map(|(_, value_type)| value_type)
     }
 
     pub fn defines_topic(&self, path: &str) -> bool {
-        matches(self.topics, path)
+        matches_any(self.topics, path)
     }
 
     /// Whether a text may be one of this application's files.

@@ -113,7 +113,7 @@ fn affected(report: &ImportReport, stop: Option<&PlannedStop>) -> Vec<usize> {
 }
 
 /// The replicas that a partition lacks, and whether each is known to be down.
-fn missing(partition: &Partition) -> impl Iterator<Item = (u32, bool)> {
+fn missing_replicas(partition: &Partition) -> impl Iterator<Item = (u32, bool)> {
     partition.replicas.iter().filter_map(|id| {
         let is_in_sync = partition.isr.contains(id);
         // A running member of the ISR or the ELR would have been elected.
@@ -125,16 +125,16 @@ fn missing(partition: &Partition) -> impl Iterator<Item = (u32, bool)> {
 
 fn missing_brokers(report: &ImportReport, affected: &[&PartitionHealth]) -> Vec<CommonCause> {
     #[derive(Default)]
-    struct Count {
+    struct MissingCount {
         affected: usize,
         all: usize,
         is_down: bool,
     }
-    let mut counts: BTreeMap<u32, Count> = BTreeMap::new();
+    let mut counts: BTreeMap<u32, MissingCount> = BTreeMap::new();
     for (id, is_down) in report
         .findings
         .iter()
-        .flat_map(|finding| missing(&finding.partition))
+        .flat_map(|finding| missing_replicas(&finding.partition))
     {
         let count = counts.entry(id).or_default();
         count.all += 1;
@@ -142,7 +142,7 @@ fn missing_brokers(report: &ImportReport, affected: &[&PartitionHealth]) -> Vec<
     }
     for (id, _) in affected
         .iter()
-        .flat_map(|finding| missing(&finding.partition))
+        .flat_map(|finding| missing_replicas(&finding.partition))
     {
         counts.entry(id).or_default().affected += 1;
     }
@@ -158,7 +158,7 @@ fn missing_brokers(report: &ImportReport, affected: &[&PartitionHealth]) -> Vec<
         _ => usize::from(dominates),
     };
     let others = Vec::from_iter(brokers.drain(named..).map(|(id, _)| id));
-    let cause = |(id, count): (u32, Count)| {
+    let cause = |(id, count): (u32, MissingCount)| {
         if count.is_down {
             CommonCause::Down(id, count.all)
         } else {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::cluster::Cluster;
-use crate::finding::{Impact, OutageEffect, PartitionHealth, described};
+use crate::finding::{OutageEffect, OutageImpact, PartitionHealth, described};
 use crate::impacts::impacts;
 use crate::profile::Profile;
 use crate::quorum::Majority;
@@ -20,7 +20,7 @@ pub struct Zone {
     /// The zone's nodes, in ascending order.
     pub nodes: Vec<u32>,
     /// The effects on their partitions, worst first.
-    pub impacts: Vec<Impact>,
+    pub impacts: Vec<OutageImpact>,
     /// The zone's nodes that vote in the controller quorum.
     pub voters: Vec<u32>,
     /// Whether the voters that remain are a majority.
@@ -35,7 +35,7 @@ impl Zone {
 
     /// The impacts that would or might stop partitions. A loss of the latest writes is left out, because one crash
     /// causes it too.
-    pub fn outages(&self) -> impl Iterator<Item = &Impact> {
+    pub fn outages(&self) -> impl Iterator<Item = &OutageImpact> {
         self.impacts
             .iter()
             .filter(|impact| impact.effect.is_risk() && impact.effect != OutageEffect::LosesLatest)

@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use highwater_i18n::say;
-use highwater_import::{BrokerReport, Impact, ImportReport, Outage, OutageEffect, text as words};
+use highwater_import::{
+    BrokerReport, ImportReport, Outage, OutageEffect, OutageImpact, text as words,
+};
 use leptos::prelude::*;
 
 use super::paged::{Disclosure, Paged, ShowMore};
@@ -33,7 +35,7 @@ pub fn Brokers(report: StoredValue<Arc<ImportReport>>) -> impl IntoView {
         let broker = report.get_value().brokers[index].clone();
         let agree = broker.outages_agree();
         let BrokerReport { id, stop, crash } = broker;
-        let cell = |outage, impacts: Vec<Impact>| {
+        let cell = |outage, impacts: Vec<OutageImpact>| {
             let list = |impact| view! { <ImpactList report broker=id outage impact /> };
             impacts.into_iter().map(list).collect_view()
         };
@@ -65,7 +67,7 @@ fn ImpactList(
     report: StoredValue<Arc<ImportReport>>,
     broker: u32,
     outage: Outage,
-    impact: Impact,
+    impact: OutageImpact,
 ) -> impl IntoView {
     let (total, indexes) = (impact.partitions.len(), StoredValue::new(impact.partitions));
     let severity = match impact.effect {

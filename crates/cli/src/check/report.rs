@@ -13,10 +13,10 @@ const PROFILE: &str = if cfg!(debug_assertions) {
 pub struct CheckReport {
     pub checker: Checker,
     pub seconds: f64,
-    pub violations: Vec<Violation>,
+    pub violations: Vec<ReportedViolation>,
 }
 
-pub struct Violation {
+pub struct ReportedViolation {
     pub counterexample: Counterexample,
     pub fewest_faults: u8,
     /// The script that replays the counterexample, or where the replay diverges.

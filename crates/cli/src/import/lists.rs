@@ -2,7 +2,7 @@
 
 use highwater_checker::{Failure, LadderReport, Outcome, text as ladder_words};
 use highwater_i18n::{kafka_names, say};
-use highwater_import::{Impact, Outage, Profile, Status, text as words};
+use highwater_import::{Outage, OutageImpact, Profile, Status, text as words};
 
 use super::results::ImportResults;
 use super::summary;
@@ -72,9 +72,9 @@ impl ReportWriter<'_> {
         }
     }
 
-    fn impacts(&mut self, outage: Outage, brokers: &[u32], impacts: &[Impact]) {
+    fn impacts(&mut self, outage: Outage, brokers: &[u32], impacts: &[OutageImpact]) {
         let (report, text) = (self.report, self.text);
-        for Impact { effect, partitions } in impacts {
+        for OutageImpact { effect, partitions } in impacts {
             let names = words::some_names(text, report.names(partitions));
             let effect = words::effect(text, *effect, partitions.len());
             self.line(1, format!("{effect}: {names}"));

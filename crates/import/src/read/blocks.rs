@@ -13,7 +13,7 @@ use crate::reading::{Format, Reading};
 const MAX_HEADING_WORDS: usize = 200;
 
 /// The meaning that a heading gives to the lines below it.
-struct Block {
+struct ConfigBlock {
     format: Format,
     scope: Scope,
     /// The component that the block configures. `None` if its settings do not matter, as for an admin client.
@@ -21,7 +21,7 @@ struct Block {
 }
 
 pub fn read(lines: &mut [Line], reading: &mut Reading) {
-    let mut current: Option<Block> = None;
+    let mut current: Option<ConfigBlock> = None;
     for line in lines.iter_mut().filter(|line| !line.is_comment()) {
         current = heading(line.text, line.at, reading)
             .or_else(|| current.filter(|block| block.contains(line)));
@@ -64,7 +64,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     }
 }
 
-impl Block {
+impl ConfigBlock {
     fn contains(&self, line: &Line) -> bool {
         let text = line.text;
         match self.format {
@@ -83,7 +83,7 @@ impl Block {
     }
 }
 
-fn heading(line: &str, at: Location, reading: &mut Reading) -> Option<Block> {
+fn heading(line: &str, at: Location, reading: &mut Reading) -> Option<ConfigBlock> {
     if !line.contains("onfig") {
         return None;
     }
@@ -98,7 +98,7 @@ fn heading(line: &str, at: Location, reading: &mut Reading) -> Option<Block> {
             .into_iter()
             .find(|(name, _)| class.ends_with(name))
             .map(|(_, owner)| owner);
-        return Some(Block {
+        return Some(ConfigBlock {
             format: Format::LoggedConfig,
             scope: Scope::Static,
             owner,
@@ -113,7 +113,7 @@ fn heading(line: &str, at: Location, reading: &mut Reading) -> Option<Block> {
             .map_or(Scope::ClusterDefault, Scope::Broker),
         _ => return None,
     };
-    Some(Block {
+    Some(ConfigBlock {
         format: Format::Configs,
         scope,
         owner: Some(Owner::Broker),

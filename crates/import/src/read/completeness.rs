@@ -45,14 +45,14 @@ pub fn read_filters(lines: &mut [Line], reading: &mut Reading) {
     let mut state_filter = None;
     let mut lines = lines.iter().peekable();
     while let Some(line) = lines.next() {
-        if is_partition(line.text) {
+        if has_isr_column(line.text) {
             reading.filtered = state_filter.or(reading.filtered);
         }
         if !line.text.contains("kafka-topics") {
             continue;
         }
         let mut command = line.text.trim().to_owned();
-        while let Some(next) = lines.next_if(|next| continues(&command, next.text.trim())) {
+        while let Some(next) = lines.next_if(|next| continues_command(&command, next.text.trim())) {
             command.truncate(command.trim_end_matches(['\\', '`', '^']).len());
             command.push(' ');
             command += next.text.trim();
@@ -70,11 +70,11 @@ pub fn read_filters(lines: &mut [Line], reading: &mut Reading) {
 }
 
 /// Whether a line continues a command in a Unix shell, PowerShell or `cmd`.
-fn continues(command: &str, next: &str) -> bool {
+fn continues_command(command: &str, next: &str) -> bool {
     let is_open = ["\\", "|", " `", " ^"]
         .iter()
         .any(|end| command.ends_with(end));
-    (is_open || next.starts_with("--") || next.starts_with('|')) && !is_partition(next)
+    (is_open || next.starts_with("--") || next.starts_with('|')) && !has_isr_column(next)
 }
 
 fn has_filter(command: &str) -> bool {
@@ -103,7 +103,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             reading.warn(line.at, Problem::Truncated);
             line.text = "";
         }
-        follows_partition = is_partition(text);
+        follows_partition = has_isr_column(text);
     }
 }
 
@@ -128,7 +128,7 @@ fn is_ellipsis(text: &str) -> bool {
         .any(|mark| text.starts_with(mark))
 }
 
-fn is_partition(text: &str) -> bool {
+fn has_isr_column(text: &str) -> bool {
     text.contains("Isr:") || text.contains("isrs:")
 }
 
@@ -142,8 +142,8 @@ pub fn check_end(lines: &[Line], has_line_end: bool, reading: &mut Reading) {
     let has_elr_columns =
         text.contains("\tE") || earlier.iter().chain([previous]).any(has_last_column);
     let lacks_column = !has_line_end && has_elr_columns && !has_last_column(last);
-    let in_partition = is_partition(text) && (text.ends_with(',') || lacks_column);
-    let in_header = is_partition(previous.text) && "Topic".starts_with(text);
+    let in_partition = has_isr_column(text) && (text.ends_with(',') || lacks_column);
+    let in_header = has_isr_column(previous.text) && "Topic".starts_with(text);
     if in_partition || in_header {
         reading.warn(last.at, Problem::Truncated);
     }

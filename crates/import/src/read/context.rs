@@ -6,7 +6,7 @@ use crate::entry::Layer;
 use crate::keys;
 use crate::reading::Format;
 use crate::software::{
-    APPLICATIONS, KAFKA, Key, LIBRARIES, PLATFORM, Software, Usage, is_variable, join,
+    APPLICATIONS, InputKey, KAFKA, LIBRARIES, PLATFORM, Software, Usage, is_variable, join,
 };
 
 /// Facts from the surrounding text that affect the meaning of a key.
@@ -71,7 +71,7 @@ impl Context {
     }
 
     /// Decides whether a key is read or ignored, and by which software.
-    pub fn usage(&self, key: &Key) -> (Usage, Option<&'static Software>) {
+    pub fn usage(&self, key: &InputKey) -> (Usage, Option<&'static Software>) {
         let own = self
             .software
             .map(|software| (software.usage(key), software));
@@ -79,7 +79,7 @@ impl Context {
             let parent = self.application_parent(key.parent, key.text)?;
             // No library reads the environment.
             let can_read = !is_variable(key.text) || application.name != LIBRARIES.name;
-            can_read.then(|| (application.usage(&Key { parent, ..*key }), application))
+            can_read.then(|| (application.usage(&InputKey { parent, ..*key }), application))
         });
         own.into_iter()
             .chain(applications)

@@ -55,23 +55,23 @@ impl Deployment<'_> {
             return;
         }
         match node.text("kind") {
-            Some("Kafka") => self.kafka_resource(node),
-            Some("KafkaNodePool") => self.node_pool(node),
-            Some("KRaftController") => self.controller_resource(node),
-            Some("StatefulSet" | "Deployment") => self.workload(node),
+            Some("Kafka") => self.read_kafka_resource(node),
+            Some("KafkaNodePool") => self.read_node_pool(node),
+            Some("KRaftController") => self.read_controller(node),
+            Some("StatefulSet" | "Deployment") => self.read_workload(node),
             _ => {}
         }
-        self.compose_file(node);
+        self.read_compose_file(node);
         if is_chart(node) || self.context.is(&CP_HELM) {
-            self.chart(node);
+            self.read_chart(node);
         } else if image.is_some() || container::runs_broker(node) {
-            self.container(node);
+            self.read_container(node);
         }
-        self.msk(node);
+        self.read_msk(node);
     }
 
     /// Records that a map configures brokers, and returns its software if that is known.
-    fn recognize(&mut self, node: &Node) -> Option<&'static Software> {
+    fn record_software(&mut self, node: &Node) -> Option<&'static Software> {
         self.reading.formats.insert(self.context.format);
         let software = self.identified.filter(|_| !self.context.is(&PLATFORM));
         match software {
@@ -98,9 +98,9 @@ impl Deployment<'_> {
             .add_setting(self.context.format, (self.locate)(node), layer, name, value);
     }
 
-    fn container(&mut self, node: &Node) {
+    fn read_container(&mut self, node: &Node) {
         let image = node.get("image").unwrap_or(node);
-        let Some(software) = self.recognize(image) else {
+        let Some(software) = self.record_software(image) else {
             return;
         };
         self.reading.has_known_image = true;
@@ -130,8 +130,8 @@ impl Deployment<'_> {
     }
 
     /// Reads a `Kafka` resource of Strimzi or Confluent.
-    fn kafka_resource(&mut self, node: &Node) {
-        if let Some(software) = self.recognize(node) {
+    fn read_kafka_resource(&mut self, node: &Node) {
+        if let Some(software) = self.record_software(node) {
             self.add_defaults(node, software);
         }
         let brokers = node.text("spec/replicas").and_then(|n| n.parse().ok());
@@ -140,7 +140,7 @@ impl Deployment<'_> {
                 self.add_default(node, Scope::ServiceDefault, name, value);
             }
         }
-        self.release(node.get("spec/kafka/version"));
+        self.read_release(node.get("spec/kafka/version"));
         let zookeeper = node
             .get("spec/zookeeper")
             .or(node.get("spec/dependencies/zookeeper"));
@@ -158,13 +158,13 @@ impl Deployment<'_> {
                 .get("spec/kafka/replicas")
                 .or(node.get("spec/replicas"));
             self.add_pool(self.standalone_id(node), "", count, BROKER);
-            self.storage(node.get("spec/kafka/storage"));
+            self.check_storage(node.get("spec/kafka/storage"));
         }
     }
 
     /// Reads Confluent's `KRaftController` resource.
-    fn controller_resource(&mut self, node: &Node) {
-        self.recognize(node);
+    fn read_controller(&mut self, node: &Node) {
+        self.record_software(node);
         let at = (self.locate)(node);
         let roles = NodeRoles {
             is_broker: false,
@@ -177,14 +177,14 @@ impl Deployment<'_> {
             roles,
         );
         let names = DECIDED_BY_CONTROLLER.into_iter();
-        let omitted = names.filter(|name| !node.states(name));
+        let omitted = names.filter(|name| !node.has_setting(name));
         self.reading
             .controller_omissions
             .extend(omitted.map(|name| (name, at)));
     }
 
-    fn node_pool(&mut self, node: &Node) {
-        self.recognize(node);
+    fn read_node_pool(&mut self, node: &Node) {
+        self.record_software(node);
         let has_role = |name| {
             node.items("spec/roles")
                 .iter()
@@ -201,10 +201,10 @@ impl Deployment<'_> {
         let cluster = label.and_then(Node::scalar).unwrap_or_default();
         let id = DeploymentId::NodePools(namespace(node), cluster.to_owned());
         self.add_pool(id, &self.name(node), node.get("spec/replicas"), roles);
-        self.storage(node.get("spec/storage"));
+        self.check_storage(node.get("spec/storage"));
     }
 
-    fn storage(&mut self, storage: Option<&Node>) {
+    fn check_storage(&mut self, storage: Option<&Node>) {
         let volumes = storage
             .into_iter()
             .flat_map(|storage| storage.items("volumes").iter().chain([storage]));
@@ -212,7 +212,7 @@ impl Deployment<'_> {
         self.warn_ephemeral(types.find(|kind| kind.scalar() == Some("ephemeral")));
     }
 
-    fn workload(&mut self, node: &Node) {
+    fn read_workload(&mut self, node: &Node) {
         let Some(pod) = node.get("spec/template/spec") else {
             return;
         };
@@ -249,7 +249,7 @@ impl Deployment<'_> {
         }
     }
 
-    fn compose_file(&mut self, file: &Node) {
+    fn read_compose_file(&mut self, file: &Node) {
         let Some(services) = file.get("services") else {
             return;
         };
@@ -266,7 +266,7 @@ impl Deployment<'_> {
         }
     }
 
-    fn release(&mut self, node: Option<&Node>) {
+    fn read_release(&mut self, node: Option<&Node>) {
         if let Some((node, version)) = node.zip(node.and_then(Node::scalar)) {
             let (at, version) = ((self.locate)(node), leading_version(version));
             self.reading.add_hint(at, Scope::Static, VERSION, version);

@@ -13,7 +13,7 @@ use crate::entry::Scope;
 use crate::keys;
 use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Format, Reading, TopicConfigs};
+use crate::reading::{Format, Reading, ShownConfigs};
 
 /// The most lines that one wrapped line may span.
 const MAX_WRAPPED: usize = 60;
@@ -110,14 +110,14 @@ fn starts_record(line: &str) -> bool {
 fn unwrap_lines(lines: &[Line]) -> (String, usize) {
     let mut joined = lines[0].text.to_owned();
     let mut count = 1;
-    while count < lines.len() && continues(&joined, &lines[count..]) {
+    while count < lines.len() && continues_record(&joined, &lines[count..]) {
         joined += lines[count].text;
         count += 1;
     }
     (joined, count)
 }
 
-fn continues(record: &str, rest: &[Line]) -> bool {
+fn continues_record(record: &str, rest: &[Line]) -> bool {
     let next = rest[0].text.trim();
     if next.is_empty() || next.starts_with("Topic:") || rest[0].is_comment() {
         return false;
@@ -199,17 +199,17 @@ fn read_partition(
     infer_release(record, at, reading);
     // A tool that prints the ELR no longer has `--zookeeper`.
     if let Some(topic) = reading.topics.get_mut(topic)
-        && topic.configs == TopicConfigs::Overrides
+        && topic.configs == ShownConfigs::Overrides
         && (asks_brokers || record.get(Field::Elr).is_some())
     {
-        topic.configs = TopicConfigs::Effective;
+        topic.configs = ShownConfigs::Effective;
     }
 }
 
 fn read_configs(record: &Fields, topic: &str, at: Location, reading: &mut Reading) {
     let shown = match record.get(Field::Configs) {
-        Some(configs) if is_whole(configs) => TopicConfigs::Overrides,
-        _ => TopicConfigs::Hidden,
+        Some(configs) if is_complete_list(configs) => ShownConfigs::Overrides,
+        _ => ShownConfigs::Hidden,
     };
     let scope = reading.add_topic(Some(topic), shown);
     if let Some(factor) = record.get(Field::ReplicationFactor) {
@@ -229,7 +229,7 @@ fn read_configs(record: &Fields, topic: &str, at: Location, reading: &mut Readin
 }
 
 /// Whether a list of configs shows no sign of having been shortened.
-fn is_whole(configs: &str) -> bool {
+fn is_complete_list(configs: &str) -> bool {
     let last = configs.rsplit(',').next().unwrap_or_default();
     let ends_in_value = last.contains(['=', ':']) || matches!(last, "" | "compact" | "delete");
     ends_in_value && !configs.contains("...") && !configs.contains('…')

@@ -3,7 +3,7 @@
 use super::context::Context;
 use super::deployment::Deployment;
 use super::fields::topic_name;
-use super::identify::{Identity, identify, is_chart};
+use super::identify::{MapOwner, identify, is_chart};
 use super::line::{self, Line};
 use super::pair;
 use super::tree::{EXPRESSION, Node, Value};
@@ -12,7 +12,7 @@ use crate::entry::Scope;
 use crate::keys::{self, MIN_ISR, REPLICATION_FACTOR};
 use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Format, Reading, TopicConfigs};
+use crate::reading::{Format, Reading, ShownConfigs};
 use crate::software::{KAFKA, PLATFORM, join};
 
 /// The limit on nesting. The parser has its own, but aliases can nest deeper than the syntax does.
@@ -116,7 +116,7 @@ impl<'a> Visitor<'a> {
             {
                 self.reading.warn(at, Problem::UnreadPartition);
             }
-            Value::Scalar(value) => self.scalar(value, node.line, context),
+            Value::Scalar(value) => self.visit_scalar(value, node.line, context),
             // A list of replicas is a partition's assignment, as in a reassignment plan, which is not read.
             Value::List(_) if key == "replicas" => self.reading.warn(at, Problem::UnreadPartition),
             Value::List(items)
@@ -126,7 +126,7 @@ impl<'a> Visitor<'a> {
                     .any(|item| item.starts_with("--")) =>
             {
                 let command = Vec::from_iter(items.iter().filter_map(Node::scalar)).join(" ");
-                self.embedded(&command, node.line, context);
+                self.visit_embedded(&command, node.line, context);
             }
             Value::List(items) => {
                 self.keys.push(key);
@@ -134,13 +134,13 @@ impl<'a> Visitor<'a> {
                 for item in items.iter() {
                     // A topic that has only a name inherits all of its settings.
                     if lists_topics && item.has_any(&["name"]) && !self.is_topic(item, context) {
-                        self.topic(item, &mut context.clone());
+                        self.enter_topic(item, &mut context.clone());
                     }
                     self.visit(item, context);
                 }
                 self.keys.pop();
             }
-            Value::Map(_) => self.map(node, context.clone()),
+            Value::Map(_) => self.visit_map(node, context.clone()),
         }
     }
 
@@ -149,11 +149,11 @@ impl<'a> Visitor<'a> {
         self.keys.iter().rev().nth(up).copied().unwrap_or_default()
     }
 
-    fn child(&mut self, key: &'a str, node: &'a Node, context: &Context) {
-        self.within(key, |visitor| visitor.visit(node, context));
+    fn visit_child(&mut self, key: &'a str, node: &'a Node, context: &Context) {
+        self.with_key(key, |visitor| visitor.visit(node, context));
     }
 
-    fn within(&mut self, key: &'a str, visit: impl FnOnce(&mut Self)) {
+    fn with_key(&mut self, key: &'a str, visit: impl FnOnce(&mut Self)) {
         let (key, length) = (
             &key[..key.floor_char_boundary(MAX_KEY_BYTES)],
             self.path.len(),
@@ -168,13 +168,13 @@ impl<'a> Visitor<'a> {
         self.path.truncate(length);
     }
 
-    fn map(&mut self, node: &'a Node, mut context: Context) {
+    fn visit_map(&mut self, node: &'a Node, mut context: Context) {
         let lines = self.lines;
         let at = locate(lines, node.line);
         // A Kubernetes environment variable: `{name: KAFKA_X, value: "1"}`.
         if let Some(name) = node.text("name") {
             if let Some(value) = node.get("value") {
-                return self.child(name, value, &context);
+                return self.visit_child(name, value, &context);
             } else if node.get("valueFrom").is_some() {
                 pair::read(
                     &join(&self.path, &keys::dotted(name)),
@@ -196,12 +196,12 @@ impl<'a> Visitor<'a> {
         let mut identified = None;
         if context.is(&KAFKA) && context.prefix.is_none() {
             match identify(&self.keys, node) {
-                Identity::Inherited => {}
-                Identity::Known(software) => {
+                MapOwner::Inherited => {}
+                MapOwner::Known(software) => {
                     identified = Some(software);
                     (context.software, context.root) = (identified, self.path.len());
                 }
-                Identity::Unknown => context.software = None,
+                MapOwner::Unknown => context.software = None,
             }
         }
         // A setting whose value is a map, such as CloudFormation's `{Ref: X}`, cannot be read.
@@ -217,7 +217,7 @@ impl<'a> Visitor<'a> {
                 self.reading
                     .add_hint(at, Scope::ServiceDefault, name, value);
             }
-            self.topic(node, &mut context);
+            self.enter_topic(node, &mut context);
         } else if context.layer.topic().is_none() {
             let locate = &|node: &Node| locate(lines, node.line);
             let resource_name = self.key(usize::from(self.key(0) == "Properties"));
@@ -243,9 +243,9 @@ impl<'a> Visitor<'a> {
                 key if is_compose && key.starts_with("x-") => {}
                 "description" => {}
                 "provisioning" if child.has_any(&["topics", "replicationFactor"]) => {
-                    self.within(key, |visitor| visitor.provisioning(child, &context))
+                    self.with_key(key, |visitor| visitor.visit_provisioning(child, &context))
                 }
-                key => self.child(key, child, &context),
+                key => self.visit_child(key, child, &context),
             }
         }
     }
@@ -273,7 +273,7 @@ impl<'a> Visitor<'a> {
             || (has_factor && NAME_PATHS.iter().any(|path| node.text(path).is_some()))
     }
 
-    fn topic(&mut self, node: &Node, context: &mut Context) {
+    fn enter_topic(&mut self, node: &Node, context: &mut Context) {
         let own_key = Some(self.key(0)).filter(|key| *key != self.key(1) && *key != "topic");
         let name = NAME_PATHS
             .iter()
@@ -289,18 +289,18 @@ impl<'a> Visitor<'a> {
         }
         context.layer.scope = self
             .reading
-            .add_topic(name.or(own_key.and_then(topic_name)), TopicConfigs::Hidden);
+            .add_topic(name.or(own_key.and_then(topic_name)), ShownConfigs::Hidden);
     }
 
     /// The topics that Bitnami's chart creates. They default to the chart's replication factor, not the brokers'.
-    fn provisioning(&mut self, node: &'a Node, context: &Context) {
+    fn visit_provisioning(&mut self, node: &'a Node, context: &Context) {
         if node.text("enabled") == Some("false") {
             return;
         }
         let factor = node.text("replicationFactor").unwrap_or("1");
         for topic in node.items("topics") {
             let mut context = context.clone();
-            self.within("topics", |visitor| visitor.topic(topic, &mut context));
+            self.with_key("topics", |visitor| visitor.enter_topic(topic, &mut context));
             if !topic.has_any(&FACTOR_KEYS) {
                 let at = locate(self.lines, topic.line);
                 self.reading.add_setting(
@@ -311,11 +311,11 @@ impl<'a> Visitor<'a> {
                     factor,
                 );
             }
-            self.child("topics", topic, &context);
+            self.visit_child("topics", topic, &context);
         }
     }
 
-    fn scalar(&mut self, value: &str, line: usize, context: &Context) {
+    fn visit_scalar(&mut self, value: &str, line: usize, context: &Context) {
         let (key, at) = (self.key(0), locate(self.lines, line));
         if value == EXPRESSION
             && ((context.layer.topic().is_some() && key.starts_with("config"))
@@ -328,12 +328,12 @@ impl<'a> Visitor<'a> {
             && value.contains(['=', ' ', '\n'])
             && key != "name"
         {
-            self.embedded(value, line, context);
+            self.visit_embedded(value, line, context);
         }
     }
 
     /// Reads a string that holds a variable, a command or a whole config file.
-    fn embedded(&mut self, text: &str, line: usize, outer: &Context) {
+    fn visit_embedded(&mut self, text: &str, line: usize, outer: &Context) {
         let mut context = Context {
             embedded: true,
             root: 0,

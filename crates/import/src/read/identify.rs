@@ -20,7 +20,7 @@ const CHART_KEYS: [&str; 5] = [
     "kraft",
 ];
 
-pub enum Identity {
+pub enum MapOwner {
     /// The map is a part of whatever encloses it.
     Inherited,
     /// The map is the top of this software's document.
@@ -29,23 +29,23 @@ pub enum Identity {
     Unknown,
 }
 
-impl From<Option<&'static Software>> for Identity {
-    fn from(software: Option<&'static Software>) -> Identity {
-        software.map_or(Identity::Unknown, Identity::Known)
+impl From<Option<&'static Software>> for MapOwner {
+    fn from(software: Option<&'static Software>) -> MapOwner {
+        software.map_or(MapOwner::Unknown, MapOwner::Known)
     }
 }
 
 /// `keys` lead from the top of the file to the map. A list's items repeat its key.
-pub fn identify(keys: &[&str], node: &Node) -> Identity {
+pub fn identify(keys: &[&str], node: &Node) -> MapOwner {
     // kubectl wraps several resources in the `items` of a `kind: List`, which is skipped.
     match keys.strip_prefix(&["items", "items"]).unwrap_or(keys) {
         [] if node.has_any(&["kind"]) => resource(node),
         [] if is_chart(node) => chart(node).into(),
-        [] if container::image_name(node).is_some() => Identity::Unknown,
+        [] if container::image_name(node).is_some() => MapOwner::Unknown,
         ["cp-kafka"] => cp_helm(node).into(),
         // The other components of Confluent's umbrella chart run no broker.
         [name] if name.starts_with("cp-") && node.has_any(&["configurationOverrides"]) => {
-            Identity::Known(&known::TOOLS)
+            MapOwner::Known(&known::TOOLS)
         }
         ["services", _] if node.has_any(&["image", "build", "environment"]) => service(node),
         // A Compose file of the first version has no `services`.
@@ -56,20 +56,20 @@ pub fn identify(keys: &[&str], node: &Node) -> Identity {
         }
         ["spec", pod @ .., list, _] if is_pod(pod) && *list == "containers" => service(node),
         ["spec", pod @ .., list, _] if is_pod(pod) && *list == "initContainers" => {
-            Identity::Known(&known::TOOLS)
+            MapOwner::Known(&known::TOOLS)
         }
         ["resource", "aws_msk_cluster" | "aws_msk_configuration", _] => {
-            Identity::Known(&known::MSK)
+            MapOwner::Known(&known::MSK)
         }
-        ["resource", "kafka_topic", _] => Identity::Known(&known::TERRAFORM_TOPIC),
-        ["resource", "aiven_kafka_topic", _] => Identity::Known(&known::AIVEN_TOPIC),
-        ["resource", "confluent_kafka_topic", _] => Identity::Known(&known::CONFLUENT_CLOUD_TOPIC),
+        ["resource", "kafka_topic", _] => MapOwner::Known(&known::TERRAFORM_TOPIC),
+        ["resource", "aiven_kafka_topic", _] => MapOwner::Known(&known::AIVEN_TOPIC),
+        ["resource", "confluent_kafka_topic", _] => MapOwner::Known(&known::CONFLUENT_CLOUD_TOPIC),
         ["Resources", _, "Properties"]
             if node.has_any(&["NumberOfBrokerNodes", "ServerProperties"]) =>
         {
-            Identity::Known(&known::MSK)
+            MapOwner::Known(&known::MSK)
         }
-        _ => Identity::Inherited,
+        _ => MapOwner::Inherited,
     }
 }
 
@@ -80,11 +80,11 @@ fn is_pod(keys: &[&str]) -> bool {
     )
 }
 
-fn resource(node: &Node) -> Identity {
+fn resource(node: &Node) -> MapOwner {
     let kind = node.text("kind").unwrap_or_default();
     let api = node.text("apiVersion");
     match api.map(|api| api.split('/').next().unwrap_or_default()) {
-        _ if ["ConfigMap", "Secret"].contains(&kind) => Identity::Known(&known::PLATFORM),
+        _ if ["ConfigMap", "Secret"].contains(&kind) => MapOwner::Known(&known::PLATFORM),
         Some("kafka.strimzi.io") => strimzi(kind, node).into(),
         None if kind.starts_with("Kafka") => strimzi(kind, node).into(),
         Some("platform.confluent.io") => {
@@ -95,8 +95,8 @@ fn resource(node: &Node) -> Identity {
             is_known.then_some(&known::CONFLUENT_OPERATOR).into()
         }
         // Only a custom resource has a domain as its group, and this one belongs to an unknown operator.
-        Some(group) if group.contains('.') => Identity::Unknown,
-        _ => Identity::Inherited,
+        Some(group) if group.contains('.') => MapOwner::Unknown,
+        _ => MapOwner::Inherited,
     }
 }
 
@@ -124,22 +124,22 @@ fn strimzi(kind: &str, node: &Node) -> Option<&'static Software> {
 }
 
 /// Identifies the software of a Compose service or a Kubernetes container.
-fn service(node: &Node) -> Identity {
+fn service(node: &Node) -> MapOwner {
     if container::runs_tool(node) {
-        return Identity::Known(&known::TOOLS);
+        return MapOwner::Known(&known::TOOLS);
     }
     let is_built = node.has_any(&["build"]);
     if container::runs_connect(node) && !is_built {
-        return Identity::Known(&known::CONNECT_IMAGE);
+        return MapOwner::Known(&known::CONNECT_IMAGE);
     }
     let image = container::broker_image(node).filter(|_| !is_built);
     let Some((image, tag, _)) = image else {
-        return Identity::Known(&known::PLATFORM);
+        return MapOwner::Known(&known::PLATFORM);
     };
     if container::starts_kafka_itself(node)
         || (image == Image::Bitnami && container::mounted_config(node).is_some())
     {
-        return Identity::Known(&known::OWN_CONFIG);
+        return MapOwner::Known(&known::OWN_CONFIG);
     }
     let software = image.software(tag);
     software.filter(|_| !container::has_own_script(node)).into()

@@ -7,9 +7,9 @@ use crate::entry::{Layer, Scope};
 use crate::keys::{self, MIN_ISR, Owner, RACK, REPLICATION_FACTOR, UNCLEAN};
 use crate::location::Location;
 use crate::problem::Problem;
-use crate::reading::{Format, Reading, TopicConfigs};
+use crate::reading::{Format, Reading, ShownConfigs};
 use crate::software::{
-    CONNECT_IMAGE, DEBEZIUM_IMAGE, KAFKA, Key, STRIMZI_CONNECT, Usage, WURSTMEISTER_IMAGE,
+    CONNECT_IMAGE, DEBEZIUM_IMAGE, InputKey, KAFKA, STRIMZI_CONNECT, Usage, WURSTMEISTER_IMAGE,
     is_variable, join,
 };
 
@@ -65,7 +65,7 @@ impl Pair<'_> {
 
     /// Decides whether the surrounding software reads or ignores this key, which resembles `setting`.
     fn usage(&self, setting: &str, owner: Owner, reading: &mut Reading) -> Usage {
-        let (usage, software) = self.context.usage(&Key {
+        let (usage, software) = self.context.usage(&InputKey {
             parent: &self.parent(),
             text: self.bare_key(),
             setting,
@@ -137,7 +137,7 @@ pub fn read(
         return None;
     }
 
-    let Some((name, owner)) = find(path, &own_key, &layer) else {
+    let Some((name, owner)) = find_setting(path, &own_key, &layer) else {
         read_similar(mention::in_key(key)?, &own_key, &pair, reading);
         return None;
     };
@@ -199,7 +199,7 @@ fn read_similar(name: &'static str, own_key: &str, pair: &Pair, reading: &mut Re
     }
 }
 
-fn find(path: &str, own_key: &str, layer: &Layer) -> Option<(&'static str, Owner)> {
+fn find_setting(path: &str, own_key: &str, layer: &Layer) -> Option<(&'static str, Owner)> {
     if layer.topic().is_some() && [REPLICATION_FACTOR, "replicas", "replication"].contains(&own_key)
     {
         return Some((REPLICATION_FACTOR, Owner::Broker));
@@ -289,7 +289,7 @@ fn read_created_topics(pair: &Pair, reading: &mut Reading) {
         .filter(|topic| topic.contains([':', '$']))
     {
         let mut fields = topic.split(':');
-        let scope = reading.add_topic(fields.next().and_then(topic_name), TopicConfigs::Hidden);
+        let scope = reading.add_topic(fields.next().and_then(topic_name), ShownConfigs::Hidden);
         reading.add_setting(
             context.format,
             at,

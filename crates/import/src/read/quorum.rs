@@ -101,13 +101,13 @@ fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
     let mut voters = Vec::new();
     let is_leader = |row: &&Line| row.text.split_whitespace().next_back() == Some("Leader");
     let leader = rows.iter().find(is_leader);
-    let now = leader.and_then(caught_up);
+    let now = leader.and_then(last_caught_up);
     for row in rows {
         match (node_id(row), row.text.split_whitespace().next_back()) {
             (Some(id), Some("Leader")) => voters.push(id),
             (Some(id), Some("Follower")) => {
                 let lag = lag_column.and_then(|column| row.text.split_whitespace().nth(column));
-                let times = now.zip(caught_up(row));
+                let times = now.zip(last_caught_up(row));
                 if is_behind(lag, times.map(|(now, then)| now.saturating_sub(then))) {
                     reading.quorum.lagging.insert(id);
                 }
@@ -126,7 +126,7 @@ fn read_replication(header: &Line, rows: &[Line], reading: &mut Reading) {
 }
 
 /// The time at which a node was last caught up: since 1970, or with `--human-readable` relative to now.
-fn caught_up(row: &Line) -> Option<i64> {
+fn last_caught_up(row: &Line) -> Option<i64> {
     let mut cells = row.text.split_whitespace().rev().skip(1);
     match cells.next()? {
         "ago" => cells.nth(1)?.parse::<i64>().ok()?.checked_neg(),

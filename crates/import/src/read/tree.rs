@@ -60,12 +60,12 @@ impl Node {
     }
 
     /// Whether a key or a line of text near the top of this node names the setting.
-    pub fn states(&self, setting: &str) -> bool {
-        self.states_within(setting, 5)
+    pub fn has_setting(&self, setting: &str) -> bool {
+        self.has_setting_within(setting, 5)
     }
 
-    fn states_within(&self, setting: &str, depth: usize) -> bool {
-        let states = |node: &Node| depth > 0 && node.states_within(setting, depth - 1);
+    fn has_setting_within(&self, setting: &str, depth: usize) -> bool {
+        let states = |node: &Node| depth > 0 && node.has_setting_within(setting, depth - 1);
         match &self.value {
             Value::Scalar(text) => text.lines().any(|line| line.trim().starts_with(setting)),
             Value::List(items) => items.iter().any(states),

@@ -63,7 +63,7 @@ pub fn question(text: &Text, name: &str) -> String {
 pub fn reason(text: &Text, report: &ImportReport, reason: &Reason) -> String {
     let total = described(&report.findings).count();
     let names = |status| {
-        let findings = Vec::from_iter(report.read_with_status(status));
+        let findings = Vec::from_iter(report.described_with_status(status));
         some_names(text, findings.iter().map(|it| it.partition.name()))
     };
     match reason {

@@ -15,14 +15,14 @@ const OTHER_FILES: [&str; 2] = ["existingConfigmap", "existingSecretConfig"];
 const OTHER_VARIABLES: [&str; 2] = ["extraEnvVarsCM", "extraEnvVarsSecret"];
 
 impl Deployment<'_> {
-    pub(super) fn chart(&mut self, node: &Node) {
-        let software = self.recognize(node);
+    pub(super) fn read_chart(&mut self, node: &Node) {
+        let software = self.record_software(node);
         let count = node.get("brokers").or(node.get("replicaCount"));
         let has_groups = self.context.is(&BITNAMI_CHART_24)
             || self.context.is(&BITNAMI_CHART_32)
             || node.get("controller/replicaCount").is_some();
         if has_groups {
-            self.node_groups(node);
+            self.read_node_groups(node);
         } else if count.is_none() && self.context.is(&BITNAMI_CHART_23) {
             self.add_nodes(self.standalone_id(node), node, "", 1, BROKER);
         } else {
@@ -38,7 +38,7 @@ impl Deployment<'_> {
             let text = tag.scalar().unwrap_or_default();
             Image::Bitnami.read_tag(text, (self.locate)(tag), self.reading);
         }
-        self.chart_controller(node);
+        self.read_controller_type(node);
         let variables = OTHER_VARIABLES
             .iter()
             .filter(|_| self.context.is(&BITNAMI_CHART_23));
@@ -52,7 +52,7 @@ impl Deployment<'_> {
         }
     }
 
-    fn chart_controller(&mut self, node: &Node) {
+    fn read_controller_type(&mut self, node: &Node) {
         let at = (self.locate)(node);
         let kraft = node.text("kraft/enabled");
         if self.context.is(&CP_HELM)
@@ -66,7 +66,7 @@ impl Deployment<'_> {
     }
 
     /// Since version 24, Bitnami's chart has three controllers that are brokers too, and no other brokers.
-    fn node_groups(&mut self, node: &Node) {
+    fn read_node_groups(&mut self, node: &Node) {
         let roles = NodeRoles {
             is_broker: node.text("controller/controllerOnly") != Some("true"),
             is_controller: true,
@@ -86,9 +86,10 @@ impl Deployment<'_> {
         let has_controllers = controllers.and_then(Node::scalar) != Some("0");
         let has_brokers = brokers.and_then(Node::scalar).is_some_and(|n| n != "0");
         for name in DECIDED_BY_CONTROLLER {
-            let is_stated = |group| node.get(group).is_some_and(|group| group.states(name));
+            let is_stated = |group| node.get(group).is_some_and(|group| group.has_setting(name));
             let is_shared = node.entries().iter().any(|(key, value)| {
-                !["controller", "broker", "provisioning"].contains(&&**key) && value.states(name)
+                !["controller", "broker", "provisioning"].contains(&&**key)
+                    && value.has_setting(name)
             });
             let controller_omits = has_controllers && !is_stated("controller");
             let omits = match (is_stated("controller"), is_stated("broker")) {

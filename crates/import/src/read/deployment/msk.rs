@@ -11,13 +11,13 @@ use crate::software::{MSK, msk_defaults};
 pub const MSK_CONFIGURATION: &str = "aws_msk_configuration.";
 
 impl Deployment<'_> {
-    pub(super) fn msk(&mut self, node: &Node) {
+    pub(super) fn read_msk(&mut self, node: &Node) {
         let either = |terraform, cloud| node.get(terraform).or(node.get(cloud));
         let count = either("number_of_broker_nodes", "NumberOfBrokerNodes");
         if count.is_none() && !self.context.is(&MSK) {
             return;
         }
-        let is_known = self.recognize(node).is_some();
+        let is_known = self.record_software(node).is_some();
         self.context.layer.section = self.reading.new_section();
         let (at, section) = ((self.locate)(node), self.context.layer.section);
         let resource = |configuration: Option<&str>| MskResource {
@@ -37,7 +37,7 @@ impl Deployment<'_> {
             return;
         }
         self.add_pool(self.standalone_id(node), "", count, BROKER);
-        self.release(version);
+        self.read_release(version);
         let text = version.and_then(Node::scalar).unwrap_or_default();
         let at = (self.locate)(version.unwrap_or(node));
         if text.ends_with(".kraft") {

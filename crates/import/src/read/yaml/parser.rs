@@ -16,7 +16,7 @@ const MAX_DEPTH: usize = 40;
 /// A long string counts as one more value for each so many bytes, because every alias of it is read again.
 const BYTES_PER_VALUE: usize = 32;
 
-pub struct Parsed {
+pub struct ParsedYaml {
     pub root: Option<Node>,
     /// The index of the line with the first error.
     pub error: Option<usize>,
@@ -25,12 +25,12 @@ pub struct Parsed {
 }
 
 /// Parses the first document.
-pub fn parse(text: impl Iterator<Item = char>, reading: &mut Reading) -> Parsed {
+pub fn parse(text: impl Iterator<Item = char>, reading: &mut Reading) -> ParsedYaml {
     // The parser buffers a `{…}` or `[…]` that might be a key, at about fifty times its size.
     let buffered = Cell::new(0);
     let text =
         text.take_while(|_| buffered.replace(buffered.get() + 1) <= InputLimit::ItemLength.max());
-    let mut builder = Builder {
+    let mut builder = TreeBuilder {
         parser: Parser::new_from_iter(text),
         buffered: &buffered,
         reading,
@@ -38,14 +38,14 @@ pub fn parse(text: impl Iterator<Item = char>, reading: &mut Reading) -> Parsed 
         error: None,
         line: 0,
     };
-    Parsed {
+    ParsedYaml {
         root: builder.node(0),
         error: builder.error,
         complete_lines: builder.line,
     }
 }
 
-struct Builder<'a, T: Input> {
+struct TreeBuilder<'a, T: Input> {
     parser: Parser<'a, T>,
     /// The number of characters that the parser has taken since its last event.
     buffered: &'a Cell<usize>,
@@ -56,7 +56,7 @@ struct Builder<'a, T: Input> {
     line: usize,
 }
 
-impl<'a, T: Input> Builder<'a, T> {
+impl<'a, T: Input> TreeBuilder<'a, T> {
     fn event(&mut self) -> Option<(Event<'a>, Span)> {
         if self.error.is_some() || !self.reading.allows(InputLimit::Values, self.reading.values) {
             return None;
@@ -99,7 +99,7 @@ impl<'a, T: Input> Builder<'a, T> {
                 anchor,
             ),
             Event::MappingStart(anchor, ..) => (
-                map(iter::from_fn(|| self.entry(depth + 1)).collect()),
+                merged_map(iter::from_fn(|| self.entry(depth + 1)).collect()),
                 anchor,
             ),
             _ => return None,
@@ -133,7 +133,7 @@ impl<'a, T: Input> Builder<'a, T> {
 }
 
 /// Applies merge keys. A map's own entries win, then those of the first merged map.
-fn map(mut entries: Vec<(Rc<str>, Node)>) -> Value {
+fn merged_map(mut entries: Vec<(Rc<str>, Node)>) -> Value {
     // A template's `{{ x }}` parses as a map whose key is a map.
     if matches!(&entries[..], [(key, _)] if &**key == EXPRESSION) {
         return Value::Scalar(EXPRESSION.into());
