@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use anyhow::{Context, Result, ensure};
 use highwater_i18n::{Arg, Key, Text, keys};
 
-use crate::facts::Facts;
+use crate::facts::RecordingFacts;
 use crate::history::Replay;
 
 pub use checks::CLAIMS;
@@ -37,7 +37,7 @@ pub struct Recording<'a> {
     /// The recording and the simulator's replay of it.
     pub replay: &'a Replay,
     /// The derived facts, such as lost records. The recording and the replay agree on them.
-    pub facts: Facts,
+    pub facts: RecordingFacts,
 }
 
 impl Recording<'_> {
@@ -47,7 +47,7 @@ impl Recording<'_> {
 }
 
 /// A claim that its recordings confirm.
-pub struct Confirmed<'a> {
+pub struct ConfirmedClaim<'a> {
     /// The claim's definition.
     pub claim: Claim,
     /// The values for the placeholders in the claim's text.
@@ -60,14 +60,14 @@ pub struct Confirmed<'a> {
 ///
 /// # Errors
 /// Fails if a recording, or the simulator's replay of it, contradicts a claim.
-pub fn confirm_all(all: &[Replay]) -> Result<Vec<Confirmed<'_>>> {
+pub fn confirm_all(all: &[Replay]) -> Result<Vec<ConfirmedClaim<'_>>> {
     CLAIMS
         .iter()
         .filter_map(|claim| confirm(*claim, all).context(claim.name).transpose())
         .collect()
 }
 
-impl Confirmed<'_> {
+impl ConfirmedClaim<'_> {
     /// Returns the claim's text, with its placeholders filled in from the recordings.
     pub fn describe(&self, text: &Text) -> String {
         let arguments: Vec<_> = (0..)
@@ -81,7 +81,7 @@ impl Confirmed<'_> {
     }
 }
 
-fn confirm(claim: Claim, all: &[Replay]) -> Result<Option<Confirmed<'_>>> {
+fn confirm(claim: Claim, all: &[Replay]) -> Result<Option<ConfirmedClaim<'_>>> {
     let mut recordings = Vec::new();
     for replay in all.iter().filter(|replay| claim.is_about(&replay.trace.id)) {
         recordings.push(Recording {
@@ -94,7 +94,7 @@ fn confirm(claim: Claim, all: &[Replay]) -> Result<Option<Confirmed<'_>>> {
         return Ok(None);
     }
     let slots = (claim.confirm)(&recordings)?;
-    Ok(Some(Confirmed {
+    Ok(Some(ConfirmedClaim {
         claim,
         slots,
         recordings,
@@ -105,10 +105,10 @@ fn confirm(claim: Claim, all: &[Replay]) -> Result<Option<Confirmed<'_>>> {
 ///
 /// # Errors
 /// Fails if the simulator's replay yields different facts.
-pub fn facts(replay: &Replay) -> Result<Facts> {
+pub fn facts(replay: &Replay) -> Result<RecordingFacts> {
     let min_isr = replay.trace.settings.min_insync_replicas;
-    let recorded = Facts::of(&replay.recorded, min_isr);
-    let model = Facts::of(&replay.model, min_isr);
+    let recorded = RecordingFacts::of(&replay.recorded, min_isr);
+    let model = RecordingFacts::of(&replay.model, min_isr);
     let id = &replay.trace.id;
     ensure!(
         recorded == model,

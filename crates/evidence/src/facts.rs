@@ -30,7 +30,7 @@ pub struct Truncation {
 
 /// An offset at which a replica's record was replaced by a different one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Replaced {
+pub struct ReplacedRecord {
     /// The replica.
     pub broker: BrokerId,
     /// The offset of the replaced record.
@@ -56,7 +56,7 @@ pub struct RefusedAfterAppend {
 
 /// A config change that emptied the ELR while the partition had no leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Emptied {
+pub struct EmptiedElr {
     /// The ELR members before the change.
     pub members: BTreeSet<BrokerId>,
     /// The former ELR members that were running after the change but were not elected.
@@ -67,30 +67,30 @@ pub struct Emptied {
 
 /// The outcomes derived from one recording or its simulation. Records are identified by number (3 for `m3`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Facts {
+pub struct RecordingFacts {
     /// The records that were acknowledged to the producer.
     pub acknowledged: BTreeSet<u64>,
     /// The acknowledged records that were sent with `acks=all`.
-    pub by_all: BTreeSet<u64>,
+    pub acks_all: BTreeSet<u64>,
     /// The acknowledged records that the final leader lacks or, if there is no leader, that every electable replica
     /// lacks.
     pub lost: BTreeSet<u64>,
     /// The log truncations, except those caused by a power loss.
     pub truncations: Vec<Truncation>,
     /// The offsets at which a replica's record changed from one state to the next.
-    pub replaced: Vec<Replaced>,
+    pub replaced: Vec<ReplacedRecord>,
     /// The first offset at which running ISR members hold different records in the final state, with each one's record.
-    pub different: Option<(Offset, BTreeMap<BrokerId, u64>)>,
+    pub divergence: Option<(Offset, BTreeMap<BrokerId, u64>)>,
     /// The batches that were appended but failed with an error.
     pub refused_after_append: Vec<RefusedAfterAppend>,
     /// The first config change that emptied the ELR while there was no leader, if any.
-    pub emptied: Option<Emptied>,
+    pub emptied: Option<EmptiedElr>,
 }
 
-impl Facts {
+impl RecordingFacts {
     /// Derives the facts from `history`. `min_isr` is the initial `min.insync.replicas`.
-    pub fn of(history: &History, min_isr: u32) -> Facts {
-        let mut facts = Facts::default();
+    pub fn of(history: &History, min_isr: u32) -> RecordingFacts {
+        let mut facts = RecordingFacts::default();
         let Some(last) = history.moments.last().map(|moment| &moment.state) else {
             return facts;
         };
@@ -101,22 +101,22 @@ impl Facts {
             let records = sent.first..sent.first + sent.records;
             facts.acknowledged.extend(records.clone());
             if sent.acks == Acks::All {
-                facts.by_all.extend(records);
+                facts.acks_all.extend(records);
             }
         }
-        let kept = kept(last);
+        let kept = readable_records(last);
         facts.lost = facts.acknowledged.difference(&kept).copied().collect();
         facts.truncations = truncations(history);
         facts.replaced = replaced(history);
-        facts.different = different(last);
+        facts.divergence = first_divergence(last);
         facts.refused_after_append = refused_after_append(history, min_isr);
-        facts.emptied = emptied(history);
+        facts.emptied = emptied_elr(history);
         facts
     }
 
     /// Whether every lost record had been acknowledged with `acks=all`.
-    pub fn lost_by_all(&self) -> bool {
-        self.lost.is_subset(&self.by_all)
+    pub fn lost_only_acks_all(&self) -> bool {
+        self.lost.is_subset(&self.acks_all)
     }
 }
 
@@ -126,7 +126,7 @@ fn records(log: &[LogEntry]) -> BTreeSet<u64> {
 
 /// Returns the records that a consumer could still read: those in the leader's log. Without a leader, uses the logs of
 /// the ISR and ELR members, or of all replicas if neither set was recorded.
-fn kept(state: &Observation) -> BTreeSet<u64> {
+fn readable_records(state: &Observation) -> BTreeSet<u64> {
     if let Some(leader) = state.leader.flatten() {
         return state
             .logs
@@ -174,7 +174,7 @@ fn truncations(history: &History) -> Vec<Truncation> {
     truncations
 }
 
-fn replaced(history: &History) -> Vec<Replaced> {
+fn replaced(history: &History) -> Vec<ReplacedRecord> {
     let mut list = Vec::new();
     for [before, after] in history.moments.array_windows() {
         for (broker, log) in &after.state.logs {
@@ -184,7 +184,7 @@ fn replaced(history: &History) -> Vec<Replaced> {
                 let (was, is) = (was.record?, is.record?);
                 let offset = Offset(place as u64);
                 let broker = *broker;
-                (was != is).then_some(Replaced {
+                (was != is).then_some(ReplacedRecord {
                     broker,
                     offset,
                     was,
@@ -196,7 +196,7 @@ fn replaced(history: &History) -> Vec<Replaced> {
     list
 }
 
-fn different(state: &Observation) -> Option<(Offset, BTreeMap<BrokerId, u64>)> {
+fn first_divergence(state: &Observation) -> Option<(Offset, BTreeMap<BrokerId, u64>)> {
     let (isr, running) = (state.isr.as_ref()?, state.running.as_ref()?);
     let in_sync = |broker: &BrokerId| isr.contains(*broker) && running.contains(*broker);
     let logs: Vec<_> = state
@@ -223,7 +223,7 @@ fn refused_after_append(history: &History, min_isr: u32) -> Vec<RefusedAfterAppe
     let Some(last) = history.moments.last().map(|moment| &moment.state) else {
         return list;
     };
-    let at_the_end = kept(last);
+    let at_the_end = readable_records(last);
     for (id, sent) in history
         .sent
         .iter()
@@ -237,11 +237,11 @@ fn refused_after_append(history: &History, min_isr: u32) -> Vec<RefusedAfterAppe
             match state.acks.get(id) {
                 Some(Ack::Pending) => {
                     waited = true;
-                    appended |= kept(state).contains(&sent.first);
-                    isr_fell |= below(state, min_isr);
+                    appended |= readable_records(state).contains(&sent.first);
+                    isr_fell |= is_below_min_isr(state, min_isr);
                 }
                 Some(Ack::Error(error)) if waited && appended => {
-                    isr_fell |= below(state, min_isr);
+                    isr_fell |= is_below_min_isr(state, min_isr);
                     list.push(RefusedAfterAppend {
                         first: sent.first,
                         error: *error,
@@ -257,24 +257,24 @@ fn refused_after_append(history: &History, min_isr: u32) -> Vec<RefusedAfterAppe
     list
 }
 
-fn below(state: &Observation, min_isr: u32) -> bool {
+fn is_below_min_isr(state: &Observation, min_isr: u32) -> bool {
     let isr = state.isr.as_ref();
     isr.is_some_and(|isr| isr.iter().count() < min_isr as usize)
 }
 
-fn emptied(history: &History) -> Option<Emptied> {
+fn emptied_elr(history: &History) -> Option<EmptiedElr> {
     for (place, [before, after]) in history.moments.array_windows().enumerate() {
         let changed = after
             .actions
             .iter()
             .any(|a| matches!(a, Action::SetConfig(_)));
-        let nobody = [before, after]
+        let is_leaderless = [before, after]
             .iter()
             .all(|moment| moment.state.leader == Some(None));
         let members: BTreeSet<BrokerId> =
             before.state.elr.iter().flat_map(|elr| elr.iter()).collect();
         let left = after.state.elr.as_ref()?.iter().next();
-        if !changed || !nobody || members.is_empty() || left.is_some() {
+        if !changed || !is_leaderless || members.is_empty() || left.is_some() {
             continue;
         }
         let mut back = BTreeSet::new();
@@ -295,7 +295,7 @@ fn emptied(history: &History) -> Option<Emptied> {
                     .filter(|b| running.is_some_and(|up| up.contains(**b))),
             );
         }
-        return Some(Emptied {
+        return Some(EmptiedElr {
             members,
             returned_unelected: back,
             ended_uncleanly,

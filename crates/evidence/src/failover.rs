@@ -35,13 +35,13 @@ pub struct FailoverRecording {
     /// The time between two sends.
     pub send_interval: u64,
     /// The measurements, in the order in which they were taken.
-    pub takes: Vec<Take>,
+    pub takes: Vec<Measurement>,
 }
 
 /// The result of failing one node once on the real cluster.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Take {
+pub struct Measurement {
     /// The way in which the node failed.
     pub fault: NodeFault,
     /// Whether the failed node was the partition's leader.
@@ -165,7 +165,7 @@ impl FailoverRecording {
 
     /// Groups the measurements by failure, and runs each failure in the model.
     pub fn cases(&self) -> Result<Vec<FailoverCase>> {
-        let mut groups = BTreeMap::<_, Vec<Take>>::new();
+        let mut groups = BTreeMap::<_, Vec<Measurement>>::new();
         for take in &self.takes {
             let leader_first = (take.fault, !take.leader, take.active);
             groups.entry(leader_first).or_default().push(*take);
@@ -173,8 +173,8 @@ impl FailoverRecording {
         groups.values().map(|takes| self.case(takes)).collect()
     }
 
-    fn case(&self, takes: &[Take]) -> Result<FailoverCase> {
-        let Take {
+    fn case(&self, takes: &[Measurement]) -> Result<FailoverCase> {
+        let Measurement {
             fault,
             leader,
             active,

@@ -19,7 +19,7 @@ pub struct Moment {
 
 /// The records of one produce call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Sent {
+pub struct SentBatch {
     /// The number of the call's first record. Records are numbered from 1 across the whole recording.
     pub first: u64,
     /// The number of records in the call.
@@ -34,7 +34,7 @@ pub struct History {
     /// The initial state, then the state after each step.
     pub moments: Vec<Moment>,
     /// The produce calls, by id.
-    pub sent: BTreeMap<String, Sent>,
+    pub sent: BTreeMap<String, SentBatch>,
 }
 
 /// A recording, with the real cluster's states and the simulator's states for the same steps.
@@ -115,9 +115,9 @@ fn known_entries<K: Clone + Ord + Display, V: Clone>(
 
 /// Returns a recording's produce calls by id. Records are numbered consecutively across all calls, including calls that
 /// could not be sent. A retry reuses the numbers of the original call.
-fn sent(trace: &Trace) -> BTreeMap<String, Sent> {
+fn sent(trace: &Trace) -> BTreeMap<String, SentBatch> {
     let mut next = 1;
-    let mut calls: BTreeMap<String, Sent> = BTreeMap::new();
+    let mut calls: BTreeMap<String, SentBatch> = BTreeMap::new();
     for action in trace.steps.iter().flat_map(|step| &step.actions) {
         let Action::Produce(Produce {
             records,
@@ -130,7 +130,7 @@ fn sent(trace: &Trace) -> BTreeMap<String, Sent> {
             continue;
         };
         let again = retry_of.as_ref().and_then(|id| calls.get(id)).copied();
-        let call = again.unwrap_or(Sent {
+        let call = again.unwrap_or(SentBatch {
             first: next,
             records: *records,
             acks: acks.unwrap_or(trace.settings.acks),

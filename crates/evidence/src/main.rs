@@ -6,11 +6,11 @@ use std::{env, fs};
 
 use anyhow::{Context, Result};
 use highwater_evidence::files;
-use highwater_evidence::measured::{Checked, FILE, Measured};
+use highwater_evidence::measured::{FILE, SuiteResults, TestResults};
 
 #[derive(serde::Deserialize)]
 struct TestReport {
-    checked: Vec<Checked>,
+    checked: Vec<SuiteResults>,
 }
 
 fn main() -> Result<()> {
@@ -24,7 +24,7 @@ fn main() -> Result<()> {
     for path in files::below(Path::new(files::CASES))? {
         digest.write(&fs::read(path)?);
     }
-    let measured = Measured {
+    let measured = TestResults {
         commit,
         cases: format!("{:016x}", digest.finish()),
         checked,

@@ -32,19 +32,19 @@ pub mod source {
 /// The results of one full test run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Measured {
+pub struct TestResults {
     /// The commit that was tested.
     pub commit: String,
     /// A hash of all files in `core/cases`.
     pub cases: String,
     /// The results of each test suite.
-    pub checked: Vec<Checked>,
+    pub checked: Vec<SuiteResults>,
 }
 
 /// The results of one test suite.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Checked {
+pub struct SuiteResults {
     /// The suite's name, such as `user-cases.json`.
     pub source: String,
     /// The number of cases in the suite.
@@ -72,17 +72,17 @@ pub struct Checked {
     pub figures: BTreeMap<String, u64>,
 }
 
-impl Measured {
+impl TestResults {
     /// Reads and validates the file.
-    pub fn load(root: &Path) -> Result<Measured> {
-        let measured: Measured = files::json(&root.join(FILE))?;
+    pub fn load(root: &Path) -> Result<TestResults> {
+        let measured: TestResults = files::json(&root.join(FILE))?;
         measured.validate()?;
         Ok(measured)
     }
 
     /// Fails unless every case either passed or was skipped.
     pub fn validate(&self) -> Result<()> {
-        for Checked {
+        for SuiteResults {
             source,
             count,
             passed,
@@ -100,7 +100,7 @@ impl Measured {
     }
 
     /// Returns the results of the test suite named `source`.
-    pub fn of(&self, source: &str) -> Option<&Checked> {
+    pub fn of(&self, source: &str) -> Option<&SuiteResults> {
         self.checked.iter().find(|one| one.source == source)
     }
 }

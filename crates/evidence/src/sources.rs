@@ -35,11 +35,11 @@ pub struct UserCases {
 
 /// One exhaustive search by the model checker, with its expected results.
 #[derive(Deserialize)]
-pub struct Search {
+pub struct SearchCase {
     /// The search's id.
     pub id: String,
     /// The cluster configuration that the search explores.
-    pub settings: Searched,
+    pub settings: SearchSettings,
     /// The maximum number of occurrences of each fault: a number or `unbounded`.
     pub faults: BTreeMap<String, serde_json::Value>,
     /// The length of the shortest counterexample for each property, or `None` if the property holds.
@@ -48,7 +48,7 @@ pub struct Search {
 
 /// The settings of a model checker search that the evidence page shows.
 #[derive(Deserialize)]
-pub struct Searched {
+pub struct SearchSettings {
     /// The replication factor.
     pub rf: u64,
     /// The number of records produced.
@@ -65,7 +65,7 @@ pub struct Searched {
     pub truncation: String,
 }
 
-impl Search {
+impl SearchCase {
     /// The allowed faults, such as `1 × power loss, ∞ × crash`.
     pub fn fault_budget(&self) -> String {
         let faults = self.faults.iter().map(|(name, times)| {
@@ -80,9 +80,9 @@ impl Search {
     }
 }
 
-impl std::fmt::Display for Searched {
+impl std::fmt::Display for SearchSettings {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let Searched {
+        let SearchSettings {
             acks,
             rf,
             min_isr,

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use highwater_core::kafka::ids::{BrokerId, Offset};
 use highwater_core::scenario::trace::{Ack, LogEntry, Trace};
 use highwater_evidence::claim::{CLAIMS, confirm_all, facts};
-use highwater_evidence::facts::Facts;
+use highwater_evidence::facts::RecordingFacts;
 use highwater_evidence::files;
 use highwater_evidence::history::{History, Replay};
 
@@ -98,14 +98,14 @@ fn what_a_recording_does_not_show_is_refused() {
     assert!(refused.contains("the cluster showed"), "{refused:?}");
 }
 
-fn changed(id: &str, change: impl Fn(&mut History)) -> (Facts, Facts) {
+fn changed(id: &str, change: impl Fn(&mut History)) -> (RecordingFacts, RecordingFacts) {
     let replay = Replay::of(named(id));
     let mut history = replay.recorded.clone();
     change(&mut history);
     let min_isr = replay.trace.settings.min_insync_replicas;
     (
-        Facts::of(&replay.recorded, min_isr),
-        Facts::of(&history, min_isr),
+        RecordingFacts::of(&replay.recorded, min_isr),
+        RecordingFacts::of(&history, min_isr),
     )
 }
 
@@ -122,9 +122,9 @@ fn the_rules_look_at_what_they_name() {
     let (was, is) = changed("history-divergence.kafka-0.10.2.2", |history| {
         history.moments.last_mut().unwrap().state.isr = Some([BrokerId(2)].into_iter().collect());
     });
-    let (offset, records) = was.different.unwrap();
+    let (offset, records) = was.divergence.unwrap();
     assert_eq!((offset, records.len()), (Offset(1), 2));
-    assert_eq!(is.different, None, "only replicas in the ISR count");
+    assert_eq!(is.divergence, None, "only replicas in the ISR count");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use highwater_evidence::files;
-use highwater_evidence::measured::{Measured, source};
+use highwater_evidence::measured::{TestResults, source};
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
@@ -11,7 +11,7 @@ fn root() -> PathBuf {
 
 #[test]
 fn results_cover_every_case() {
-    let measured = Measured::load(&root()).unwrap();
+    let measured = TestResults::load(&root()).unwrap();
     let cases = |name| {
         files::json::<Vec<serde_json::Value>>(&root().join(files::CASES).join(name))
             .unwrap()
@@ -35,7 +35,7 @@ fn results_cover_every_case() {
 
 #[test]
 fn failed_or_inconsistent_results_are_rejected() {
-    let valid = Measured::load(&root()).unwrap();
+    let valid = TestResults::load(&root()).unwrap();
     let mut failed = valid.clone();
     failed.checked[0].failed = 1;
     assert!(failed.validate().is_err());

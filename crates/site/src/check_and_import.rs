@@ -7,13 +7,13 @@ use highwater::route::Route;
 use highwater_i18n::{Locale, say};
 use leptos::prelude::*;
 
-use crate::document::{Page, UntilReady};
+use crate::document::{PageMetadata, UntilReady};
 use crate::site::{Site, text};
 
 pub fn write(site: &Site) -> Result<()> {
     for locale in Locale::ALL {
         let text = text(locale);
-        let page = |route, title, description| Page {
+        let page = |route, title, description| PageMetadata {
             route,
             locale,
             title,

@@ -14,7 +14,7 @@ pub const DEFAULT_PREVIEW: &str = "preview.png";
 
 /// The metadata of a page.
 #[derive(Clone)]
-pub struct Page {
+pub struct PageMetadata {
     pub route: Route,
     pub locale: Locale,
     pub title: String,
@@ -23,7 +23,7 @@ pub struct Page {
     pub preview: Option<String>,
 }
 
-impl Page {
+impl PageMetadata {
     /// The URL of this page's file in a language, relative to the site root.
     pub fn path(&self, locale: Locale) -> String {
         match self.route {
@@ -44,7 +44,7 @@ pub fn UntilReady(children: Children) -> impl IntoView {
 
 #[component]
 pub fn Document(
-    page: Page,
+    page: PageMetadata,
     shell: Shell,
     address: Option<String>,
     children: Children,
@@ -103,7 +103,7 @@ pub fn Document(
 
 /// Tags for search engines and link previews. Those that need absolute URLs are omitted without `address`.
 #[component]
-fn SearchMetadata(page: Page, address: Option<String>) -> impl IntoView {
+fn SearchMetadata(page: PageMetadata, address: Option<String>) -> impl IntoView {
     let absolute = address.map(|address| {
         let url = |locale| format!("{address}{}", page.path(locale));
         let image = match &page.preview {

@@ -5,7 +5,7 @@ use highwater::route::Route;
 use highwater_i18n::{Locale, say};
 use leptos::prelude::*;
 
-use crate::document::Page;
+use crate::document::PageMetadata;
 use crate::shell::Shell;
 use crate::site::{Site, text};
 
@@ -15,7 +15,7 @@ pub fn write(site: &Site) -> Result<()> {
 
 /// Renders the page, for the site or for the widget files.
 pub fn html(site: &Site, shell: &Shell) -> String {
-    let page = Page {
+    let page = PageMetadata {
         route: Route::Embed,
         locale: Locale::En,
         title: "Kafka replication".to_owned(),

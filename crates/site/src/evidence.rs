@@ -15,25 +15,25 @@ use anyhow::{Context, Result};
 use highwater::route::Route;
 use highwater_evidence::failover::{FILE as FAILOVER_FILE, FailoverRecording};
 use highwater_evidence::history::Replay;
-use highwater_evidence::measured::{self, Measured, source};
-use highwater_evidence::sources::{Search, UnitCase, UserCases};
+use highwater_evidence::measured::{self, TestResults, source};
+use highwater_evidence::sources::{SearchCase, UnitCase, UserCases};
 use highwater_evidence::{claim, files};
 use highwater_i18n::{Locale, say};
 use leptos::prelude::*;
 
-use crate::document::Page;
+use crate::document::PageMetadata;
 use crate::site::{self, Site};
 use claims::Claims;
 use failover::Failovers;
-use lead::{Answer, EXAMPLE, Example};
+use lead::{EXAMPLE, Example, LeadSentence};
 use omissions::Omissions;
 use sources::{Incidents, RandomRuns, Recordings, Searches, UnitTests};
-use summary::{Limits, Summary};
+use summary::{Limits, Totals};
 use zones::Zones;
 
 pub fn write(site: &Site) -> Result<()> {
     let (root, cases) = (Path::new("."), Path::new(files::CASES));
-    let measured = &Measured::load(root)?;
+    let measured = &TestResults::load(root)?;
     let replays: Vec<Replay> = files::recordings(root)?
         .into_iter()
         .map(Replay::of)
@@ -45,11 +45,11 @@ pub fn write(site: &Site) -> Result<()> {
     let failover_cases = failovers.cases()?;
     let unit_cases: Vec<UnitCase> = files::json(&cases.join(source::UNIT_CASES))?;
     let incidents: UserCases = files::json(&cases.join(source::USER_CASES))?;
-    let searches: Vec<Search> = files::json(&cases.join(source::SEARCHES))?;
+    let searches: Vec<SearchCase> = files::json(&cases.join(source::SEARCHES))?;
 
     for locale in Locale::ALL {
         let text = site::text(locale);
-        let page = Page {
+        let page = PageMetadata {
             route: Route::Evidence,
             locale,
             title: say!(text, EvidenceTitle),
@@ -60,10 +60,10 @@ pub fn write(site: &Site) -> Result<()> {
             view! {
                 <main class="evidence" id="main">
                     <h1>{say!(text, EvidenceTitle)}</h1>
-                    <Answer replays=&replays />
+                    <LeadSentence replays=&replays />
                     <Example replay=example />
                     <p>{say!(text, EvidenceIntro)}</p>
-                    <Summary measured />
+                    <Totals measured />
                     <Omissions replays=&replays measured />
                     <Limits />
                     <Claims claims=&claims />

@@ -11,9 +11,9 @@ use highwater_i18n::{Locale, say};
 use highwater_lab::snippet::gallery_picture;
 use leptos::prelude::*;
 
-use crate::document::Page;
+use crate::document::PageMetadata;
 use crate::site::{self, Site};
-use figure::Figure;
+use figure::GalleryFigure;
 
 /// The site root, as seen from the gallery and from an example post.
 const ROOT: &str = "../../";
@@ -36,7 +36,7 @@ pub fn write(site: &Site) -> Result<Vec<String>> {
     Ok(pictures)
 }
 
-fn write_page(site: &Site, locale: Locale, figures: &[Figure]) -> Result<()> {
+fn write_page(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<()> {
     let text = site::text(locale);
     let mut sections = Vec::new();
     for (index, figure) in figures.iter().enumerate() {
@@ -57,7 +57,7 @@ fn write_page(site: &Site, locale: Locale, figures: &[Figure]) -> Result<()> {
         .iter()
         .map(|figure| view! { <li><a href=format!("#{}", figure.id)>{figure.heading()}</a></li> })
         .collect();
-    let page = Page {
+    let page = PageMetadata {
         route: Route::Gallery,
         locale,
         title: say!(text, GalleryTitle),
@@ -81,7 +81,7 @@ fn write_page(site: &Site, locale: Locale, figures: &[Figure]) -> Result<()> {
 }
 
 /// Replaces each `<!-- figure ID -->` of an example post with the snippet that the gallery offers.
-fn fill_post(site: &Site, locale: Locale, figures: &[Figure]) -> Result<()> {
+fn fill_post(site: &Site, locale: Locale, figures: &[GalleryFigure]) -> Result<()> {
     let path = format!("embed-examples/{}/index.html", locale.folder());
     let mut post =
         fs::read_to_string(site.path(&path)).with_context(|| format!("cannot read {path}"))?;

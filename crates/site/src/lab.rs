@@ -7,12 +7,12 @@ use highwater::route::Route;
 use highwater_i18n::{Locale, say};
 use leptos::prelude::*;
 
-use crate::document::{Page, UntilReady};
+use crate::document::{PageMetadata, UntilReady};
 use crate::site::{self, Site};
 
 pub fn write(site: &Site) -> Result<()> {
     let text = site::text(Locale::En);
-    let page = Page {
+    let page = PageMetadata {
         route: Route::Lab,
         locale: Locale::En,
         title: say!(text, FrontQuestion),

@@ -15,7 +15,7 @@ use highwater_lessons::authoring::{Course, Lesson, preview, search_index, step_p
 use highwater_lessons::content;
 use leptos::prelude::*;
 
-use crate::document::Page;
+use crate::document::PageMetadata;
 use crate::previews;
 use crate::site::{self, Site};
 
@@ -66,7 +66,7 @@ fn write_language(
     Ok(())
 }
 
-fn metadata(content: &content::Page, text: &Text) -> Page {
+fn metadata(content: &content::Page, text: &Text) -> PageMetadata {
     let (route, title, description) = match content {
         content::Page::Index(_) => (
             Route::Course,
@@ -85,7 +85,7 @@ fn metadata(content: &content::Page, text: &Text) -> Page {
             entry.description.replace('`', ""),
         ),
     };
-    Page {
+    PageMetadata {
         route,
         locale: text.locale(),
         title,

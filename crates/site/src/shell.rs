@@ -39,18 +39,18 @@ impl Shell {
     /// Joins and renames the files in `output` that the repository's `index.html` lists.
     pub fn build(output: &Path) -> Result<Shell> {
         let source = fs::read_to_string("index.html").context("cannot read index.html")?;
-        let built = String::from_utf8(take(output, &["index.html".to_owned()])?)?;
+        let built = String::from_utf8(take_files(output, &["index.html".to_owned()])?)?;
         let live_reload = built
             .split_once("<script>")
             .and_then(|(_, rest)| rest.split_once("</script>"))
             .map(|(script, _)| script.to_owned());
-        let mut policy = values(&source, "default-src")?.concat();
+        let mut policy = attribute_values(&source, "default-src")?.concat();
         if live_reload.is_some() {
             policy = policy.replace("script-src", "script-src 'unsafe-inline'");
         }
 
         // The boot script keeps its name, so that an outdated page can still report that its module is gone.
-        let boot = take(output, &values(&source, "src/boot/")?)?;
+        let boot = take_files(output, &attribute_values(&source, "src/boot/")?)?;
         fs::write(output.join("boot.js"), &boot)?;
 
         let write = |stem: &str, extension: &str, content: &[u8]| -> Result<String> {
@@ -60,8 +60,12 @@ impl Shell {
         };
         let module = |name: &str| -> Result<Module> {
             Ok(Module {
-                js: write(name, "js", &take(output, &[format!("{name}.js")])?)?,
-                wasm: write(name, "wasm", &take(output, &[format!("{name}_bg.wasm")])?)?,
+                js: write(name, "js", &take_files(output, &[format!("{name}.js")])?)?,
+                wasm: write(
+                    name,
+                    "wasm",
+                    &take_files(output, &[format!("{name}_bg.wasm")])?,
+                )?,
             })
         };
         let messages = |locale: Locale| {
@@ -71,7 +75,7 @@ impl Shell {
                 highwater_i18n::bundle(locale).as_bytes(),
             )
         };
-        let styles = take(output, &values(&source, "style/")?)?;
+        let styles = take_files(output, &attribute_values(&source, "style/")?)?;
         Ok(Shell {
             policy,
             stylesheet: write("style", "css", &styles)?,
@@ -119,7 +123,7 @@ impl Shell {
 }
 
 /// The attribute values in `html` that start with `prefix`, in order.
-fn values(html: &str, prefix: &str) -> Result<Vec<String>> {
+fn attribute_values(html: &str, prefix: &str) -> Result<Vec<String>> {
     let matching = html.split('"').filter(|value| value.starts_with(prefix));
     let values: Vec<String> = matching.map(str::to_owned).collect();
     ensure!(
@@ -130,7 +134,7 @@ fn values(html: &str, prefix: &str) -> Result<Vec<String>> {
 }
 
 /// Removes Trunk's copies of `sources` and returns them joined: many small requests would delay the first paint.
-fn take(output: &Path, sources: &[String]) -> Result<Vec<u8>> {
+fn take_files(output: &Path, sources: &[String]) -> Result<Vec<u8>> {
     let mut content = Vec::new();
     for source in sources {
         let path = output.join(Path::new(source).file_name().unwrap_or_default());

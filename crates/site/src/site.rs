@@ -10,7 +10,7 @@ use highwater::route::Route;
 use highwater_i18n::{Locale, Text};
 use leptos::prelude::*;
 
-use crate::document::{Document, LanguageRedirect, Page};
+use crate::document::{Document, LanguageRedirect, PageMetadata};
 use crate::shell::Shell;
 
 /// The messages of a language.
@@ -66,7 +66,7 @@ impl Site {
     /// Writes `body` as a complete document at the page's URL.
     pub fn write_page<V: IntoView + 'static>(
         &self,
-        page: Page,
+        page: PageMetadata,
         body: impl FnOnce() -> V,
     ) -> Result<()> {
         let mut path = page.path(page.locale);
@@ -79,7 +79,7 @@ impl Site {
     /// Renders `body` as a complete document.
     pub fn render_page<V: IntoView + 'static>(
         &self,
-        page: Page,
+        page: PageMetadata,
         shell: Shell,
         body: impl FnOnce() -> V,
     ) -> String {

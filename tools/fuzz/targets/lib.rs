@@ -11,7 +11,7 @@ pub const MOST_EVENTS: u32 = 300;
 const RUN_ONE_IN: u32 = 16;
 
 /// Asserts that rejected input has at least one error, and that every error points at a line of `text`.
-pub fn refused(text: &str, errors: &[ScriptError]) {
+pub fn assert_errors_located(text: &str, errors: &[ScriptError]) {
     let lines = text.split('\n').count();
     assert!(!errors.is_empty(), "refused without a reason");
     for error in errors {
@@ -26,7 +26,7 @@ pub fn refused(text: &str, errors: &[ScriptError]) {
 }
 
 /// Asserts that a parsed scenario is valid and round-trips through text and JSON. Also simulates a sample of scenarios.
-pub fn read(scenario: &Scenario) {
+pub fn assert_round_trips(scenario: &Scenario) {
     assert_eq!(
         check::check(scenario),
         vec![],

@@ -4,7 +4,7 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::trace;
 use highwater_core::sim::replay;
-use highwater_fuzz::{read, refused};
+use highwater_fuzz::{assert_errors_located, assert_round_trips};
 use libfuzzer_sys::fuzz_target;
 
 /// The maximum number of steps in a recording that is replayed. Replay has no event limit, so longer recordings are
@@ -15,7 +15,7 @@ fuzz_target!(|text: &str| {
     match trace::read(text) {
         Ok(trace) => {
             let scenario = trace.scenario();
-            read(&scenario);
+            assert_round_trips(&scenario);
             assert_eq!(trace.last_scenario_steps().len(), trace.steps.len());
             if scenario.steps.len() <= MOST_STEPS {
                 let compared = replay::replay_with(&trace, Millis(0));
@@ -23,6 +23,6 @@ fuzz_target!(|text: &str| {
                 assert_eq!(compared.len(), trace.steps.len() + 1);
             }
         }
-        Err(errors) => refused(text, &errors),
+        Err(errors) => assert_errors_located(text, &errors),
     }
 });

@@ -21,7 +21,7 @@ const SHRINK_BUDGET: usize = 600;
 pub const MOST_EVENTS: u32 = 6_000;
 
 /// Seeds that are multiples of this number are run twice, to check that the simulation is deterministic.
-const TWICE: u64 = 8;
+const RERUN_EVERY: u64 = 8;
 
 /// A run with its verdict, impact and summary.
 struct SummarizedRun {
@@ -135,7 +135,7 @@ pub const EXPERIMENTS: &[Experiment] = &[
 
 /// A seed whose run fails.
 #[derive(Clone, Debug)]
-pub struct Failed {
+pub struct FailedSeed {
     /// The seed of the scenario.
     pub seed: u64,
     /// The index in [`EXPERIMENTS`] of the experiment that failed, or `None` for a check of the model.
@@ -165,7 +165,7 @@ pub struct Tally {
     /// The number of runs that failed.
     pub failures: u64,
     /// The failure with the lowest seed for each kind of failure message.
-    pub failed: Vec<Failed>,
+    pub failed: Vec<FailedSeed>,
 }
 
 impl Tally {
@@ -199,7 +199,7 @@ fn check_model(scenario: &Scenario, twice: bool, tally: &mut Tally) -> Result<()
 }
 
 /// Runs an experiment, or else the model's checks. Returns the failure or panic message, if any.
-fn attempt(
+fn find_failure(
     experiment: Option<usize>,
     scenario: &Scenario,
     twice: bool,
@@ -233,7 +233,7 @@ fn scenario_of(experiment: Option<usize>, seed: u64) -> Scenario {
 }
 
 /// Reduces a failure message to a prefix without digits, so that the same failure still matches after shrinking.
-fn kind(why: &str) -> String {
+fn failure_kind(why: &str) -> String {
     why.chars()
         .take_while(|c| *c != '{')
         .filter(|c| !c.is_ascii_digit())
@@ -247,9 +247,14 @@ pub fn run_seed(seed: u64, tally: &mut Tally) {
     let due = (0..EXPERIMENTS.len()).filter(|index| seed.is_multiple_of(EXPERIMENTS[*index].every));
     for experiment in [None].into_iter().chain(due.map(Some)) {
         let scenario = scenario_of(experiment, seed);
-        if let Some(why) = attempt(experiment, &scenario, seed.is_multiple_of(TWICE), tally) {
+        if let Some(why) = find_failure(
+            experiment,
+            &scenario,
+            seed.is_multiple_of(RERUN_EVERY),
+            tally,
+        ) {
             eprintln!("seed {seed}: {why}");
-            tally.failed.push(Failed {
+            tally.failed.push(FailedSeed {
                 seed,
                 experiment,
                 why,
@@ -260,26 +265,26 @@ pub fn run_seed(seed: u64, tally: &mut Tally) {
 }
 
 /// Keeps the lowest-seed failure of each kind, and shrinks its scenario to a small one that fails in the same way.
-fn explain(failed: Vec<Failed>) -> Vec<Failed> {
+fn shrink_failures(failed: Vec<FailedSeed>) -> Vec<FailedSeed> {
     let mut kinds = BTreeMap::new();
     for failure in failed {
         let first = kinds
-            .entry(kind(&failure.why))
+            .entry(failure_kind(&failure.why))
             .or_insert_with(|| failure.clone());
         if failure.seed < first.seed {
             *first = failure;
         }
     }
-    let smaller = |(wanted, failure): (String, Failed)| {
+    let smaller = |(wanted, failure): (String, FailedSeed)| {
         let retry = |scenario: &Scenario| {
-            attempt(failure.experiment, scenario, true, &mut Tally::default())
+            find_failure(failure.experiment, scenario, true, &mut Tally::default())
         };
         let small = shrink(
             &scenario_of(failure.experiment, failure.seed),
             SHRINK_BUDGET,
-            |candidate| retry(candidate).is_some_and(|why| kind(&why) == wanted),
+            |candidate| retry(candidate).is_some_and(|why| failure_kind(&why) == wanted),
         );
-        Failed {
+        FailedSeed {
             why: retry(&small).unwrap_or_else(|| failure.why.clone()),
             text: print(&small),
             ..failure
@@ -318,6 +323,6 @@ pub fn run_seeds(first: u64, runs: u64, threads: u64, progress: &(dyn Fn(u64) + 
         }
     });
     total.failures = total.failed.len() as u64;
-    total.failed = explain(std::mem::take(&mut total.failed));
+    total.failed = shrink_failures(std::mem::take(&mut total.failed));
     total
 }

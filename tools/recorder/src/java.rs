@@ -10,7 +10,7 @@ use anyhow::{Context, Result, ensure};
 use serde::de::DeserializeOwned;
 
 use crate::plan::Plan;
-use crate::recording::{FailoverOutput, Observed};
+use crate::recording::{DriverOutput, FailoverOutput};
 
 const SOURCES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/java");
 const CACHE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../target/recorder");
@@ -59,7 +59,7 @@ impl Runtime {
     }
 
     /// Runs the plan's steps on a new Kafka cluster.
-    pub fn run(&self, plan: &Plan, describe: Option<&Path>) -> Result<Observed> {
+    pub fn run(&self, plan: &Plan, describe: Option<&Path>) -> Result<DriverOutput> {
         let describe = describe.map(std::path::absolute).transpose()?;
         self.drive("Driver", Some(plan), describe)
     }

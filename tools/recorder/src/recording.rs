@@ -10,7 +10,7 @@ use serde_json::Value;
 
 /// The output of `Driver.java`.
 #[derive(Deserialize)]
-pub struct Observed {
+pub struct DriverOutput {
     start: Value,
     steps: Vec<Value>,
 }
@@ -24,7 +24,7 @@ pub struct FailoverOutput {
 }
 
 /// Formats a recording as JSON, with each script line and each step on its own line so that diffs are readable.
-pub fn to_json(id: &str, release: &str, scenario: &Scenario, observed: &Observed) -> String {
+pub fn to_json(id: &str, release: &str, scenario: &Scenario, observed: &DriverOutput) -> String {
     let script: Vec<Value> = scenario::print(scenario).lines().map(Value::from).collect();
     object([
         ("id", Value::from(id).to_string()),

@@ -70,7 +70,7 @@ pub fn check(scenario: &Scenario) -> Result<()> {
         }
     }
     for (index, step) in scenario.steps.iter().enumerate() {
-        if let Some(reason) = obstacle(&step.action, settings.acks, transactional) {
+        if let Some(reason) = unsupported_reason(&step.action, settings.acks, transactional) {
             problems.push(format!(
                 "step {} `{}`: {reason}",
                 index + 1,
@@ -86,7 +86,7 @@ pub fn check(scenario: &Scenario) -> Result<()> {
     Ok(())
 }
 
-fn obstacle(action: &Action, acks: Acks, transactional: bool) -> Option<&'static str> {
+fn unsupported_reason(action: &Action, acks: Acks, transactional: bool) -> Option<&'static str> {
     Some(match action {
         Action::Produce(call)
             if call.to.is_some()

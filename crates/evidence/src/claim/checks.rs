@@ -10,7 +10,7 @@ use highwater_core::scenario::value::Action;
 use highwater_i18n::Key;
 
 use super::{Claim, Recording, Slots, record_names, version};
-use crate::facts::{Facts, RefusedAfterAppend};
+use crate::facts::{RecordingFacts, RefusedAfterAppend};
 use crate::history::Replay;
 
 /// All claims, in their order on the evidence page.
@@ -64,9 +64,9 @@ pub const CLAIMS: &[Claim] = &[
 
 /// Splits the recordings into those whose facts satisfy `shows` and the rest. Fails unless both groups are non-empty
 /// and every Kafka version in the first is older than every version in the second.
-fn split<'r, 'a>(
+fn split_by_release<'r, 'a>(
     recordings: &'r [Recording<'a>],
-    shows: impl Fn(&Facts) -> bool,
+    shows: impl Fn(&RecordingFacts) -> bool,
 ) -> Result<(Vec<&'r Recording<'a>>, Vec<&'r Recording<'a>>)> {
     let (old, new): (Vec<_>, Vec<_>) = recordings.iter().partition(|r| shows(&r.facts));
     ensure!(!old.is_empty(), "no recording shows it");
@@ -104,7 +104,7 @@ fn broker_names<'b>(brokers: impl IntoIterator<Item = &'b BrokerId>) -> String {
 }
 
 fn truncate_to_hw(recordings: &[Recording<'_>]) -> Result<Slots> {
-    let (old, new) = split(recordings, |facts| !facts.lost.is_empty())?;
+    let (old, new) = split_by_release(recordings, |facts| !facts.lost.is_empty())?;
     let mut slots = Vec::new();
     for Recording { replay, facts } in &old {
         let id = &replay.trace.id;
@@ -113,10 +113,10 @@ fn truncate_to_hw(recordings: &[Recording<'_>]) -> Result<Slots> {
             "{id}: unclean election is on"
         );
         ensure!(
-            facts.lost_by_all(),
+            facts.lost_only_acks_all(),
             "{id}: lost {:?}, of which acks=all confirmed {:?}",
             facts.lost,
-            facts.by_all
+            facts.acks_all
         );
         let to_hw = |cut: &&crate::facts::Truncation| {
             cut.hw == Some(cut.to) && cut.led_later && facts.lost.is_subset(&cut.records)
@@ -136,7 +136,7 @@ fn truncate_to_hw(recordings: &[Recording<'_>]) -> Result<Slots> {
     }
     for Recording { replay, facts } in &new {
         ensure!(
-            facts.lost.is_empty() && !facts.by_all.is_empty(),
+            facts.lost.is_empty() && !facts.acks_all.is_empty(),
             "{}: lost {:?}",
             replay.trace.id,
             facts.lost
@@ -148,7 +148,7 @@ fn truncate_to_hw(recordings: &[Recording<'_>]) -> Result<Slots> {
 }
 
 fn divergence(recordings: &[Recording<'_>]) -> Result<Slots> {
-    let (old, new) = split(recordings, |facts| facts.different.is_some())?;
+    let (old, new) = split_by_release(recordings, |facts| facts.divergence.is_some())?;
     for Recording { replay, .. } in old.iter().chain(&new) {
         let settings = &replay.trace.settings;
         ensure!(
@@ -156,7 +156,7 @@ fn divergence(recordings: &[Recording<'_>]) -> Result<Slots> {
             "{}: unclean election is off",
             replay.trace.id
         );
-        let power = count(replay, |action| matches!(action, Action::PowerLoss { .. }));
+        let power = count_actions(replay, |action| matches!(action, Action::PowerLoss { .. }));
         ensure!(power > 0, "{}: no power loss", replay.trace.id);
     }
     for Recording { replay, facts } in &new {
@@ -171,7 +171,7 @@ fn divergence(recordings: &[Recording<'_>]) -> Result<Slots> {
     }
     let cut = new.iter().filter(|r| !r.facts.replaced.is_empty());
     ensure!(cut.count() > 0, "no log was made to agree with another");
-    let last = old.last().and_then(|r| r.facts.different.clone());
+    let last = old.last().and_then(|r| r.facts.divergence.clone());
     let (offset, records) = last.context("nothing is different")?;
     let kept = Vec::from_iter(records.values().map(|record| format!("m{record}")));
     Ok(vec![
@@ -206,10 +206,10 @@ fn last_standing(recordings: &[Recording<'_>]) -> Result<Slots> {
         let (id, settings) = (&replay.trace.id, &replay.trace.settings);
         ensure_safe_settings(replay)?;
         ensure!(
-            !facts.lost.is_empty() && facts.lost_by_all(),
+            !facts.lost.is_empty() && facts.lost_only_acks_all(),
             "{id}: lost {:?}, acks=all confirmed {:?}",
             facts.lost,
-            facts.by_all
+            facts.acks_all
         );
         let (killed, power) = (killed(replay), lost_power(replay));
         ensure!(
@@ -251,7 +251,7 @@ fn last_standing_kept(recordings: &[Recording<'_>]) -> Result<Slots> {
         ensure_safe_settings(replay)?;
         if settings.elr_enabled() {
             ensure!(
-                facts.lost.is_empty() && !facts.by_all.is_empty(),
+                facts.lost.is_empty() && !facts.acks_all.is_empty(),
                 "{id}: lost {:?}",
                 facts.lost
             );
@@ -261,7 +261,7 @@ fn last_standing_kept(recordings: &[Recording<'_>]) -> Result<Slots> {
                 "{id}: at the end {led:?} leads"
             );
         }
-        let clean_departures = count(replay, |a| {
+        let clean_departures = count_actions(replay, |a| {
             matches!(a, Action::Stop(_) | Action::Isolate(_))
         });
         ensure!(
@@ -274,7 +274,7 @@ fn last_standing_kept(recordings: &[Recording<'_>]) -> Result<Slots> {
     let kept = elr.last().context("no recording with ELR")?;
     Ok(vec![
         ("new", last_release(&elr)),
-        ("kept", record_names(&kept.facts.by_all)),
+        ("kept", record_names(&kept.facts.acks_all)),
         ("lost_without", lost_without.count().to_string()),
         ("without", without.len().to_string()),
     ])
@@ -298,7 +298,7 @@ fn after_append(recordings: &[Recording<'_>]) -> Result<Slots> {
         ensure!(known, "{}: {refused:?}", replay.trace.id);
         first = refused.first;
     }
-    let (old, new) = split(recordings, |facts| {
+    let (old, new) = split_by_release(recordings, |facts| {
         facts
             .refused_after_append
             .iter()
@@ -340,7 +340,7 @@ fn actions(replay: &Replay) -> impl Iterator<Item = &Action> {
     moments.flat_map(|moment| &moment.actions)
 }
 
-fn count(replay: &Replay, wanted: impl Fn(&Action) -> bool) -> usize {
+fn count_actions(replay: &Replay, wanted: impl Fn(&Action) -> bool) -> usize {
     actions(replay).filter(|action| wanted(action)).count()
 }
 

@@ -1,15 +1,15 @@
 //! Notable outcomes of the recordings.
 
 use highwater::i18n::use_text;
-use highwater_evidence::claim::{Confirmed, record_names};
-use highwater_evidence::facts::Facts;
+use highwater_evidence::claim::{ConfirmedClaim, record_names};
+use highwater_evidence::facts::RecordingFacts;
 use highwater_i18n::{Key, Text, say};
 use leptos::prelude::*;
 
 use super::layout::{RecordingLink, Section, Table};
 
 #[component]
-pub fn Claims<'a>(claims: &'a [Confirmed<'a>]) -> impl IntoView + use<> {
+pub fn Claims<'a>(claims: &'a [ConfirmedClaim<'a>]) -> impl IntoView + use<> {
     let text = use_text();
     let claims = claims
         .iter()
@@ -23,7 +23,7 @@ pub fn Claims<'a>(claims: &'a [Confirmed<'a>]) -> impl IntoView + use<> {
 }
 
 #[component]
-fn Claim<'a>(confirmed: &'a Confirmed<'a>) -> impl IntoView + use<> {
+fn Claim<'a>(confirmed: &'a ConfirmedClaim<'a>) -> impl IntoView + use<> {
     let text = use_text();
     let title = text.fill(confirmed.claim.title, &[]);
     let rows = confirmed.recordings.iter().map(|recording| {
@@ -50,8 +50,8 @@ fn Claim<'a>(confirmed: &'a Confirmed<'a>) -> impl IntoView + use<> {
 }
 
 /// The part of a recording's outcome that the claim is about, and whether it harmed data.
-fn outcome(text: &Text, claim: Key, facts: &Facts) -> (String, bool) {
-    match (claim, &facts.different, facts.refused_after_append.first()) {
+fn outcome(text: &Text, claim: Key, facts: &RecordingFacts) -> (String, bool) {
+    match (claim, &facts.divergence, facts.refused_after_append.first()) {
         (Key::FindingDivergenceTitle, Some((offset, records)), _) => {
             let records: Vec<_> = records
                 .values()

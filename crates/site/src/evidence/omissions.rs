@@ -3,14 +3,14 @@
 use highwater::i18n::use_text;
 use highwater_core::sim::replay::Omission;
 use highwater_evidence::history::Replay;
-use highwater_evidence::measured::{Measured, source};
+use highwater_evidence::measured::{TestResults, source};
 use highwater_i18n::{Text, say};
 use leptos::prelude::*;
 
 use super::layout::{NumberCell, Section, Table};
 
 #[component]
-pub fn Omissions<'a>(replays: &'a [Replay], measured: &'a Measured) -> impl IntoView + use<> {
+pub fn Omissions<'a>(replays: &'a [Replay], measured: &'a TestResults) -> impl IntoView + use<> {
     let text = use_text();
     let row = |source: String, reason: String, lang: Option<&'static str>, value: u64| {
         view! { <tr><th scope="row">{source}</th><td lang=lang>{reason}</td><NumberCell value /></tr> }

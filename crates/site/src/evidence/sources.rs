@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use highwater::i18n::use_text;
 use highwater_evidence::claim::version;
 use highwater_evidence::history::Replay;
-use highwater_evidence::measured::{Measured, source};
-use highwater_evidence::sources::{Search, UnitCase, UserCase, address, classes};
+use highwater_evidence::measured::{TestResults, source};
+use highwater_evidence::sources::{SearchCase, UnitCase, UserCase, address, classes};
 use highwater_i18n::say;
 use leptos::prelude::*;
 
@@ -122,7 +122,10 @@ fn Incident<'a>(case: &'a UserCase) -> impl IntoView + use<> {
 }
 
 #[component]
-pub fn Searches<'a>(searches: &'a [Search], measured: &'a Measured) -> impl IntoView + use<> {
+pub fn Searches<'a>(
+    searches: &'a [SearchCase],
+    measured: &'a TestResults,
+) -> impl IntoView + use<> {
     let text = use_text();
     let rows = searches
         .iter()
@@ -158,7 +161,7 @@ pub fn Searches<'a>(searches: &'a [Search], measured: &'a Measured) -> impl Into
 }
 
 #[component]
-pub fn RandomRuns<'a>(measured: &'a Measured) -> impl IntoView + use<> {
+pub fn RandomRuns<'a>(measured: &'a TestResults) -> impl IntoView + use<> {
     let text = use_text();
     let rows = measured
         .of(source::RANDOM)

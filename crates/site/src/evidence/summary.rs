@@ -1,14 +1,14 @@
 //! The totals, with comparisons against Kafka kept apart from the model's self-checks.
 
 use highwater::i18n::use_text;
-use highwater_evidence::measured::{Measured, source};
+use highwater_evidence::measured::{TestResults, source};
 use highwater_i18n::say;
 use leptos::prelude::*;
 
 use super::layout::{NumberCell, Section, Table};
 
 #[component]
-pub fn Summary<'a>(measured: &'a Measured) -> impl IntoView + use<> {
+pub fn Totals<'a>(measured: &'a TestResults) -> impl IntoView + use<> {
     let text = use_text();
     let row = |name, label: String, against_kafka: bool| {
         measured.of(name).map(|results| {

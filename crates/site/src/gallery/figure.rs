@@ -15,33 +15,33 @@ use serde::Deserialize;
 pub const FILE: &str = "gallery/figures.toml";
 
 #[derive(Deserialize)]
-struct Source {
-    figure: Vec<Entry>,
+struct FigureFile {
+    figure: Vec<FigureEntry>,
 }
 
 #[derive(Deserialize)]
-struct Entry {
+struct FigureEntry {
     id: String,
     script: Option<String>,
     query: String,
     #[serde(default)]
-    rows: Vec<Variant>,
+    rows: Vec<TableVariant>,
     #[serde(default)]
-    columns: Vec<Variant>,
+    columns: Vec<TableVariant>,
     #[serde(flatten)]
-    languages: BTreeMap<String, Words>,
+    languages: BTreeMap<String, FigureText>,
 }
 
 /// A row or column of a table.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Variant {
+struct TableVariant {
     script: Option<String>,
     #[serde(default)]
     settings: String,
 }
 
-impl Variant {
+impl TableVariant {
     fn entry(&self, label: &str) -> TableEntry {
         let mut run = String::new();
         if let Some(script) = &self.script {
@@ -57,7 +57,7 @@ impl Variant {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Words {
+struct FigureText {
     heading: String,
     caption: String,
     #[serde(default)]
@@ -66,7 +66,7 @@ struct Words {
 }
 
 /// A figure in one language.
-pub struct Figure {
+pub struct GalleryFigure {
     pub id: String,
     /// The query of its `embed.html`.
     pub query: String,
@@ -74,18 +74,19 @@ pub struct Figure {
     form: EmbedForm,
 }
 
-pub fn load(text: &Text) -> Result<Vec<Figure>> {
+pub fn load(text: &Text) -> Result<Vec<GalleryFigure>> {
     let source = fs::read_to_string(FILE).with_context(|| format!("cannot read {FILE}"))?;
-    let source: Source = toml::from_str(&source).context(FILE)?;
+    let source: FigureFile = toml::from_str(&source).context(FILE)?;
     let language = text.locale().folder();
-    let read = |entry: &Entry| {
-        Figure::new(entry, text).with_context(|| format!("{FILE}: {} ({language})", entry.id))
+    let read = |entry: &FigureEntry| {
+        GalleryFigure::new(entry, text)
+            .with_context(|| format!("{FILE}: {} ({language})", entry.id))
     };
     source.figure.iter().map(read).collect()
 }
 
-impl Figure {
-    fn new(entry: &Entry, text: &Text) -> Result<Figure> {
+impl GalleryFigure {
+    fn new(entry: &FigureEntry, text: &Text) -> Result<GalleryFigure> {
         let words = entry.languages.get(text.locale().folder());
         let words = words.context("the translation is missing")?;
         let variants = entry.rows.iter().chain(&entry.columns);
@@ -123,7 +124,7 @@ impl Figure {
         ensure!(options.mistakes.is_empty(), "{:?}", options.mistakes);
         ensure!(widget.errors().is_empty(), "{:?}", widget.errors());
         let (session, form) = EmbedForm::of_widget(&query, text.locale());
-        Ok(Figure {
+        Ok(GalleryFigure {
             id: entry.id.clone(),
             query,
             session,
