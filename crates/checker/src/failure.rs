@@ -1,4 +1,4 @@
-//! The combinations of faults that the ladder checks settings against. Each is one rung.
+//! The combinations of faults that settings are checked against.
 
 use highwater_core::check::{Budget, Fault};
 use serde::{Deserialize, Serialize};
@@ -20,7 +20,7 @@ pub enum Failure {
 }
 
 impl Failure {
-    /// The ladder, most common failure first.
+    /// Every failure, the most common first.
     pub const ALL: [Failure; 5] = [
         Failure::OneCrash,
         Failure::NetworkPartition,

@@ -1,4 +1,5 @@
-//! Checks one set of settings against each [`Failure`], then looks for the smallest change that helps.
+//! Checks one set of settings against each [`Failure`], then looks for the smallest change that helps. The list of
+//! failures is called the ladder, and the search for one failure is a rung.
 
 use highwater_core::check::{Bounds, Property, Question};
 use highwater_core::kafka::rules::ControllerKind;
@@ -12,7 +13,8 @@ use crate::search::{Outcome, Search, SearchReport};
 use crate::shared::SharedSearches;
 use crate::{fix, unacknowledged};
 
-/// The bounds of every rung. One record is too few: the second lets the ISR shrink after the first was acknowledged.
+/// The limits on records and epochs in every search. Two records are needed, because the second lets the ISR shrink
+/// after the first was acknowledged.
 pub const BOUNDS: Bounds = Bounds {
     records: 2,
     epochs: 6,
@@ -25,11 +27,11 @@ pub struct LadderReport {
     pub rungs: [SearchReport; Failure::ALL.len()],
     /// The smallest change that makes the first losing rung safe.
     pub fix: Option<Query>,
-    /// Whether the search for some change was cut short, so that it may help although it is not suggested.
+    /// Whether the search for a candidate change reached its limit. That change is not suggested, but it may help.
     pub fix_unfinished: bool,
     /// Whether the producer uses acks=0. The rungs then ask about sent records instead of acknowledged ones.
     pub unacknowledged: bool,
-    /// Whether the KRaft controller stood in for ZooKeeper, which the search does not model.
+    /// Whether the search used the KRaft controller in place of ZooKeeper, which it does not model.
     pub approximate: bool,
     /// Whether this is the last report.
     pub done: bool,
@@ -58,7 +60,7 @@ pub struct Ladder {
     candidates: std::vec::IntoIter<(Query, Settings)>,
     /// The changes that give the most durable plausible settings. See [`Ladder::or_with`].
     alternative: Query,
-    /// A loss that is held back until a search with `alternative` has found one too.
+    /// A loss that is reported only if a search with the `alternative` settings finds one too.
     unconfirmed: Option<SearchReport>,
     current: Option<(Task, Search)>,
 }
@@ -150,7 +152,8 @@ impl Ladder {
                     search()
                 })
                 .clone();
-            // A shared counterexample has another ladder's broker ids, so it is searched for again.
+            // A counterexample from the cache has another ladder's broker ids, so this ladder repeats the search with
+            // its own.
             if !is_own && task.purpose == Purpose::Rung && result.is_violated() {
                 result = search();
             }

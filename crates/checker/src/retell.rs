@@ -8,7 +8,8 @@ use highwater_core::kafka::settings::{FetchMode, Settings};
 use highwater_core::scenario::{Action, Produce, Scenario, Step, When, parse, print};
 use highwater_core::sim;
 
-/// Retells the replay script of a loss under `settings`. Returns `None` if the loss needs the exact replay.
+/// Simplifies the script that replays a loss, and applies `settings`. Returns `None` if only the exact replay loses a
+/// record.
 pub fn retell(replay: &str, settings: &Settings) -> Option<String> {
     let replay = parse(replay).ok()?;
     if replay.settings.fetch_mode != FetchMode::Manual {
@@ -29,9 +30,9 @@ pub fn retell(replay: &str, settings: &Settings) -> Option<String> {
 /// How to keep a restarted broker from catching up before the next fault.
 #[derive(Clone, Copy, PartialEq)]
 enum Restarts {
-    /// It restarts after the last fault.
+    /// The broker restarts after the last fault.
     Last,
-    /// Its fetching is paused.
+    /// The broker restarts at once, but its fetching is paused.
     Stalled,
 }
 

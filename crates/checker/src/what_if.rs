@@ -108,7 +108,7 @@ impl WhatIf {
         })
     }
 
-    /// Takes the ladder's new results, and retells each new counterexample.
+    /// Stores the ladder's new results, and simplifies the script of each new counterexample.
     fn record_ladder(&mut self, mut ladder: LadderReport) {
         for (new, old) in ladder.rungs.iter_mut().zip(&self.report.ladder.rungs) {
             if old.outcome.is_some() {

@@ -125,7 +125,8 @@ fn search(question: Question, max_states: Option<u64>) -> Result<Checker> {
     Ok(checker)
 }
 
-/// The shortest counterexample may use more faults than necessary, so smaller budgets are searched too.
+/// Returns the fewest faults that violate the property. The shortest counterexample may use more than necessary, so
+/// smaller budgets are searched too.
 fn fewest_faults(question: &Question, counterexample: &Counterexample) -> u8 {
     let is_enough = |faults: &u8| {
         let question = Question {

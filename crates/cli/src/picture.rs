@@ -113,7 +113,8 @@ fn parse_theme(name: &str) -> Result<Theme> {
     Theme::of(name).ok_or_else(|| Error::expected("auto, light or dark"))
 }
 
-/// Takes the widget options out of a link. They are overwritten with `&`, so that error positions stay true.
+/// Splits a link into the lab's part and the widget options. The options are overwritten with `&`, so that the
+/// positions in error messages stay correct.
 fn split_widget_options(link: &str) -> Result<(String, Widget)> {
     let options = widget::read(link);
     check_widget_options(&options, link)?;
@@ -135,7 +136,8 @@ fn split_widget_options(link: &str) -> Result<(String, Widget)> {
 fn check_widget_options(options: &Widget, link: &str) -> Result {
     let parameters = query::parameters(link);
     let errors = options.mistakes.iter().map(|error| {
-        // Widget errors carry no position, because they usually come from attributes.
+        // Widget errors have no position, because options usually come from HTML attributes. The position of the
+        // matching parameter is used.
         let own = parameters.iter().find(|p| {
             error
                 .part

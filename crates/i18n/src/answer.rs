@@ -69,8 +69,8 @@ fn failures(text: &Text, answer: &Answer) -> Option<String> {
     })
 }
 
-/// Words a part for a table of runs. A table has no time axis and no cause line, so Writes says what the producer got,
-/// and why, instead of when a stop began. Data omits the brokers that still have a lost record.
+/// Words a part for a table of runs. A table shows neither a time axis nor a cause, so Writes gives the result that the
+/// producer received and its reason. Data omits the brokers that still have a lost record.
 pub fn cell(text: &Text, answer: &Answer, of: Part) -> PartText {
     let mut words = part(text, answer, of);
     let is_lost = matches!(answer.data, Data::Lost { .. });
@@ -136,7 +136,7 @@ pub fn lines(text: &Text, answer: &Answer) -> Vec<String> {
     lines
 }
 
-/// A result and its notes.
+/// The text of a part, and the notes that follow it in brackets.
 type ValueAndNotes = (String, Vec<String>);
 
 fn data(text: &Text, answer: &Answer) -> ValueAndNotes {
@@ -298,7 +298,7 @@ fn availability(
     (words.remove(0), words)
 }
 
-/// Words a stop of writes that no send met.
+/// Describes a stop of writes during which the script sent nothing.
 pub(crate) fn hypothetical_send(text: &Text, send: HypotheticalSend, time: Millis) -> String {
     let time = duration(time);
     match send {

@@ -70,6 +70,7 @@ pub fn spends_retries(client: Client, run: &Run) -> bool {
     retries_failed_connections(client, run) && writes().iter().any(waited_for_leader)
 }
 
+/// Whether the client counts a failed connection as a retry, and has a limited number of retries.
 fn retries_failed_connections(client: Client, run: &Run) -> bool {
     matches!(client, Client::Sarama | Client::KafkaGo | Client::KafkaJs)
         && run.scenario.settings.retries < UNLIMITED_RETRIES

@@ -96,7 +96,7 @@ pub fn prevented(text: &Text, harm: &Harm, costs: &[ChangeCost]) -> String {
     text.sentences(gain.into_iter().chain(withheld).chain(price))
 }
 
-/// Says how a record fares differently although the answer is the same.
+/// Describes a record whose outcome or wait changed, although the answer stayed the same.
 pub fn record_change(text: &Text, change: RecordChange) -> String {
     match change {
         RecordChange::Outcome(record) => {

@@ -161,7 +161,8 @@ pub fn stop_together(report: &ImportReport, brokers: &[u32]) -> PlannedStop {
     );
     let majority = report.cluster.quorum.majority_without(brokers);
     assessment.add_quorum(report, Trigger::Stop, majority);
-    // This records the unknown settings that decide whether a partition is unavailable already.
+    // The results are discarded. The calls make the simulator note which unknown settings decide whether a partition is
+    // already unavailable.
     for (_, finding) in described(&report.findings) {
         let now = simulator.run(finding.profile, &finding.partition, Outage::Crash, &[]);
         simulator.common_result(finding.profile, now.iter().map(|effect| effect.is_harm()));

@@ -96,7 +96,8 @@ impl Cluster {
     }
 }
 
-/// Warns if a deployment has fewer brokers than the `largest` topic has replicas, or a quorum that cannot spare a voter.
+/// Warns if a deployment has fewer brokers than the highest replication factor, or a quorum that cannot lose a voter.
+/// `largest` is that factor and its topic.
 fn check_deployment(
     id: &DeploymentId,
     pools: &[Pool],

@@ -158,7 +158,7 @@ impl Config {
             _ => (TYPICAL_REPLICAS, Origin::Unknown),
         };
         self.assume(DEFAULT_REPLICATION_FACTOR, &factor.to_string(), origin);
-        // An unrecognized client without a topic gives nothing to rely on, so not even its `acks` is assumed.
+        // If the input has only the settings of an unrecognized client, its default `acks` is unknown.
         if only_clients
             && !reading.has_standard_client
             && self.row(IDEMPOTENCE).is_none_or(|row| row.value != "true")

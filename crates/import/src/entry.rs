@@ -50,7 +50,7 @@ pub struct Layer {
     pub unknown_to_broker: bool,
     /// Whether no known software reads the key, so that it may have no effect.
     pub is_unverified: bool,
-    /// Whether the default has changed between versions, and the value is the least safe of them.
+    /// Whether the software's default differs between versions. The value is then the least safe of those defaults.
     pub is_uncertain: bool,
 }
 

@@ -44,7 +44,7 @@ pub struct InternalTopic {
     pub min_isr: &'static str,
 }
 
-/// The settings of the internal topics alone.
+/// The settings that apply only to Kafka's internal topics.
 const INTERNAL_SETTINGS: [&str; 5] = [
     OFFSETS_FACTOR,
     TRANSACTIONS_FACTOR,
@@ -187,6 +187,7 @@ pub fn find(key: &str) -> Option<(&'static str, Owner)> {
     })
 }
 
+/// Whether a key that ends in a setting's name is that setting, given the dotted words before the name.
 fn prefix_allows(prefix: &str, name: &str, owner: Owner) -> bool {
     let words = || prefix.rsplit('.');
     let has = |word| words().any(|other| other == word);
@@ -198,7 +199,7 @@ fn prefix_allows(prefix: &str, name: &str, owner: Owner) -> bool {
         .find(|word| ["producer", "outgoing", "consumer", "incoming", "admin"].contains(word));
     match (owner, client) {
         (Owner::Broker, _) => in_container,
-        // Only a producer has this setting, whatever an application calls the group that it is in.
+        // Only a producer has `acks`, so any key below `kafka` counts, whatever the application calls its parent.
         (_, Some("producer") | None)
             if name == ACKS && has("kafka") && !has("commit") && !has("spring") =>
         {
@@ -207,7 +208,7 @@ fn prefix_allows(prefix: &str, name: &str, owner: Owner) -> bool {
         (Owner::Producer, Some("outgoing")) | (Owner::Consumer, Some("incoming")) => true,
         (Owner::Producer, Some("producer")) | (Owner::Consumer, Some("consumer")) => in_container,
         (_, Some(_)) => false,
-        // Brokers have a setting of the same name.
+        // Brokers have a `request.timeout.ms` too, so the key counts as the producer's only in a Spring config.
         (_, None) if name == "request.timeout.ms" => in_container && has("spring"),
         (_, None) => in_container && (name != "retries" || has("kafka")),
     }
@@ -240,7 +241,7 @@ pub fn client_defaults(client: Client) -> Vec<(&'static str, String)> {
         .collect()
 }
 
-/// Rewrites a value as Kafka's Java configs spell it. Voters lose their hosts.
+/// Rewrites a value as Kafka's Java configs spell it. A list of voters is reduced to their ids.
 pub fn canonical_value(name: &str, value: &str) -> String {
     let value = value.to_ascii_lowercase();
     match name {

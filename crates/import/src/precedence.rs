@@ -71,7 +71,8 @@ pub fn resolve<'a>(
             },
         );
     }
-    // One producer's idempotence must not be combined with another's acks=1.
+    // If producers disagree on `acks`, idempotence is dropped, so that one producer's idempotence is not combined with
+    // another's `acks=1`.
     if let Some(ValueRange { worst, best, .. }) = ranges.get(&(None, ACKS))
         && safety_rank(worst) != safety_rank(best)
         && ranges
@@ -83,7 +84,8 @@ pub fn resolve<'a>(
     ranges
 }
 
-/// Orders the values of a setting, least safe first. A high min ISR is the first to stop writes.
+/// Ranks the values of a setting, least safe first. A higher min ISR counts as less safe, because it stops writes
+/// sooner.
 fn safety_rank(entry: &Entry) -> i64 {
     let value = entry.value.as_str();
     let number = match value {

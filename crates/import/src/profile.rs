@@ -46,7 +46,8 @@ impl Profile {
             add(REPLICATION_FACTOR, &[&replicas.to_string(), "1"]);
         }
         if topic.unknown_min_isr {
-            // A value between these gives the same answer as one of them.
+            // Values between 2 and the replication factor are not tried, because each gives the same answer as one of
+            // these.
             add(MIN_ISR, &["1", "2", &replicas.max(2).to_string()]);
         }
         if topic.unknown_unclean {

@@ -125,11 +125,12 @@ impl Profiles {
     }
 }
 
+/// Everything that the readers have found in the input so far.
 #[derive(Default)]
 pub struct Reading {
     pub formats: BTreeSet<Format>,
     pub partitions: Vec<(Location, Partition)>,
-    /// Positions in `partitions`, while they are being read.
+    /// The position in `partitions` of each topic and partition number. It is cleared after reading.
     pub index: BTreeMap<(String, u32), usize>,
     /// The topics that have a header, a definition or settings.
     pub topics: BTreeMap<Rc<str>, TopicReading>,
@@ -187,6 +188,7 @@ pub struct Reading {
     /// The nodes that each deployment asks for, by the name of their pool.
     pub deployments: BTreeMap<DeploymentId, BTreeMap<String, Pool>>,
     pub quorum: QuorumReading,
+    /// A line which shows that only some topics or partitions were requested.
     pub filtered: Option<Location>,
     pub has_client: bool,
     /// Whether a key shows that a client is Java's or librdkafka, which have the same default `acks`.
@@ -406,7 +408,8 @@ impl Reading {
         }
     }
 
-    /// Records a fact about the release or the service, once. On its own it does not make a text recognized.
+    /// Records an implied setting, such as the release, once per source. Unlike `add_setting`, this does not mark a
+    /// format as recognized.
     pub fn add_hint(&mut self, at: Location, scope: Scope, name: &'static str, value: &str) {
         let hint = (at.source, scope.clone(), name, value.to_owned());
         if self.exceeded.is_none()
@@ -458,7 +461,8 @@ fn resolve_placeholder<'a>(name: &str, value: &'a str) -> &'a str {
         .strip_prefix("${")
         .and_then(|rest| rest.strip_suffix('}'));
     match inner.and_then(|inner| inner.split_once(':')) {
-        // acks=-1 to Spring and acks=1 to a shell: too important to guess.
+        // Spring reads `${NAME:-1}` as -1 and a shell reads it as 1. For `acks` these differ, so the value stays
+        // unresolved.
         Some((_, "-1")) if name == keys::ACKS => value,
         Some((_, error)) if error.starts_with('?') => value,
         Some((_, default)) => default.strip_prefix('-').unwrap_or(default),

@@ -67,7 +67,7 @@ fn start(partition: &Partition, settings: &Settings, epochs: &[(u32, u64)]) -> S
         let older = epochs
             .windows(2)
             .map(|pair| (LeaderEpoch(pair[0].0), pair[1].1 - pair[0].1));
-        // If a replica that may lead were running, the partition would have a leader.
+        // In a partition without a leader, every electable replica must be down, or it would have been elected.
         let may_lead = role != ReplicaState::Lagging
             || settings.unclean_leader_election
             || partition.last_known_elr.contains(&broker);

@@ -17,7 +17,8 @@ use crate::scenario::{self, Outage};
 /// The producer's timeouts. They only decide how long a run waits for a write that cannot succeed.
 const WRITE_TIMEOUT: Millis = Millis(2_000);
 
-/// Everything that an effect depends on. Broker ids and their order only decide which of two equal replicas leads.
+/// The cache key of a simulation. It omits broker ids and their order, which only decide which of two equal replicas
+/// leads.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct OutageShape {
     profile: usize,
@@ -140,7 +141,7 @@ impl<'a> Simulator<'a> {
 
 fn variant_settings(profile: &Profile) -> Vec<Option<Settings>> {
     let mut base = profile.query.clone();
-    // The producer stays the same when the brokers' release varies.
+    // `acks` is fixed here, because its default would otherwise change with each variant's release.
     base.set(ACKS, &profile.query.value(ACKS));
     let settings = |changes: Vec<(&str, &str)>| {
         let query: highwater_checker::Query = base.pairs().chain(changes).collect();
@@ -179,7 +180,8 @@ fn for_each_variant(
 fn worst_leader_crash(mut settings: Settings) -> OutageEffect {
     let mut partition = Partition::healthy("", settings.replicas.len());
     if settings.acks == Acks::All {
-        // Just enough followers got the record before they left the ISR, and an unclean election tries them last.
+        // In the worst case, only the followers that min ISR requires have the record, and they have since left the
+        // ISR. They are the last replicas, so an unclean election prefers the others.
         let followers = partition.isr.split_off(1).into_iter().rev();
         partition.elr = followers
             .take(settings.min_insync_replicas.saturating_sub(1) as usize)

@@ -23,9 +23,9 @@ pub struct Software {
     texts: Paths,
     /// The members of `configs` that are lists of lines.
     lists: Paths,
-    /// Its own keys for broker and topic settings.
+    /// The software's own keys for broker and topic settings.
     keys: Paths,
-    /// Its own keys for client settings.
+    /// The software's own keys for client settings.
     client_keys: Paths,
     /// The prefixes under which it passes settings to a Java client by their own names.
     client_configs: Paths,
@@ -35,7 +35,7 @@ pub struct Software {
     variables: Paths,
     /// The text between `KAFKA_` and the setting's name in those variables, such as `CFG_`.
     infix: &'static str,
-    /// The settings that need no infix.
+    /// The settings whose variables also work without `infix`.
     aliases: &'static [&'static str],
     /// Keys that look like settings and are known to have no effect.
     ignores: Paths,
@@ -43,7 +43,7 @@ pub struct Software {
     pub defaults: &'static [(&'static str, &'static str)],
     /// Whether Kafka's defaults apply to the remaining broker settings. Otherwise they are unknown.
     pub has_kafka_defaults: bool,
-    /// For an application whose keys are not distinctive, words of which its files contain at least one.
+    /// Words that identify the application's files, if its keys are not distinctive. One match is enough.
     markers: &'static [&'static str],
 }
 
@@ -367,7 +367,7 @@ pub const MSK: Software = Software {
     ..BLANK
 };
 
-/// MSK's defaults for a cluster in so many availability zones. Express brokers count as tiered storage.
+/// MSK's defaults for a cluster in this number of availability zones. Express brokers count as tiered storage.
 pub fn msk_defaults(zones: usize, is_tiered: bool) -> Vec<(&'static str, &'static str)> {
     let mut defaults = vec![(keys::UNCLEAN, if is_tiered { "false" } else { "true" })];
     match zones {

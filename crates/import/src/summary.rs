@@ -116,7 +116,7 @@ fn affected(report: &ImportReport, stop: Option<&PlannedStop>) -> Vec<usize> {
 fn missing_replicas(partition: &Partition) -> impl Iterator<Item = (u32, bool)> {
     partition.replicas.iter().filter_map(|id| {
         let is_in_sync = partition.isr.contains(id);
-        // A running member of the ISR or the ELR would have been elected.
+        // Without a leader, a member of the ISR or the ELR must be down, or it would have been elected.
         let is_down = partition.offline.contains(id)
             || (partition.leader.is_none() && (is_in_sync || partition.elr.contains(id)));
         (is_down || !is_in_sync).then_some((*id, is_down))

@@ -10,7 +10,7 @@ use highwater_checker::{Query, Search, SearchReport};
 use highwater_import::{Edit, ImportError, ImportReport, Source};
 use serde::{Deserialize, Serialize};
 
-/// Keeps a rung with four or five replicas to several seconds.
+/// The state limit of each What if search with four or five replicas. It keeps a search to several seconds.
 const MAX_LADDER_STATES: u64 = 1_500_000;
 /// Keeps a custom search within the memory that browsers give to WebAssembly.
 const MAX_SEARCH_STATES: u64 = 30_000_000;

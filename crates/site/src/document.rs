@@ -53,7 +53,7 @@ pub fn Document(
     let lab_url = shell.lab_url(&page.route);
     let embedded = page.route == Route::Embed;
     let module = shell.module(&page.route).cloned();
-    // A link to a scenario shows nothing until the wasm runs.
+    // The lab preloads its wasm, because a link to a scenario shows nothing until the wasm runs.
     let preload = module
         .clone()
         .filter(|_| page.route == Route::Lab)

@@ -52,7 +52,7 @@ fn write_language(
         {
             page.preview = Some(write_pictures(site, lesson, text)?.to_owned());
         }
-        // Neither sequence may appear inside a <script> element.
+        // `</` and `<!` are escaped, because they could end or corrupt the `<script>` element.
         let json = serde_json::to_string(&content)?
             .replace("</", r"<\/")
             .replace("<!", r"<\u0021");

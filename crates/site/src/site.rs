@@ -97,7 +97,8 @@ impl Site {
     }
 }
 
-/// The app does not hydrate, and Leptos's hydration markers would show as text in `<title>` and `<textarea>`.
+/// Removes Leptos's hydration markers. The app does not hydrate, and they would show as text in `<title>` and
+/// `<textarea>`.
 fn without_markers(html: &str) -> String {
     html.replace("<!>", "")
 }

@@ -1,4 +1,4 @@
-//! The answer: what a run meant for the application, in four parts, their cause and the full verdict.
+//! Computes the answer of a run: its effect on data, copies, writes and reads, with the cause and the full verdict.
 
 mod copies;
 mod data;
@@ -60,7 +60,7 @@ pub struct Answer {
     pub reads: Availability,
     /// The number of records whose send ended in an error.
     pub failed: u64,
-    /// Whether all of these sends were [rejected](is_rejection), so that none has an unknown outcome.
+    /// Whether every failed send was [rejected](is_rejection), so that none has an unknown outcome.
     pub all_rejected: bool,
     /// The error for the last send that was rejected, if the run ends with writes still stopped for that reason.
     pub rejection: Option<KafkaError>,
@@ -68,7 +68,7 @@ pub struct Answer {
     pub writes_blocked_by: Option<Blocker>,
     /// Whether the stop of writes applied only to `acks=all`, while other writes were acknowledged.
     pub only_acks_all: bool,
-    /// Whether the run was cut off, so that a stop without an end may still have ended.
+    /// Whether the simulator reached its limit. A stop without an end might then have ended later.
     pub cut_off: bool,
     /// Whether the run ends before an open transaction's timeout, which will make the records behind it readable.
     pub(crate) awaits_transaction_timeout: bool,
@@ -93,7 +93,7 @@ impl Part {
     pub const ALL: [Part; 4] = [Part::Data, Part::Copies, Part::Writes, Part::Reads];
 }
 
-/// The error of the last send that the leader rejected, if writes are still stopped for want of replicas.
+/// The error of the last send that the leader rejected, if writes are still stopped because the ISR is too small.
 fn last_rejection(facts: Facts<'_>, stop: &ServiceStop) -> Option<KafkaError> {
     let is_below_min_isr = stop.causes.iter().any(|found| {
         matches!(
@@ -115,6 +115,7 @@ fn last_rejection(facts: Facts<'_>, stop: &ServiceStop) -> Option<KafkaError> {
     })
 }
 
+/// The broker that leads at the end, if leadership moved during the run.
 fn new_leader(facts: Facts<'_>) -> Option<BrokerId> {
     let leader = facts.final_cluster().acting_leader()?.id;
     let terms = facts.index.spans(|status| Some(status.partition.leader));

@@ -206,8 +206,8 @@ pub(crate) fn explain(facts: Facts<'_>, interval: &Interval) -> Option<WaitCause
     })
 }
 
-/// The causes of a wait, the deciding one first: the longest, and every other that took a second or a quarter of the
-/// wait. A wait without an end has only the cause that applies at the end of the run.
+/// Returns the causes of a wait, the most important first. The longest cause is always included, and any other if it
+/// took a second or a quarter of the wait. A wait without an end has only the cause that applies at the end of the run.
 pub(crate) fn causes_of(
     facts: Facts<'_>,
     intervals: &[Interval],
@@ -234,7 +234,8 @@ pub(crate) fn causes_of(
             causes.extend(explain(facts, &span).map(|cause| WaitCause { share, ..cause }));
         }
     }
-    // A client's timeout also runs while the leader's session expires, so that time counts towards its rank.
+    // A client's timeout starts while the leader's session is still expiring, so the timeout is ranked by the sum of
+    // both waits.
     let share = |found: &WaitCause| found.share.unwrap_or(total);
     let elections = causes
         .iter()

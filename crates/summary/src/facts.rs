@@ -21,7 +21,7 @@ pub const NOTICEABLE: Millis = Millis(100);
 /// can delay a producer that long.
 pub const SHORTEST_STALL: Millis = Millis(200);
 
-/// A run with everything that is computed before its answer.
+/// The inputs from which an answer is computed: a run, its index, its verdict and its impact.
 #[derive(Clone, Copy)]
 pub struct Facts<'a> {
     pub run: &'a Run,
@@ -65,7 +65,7 @@ impl<'a> Facts<'a> {
         &events[start..events.partition_point(|event| hold.end.is_none_or(|end| event.at <= end))]
     }
 
-    /// The periods in which the cluster's status has a blocker.
+    /// The periods in which `blocker` returns a reason for clients to wait.
     pub fn intervals(self, blocker: &dyn Fn(&ClusterStatus) -> Option<Blocker>) -> Vec<Interval> {
         let spans = self.index.spans(blocker).into_iter();
         let intervals = spans.map(|span| Interval {
@@ -115,6 +115,7 @@ impl<'a> Facts<'a> {
             .is_some_and(|write| write.aborted)
     }
 
+    /// Whether a record was sent with `acks=0`, so that the producer expected no response.
     pub fn is_unconfirmed(self, record: &RecordVerdict) -> bool {
         self.impact
             .record(record.record)

@@ -16,7 +16,7 @@ use crate::stops::HypotheticalSend;
 /// Record numbers in ascending order: m1 is 1.
 pub type Records = Vec<u64>;
 
-/// A run in which a record waits this long is not shown as healthy.
+/// A wait or a stop of at least this length gets a warning.
 pub const LONG_WAIT: Millis = Millis(1_000);
 
 /// How a part of an answer is coloured. Later variants override earlier ones.
@@ -36,7 +36,7 @@ pub enum Severity {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the variants' comments cover their fields")]
 pub enum Finding {
-    /// The Data part of the answer, or a lesser harm. A loss is reported by kind instead, as `Lost` and the like.
+    /// An outcome for the records other than a loss. Losses have their own variants, such as `Lost` and `LostVisible`.
     Data(Data),
     /// All acknowledged records are in the log; this is their count.
     Survived(usize),
@@ -101,7 +101,7 @@ pub enum Finding {
     /// Before KIP-207 a new leader answers ListOffsets with its stale HW.
     StaleLatestOffset,
 
-    /// Writes or reads stopped. `is_longest` is false for the stops that the answer does not lead with.
+    /// Writes or reads stopped. `is_longest` is true for the longest stop of that part.
     Stopped {
         part: Part,
         period: Period,
@@ -118,7 +118,7 @@ pub enum Finding {
     Because(WaitCause),
     /// The cause of a stop that outlasts the run, where the preceding sentence is about something else.
     StillStoppedBecause(Part, WaitCause),
-    /// The time of a stop or wait that the preceding causes leave over.
+    /// The part of a stop or wait that the preceding causes do not account for.
     OtherWaits(Millis),
     /// The controller replaced this leader when its session expired, although clients could still reach it.
     LeaderLostContact {

@@ -24,7 +24,7 @@ use crate::stops::Stops;
 pub struct RunIndex {
     /// The times in which writes or reads stopped.
     pub stops: Stops,
-    /// The lost entries other than the script's records, each with the event that lost them.
+    /// The lost transaction markers and initial records, each with the event that lost them.
     pub unnamed_losses: Vec<(EventId, UnnamedLoss)>,
     pub(crate) hanging_transaction: Option<HangingTransaction>,
     /// The periods in which no controller ran.

@@ -24,7 +24,8 @@ pub enum UnnamedLoss {
 /// The event that lost a record, if it was acknowledged, readable or sent with `acks=0`, and is gone.
 pub fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<EventId> {
     if let Some(lost) = record.lost {
-        // If no election loses the record, the verdict dates the loss to the run's last event, which shows nothing.
+        // If no election lost the record, the verdict dates the loss to the run's last event, which may be unrelated.
+        // The last earlier event that affected a log is used instead.
         let promise = record.acknowledged.or(record.visible);
         let is_cause = |event: &&Event| {
             promise.is_some_and(|since| since.event == event.id) || affects_logs(&event.kind)
@@ -70,7 +71,7 @@ fn affects_logs(kind: &EventKind) -> bool {
     )
 }
 
-/// Each loss of entries without a name, with the event that lost them.
+/// Finds the lost transaction markers and initial records, each with the event that lost them.
 pub(crate) fn unnamed_losses(facts: Facts<'_>) -> Vec<(EventId, UnnamedLoss)> {
     let run = facts.run;
     let loss = |offsets: &Range<Offset>| {
@@ -86,7 +87,8 @@ pub(crate) fn unnamed_losses(facts: Facts<'_>) -> Vec<(EventId, UnnamedLoss)> {
         };
         let elects = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { .. });
         let events = || run.events.iter();
-        // A leader can also have other records at these offsets, and a partition without one can lose its last copy.
+        // The loss is usually the election of a shorter log. Otherwise, a partition without a leader lost its last
+        // copy, or the new leader has other records at these offsets.
         let event = (events().find(elects_shorter_log))
             .or_else(|| events().rfind(drops_copy))
             .or_else(|| events().rfind(elects));

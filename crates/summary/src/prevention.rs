@@ -96,7 +96,7 @@ impl PreventionSearch {
             return;
         };
         if let Some(remedy) = self.try_change(change) {
-            // Larger changes, and other values of the same settings, are no longer the smallest.
+            // Only the smallest changes are wanted, so larger ones and other values of the same settings are dropped.
 
             (self.pending).retain(|next| next.size == size && !next.change.covers(&remedy.change));
             self.found.remedies.push(remedy);

@@ -1,4 +1,4 @@
-//! Divides a run into scenes, the level above events.
+//! Divides a run into scenes, which are groups of consecutive events.
 //!
 //! A scene opens at a step that does something, where a timer changes the cluster, or where a long stop ends. It lasts
 //! until the next one. Story has a row for each scene, and playback moves by scene.
@@ -20,7 +20,7 @@ use crate::{Prominence, Service, Summary};
 /// A run with more sends than this has steady traffic.
 const MAX_SENDS_IN_STORY: usize = 20;
 
-/// Whether a run has so many sends that they are the background of its incidents.
+/// Whether a run has so many sends that they are treated as steady traffic, and get no scenes of their own.
 pub fn has_traffic(run: &Run) -> bool {
     let steps = run.scenario.steps.iter();
     let sends = steps.filter(|step| matches!(step.action, Action::Produce(_)));

@@ -39,7 +39,7 @@ pub struct ServiceStop {
     pub period: Period,
     /// Whether the stop outlasts the run, and no timer will end it.
     pub endless: bool,
-    /// The result that a send would have had, if no send met this stop of writes.
+    /// The result that a send would have had, if this is a stop of writes during which the script sent nothing.
     pub hypothetical: Option<HypotheticalSend>,
     /// The blocker of the stop's longest interval.
     pub blocker: Option<Blocker>,

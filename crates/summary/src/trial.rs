@@ -99,7 +99,7 @@ impl PartChange {
             .then(PartChange::of_durations(stop(before), stop(after)))
     }
 
-    /// Lets `next` decide if this comparison found no difference.
+    /// Returns `next` if this comparison found no difference, like [`Ordering::then`].
     fn then(self, next: PartChange) -> PartChange {
         if self == PartChange::Same { next } else { self }
     }
@@ -115,7 +115,7 @@ impl AnswerDiff {
 
     /// Compares `after` with `before`.
     pub fn new(before: &Answer, after: &Answer) -> AnswerDiff {
-        // A run without an ack has promised nothing, so it ranks best.
+        // A run without an ack cannot have too few copies, so it ranks best.
         let copies = |of: &Answer| of.copies.map(|c| Reverse((c.fewest, c.replicas)));
         AnswerDiff(Part::ALL.map(|part| {
             match part {

@@ -54,7 +54,7 @@ impl SummarizedRun {
         Step { when, action }
     }
 
-    /// Whether a send came after every other step, and so met every fault.
+    /// Whether the last action is an ordinary send, which is therefore affected by every fault.
     fn ends_with_send(&self) -> bool {
         let mut actions = self.run.scenario.steps.iter().map(|step| &step.action);
         let last = actions.rfind(|action| !matches!(action, Action::Check | Action::Wait(_)));
@@ -67,12 +67,12 @@ impl SummarizedRun {
     }
 }
 
-/// "Stopped for 120 s" means that the stop ended, and "until repaired" that it does not: sends made long after the run
-/// decide both, for writes and for reads.
+/// Checks the claim that a stop ended, or lasts "until repaired", by adding sends long after the end of the run. It
+/// covers writes and reads.
 ///
 /// # Errors
 ///
-/// A claim that the sends refute.
+/// Fails if the later sends refute the claim.
 pub fn stops_end(scenario: &Scenario) -> Result<u64, String> {
     let settings = &scenario.settings;
     // With such timeouts no send succeeds, whatever the state of the cluster.
@@ -135,7 +135,7 @@ pub fn stops_end(scenario: &Scenario) -> Result<u64, String> {
 ///
 /// # Errors
 ///
-/// Both durations, if they differ by more than the time between two sends.
+/// Fails if the reported and the measured duration differ by more than two send intervals.
 pub fn stop_lengths(scenario: &Scenario) -> Result<u64, String> {
     let Some(SummarizedRun {
         verdict, summary, ..
@@ -178,7 +178,7 @@ pub fn stop_lengths(scenario: &Scenario) -> Result<u64, String> {
 ///
 /// # Errors
 ///
-/// The longer wait of that send.
+/// Fails if that send waits longer.
 pub fn hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     let Some(before) = SummarizedRun::of(scenario).filter(|found| found.acks() != Acks::None)
     else {
@@ -220,11 +220,11 @@ pub fn hypothetical_waits(scenario: &Scenario) -> Result<u64, String> {
     }
 }
 
-/// A large enough change of each setting that the cause names moves a time, unless the model fixes the setting.
+/// Checks that each setting in the answer's cause matters: a large change of its value must change a stop or a wait.
 ///
 /// # Errors
 ///
-/// A setting that moves nothing, or that has another value than the one named.
+/// Fails if a setting has no such effect, or has another value than the answer gives.
 pub fn named_settings(scenario: &Scenario) -> Result<u64, String> {
     let Some(before) = SummarizedRun::of(scenario) else {
         return Ok(0);

@@ -98,7 +98,8 @@ fn outage_candidates(query: &Query, cluster: &Script, incident: Incident) -> Vec
     let (settings, is_zone) = (cluster.settings(), incident == Incident::Zone);
     let single_change = |name: &str, value: &str| Query::from_iter([(name, value)]);
     let mut all = vec![(Query::default(), cluster.clone())];
-    // Each call adds one dimension of alternatives. They are computed from the cluster that the earlier changes give.
+    // Each call combines every candidate so far with each of the new options. The options depend on the cluster that
+    // the candidate produces.
     let mut combine = |options: &dyn Fn(&Script) -> Vec<Query>| {
         for (change, new) in all.clone() {
             for option in options(&new) {

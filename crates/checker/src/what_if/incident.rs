@@ -69,8 +69,8 @@ impl Incident {
     /// The search that decides whether this failure can lose a record. If several apply, it is the one with the worst
     /// result.
     ///
-    /// A loss by one broker is also a loss by its zone. A safe search says nothing about a whole zone, so it gives
-    /// `None`.
+    /// If one broker's failure can lose a record, so can its zone's. A search that finds no loss says nothing about a
+    /// whole zone, so the result is then `None`.
     pub fn deciding_search(self, ladder: &LadderReport) -> Option<Failure> {
         let rungs: &[Failure] = match self {
             Incident::Crash | Incident::Zone => &[Failure::OneCrash],

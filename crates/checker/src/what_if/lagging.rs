@@ -10,8 +10,8 @@ use super::scripts::{led_by, recovery_time};
 use super::simulated::Simulated;
 use crate::layout::{list, replicas_by_zone, without_rack};
 
-/// The fate of a record that is acknowledged while the followers in other zones lag. A variant's text is a script that
-/// shows it.
+/// The outcome for a record that is acknowledged while the followers in other zones lag. Each `String` is a script that
+/// shows the outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Lagging {

@@ -14,8 +14,8 @@ use crate::layout::list;
 
 /// How long each broker is down in a rolling restart.
 pub const RESTART_TIME: Millis = Millis(10_000);
-/// A last step that outlasts `metadata.max.age.ms`. Only then do clients leave a leader that does not know it was
-/// replaced.
+/// A final step that runs the script past `metadata.max.age.ms`. Until their metadata expires, clients keep using a
+/// leader that does not know that it was replaced.
 const METADATA_REFRESH: &str = "at 310s check\n";
 
 /// The scripts for the variants of a failure. The table shows the worst of them.
@@ -54,8 +54,8 @@ fn fault_scripts(incident: Incident, cluster: &Script) -> Vec<String> {
     match incident {
         Incident::Restart => vec![rolling_restart(cluster)],
         Incident::Crash => single("kill"),
-        // A machine without power does not respond. Its lost log end matters only after a restart, which the searches
-        // cover.
+        // A machine without power does not respond. The loss of its unflushed records matters only after a restart,
+        // which the exhaustive searches cover.
         Incident::Silent | Incident::PowerLoss => single("blackhole"),
         Incident::Hang => {
             let mut followers = representative_brokers(cluster);

@@ -7,7 +7,7 @@ use highwater_core::sim::{self, Run};
 use highwater_summary::trial::PartChange;
 use highwater_summary::{Answer, Part};
 
-/// The delay that stands for records that stay hidden. It ranks above any stop that ends, and below one that does not.
+/// The delay used to rank records that never become readable: above any stop that ends, and below one that does not.
 const HIDDEN_RECORDS_DELAY: Millis = Millis(u64::MAX / 2);
 
 /// A script that has been run.

@@ -19,7 +19,7 @@ const BYTES_PER_THREAD: usize = 400_000_000;
 /// Returns one report per profile, or `None` where it has no ladder.
 pub fn run(profiles: &[Profile]) -> Vec<Option<LadderReport>> {
     let reports = vec![OnceLock::new(); profiles.len()];
-    // Starting with the slowest lets the threads finish together.
+    // The profiles with the most replicas take longest, so starting with them lets the threads finish together.
     let mut jobs = Vec::from_iter(profiles.iter().zip(&reports));
     jobs.sort_by_key(|(profile, _)| Reverse(profile.replicas));
     let (next, shared) = (AtomicUsize::new(0), SharedSearches::default());

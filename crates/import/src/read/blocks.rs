@@ -29,7 +29,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         if block.format == Format::Configs {
             reading.formats.insert(block.format);
         }
-        // JSON logs and syslog put a whole block on one line.
+        // JSON logs and syslog put a whole block on one line, with escaped line breaks and tabs.
         let text = line
             .text
             .replace("\\n", " ")

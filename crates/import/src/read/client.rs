@@ -87,7 +87,7 @@ pub fn read_libraries(lines: &mut [Line], reading: &mut Reading) {
         let library = LIBRARIES
             .iter()
             .find(|(mark, _)| mentions_library(line.text, mark));
-        // kcat's log lines name its library.
+        // kcat's log lines contain "rdkafka#", but do not show that a producer uses that library.
         if let Some(&(mark, client)) = library.filter(|_| !line.text.contains("rdkafka#")) {
             reading.has_client = true;
             reading.add_software(&software::LIBRARIES);
@@ -261,7 +261,7 @@ pub fn read_framework(
             key: None,
             ..layer.clone()
         };
-        // Cloud Stream's default was the same as Quarkus's up to 5.0.1.
+        // Quarkus's defaults serve Spring Cloud Stream too, which had the same ones up to 5.0.1.
         for (name, value) in QUARKUS.defaults {
             reading.add_setting(format, at, layer.clone(), name, value);
         }

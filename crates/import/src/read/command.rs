@@ -28,7 +28,8 @@ fn words(command: &str) -> impl Iterator<Item = &str> {
 pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Reading) -> bool {
     let has = |wanted| words(command).any(|word| word == wanted);
     let option = |name| words(command).skip_while(|word| *word != name).nth(1);
-    // An image that runs one of the tools is not a broker.
+    // A `docker run` without `KAFKA_` variables probably runs a command-line tool, so its image says nothing about the
+    // brokers.
     if let Some((image, tag)) = words(command).find_map(Image::parse)
         && (command.contains("KAFKA_") || !has("run"))
     {
@@ -82,7 +83,7 @@ pub fn read(command: &str, at: Location, context: &mut Context, reading: &mut Re
     factor.is_some()
 }
 
-/// Makes the pairs of a `docker run` the variables of a broker's container.
+/// Updates the context so that the `key=value` pairs of a `docker run` are read as the environment of a broker.
 fn run_container(
     command: &str,
     software: Option<&'static Software>,

@@ -77,7 +77,7 @@ impl Context {
             .map(|software| (software.usage(key), software));
         let applications = self.applications.iter().filter_map(|&application| {
             let parent = self.application_parent(key.parent, key.text)?;
-            // No library reads the environment.
+            // Client libraries do not read environment variables.
             let can_read = !is_variable(key.text) || application.name != LIBRARIES.name;
             can_read.then(|| (application.usage(&InputKey { parent, ..*key }), application))
         });

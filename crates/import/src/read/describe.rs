@@ -42,7 +42,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                     .or(record.get(Field::Leader))
                     .is_some()
             {
-                // The partitions are still checked, under a name that is safe to show.
+                // The invalid name may be a secret, so the topic's partitions are checked under a placeholder.
                 let count = placeholders.len();
                 let number = placeholders.entry(name.to_owned()).or_insert_with(|| {
                     reading.warn(at, Problem::InvalidTopicName);
@@ -83,7 +83,8 @@ fn labels(text: &str) -> impl Iterator<Item = (Field, Range<usize>)> {
         offset += part.len();
         let before = part.strip_suffix(':')?.trim_end();
         let word = before.rsplit(|c: char| !c.is_ascii_alphabetic()).next()?;
-        // Unwrapping may have glued a label to a value, but `PreferredLeader` is a column of its own.
+        // Joining wrapped lines can attach a label to the previous value, so a word may end in a label. A capitalized
+        // word after a space, such as `PreferredLeader`, is a different column instead.
         let is_column = word.starts_with(char::is_uppercase)
             && before[..before.len() - word.len()].ends_with([' ', '\t']);
         let follows_value = before.trim_start().len() > word.len();
@@ -197,7 +198,7 @@ fn read_partition(
     record.add_to(reading, Format::Describe, at, topic);
     reading.expect_header(at, topic);
     infer_release(record, at, reading);
-    // A tool that prints the ELR no longer has `--zookeeper`.
+    // Only `--zookeeper` hides inherited values, and a tool that is new enough to print the ELR lacks that option.
     if let Some(topic) = reading.topics.get_mut(topic)
         && topic.configs == ShownConfigs::Overrides
         && (asks_brokers || record.get(Field::Elr).is_some())

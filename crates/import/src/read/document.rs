@@ -212,7 +212,7 @@ impl<'a> Visitor<'a> {
                 .warn(at, Problem::NotUnderstood(name.to_owned()));
         }
         if self.is_topic(node, &context) {
-            // The defaults of a topic's software are those of the service that hosts it.
+            // A topic resource of a managed service, such as Confluent Cloud, implies that service's defaults.
             for (name, value) in identified.iter().flat_map(|software| software.defaults) {
                 self.reading
                     .add_hint(at, Scope::ServiceDefault, name, value);

@@ -24,7 +24,7 @@ pub enum Field {
     Other,
 }
 
-/// A label comes before the shorter ones that it ends with.
+/// The labels that tools print. A label must precede any shorter label that it ends with, because the first match wins.
 pub const LABELS: [(&str, Field); 25] = [
     ("Topic", Field::Topic),
     ("Partition", Field::Partition),

@@ -53,7 +53,8 @@ fn value_type(node: &Node) -> Option<ValueType> {
     }
 }
 
-/// Whether a key may hold settings. This spares most keys the cost of building their path.
+/// Whether a key may hold settings, ignoring the case of the first letter of "config" and "server". This quick test
+/// avoids building a path for most keys.
 fn may_hold_config(key: &str) -> bool {
     key.contains("onfig") || key.contains("erver")
 }

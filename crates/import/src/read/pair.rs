@@ -127,7 +127,7 @@ pub fn read(
     if let Some(topic) = mention::component_topic(path) {
         reading.formats.insert(context.format);
         match value.parse::<i32>() {
-            // -1 chooses the brokers' default.
+            // A factor of -1 selects the brokers' default.
             Ok(-1 | 3..) => {}
             Ok(1) => reading.warn(at, Problem::SingleReplica(topic.to_owned())),
             // Whether two replicas are enough depends on a min ISR that this file does not show.
@@ -212,6 +212,7 @@ fn find_setting(path: &str, own_key: &str, layer: &Layer) -> Option<(&'static st
     keys::find(path).or_else(by_own_key)
 }
 
+/// Reads the keys that identify a config as a broker's or a client's, and a node's id, rack and roles.
 fn read_signature(key: &str, pair: &Pair, reading: &mut Reading) {
     let Pair {
         value, context, at, ..
@@ -245,11 +246,12 @@ fn read_signature(key: &str, pair: &Pair, reading: &mut Reading) {
                 reading.has_broker_file = true;
                 reading.broker_sections.insert(section);
             }
-            // Tools connect to ZooKeeper too.
+            // Tools and old clients have `zookeeper.connect` too, so it does not imply an unknown broker.
             Usage::Unknown if signature == "zookeeper.connect" => {}
             // An empty or computed value suggests a startup script rather than a config.
             Usage::Unknown if value.is_empty() || value.contains('$') => {}
-            // Other programs have a `NODE_ID` or a `brokerId`.
+            // Other programs have a `NODE_ID` or a `brokerId`, so the key counts only with a Kafka prefix or Kafka's
+            // exact spelling.
             Usage::Unknown if bare != key || pair.key == signature => {
                 reading.add_unknown_software(at);
             }

@@ -19,7 +19,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
         if !code.clone().any(|line| count_producers(line.text) > 0) {
             continue;
         }
-        // Each producer, and whether `acks` follows it before the next one.
+        // Each entry is the line of a producer, and whether `acks` is set between that line and the next producer.
         let mut producers: Vec<(&Line, bool)> = Vec::new();
         let mut has_acks = false;
         for line in code {

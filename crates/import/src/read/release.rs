@@ -25,7 +25,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
     for line in lines.iter_mut().filter(|line| !line.text.is_empty()) {
         let (text, at) = (line.text, line.at);
         let after = |marker| text.split_once(marker).map(|(_, rest)| rest);
-        // kafka-topics.sh lost this option in 3.0. A leading `#` may be a root prompt.
+        // `kafka-topics.sh` lost `--zookeeper` in 3.0. Comments are checked too, because a leading `#` may be a root
+        // prompt.
         if text.contains("--zookeeper") && text.contains("kafka-topics") {
             reading.add_hint(at, Scope::Inferred, VERSION, "2.8");
         }
@@ -36,7 +37,8 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
             .or(after("Kafka version : "))
             .map(leading_version)
         {
-            // Clients log the same line. Without a logger's prefix it is the user's own note.
+            // Clients log this line too. It gives the brokers' release only in a broker's log, or without a logger's
+            // prefix, where the user wrote it.
             if text.trim_start().starts_with("Kafka version")
                 || (has_broker_log && text.contains("AppInfoParser)"))
             {
@@ -51,7 +53,7 @@ pub fn read(lines: &mut [Line], reading: &mut Reading) {
                 );
             }
         } else if let Some(version) = after("kafka_").and_then(after_scala) {
-            // The tools may come from another release than the brokers.
+            // The tools may be from another release than the brokers, so only a path that a broker uses counts.
             if text.contains("server.properties")
                 || text.contains("kafka-server-start")
                 || text.contains("log.dir")
@@ -110,7 +112,7 @@ fn read_elr(level: &str, at: Location, reading: &mut Reading) {
     }
 }
 
-/// Archives put the Scala version first: `2.13-3.9.1`.
+/// Removes the Scala version from the start of an archive's version, such as `2.13-3.9.1`.
 pub fn after_scala(name: &str) -> Option<&str> {
     ["2.10-", "2.11-", "2.12-", "2.13-"]
         .iter()

@@ -36,7 +36,7 @@ fn drop_ignored_keys(reading: &mut Reading) {
             };
             reading.warn(entry.at, Problem::IgnoredKey(name.to_owned()));
         }
-        // An image's defaults are for the internal topics, which only brokers create.
+        // An image's defaults apply to the internal topics, which a dedicated controller does not create.
         let is_unused = layer.scope == Scope::SoftwareDefault
             && keys::is_outside_model(entry.name)
             && reading.controllers.contains_key(&layer.section);

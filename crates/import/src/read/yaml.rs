@@ -49,7 +49,8 @@ fn parse_document(
     visit: impl Fn(&Node, &[Line], &mut Reading),
 ) {
     let is_json = opens_json(lines);
-    // Such a line is a field of an object in source code, which the line-by-line reader handles.
+    // A first line with one of these endings is a field of an object in source code, which the `properties` reader
+    // handles.
     if !is_json && lines[0].text.trim_end().ends_with([',', ';', '{', '(']) {
         return;
     }
@@ -85,7 +86,8 @@ fn parse_document(
     if has_marker && (is_json || lines.len() > 1) {
         reading.warn(lines[error.min(lines.len() - 1)].at, Problem::InvalidSyntax);
     }
-    // Pieces of broken JSON mean nothing without their parents.
+    // All of a broken JSON document is marked as used, because other readers would misread its keys without their
+    // parents.
     let used = if is_json && has_marker {
         lines.len()
     } else {
@@ -94,7 +96,8 @@ fn parse_document(
     mark_used(&mut lines[..used]);
 }
 
-/// JSON escapes an emoji as a pair like `\ud83d\ude00`, which YAML rejects. No name that is read has such a character.
+/// Replaces JSON's escaped surrogate pairs, such as `\ud83d\ude00`, which YAML rejects. They never occur in a name that
+/// the import reads.
 fn without_surrogates(text: impl Iterator<Item = char>) -> impl Iterator<Item = char> {
     text.scan([' '; 2], |previous, c| {
         let is_surrogate = matches!(c, 'd' | 'D') && *previous == ['\\', 'u'];

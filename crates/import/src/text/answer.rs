@@ -17,7 +17,7 @@ use crate::report::ImportReport;
 use crate::setting::Origin;
 use crate::summary::has_unclean_election;
 
-/// The answer in a word or two. Files cannot show that a cluster is safe, so they never get that word.
+/// Returns the label of an answer. Config files alone cannot show that a cluster is safe, so the result is then `None`.
 pub fn answer(text: &Text, report: &ImportReport, answer: ImportAnswer) -> Option<String> {
     match answer {
         ImportAnswer::Risk => Some(say!(text, ImportAnswerRisk)),

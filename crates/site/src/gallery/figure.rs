@@ -1,4 +1,4 @@
-//! Reads the gallery's figures. One that a widget would complain about fails the build.
+//! Reads the gallery's figures. An invalid option or script fails the build.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -99,7 +99,7 @@ impl GalleryFigure {
             .map(|(variant, label)| variant.entry(label))
             .collect();
         let (rows, columns) = written.split_at(entry.rows.len());
-        // The title names the run in the lab.
+        // The heading becomes the script's title, which the lab shows when a reader opens the figure.
         let script = entry.script.as_ref();
         let script =
             script.map(|steps| script::shorten(&format!("title {}\n{steps}", words.heading)));

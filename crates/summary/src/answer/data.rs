@@ -23,7 +23,7 @@ pub enum Data {
         /// The records that all of those brokers have.
         kept: Records,
     },
-    /// An election dropped the marker that committed (or else aborted) this transaction, which therefore never ends.
+    /// An election dropped a transaction's commit or abort marker, so the transaction never ends.
     MarkerLost {
         /// The transaction's number.
         transaction: u32,
@@ -32,13 +32,13 @@ pub enum Data {
     },
     /// The run was cut off before anything was lost.
     Incomplete,
-    /// These records are in the log more than once, at most this many times.
+    /// These records are in the log more than once. The number is the most copies that one of them has.
     Duplicated(Records, usize),
     /// These records are in the log after a record that was sent later.
     Reordered(Records),
     /// The consumer passed these records without reading them.
     Skipped(Records),
-    /// The producer cannot tell whether these records were written. This many of them are in the log.
+    /// The producer cannot tell whether these records were written. The number counts those that are in the log.
     Unknown(Records, usize),
     /// Nothing is lost, but there is no leader, and the next election may change that.
     NothingLostYet,
@@ -51,7 +51,7 @@ pub enum Data {
 }
 
 impl Data {
-    /// Classifies a run in which no record came to harm.
+    /// Classifies a run in which no record was lost, duplicated, reordered, skipped or left with an unknown outcome.
     pub(super) fn unharmed(facts: Facts<'_>) -> Data {
         let all = &facts.verdict.records;
         if facts.has_no_records() {

@@ -13,7 +13,7 @@ use crate::facts::Facts;
 use crate::finding::{Finding, LONG_WAIT};
 use crate::stops::ServiceStop;
 
-/// The most stops of writes, and of reads, that the full verdict lists. They are the longest.
+/// The full verdict lists at most this many stops of writes, and as many of reads. It keeps the longest.
 const MAX_STOPS: usize = 8;
 
 /// The full verdict of a run.
@@ -109,7 +109,7 @@ fn stop_findings(service: &ServiceDelays<'_>, reported: &[ServiceStop]) -> Vec<V
         .collect()
 }
 
-/// The longest wait for an ack, and the longest for the consumer, that no stop explains.
+/// Reports the longest wait for an ack and the longest wait for the consumer, apart from waits during a stop.
 fn wait_findings(
     facts: Facts<'_>,
     writes: &ServiceDelays<'_>,

@@ -77,8 +77,8 @@ fn explain_failure(
         }
         _ => return None,
     }
-    // The delay explains neither a broken connection, nor a failure during a stop, whose causes are reported with the
-    // stop.
+    // The reason for the wait is omitted after a broken connection, which the wait did not cause, and during a stop,
+    // whose causes are reported separately.
     let is_broken = matches!(
         write.delivery,
         Delivery::Failed(Outcome::ConnectionClosed | Outcome::ResponseLost)

@@ -76,8 +76,8 @@ fn explain_delay(
         return Vec::new();
     };
     let mut causes = causes[..causes.len().min(max_causes)].to_vec();
-    // The main cause stands alone if it took three quarters of the time, unless the next one is a timeout that took a
-    // tenth.
+    // If the main cause took three quarters of the time, it is the only one reported. The exception is a second cause
+    // that is a timeout and took at least a tenth.
     let is_timeout = |cause: &WaitCause| {
         cause.limit.is_some() && cause.share >= Some(LONG_WAIT.max(Millis(period.length().0 / 10)))
     };
@@ -94,8 +94,8 @@ fn explain_delay(
     if let [only] = &causes[..]
         && max_causes > 1
     {
-        // A second sentence names the other client's own timeout, or else a clean handover to compare the failover
-        // with.
+        // If there is only one cause, a second sentence names the timeout that held up the other client. Without such a
+        // timeout, a failover is compared with a planned leader change in the same run.
         let other = (second.worst.iter()).filter(|(period, _)| period.length() >= LONG_WAIT);
         let other = other.filter_map(|(_, causes)| causes.first());
         let mut own_limit =
@@ -112,8 +112,7 @@ fn explain_delay(
     reasons
 }
 
-/// Turns the causes of a period into findings. A last finding has the time that they leave over, so that the times add
-/// up.
+/// Turns the causes of a period into findings. A final finding reports any remaining time, so that the times add up.
 pub(super) fn cause_findings(causes: &[WaitCause], period: Period) -> Vec<Finding> {
     // Durations are shown to a tenth of a second.
     let shown = |time: Millis| Millis(time.0.saturating_add(50) / 100 * 100);

@@ -19,7 +19,7 @@ pub struct Availability {
     pub stop: Option<Period>,
     /// Whether that stop outlasts the run, and no timer will end it.
     pub endless: bool,
-    /// The result that a send would have had, if no send met that stop.
+    /// The result that a send would have had, if the script sent nothing during that stop.
     pub hypothetical: Option<HypotheticalSend>,
     /// The number of stops of a second or more.
     pub count: usize,

@@ -104,7 +104,7 @@ pub(super) fn fetch_wait_limit(facts: Facts<'_>) -> Limit {
     )
 }
 
-/// Whether a fetch of `client` was held for its whole wait, until late in the interval.
+/// Whether the broker held a fetch of `client` for its maximum wait, and responded in the second half of the interval.
 pub(super) fn fetch_wait_expired(facts: Facts<'_>, interval: &Interval, client: Node) -> bool {
     let is_response = |event: &&Event| {
         interval.is_near_end(event.at)

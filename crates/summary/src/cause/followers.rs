@@ -99,7 +99,7 @@ fn waited_for_controller(facts: Facts<'_>, interval: &Interval) -> bool {
     overlaps.fold(Millis(0), Millis::plus).0 >= interval.length().0 / 2
 }
 
-/// The setting that delayed a follower's next fetch response until late in the interval.
+/// The setting that delayed a follower's next fetch response until the second half of the interval, if one did.
 fn fetch_delay(facts: Facts<'_>, interval: &Interval, follower: BrokerId) -> Option<Limit> {
     let settings = facts.settings();
     let wait = Limit::new("replica.fetch.wait.max.ms", settings.replica_fetch_wait_max);

@@ -193,7 +193,7 @@ impl ClusterStatus {
                 if how != Stop::Clean {
                     self.crashed.insert(broker);
                 }
-                // A bounced broker goes on with its shutdown.
+                // A `bounce` step restarts the broker without ending a controlled shutdown that has begun.
                 if how == Stop::Clean || !matches!(action, Some(Action::Bounce { .. })) {
                     self.stopping.remove(broker);
                 }

@@ -12,7 +12,7 @@ const IDEMPOTENCE: &str = "enable.idempotence";
 /// A change to try.
 #[derive(Clone, Debug)]
 pub(super) struct Candidate {
-    /// The number of decisions in the change. A setting counts as one together with its prerequisites.
+    /// The number of settings that the change combines. A setting's prerequisites are not counted.
     pub size: usize,
     pub change: SettingsChange,
 }

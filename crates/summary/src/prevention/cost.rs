@@ -146,7 +146,7 @@ impl Harm {
         if after.failed > explained {
             costs.push(ChangeCost::FailedSends(after.failed - explained));
         }
-        // An ack with a single copy is a risk even if the run had no ack before.
+        // If the original run had no ack, two copies are the baseline, so that an ack with one copy counts as a cost.
         let fewest_before = before.copies.map_or(2, |copies| copies.fewest);
         let is_weaker = |copies: &Copies| copies.fewest < fewest_before.min(copies.replicas);
         costs.extend(after.copies.filter(is_weaker).map(ChangeCost::FewerCopies));

@@ -116,8 +116,8 @@ struct SceneBuilder<'a> {
     last_action: Millis,
     /// Whether the partition or a log has changed since `last_action`, which puts the next step in a new scene.
     has_changed: bool,
-    /// Whether the producer and the consumer have timed out since the last scene that was not a send. Later timeouts
-    /// only repeat that.
+    /// Whether the producer and the consumer have timed out since the last scene that was not a send. Only a client's
+    /// first timeout opens a scene.
     has_timed_out: [bool; 2],
 }
 
@@ -199,7 +199,8 @@ impl<'a> SceneBuilder<'a> {
             Opening::Step(first) if zone.is_some() || scene.zone.is_some() => {
                 scene.zone.is_some() && self.statement(first) == statement
             }
-            // The steps that the voters add belong to the statement that caused them.
+            // A step that the parser added for the controller quorum stays in the scene of the statement that caused
+            // it.
             Opening::Step(_) if is_of_quorum || !scene.quorum_steps.is_empty() => {
                 let mut earlier = scene.steps.iter().rev();
                 earlier.any(|step| self.statement(*step) == statement)
@@ -226,6 +227,7 @@ impl<'a> SceneBuilder<'a> {
         }
     }
 
+    /// Whether a timer caused this event, and its effect deserves a scene of its own.
     fn opens_timer_scene(&self, event: &Event) -> bool {
         let since = event.at.since(self.last_action);
         let last = &self.scenes[self.scenes.len() - 1];
@@ -253,7 +255,8 @@ impl<'a> SceneBuilder<'a> {
                 is_visible && (since >= LONG_PAUSE || is_timed || (shrinks && since > Millis(100)))
             }
             EventKind::TransactionChanged { .. } => event.cause.rule == Rule::TransactionTimeout,
-            // The application sees an expired send even if its requests had timed out before.
+            // An expired send is a new error for the application, so it opens a scene even after request timeouts.
+            // Under steady traffic, only the first timeout does.
             EventKind::DeliveryTimedOut { .. } => {
                 since >= LONG_PAUSE && !(self.has_timed_out[0] && self.has_traffic)
             }

@@ -45,6 +45,7 @@ pub fn stops(facts: Facts<'_>) -> Vec<ServiceStop> {
     gaps(facts, &writes).iter().map(stop).collect()
 }
 
+/// The periods without an ack that are long enough, or have a clear enough cause, to count as stops.
 fn gaps(facts: Facts<'_>, writes: &[&Write]) -> Vec<Gap> {
     let outages = facts.impact.outages.iter().filter(|o| o.stops_writes);
     let outages = of_waits(outages.map(|outage| &outage.wait));
@@ -139,10 +140,10 @@ fn follower_faults(facts: Facts<'_>) -> Vec<Interval> {
     })
 }
 
-/// The parts of the followers' faults that would have stopped a send, whether or not one was made.
+/// The periods in which a follower's fault would have held up a send, even if the script sent nothing.
 fn stalls_that_stop_sends(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval> {
-    // Without writes, a stalled follower can stay in the ISR indefinitely. A write would have had it removed within
-    // this time, so a longer stall is no stop.
+    // Without writes, a stalled follower can stay in the ISR indefinitely. With a write, the leader would have removed
+    // it within `longest`, so a longer stall does not count as a stop.
     let settings = facts.settings();
     let longest = (settings.replica_lag_time_max)
         .plus(settings.lag_check_period())
@@ -162,6 +163,7 @@ fn stalls_that_stop_sends(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval
     flatten(stalls.collect())
 }
 
+/// The result that a send would have had during a stop in which the script sent nothing.
 fn hypothetical_send(facts: Facts<'_>, gap: &Gap) -> HypotheticalSend {
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
     let status = facts.index.at(gap.period().until());

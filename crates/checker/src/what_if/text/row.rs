@@ -205,7 +205,8 @@ fn service_cell(
     let is_of_client = limit.is_some_and(|limit| CLIENT_TIMEOUTS.contains(&limit.setting));
     let mut answer = run.answer.clone();
     if run.stays_stopped() {
-        // The record that stays hidden was never acknowledged, and a note says so.
+        // While writes are stopped, the record that the consumer waits for was never acknowledged, so its wait is not
+        // reported as a delay of reads.
         answer.reads.longest_wait = None;
     }
     let words = answer::part(text, &answer, part);

@@ -13,7 +13,7 @@ use crate::reading::Reading;
 
 /// Deeper nesting counts as a syntax error, which bounds the recursion.
 const MAX_DEPTH: usize = 40;
-/// A long string counts as one more value for each so many bytes, because every alias of it is read again.
+/// A string counts as one extra value per this many bytes, because every alias of it is read again.
 const BYTES_PER_VALUE: usize = 32;
 
 pub struct ParsedYaml {
@@ -120,7 +120,7 @@ impl<'a, T: Input> TreeBuilder<'a, T> {
     fn entry(&mut self, depth: usize) -> Option<(Rc<str>, Node)> {
         let key = match self.node(depth)?.value {
             Value::Scalar(key) => key,
-            // Spring's `[a.b]: value` without quotes.
+            // Spring's unquoted `[a.b]: value` parses as a key that is a list.
             Value::List(items) => items
                 .first()
                 .and_then(Node::scalar)
