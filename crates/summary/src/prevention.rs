@@ -97,7 +97,6 @@ impl PreventionSearch {
         };
         if let Some(remedy) = self.try_change(change) {
             // Only the smallest changes are wanted, so larger ones and other values of the same settings are dropped.
-
             (self.pending).retain(|next| next.size == size && !next.change.covers(&remedy.change));
             self.found.remedies.push(remedy);
             (self.found.remedies).sort_by_key(|remedy| cost::sort_key(&remedy.costs));
@@ -126,7 +125,6 @@ impl PreventionSearch {
             [&self.answer, &answer],
             [&self.verdict, &verdict],
         );
-
         Some(Remedy {
             change,
             answer,

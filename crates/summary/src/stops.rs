@@ -116,7 +116,6 @@ fn needs_operator(facts: Facts<'_>, cause: &WaitCause) -> bool {
         && (partition.replicas.first())
             .is_some_and(|id| partition.isr.contains(*id) && partition.leader != Some(*id));
     // Clients keep using a replaced leader for as long as no broker names another.
-
     let has_deposed_leader = matches!(
         facts.verdict.unavailable,
         Some(

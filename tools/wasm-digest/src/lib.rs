@@ -7,15 +7,14 @@
 //! Add other cases to `FIXED_CASES`. A digest covers every event with its cause, every message, the verdict and the final
 //! state.
 
+use std::hash::Hasher;
+
+use fnv::FnvHasher;
 use highwater_core::scenario::trace;
 use highwater_core::scenario::{Scenario, ScriptError, parse};
 use highwater_core::sim::{json, replay, run};
 
 pub mod random;
-
-use std::hash::Hasher;
-
-use fnv::FnvHasher;
 
 /// A named input whose output must have the same digest in the native and wasm builds.
 pub struct Case {

@@ -131,7 +131,6 @@ pub(super) fn cause_findings(causes: &[WaitCause], period: Period) -> Vec<Findin
 fn describe_quiet_run(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Option<Finding> {
     let failure = failures(facts).into_iter().flatten().next();
     let risk = || weakest.filter(|ack| ack.copies.is_at_risk());
-
     failure
         .or_else(|| risk().map(|ack| explain_weakest_ack(facts, ack)))
         .or_else(|| notes::stuck_reassignment(facts))

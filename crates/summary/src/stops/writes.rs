@@ -167,11 +167,10 @@ fn stalls_that_stop_sends(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval
 fn hypothetical_send(facts: Facts<'_>, gap: &Gap) -> HypotheticalSend {
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
     let status = facts.index.at(gap.period().until());
-
+    let has_deposed_leader = status.deposed_leaders().next().is_some();
     // The leader's status is checked too, because a controller outage hides an unresponsive leader among the blockers.
     let first = facts.index.at(gap.period().start.plus(Millis(1)));
-
-    if status.deposed_leaders().next().is_some()
+    if has_deposed_leader
         || (first.partition.leader).is_some_and(|id| first.is_unresponsive(id))
         || blockers().any(|by| matches!(by, Blocker::LeaderUnresponsive(_)))
     {
