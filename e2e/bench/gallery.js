@@ -1,7 +1,5 @@
 // The time until a blog's reader sees a figure from the gallery.
-import { once } from "node:events";
-import { createServer } from "node:http";
-import { report, withPage } from "./harness.js";
+import { report, withPage, withPost } from "./harness.js";
 
 /** @returns {Promise<string>} */
 function copySnippet() {
@@ -27,13 +25,8 @@ function readableAt() {
 
 /** @returns {Promise<void>} */
 export async function galleryFigure() {
-  const html = `<!DOCTYPE html><meta charset="utf-8"><main style="width:700px">${await copySnippet()}</main>`;
-  const server = createServer((_, response) => response.end(html)).listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
-  await withPage({ mbit: 1.6, rtt: 150 }, async (page) => {
-    await page.goto(`http://127.0.0.1:${port}/`, { waitUntil: "commit" });
+  await withPost(await copySnippet(), { mbit: 1.6, rtt: 150 }, async (page) => {
     const time = await page.waitForFunction(readableAt, null, { timeout: 60_000 });
     report("gallery figure readable (ms)", Number(await time.jsonValue()));
-  }).finally(() => server.close());
+  });
 }

@@ -1,4 +1,6 @@
 // Browser set-up and output for the benchmarks.
+import { once } from "node:events";
+import { createServer } from "node:http";
 import { chromium } from "@playwright/test";
 
 /** @typedef {import("@playwright/test").Page} Page */
@@ -30,6 +32,24 @@ export async function withPage({ mbit, rtt = 0, cpu = 1, phone = false }, measur
   } finally {
     await browser.close();
   }
+}
+
+/**
+ * Like `withPage`, but first opens a blog post with this content, on a server of its own.
+ * @param {string} content
+ * @param {Conditions} conditions
+ * @param {(page: Page) => Promise<void>} measure
+ * @returns {Promise<void>}
+ */
+export async function withPost(content, conditions, measure) {
+  const html = `<!DOCTYPE html><meta charset="utf-8"><main style="width:700px">${content}</main>`;
+  const server = createServer((_, response) => response.end(html)).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
+  await withPage(conditions, async (page) => {
+    await page.goto(`http://127.0.0.1:${port}/`, { waitUntil: "commit" });
+    await measure(page);
+  }).finally(() => server.close());
 }
 
 /**

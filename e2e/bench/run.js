@@ -1,4 +1,4 @@
-// One round of the browser benchmarks. `cargo xtask bench` passes --baseline when the site is the last release's.
+// One round of the browser benchmarks.
 import { galleryFigure } from "./gallery.js";
 import { load, longRun, toggleInLab, toggleInWidget } from "./lab.js";
 import { checker, clusterImport, lesson } from "./pages.js";

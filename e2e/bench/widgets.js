@@ -1,8 +1,6 @@
 // The memory of a blog post with several widgets.
-import { once } from "node:events";
 import { readFile } from "node:fs/promises";
-import { createServer } from "node:http";
-import { report, withPage } from "./harness.js";
+import { report, withPost } from "./harness.js";
 
 const SCENARIOS = ["acknowledged-by-one", "four-toggles", "state-e", "input-elr", "hw-6-4-5", "rolling-restart"];
 
@@ -19,12 +17,8 @@ async function memory(pid) {
 export async function post() {
   if (process.platform !== "linux") return report("six widgets, renderer memory (MB)", Number.NaN);
   const widgets = SCENARIOS.map((name) => `<highwater-lab scenario="${name}">${name}</highwater-lab>`).join("");
-  const html = `<!DOCTYPE html><script src="${process.env.HIGHWATER_URL}embed.js"></script><main style="width:700px">${widgets}</main>`;
-  const server = createServer((_, response) => response.end(html)).listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
-  await withPage({}, async (page) => {
-    await page.goto(`http://127.0.0.1:${port}/`);
+  await withPost(`<script src="${process.env.HIGHWATER_URL}embed.js"></script>${widgets}`, {}, async (page) => {
+    await page.waitForLoadState();
     for (const widget of await page.locator("highwater-lab").all()) {
       await widget.scrollIntoViewIfNeeded();
       await widget.frameLocator("iframe").locator("html[data-app=ready]").waitFor();
@@ -34,5 +28,5 @@ export async function post() {
     const processes = (await devtools?.send("SystemInfo.getProcessInfo"))?.processInfo ?? [];
     const sizes = await Promise.all(processes.filter(({ type }) => type === "renderer").map(({ id }) => memory(id)));
     report("six widgets, renderer memory (MB)", sizes.reduce((sum, size) => sum + size));
-  }).finally(() => server.close());
+  });
 }

@@ -79,8 +79,8 @@ pub fn run(sh: &Shell, options: &Options) -> Result<()> {
         }
         budgets.extend(PAGE);
         pairs.push((
-            browser::node(sh, &paths::dist())?.arg("e2e/bench/run.js"),
-            browser::node(sh, &checkout.join("dist"))?.args(["e2e/bench/run.js", "--baseline"]),
+            pages(sh, &paths::dist())?,
+            pages(sh, &checkout.join("dist"))?,
         ));
     }
     compare(&budgets, &pairs, |command| Ok(command.read()?))
@@ -146,6 +146,11 @@ fn model<'a>(sh: &'a Shell, checkout: &Path) -> Cmd<'a> {
         "cargo run --quiet --locked --manifest-path {manifest} --profile fuzz --example benchmark"
     )
     .env_remove("CARGO_TARGET_DIR")
+}
+
+/// One round of the browser benchmarks on a built site.
+fn pages<'a>(sh: &'a Shell, site: &Path) -> Result<Cmd<'a>> {
+    Ok(browser::node(sh, site)?.arg("e2e/bench/run.js"))
 }
 
 fn lighthouse(sh: &Shell) -> Result<()> {
