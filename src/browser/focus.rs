@@ -1,4 +1,4 @@
-//! Moves the keyboard focus and the scroll position.
+//! Moves the keyboard focus.
 
 use leptos::prelude::{document, request_animation_frame};
 use wasm_bindgen::JsCast;
@@ -41,18 +41,4 @@ pub fn move_among_buttons(menu: &Element, key: &str) -> bool {
         let _ = button.unchecked_ref::<HtmlElement>().focus();
     }
     true
-}
-
-/// Scrolls just far enough to show the first match of `selector`, once pending changes have been rendered. Does nothing
-/// if the user has already scrolled past its top.
-pub fn scroll_down_to(selector: &'static str) {
-    request_animation_frame(move || {
-        if let Ok(Some(element)) = document().query_selector(selector)
-            && element.get_bounding_client_rect().top() > 0.0
-        {
-            let options = web_sys::ScrollIntoViewOptions::new();
-            options.set_block(web_sys::ScrollLogicalPosition::Nearest);
-            element.scroll_into_view_with_scroll_into_view_options(&options);
-        }
-    });
 }

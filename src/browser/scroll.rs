@@ -9,11 +9,26 @@ use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 pub fn reveal(node: NodeRef<Div>) {
     request_animation_frame(move || {
         if let Some(element) = node.try_get_untracked().flatten() {
-            let options = ScrollIntoViewOptions::new();
-            options.set_block(ScrollLogicalPosition::Nearest);
-            element.scroll_into_view_with_scroll_into_view_options(&options);
+            bring_into_view(&element);
         }
     });
+}
+
+/// Like [`reveal`] for the first match of `selector`, but does nothing if the user has already scrolled past its top.
+pub fn down_to(selector: &'static str) {
+    request_animation_frame(move || {
+        if let Ok(Some(element)) = document().query_selector(selector)
+            && element.get_bounding_client_rect().top() > 0.0
+        {
+            bring_into_view(&element);
+        }
+    });
+}
+
+fn bring_into_view(element: &Element) {
+    let options = ScrollIntoViewOptions::new();
+    options.set_block(ScrollLogicalPosition::Nearest);
+    element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
 /// The height of the viewport in px.

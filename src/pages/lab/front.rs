@@ -9,7 +9,7 @@ use highwater_lab::session::{Command, Session};
 use leptos::prelude::*;
 
 use super::notices::Notices;
-use crate::browser::focus;
+use crate::browser::{focus, scroll};
 use crate::components::cluster::ClusterView;
 use crate::components::playback::{PLAY_BUTTON_ID, PLAY_ICON, Playback};
 use crate::components::timelines::Timelines;
@@ -38,7 +38,7 @@ pub fn FrontPage() -> impl IntoView {
         lab.dispatch(Command::First);
         lab.dispatch(Command::PlayPause);
         request_animation_frame(|| focus::without_scrolling(PLAY_BUTTON_ID));
-        focus::scroll_down_to(".front-side");
+        scroll::down_to(".front-side");
     };
     view! {
         <main id="main" class="front" class:front-watching=is_watching tabindex="-1">

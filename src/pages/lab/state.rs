@@ -7,7 +7,7 @@ use highwater_lab::link::FRONT_SCENARIO;
 use highwater_lab::session::{Command, Session, naming};
 use leptos::prelude::*;
 
-use crate::browser::focus;
+use crate::browser::{focus, scroll};
 use crate::i18n::{Language, use_language};
 use crate::store::Lab;
 
@@ -149,7 +149,7 @@ impl Page {
     /// Opens a tab and scrolls to it.
     pub fn show(self, tab: Tab) {
         self.select(tab);
-        focus::scroll_down_to(".lab-views");
+        scroll::down_to(".lab-views");
     }
 
     /// Opens a tab without scrolling.

@@ -9,7 +9,7 @@ use leptos::prelude::*;
 use super::details::Details;
 use super::script::ScriptView;
 use super::state::{Tab, use_page};
-use crate::browser::focus;
+use crate::browser::{focus, scroll};
 use crate::components::cluster::ClusterView;
 use crate::components::messages::MessagesView;
 use crate::components::timelines::{StyleSwitch, Timelines};
@@ -29,7 +29,7 @@ pub fn Workspace() -> impl IntoView {
     // On a short screen, playback would otherwise run out of sight.
     Effect::new(move || {
         if page.lab.playing.get() {
-            focus::scroll_down_to(".lab-cluster .cl-boards, .lab-views");
+            scroll::down_to(".lab-cluster .cl-boards, .lab-views");
         }
     });
     view! {
