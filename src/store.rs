@@ -79,6 +79,12 @@ impl Lab {
         self.update(|session| session.apply(command));
     }
 
+    /// Plays the run from its start.
+    pub fn play_from_start(self) {
+        self.dispatch(Command::First);
+        self.dispatch(Command::PlayPause);
+    }
+
     /// Changes or replaces the session directly.
     pub fn update(self, change: impl FnOnce(&mut Session)) {
         self.notify_after(|| self.session.update(change));

@@ -62,7 +62,7 @@ pub fn CustomSearch(query: RwSignal<Query>) -> impl IntoView {
     };
     let answer = move || {
         let (outcome, property) = (report.get()?.outcome?, query.read().value("property"));
-        Some(view! { <SearchResult  outcome property /> })
+        Some(view! { <SearchResult outcome property /> })
     };
     let open = query.read_untracked().is_custom();
     view! {

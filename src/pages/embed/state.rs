@@ -64,8 +64,7 @@ impl Widget {
         root::set_attribute("data-fits", (options.height == Height::Auto).then_some(""));
         host::listen(move |requests| self.apply(requests, language));
         if options.autoplay && !root::prefers_reduced_motion() {
-            lab.dispatch(Command::First);
-            lab.dispatch(Command::PlayPause);
+            lab.play_from_start();
         }
         self.follow_answer();
     }

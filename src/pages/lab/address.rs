@@ -42,10 +42,7 @@ fn entry(session: &Session) -> Option<(u64, bool)> {
 pub fn play_if_asked(page: Page) {
     Effect::new(move || {
         if location().hash().is_ok_and(|hash| hash == PLAY_FRAGMENT) && !prefers_reduced_motion() {
-            untrack(|| {
-                page.lab.dispatch(Command::First);
-                page.lab.dispatch(Command::PlayPause);
-            });
+            untrack(|| page.lab.play_from_start());
         }
     });
 }

@@ -4,8 +4,8 @@ use highwater_diagram::part::{FigurePart, Parts};
 use highwater_i18n::answer::Part;
 use highwater_i18n::{Locale, say};
 use highwater_lab::puzzle::{Puzzle, PuzzleState};
+use highwater_lab::session::Session;
 use highwater_lab::session::playback::Progress;
-use highwater_lab::session::{Command, Session};
 use leptos::prelude::*;
 
 use super::notices::Notices;
@@ -35,8 +35,7 @@ pub fn FrontPage() -> impl IntoView {
     let is_watching = Memo::new(move |_| watched_revision.get().is_some());
     let has_watched = Signal::derive(move || is_watching.get() && is_finished.get());
     let play = move |_| {
-        lab.dispatch(Command::First);
-        lab.dispatch(Command::PlayPause);
+        lab.play_from_start();
         request_animation_frame(|| focus::without_scrolling(PLAY_BUTTON_ID));
         scroll::down_to(".front-side");
     };
