@@ -18,7 +18,7 @@ static CATALOGUES: [OnceLock<Text>; Locale::ALL.len()] = [const { OnceLock::new(
 
 /// Why a language could not be loaded.
 #[derive(Debug, thiserror::Error)]
-pub enum LoadError {
+pub enum LanguageLoadError {
     /// The request failed.
     #[error(transparent)]
     Fetch(#[from] FetchError),
@@ -32,7 +32,7 @@ fn english() -> &'static Text {
 }
 
 /// Loads the messages of a language without switching to it.
-pub async fn load(locale: Locale) -> Result<&'static Text, LoadError> {
+pub async fn load(locale: Locale) -> Result<&'static Text, LanguageLoadError> {
     if locale == Locale::En {
         return Ok(english());
     }

@@ -6,19 +6,23 @@ use leptos::prelude::{location, window};
 use crate::browser::root;
 use crate::route::Route;
 
-/// Text from the lab.
-const TEXT: &str = "highwater.import";
-/// The page's own state, across a reload.
-const DRAFT: &str = "highwater.import.draft";
-/// Tells the page that storage was blocked or full.
-const FAILED: &str = "#paste-again";
+/// The storage key of text that was pasted into the lab.
+const TEXT_KEY: &str = "highwater.import";
+/// The storage key of the page's input, which is kept across a reload.
+const DRAFT_KEY: &str = "highwater.import.draft";
+/// The URL fragment that tells the page that storage was blocked or full.
+const FAILED_FRAGMENT: &str = "#paste-again";
 
 /// If `text` is Kafka tool output or a config file, opens it in "My cluster" and returns true.
 pub fn offer(text: &str, locale: Locale) -> bool {
     if !highwater_import::looks_like_kafka_text(text) {
         return false;
     }
-    let fragment = if store(TEXT, text) { "" } else { FAILED };
+    let fragment = if store(TEXT_KEY, text) {
+        ""
+    } else {
+        FAILED_FRAGMENT
+    };
     location()
         .assign(&(root::route().href(&Route::Import, locale) + fragment))
         .is_ok()
@@ -26,22 +30,22 @@ pub fn offer(text: &str, locale: Locale) -> bool {
 
 /// Removes and returns the text that the lab stored.
 pub fn take() -> Option<String> {
-    remove(TEXT)
+    remove(TEXT_KEY)
 }
 
 /// Keeps the page's state for the next time this tab opens it. Returns whether it fitted.
 pub fn store_draft(json: &str) -> bool {
-    store(DRAFT, json)
+    store(DRAFT_KEY, json)
 }
 
 /// Removes and returns the page's state.
 pub fn take_draft() -> Option<String> {
-    remove(DRAFT)
+    remove(DRAFT_KEY)
 }
 
 /// Whether the lab opened this page but could not store the text.
 pub fn failed() -> bool {
-    location().hash().is_ok_and(|hash| hash == FAILED)
+    location().hash().is_ok_and(|hash| hash == FAILED_FRAGMENT)
 }
 
 fn store(key: &str, text: &str) -> bool {

@@ -9,7 +9,7 @@ use crate::store::Lab;
 
 /// Why a file could not be used.
 #[derive(Debug, thiserror::Error)]
-pub enum FileError {
+pub enum DataFileError {
     /// The request failed.
     #[error(transparent)]
     Fetch(#[from] FetchError),
@@ -21,12 +21,12 @@ pub enum FileError {
 /// A recording could not be loaded.
 #[derive(Debug, thiserror::Error)]
 #[error("cannot load the recording {id}")]
-pub struct LoadError {
+pub struct RecordingLoadError {
     id: String,
-    source: FileError,
+    source: DataFileError,
 }
 
-impl LoadError {
+impl RecordingLoadError {
     /// The error in the user's language.
     pub fn message(&self, text: &Text) -> String {
         say!(
@@ -39,13 +39,13 @@ impl LoadError {
 }
 
 /// Fetches the list of recordings.
-async fn index() -> Result<Vec<IndexEntry>, FileError> {
+async fn index() -> Result<Vec<IndexEntry>, DataFileError> {
     Ok(serde_json::from_str(
         &fetch::text(recording::INDEX_PATH).await?,
     )?)
 }
 
-async fn fetch_file(id: &str) -> Result<String, FileError> {
+async fn fetch_file(id: &str) -> Result<String, DataFileError> {
     let file = fetch::text(&recording::path(id)).await?;
     // Some hosts answer an unknown path with an HTML page and status 200.
     Recording::read(id, &file)?;
@@ -53,7 +53,7 @@ async fn fetch_file(id: &str) -> Result<String, FileError> {
 }
 
 /// Opens the recording that the session's link names, if any. An unknown id becomes a link error in the session.
-pub async fn load_requested(lab: Lab) -> Result<(), LoadError> {
+pub async fn load_requested(lab: Lab) -> Result<(), RecordingLoadError> {
     let requested = || lab.peek(|session| session.wanted_recording().map(str::to_owned));
     let Some(id) = requested() else {
         return Ok(());
@@ -71,7 +71,7 @@ pub async fn load_requested(lab: Lab) -> Result<(), LoadError> {
     match file {
         Ok(file) => lab.dispatch(Command::LoadTrace { id, file }),
         Err(source) if known.is_empty() || known.contains(&id.as_str()) => {
-            return Err(LoadError { id, source });
+            return Err(RecordingLoadError { id, source });
         }
         Err(_) => lab.update(|session| session.refuse_recording(&known)),
     }

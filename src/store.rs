@@ -16,8 +16,8 @@ use leptos::prelude::*;
 #[derive(Clone, Copy)]
 pub struct Lab {
     session: RwSignal<Session>,
-    // A notification wakes every effect below it, even if no memo on the way changes. These triggers keep a moving
-    // playhead from waking the views that do not depend on it.
+    // Leptos wakes every effect that depends on a signal, even through memos whose values stay the same. Separate
+    // triggers keep a moving playhead from waking the views that do not depend on it.
     content_changed: Trigger,
     mode_changed: Trigger,
     frame_passed: Trigger,
@@ -108,9 +108,9 @@ impl Lab {
         if self.is_disposed() {
             return;
         }
-        let (old_content, old_mode) = (self.peek(Content::of), self.peek(mode));
+        let (old_content, old_mode) = (self.peek(ContentSnapshot::of), self.peek(mode));
         change();
-        if !old_content.is_same(&self.peek(Content::of)) {
+        if !old_content.is_same(&self.peek(ContentSnapshot::of)) {
             self.content_changed.notify();
         }
         if old_mode != self.peek(mode) {
@@ -166,22 +166,22 @@ impl Lab {
 }
 
 /// The script and the runs of a session, compared by address.
-struct Content {
+struct ContentSnapshot {
     script: Arc<str>,
     a: Arc<RunResult>,
     b: Option<Arc<ComparedRun>>,
 }
 
-impl Content {
-    fn of(session: &Session) -> Content {
-        Content {
+impl ContentSnapshot {
+    fn of(session: &Session) -> Self {
+        Self {
             script: session.text().clone(),
             a: session.result().clone(),
             b: session.compared().cloned(),
         }
     }
 
-    fn is_same(&self, other: &Content) -> bool {
+    fn is_same(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.script, &other.script)
             && Arc::ptr_eq(&self.a, &other.a)
             && self.b.as_ref().map(Arc::as_ptr) == other.b.as_ref().map(Arc::as_ptr)

@@ -21,7 +21,7 @@ pub async fn text(path: &str) -> Result<String, FetchError> {
     let url = format!("{}{path}", root::route().root());
     let mut response = Request::get(&url).send().await?;
     if !response.ok() {
-        // The error may be a cached one from a deployment in progress.
+        // The retry bypasses the cache, which may hold an error from a deployment in progress.
         response = Request::get(&url)
             .cache(RequestCache::Reload)
             .send()

@@ -69,7 +69,7 @@ async fn draw(svg: &str, width: u32, height: u32) -> Result<Vec<u8>, JsValue> {
     ))
 }
 
-// `web-sys` has these only as unstable APIs or behind further features.
+// These bindings are declared here, because `web-sys` marks them unstable or needs further features for them.
 #[wasm_bindgen]
 extern "C" {
     type CompressionStream;

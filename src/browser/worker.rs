@@ -19,7 +19,7 @@ use web_sys::{MessageChannel, MessageEvent, MessagePort, Worker};
 
 use super::{assets, root};
 
-/// A stalled download raises no error, so a long silence counts as one.
+/// The timeout for a response from the worker, because a stalled download raises no error.
 const TIMEOUT_MS: u32 = 45_000;
 
 thread_local! {

@@ -23,11 +23,11 @@ pub fn actions_id(index: usize) -> String {
     format!("actions-{index}")
 }
 
-/// The platform and the addresses for every snippet of the page.
+/// Lets the user choose the platform and the addresses for every snippet of the page.
 #[component]
 pub fn DestinationForm() -> impl IntoView {
     let (destination, text) = (use_destination(), use_text());
-    // The dialog has the instructions for a picture, because they name its file.
+    // A picture's instructions name its file, so the Share dialog shows them instead of this form.
     let is_live = Memo::new(move |_| !destination.platform.get().needs_picture());
     let is_optional = Signal::derive(move || is_live.get() && destination.hosting.read().own_files);
     let setup = Signal::derive(move || {
@@ -57,7 +57,7 @@ pub fn Actions(
     let has_toggles = figure.rows.is_empty() && !figure.controls.is_empty();
     let (destination, text) = (use_destination(), use_text());
     let (id, query) = (StoredValue::new(id), StoredValue::new(query));
-    // Nothing is run until a button is pressed.
+    // The figure's scenario is simulated only when a button is pressed.
     let open = move || EmbedForm::of_widget(&query.read_value(), text.locale());
     let embed = move |narrow| {
         let (session, mut form) = open();

@@ -29,10 +29,10 @@ pub fn keep_erased_components(sh: &Shell) {
     }
 }
 
-/// Builds the site into `dist/`.
+/// Builds the release site into `dist/`.
 ///
-/// Builds the release site. Trunk would compile one binary after another, and each ends with a long stretch on one
-/// core, so they are compiled side by side first.
+/// Trunk would compile the binaries one after another, and linking each uses only one core, so Cargo first compiles
+/// them in parallel.
 pub fn release(sh: &Shell) -> Result<()> {
     tools::wasm_target(sh)?;
     let phases = &Phases::new(4);

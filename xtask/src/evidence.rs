@@ -4,7 +4,7 @@ use anyhow::{Result, ensure};
 use xshell::{Shell, cmd};
 
 use crate::paths::target;
-use crate::report::{Counts, Report};
+use crate::report::{Counts, TestReport};
 use crate::tools::{self, WASM_TARGET};
 
 /// The reports that the suites write to the target folder.
@@ -16,7 +16,7 @@ pub fn run(sh: &Shell, as_tested: bool) -> Result<()> {
         "the page reports the repository's cases; unset HIGHWATER_CASES"
     );
     if !as_tested {
-        let mut report = Report::default();
+        let mut report = TestReport::default();
         measure(sh, &mut report);
         report.finish()?;
     }
@@ -41,7 +41,7 @@ fn commit(sh: &Shell) -> String {
 }
 
 /// Runs the suites at full size, and keeps their reports if all pass.
-pub fn measure(sh: &Shell, report: &mut Report) {
+pub fn measure(sh: &Shell, report: &mut TestReport) {
     let folder = target().join("evidence").join(commit(sh));
     let passed = [
         report.tests("conformance cases", || cases(sh)),

@@ -45,12 +45,12 @@ impl Counts {
 }
 
 #[derive(Default)]
-pub struct Report {
+pub struct TestReport {
     total: Counts,
     failed_steps: Vec<&'static str>,
 }
 
-impl Report {
+impl TestReport {
     /// Runs a step that has no tests to count, and returns whether it succeeded.
     pub fn check(&mut self, name: &'static str, step: impl FnOnce() -> Result<()>) -> bool {
         self.tests(name, || step().map(|()| Counts::default()))
@@ -115,8 +115,8 @@ mod tests {
 
     #[test]
     fn a_failed_step_or_an_empty_run_fails() {
-        assert!(Report::default().finish().is_err());
-        let mut report = Report::default();
+        assert!(TestReport::default().finish().is_err());
+        let mut report = TestReport::default();
         assert!(report.tests("tests", || Ok(Counts {
             passed: 2,
             failed: 0

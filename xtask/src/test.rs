@@ -6,7 +6,7 @@ use anyhow::Result;
 use clap::Args;
 use xshell::{Shell, cmd};
 
-use crate::report::{Counts, Report};
+use crate::report::{Counts, TestReport};
 use crate::tools::{self, WASM_TARGET};
 use crate::{browser, build, evidence, library, package, paths};
 
@@ -40,7 +40,7 @@ pub struct Options {
 
 pub fn run(sh: &Shell, options: &Options) -> Result<()> {
     configure(sh, options.full)?;
-    let mut report = Report::default();
+    let mut report = TestReport::default();
     if options.cases {
         report.tests("conformance cases", || evidence::cases(sh));
     } else if options.wasm {
@@ -83,7 +83,7 @@ fn configure(sh: &Shell, full: bool) -> Result<()> {
     Ok(())
 }
 
-fn lint(sh: &Shell, report: &mut Report) {
+fn lint(sh: &Shell, report: &mut TestReport) {
     report.check("rustfmt", || Ok(cmd!(sh, "cargo fmt --all --check").run()?));
     report.check("clippy", || {
         Ok(cmd!(
@@ -108,7 +108,7 @@ fn lint(sh: &Shell, report: &mut Report) {
     });
 }
 
-fn native(sh: &Shell, report: &mut Report, full: bool) {
+fn native(sh: &Shell, report: &mut TestReport, full: bool) {
     report.tests("native tests", || {
         let ignored = full.then_some("--include-ignored");
         // These have only browser tests, and leaving them out saves compiling Leptos.
@@ -131,7 +131,7 @@ fn native(sh: &Shell, report: &mut Report, full: bool) {
     }
 }
 
-fn in_browser(sh: &Shell, report: &mut Report, options: &Options) {
+fn in_browser(sh: &Shell, report: &mut TestReport, options: &Options) {
     let build = if options.full {
         build::compressed
     } else {

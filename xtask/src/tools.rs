@@ -18,7 +18,7 @@ const SEMVER_CHECKS_VERSION: &str = "0.51.0";
 pub struct Trunk {
     program: PathBuf,
     bindgen: PathBuf,
-    /// PATH with a folder first that has a wasm-bindgen, so that Trunk downloads nothing.
+    /// The PATH for Trunk. Its first folder contains wasm-bindgen, so that Trunk downloads nothing.
     path: OsString,
 }
 
@@ -42,7 +42,7 @@ impl Trunk {
         let (_, version) = id
             .rsplit_once('@')
             .context("Cargo.lock has no wasm-bindgen version")?;
-        // The default features of both tools are TLS and an update check.
+        // Neither tool needs its default features, which are TLS and an update check.
         let tool = |package, program, version, optimized| Tool {
             package,
             program,

@@ -12,7 +12,7 @@ use leptos::task::spawn_local;
 
 use crate::browser::{host, root};
 use crate::i18n::{Language, use_language};
-use crate::recordings::{self, LoadError};
+use crate::recordings::{self, RecordingLoadError};
 use crate::store::Lab;
 
 /// A session with its author's options.
@@ -20,7 +20,7 @@ use crate::store::Lab;
 pub struct Widget {
     pub(super) lab: Lab,
     pub(super) options: StoredValue<Options>,
-    pub(super) load_error: StoredValue<Option<LoadError>>,
+    pub(super) load_error: StoredValue<Option<RecordingLoadError>>,
     pub(super) prompt: RwSignal<Option<Prompt>>,
     pub(super) response: RwSignal<Option<Response>>,
     /// Whether the reader has chosen "Show all".
@@ -108,7 +108,7 @@ impl Widget {
                 _ => {}
             });
         });
-        // The feedback on an answer does not apply to another run.
+        // An answered question is removed when the run changes, because its feedback describes the old run.
         Effect::new(move || {
             lab.track_content();
             if self.response.read_untracked().is_some() {

@@ -93,7 +93,7 @@ fn Title(widget: Widget, heading: Heading, run: Option<usize>) -> impl IntoView 
     }
 }
 
-/// The first words of a cell or heading. With a `run` they are its button, whose clicks the parent handles.
+/// Shows the main text of a cell or heading. If it has a `run`, the text is a button whose clicks the parent handles.
 #[component]
 fn Label(widget: Widget, words: String, run: Option<usize>) -> impl IntoView {
     let is_open = move || (widget.open_run.get() == run).to_string();

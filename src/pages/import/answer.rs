@@ -11,7 +11,7 @@ use leptos::prelude::*;
 use super::paged::Paged;
 use crate::i18n::use_text;
 
-/// "Safe", "At risk" or "Unknown".
+/// Shows the overall result: "Safe", "At risk" or "Unknown".
 #[component]
 pub fn AnswerLabel(answer: ImportAnswer, label: String) -> impl IntoView {
     let severity = match answer {
@@ -27,7 +27,7 @@ pub fn AnswerLabel(answer: ImportAnswer, label: String) -> impl IntoView {
     }
 }
 
-/// Everything about the answer except its first reason, which is the headline.
+/// Shows the answer except for its first reason, which is the headline.
 #[component]
 pub fn Reasons(
     report: Arc<ImportReport>,

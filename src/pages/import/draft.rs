@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::import_handover;
 
-/// Laying out more than this in a `<textarea>` freezes the page, so longer texts become attachments.
+/// Longer texts become attachments, because laying them out in a `<textarea>` would freeze the page.
 pub const MAX_BOX_BYTES: usize = 100_000;
 
 #[derive(Clone, Copy)]
@@ -55,14 +55,14 @@ impl Draft {
         untrack(|| Backup(self.content.get(), self.attachments.get(), self.edits.get()))
     }
 
-    /// Keeps everything for the next load of the page in this tab. Returns false if the user's input would be lost.
+    /// Stores the input for the next load of the page in this tab. Returns false if the user's input would be lost.
     pub fn save(self) -> bool {
         let (is_own, backup) = (self.is_own.get_value(), self.backup.get_untracked());
         let saved = serde_json::to_string(&(self.snapshot(), is_own, &backup));
         saved.is_ok_and(|json| import_handover::store_draft(&json)) || (!is_own && backup.is_none())
     }
 
-    /// Loads what [`Draft::save`] kept.
+    /// Restores the input that [`Draft::save`] stored.
     pub fn resume(self) {
         let saved = import_handover::take_draft().and_then(|json| serde_json::from_str(&json).ok());
         if let Some((current, is_own, backup)) = saved {

@@ -60,7 +60,7 @@ fn FilePicker(draft: Draft) -> impl IntoView {
     let picker = NodeRef::<html::Input>::new();
     let open = move |_| {
         if let Some(picker) = picker.get() {
-            // Otherwise choosing the same file again fires no event.
+            // The value is cleared, because choosing the same file again would fire no event.
             picker.set_value("");
             picker.click();
         }

@@ -29,9 +29,9 @@ pub fn link(page: Page) -> String {
             .peek(|session| session.link(Some(page.text().locale().tag())))
 }
 
-/// A change of this value adds a history entry. Other changes replace the current entry.
-/// `None` while a recording loads, so that its arrival does not count as an edit.
-fn entry(session: &Session) -> Option<(u64, bool)> {
+/// Identifies the session's entry in the browser's history: a new key adds an entry, and other changes replace it.
+/// Returns `None` while a recording loads, so that its arrival does not count as an edit.
+fn history_key(session: &Session) -> Option<(u64, bool)> {
     session
         .wanted_recording()
         .is_none()
@@ -47,30 +47,31 @@ pub fn play_if_asked(page: Page) {
     });
 }
 
+/// Writes each change of the session to the address, and opens the address after Back or Forward.
 pub fn synchronize(page: Page) {
     let (lab, language) = (page.lab, use_language());
-    let current_entry = StoredValue::new(lab.peek(entry));
+    let current_key = StoredValue::new(lab.peek(history_key));
     let current_query = StoredValue::new(query());
     let scheduled = StoredValue::new(false);
     let write = move || {
         scheduled.set_value(false);
-        let (Some(entry), Ok(history)) = (lab.peek(entry), window().history()) else {
+        let (Some(key), Ok(history)) = (lab.peek(history_key), window().history()) else {
             return;
         };
         let link = link(page);
         let fits = link.len() <= LONGEST;
         page.oversized_link.set((!fits).then_some(link.len()));
         let url = if fits { link } else { base() };
-        // A sandboxed frame refuses, and keeps its address.
-        let _ = if current_entry
+        // A sandboxed frame cannot change its address, so the error is ignored.
+        let _ = if current_key
             .get_value()
-            .is_some_and(|current| current != entry)
+            .is_some_and(|current| current != key)
         {
             history.push_state_with_url(&JsValue::NULL, "", Some(&url))
         } else {
             history.replace_state_with_url(&JsValue::NULL, "", Some(&url))
         };
-        current_entry.set_value(Some(entry));
+        current_key.set_value(Some(key));
         current_query.set_value(query());
     };
     let view = lab.select(|session| {
@@ -95,8 +96,8 @@ pub fn synchronize(page: Page) {
             )
         },
         move |_, _, _| {
-            if current_entry.get_value().is_none() {
-                current_entry.set_value(lab.peek(entry));
+            if current_key.get_value().is_none() {
+                current_key.set_value(lab.peek(history_key));
             }
             if !scheduled.get_value() {
                 scheduled.set_value(true);
@@ -112,7 +113,7 @@ pub fn synchronize(page: Page) {
             if link::is_bare(&query()) {
                 page.wants_front.set(true);
             }
-            current_entry.set_value(lab.peek(entry));
+            current_key.set_value(lab.peek(history_key));
             current_query.set_value(query());
         }
     });

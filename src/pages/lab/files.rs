@@ -47,7 +47,7 @@ pub fn accept_drop_and_paste(page: Page) {
         if let Some(file) = data.files().and_then(|files| files.get(0)) {
             open(page, file);
         } else if !pasted.trim().is_empty() {
-            apply(
+            show_opened(
                 page,
                 &say!(page.text(), Pasted),
                 pasted.as_bytes(),
@@ -90,20 +90,20 @@ fn offer_import(page: Page, event: &web_sys::Event, data: Option<web_sys::DataTr
 fn open(page: Page, file: web_sys::File) {
     let file = gloo_file::File::from(file);
     spawn_local(async move {
-        let fail = |error| apply(page, &file.name(), &[], Err(error));
+        let fail = |error| show_opened(page, &file.name(), &[], Err(error));
         if file.size() > MAX_FILE_BYTES as u64 {
             return fail(OpenError::TooLarge {
                 max: MAX_FILE_BYTES,
             });
         }
         match gloo_file::futures::read_as_bytes(&file).await {
-            Ok(bytes) => apply(page, &file.name(), &bytes, open_file::file(&bytes)),
+            Ok(bytes) => show_opened(page, &file.name(), &bytes, open_file::file(&bytes)),
             Err(_) => fail(OpenError::Unreadable),
         }
     });
 }
 
-fn apply(page: Page, name: &str, content: &[u8], opened: Result<Command, OpenError>) {
+fn show_opened(page: Page, name: &str, content: &[u8], opened: Result<Command, OpenError>) {
     if import_handover::offer(&normalize::decode(content), page.text().locale()) {
         return;
     }

@@ -71,7 +71,8 @@ fn FrontAnswer() -> impl IntoView {
     view! { <div role="status" aria-label=say!(use_text(), VerdictLabel)><dl class="answer">{tiles}</dl></div> }
 }
 
-/// The task, or the result of the reader's attempt. Solving the puzzle or watching the run adds a link to the course.
+/// Shows the puzzle's task, or the result of the reader's attempt.
+/// Solving the puzzle or watching the run adds a link to the course.
 #[component]
 fn PuzzleStatus(has_watched: Signal<bool>) -> impl IntoView {
     let (lab, text) = (use_lab(), use_text());

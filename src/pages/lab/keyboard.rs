@@ -28,7 +28,7 @@ pub fn is_typing(event: &Event) -> bool {
 }
 
 pub fn handle_shortcuts(page: Page) {
-    // A click leaves the focus on its button, but the user does not mean to press that again with Space.
+    // A clicked button keeps the focus, but Space should then play the run instead of pressing that button again.
     let clicked = StoredValue::new(false);
     on_window(ev::pointerdown, move |_| clicked.set_value(true));
     on_window(ev::keydown, move |event| {

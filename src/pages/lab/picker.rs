@@ -14,7 +14,7 @@ use super::files::OpenButton;
 use super::state::use_page;
 use crate::browser::fetch;
 use crate::i18n::use_text;
-use crate::recordings::FileError;
+use crate::recordings::DataFileError;
 use crate::route::Route;
 
 /// One entry of a list.
@@ -99,7 +99,7 @@ pub fn PickerDialog() -> impl IntoView {
     }
 }
 
-async fn load(locale: Locale) -> Result<Arc<Search>, FileError> {
+async fn load(locale: Locale) -> Result<Arc<Search>, DataFileError> {
     let file = fetch::text(&search::path(locale)).await?;
     Ok(Arc::new(Search::new(serde_json::from_str(&file)?)))
 }
