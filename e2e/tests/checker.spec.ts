@@ -68,10 +68,10 @@ test("a released link opens its search under Advanced @phone", async ({ page }) 
   await expect(page.getByText("Also set: the simulator's rule.higher.epoch.batches.skipped=false")).toBeVisible();
   await expect(page.getByLabel("A broker loses power")).toHaveValue("1");
   await expect(page.getByLabel("session expires")).toHaveValue("0");
-  // The table above the form grows as its rows are computed, which would move the result.
-  await expect(page.locator(".what-if[data-durations] table")).toHaveAttribute("aria-busy", "false", SEARCH);
   await page.getByRole("button", { name: "Search" }).click();
   await expect(result(page)).toContainText("AckedDurable can be violated in 5 events.", SEARCH);
+  // The table above the form grows as its rows are computed, which must not push the result out of view.
+  await expect(page.locator(".what-if[data-durations] table")).toHaveAttribute("aria-busy", "false", SEARCH);
   await expect(result(page).getByRole("link")).toBeInViewport();
   await fits(page);
   await expectAccessible(page);
