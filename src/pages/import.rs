@@ -109,7 +109,7 @@ pub fn ImportPage() -> impl IntoView {
                     {label}
                     <div class="import-answer" role="status" tabindex="-1" node_ref=answer>{headline}</div>
                     <Show when=is_idle><p class="import-empty">{say!(text, ImportFormats)}</p></Show>
-                    // The list is keyed by the report's address, so that a new report replaces the elements and their open state.
+                    // The key is the report's address, so that a new report resets the sections' open state.
                     <For each=move || report.get() key=|report| Arc::as_ptr(report).addr() let:report>
                         <Findings report on_answer />
                     </For>
