@@ -101,6 +101,7 @@ pub fn AddressField(
             <div class="share-address">
                 <UrlField label=say!(text, EmbedAddress) field=|hosting| &mut hosting.address placeholder=EXAMPLE_ADDRESS error />
                 <p class="share-warning" role="note" hidden=move || !is_needed()>{say!(text, EmbedAddressNeeded)}</p>
+                <p class="quiet" hidden=move || !is_optional.get()>{say!(text, EmbedAddressOptional)}</p>
             </div>
         }
     })
