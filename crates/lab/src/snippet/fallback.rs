@@ -5,6 +5,7 @@ use highwater_i18n::{Locale, Text, answer, say};
 
 use super::hosting::is_loopback;
 use super::{Embed, Platform};
+use crate::export::settings_line;
 use crate::link::query;
 use crate::link::widget::{NARROW_BELOW, caption_lines};
 use crate::session::Session;
@@ -36,7 +37,9 @@ impl Embed {
     fn summarize(&self, session: &Session, text: &Text) -> Vec<String> {
         let (run, options, outcomes) = self.run(session);
         if let Some(outcomes) = outcomes {
-            return table_lines(text, outcomes.table(text, options.figure.parts));
+            let parts = options.figure.parts;
+            let settings = settings_line(text, outcomes.scenarios(), parts).join(" · ");
+            return table_lines(text, settings, outcomes.table(text, parts));
         }
         if let Some(question) = run.question() {
             return vec![question.wording(text)];
@@ -173,8 +176,8 @@ impl Embed {
     }
 }
 
-/// A line for each row of a table, and one for the results that all rows share.
-fn table_lines(text: &Text, table: Table) -> Vec<String> {
+/// Returns a table as text: the settings that all rows share, each row, and the results that all rows share.
+fn table_lines(text: &Text, settings: String, table: Table) -> Vec<String> {
     let row = |(heading, cells): &(Heading, Vec<Cell>)| {
         let cell = |((column, _), cell): (&(Heading, u32), &Cell)| {
             say!(text, AnswerLine, name = column.label, value = cell.value)
@@ -182,7 +185,9 @@ fn table_lines(text: &Text, table: Table) -> Vec<String> {
         let cells = Vec::from_iter(table.columns.iter().zip(cells).map(cell));
         format!("{} → {}", heading.label, cells.join(" · "))
     };
-    let mut lines = Vec::from_iter(table.rows.iter().map(row));
-    lines.extend(Some(table.common).filter(|common| !common.is_empty()));
+    let mut lines = vec![settings];
+    lines.extend(table.rows.iter().map(row));
+    lines.push(table.common);
+    lines.retain(|line| !line.is_empty());
     lines
 }

@@ -102,6 +102,7 @@ fn the_fallback_has_the_title_the_answer_and_the_caption() {
             ("acks=1", lost),
             ("acks=all&b.acks=1", "B: Data"),
             ("rows=Fast:%20acks=1|acks=all", "Fast → "),
+            ("rows=acks=1|acks=all", "min.insync.replicas="),
             ("show=cluster&answer=off", "Broker 1"),
         ] {
             let query =
