@@ -40,6 +40,7 @@ test("three runs become the rows of an ISR 3, 2, 1 table", async ({ page }) => {
     const dialog = await openTable(page);
     await button(dialog, "Add this run as a row").click();
     await dialog.getByLabel(`Label of row ${index + 1}`).fill(label);
+    if (index === 0) await dialog.getByRole("textbox", { name: "Title" }).fill("A shrinking ISR");
     await button(dialog, "Close").click();
   }
   const dialog = await openTable(page);
@@ -49,6 +50,7 @@ test("three runs become the rows of an ISR 3, 2, 1 table", async ({ page }) => {
   await expect(table.getByRole("row", { name: /^ISR 2/ })).toContainText(/2 of 3.*acknowledged/);
   await expect(table.getByRole("row", { name: /^ISR 1/ })).toContainText(/1 of 3.*one failure can lose them/);
   await expect(table.getByText(/min\.insync\.replicas=1/)).toBeVisible();
+  await expect(table.getByRole("heading", { name: "A shrinking ISR" })).toBeVisible();
   expect(await snippetOf(dialog)).toContain('rows="ISR 3: script=');
   await expectAccessible(page);
 });

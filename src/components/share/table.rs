@@ -1,4 +1,4 @@
-//! The rows of a table. The author's own rows are stored, so that each run in the lab can add one.
+//! The rows of a table. The author's own rows and their title are stored, so that each run in the lab can add one.
 
 use highwater_i18n::say;
 use highwater_lab::figure::TableEntry;
@@ -14,6 +14,7 @@ use crate::browser::{focus, storage};
 use crate::i18n::use_text;
 
 const STORAGE_KEY: &str = "highwater.table";
+const TITLE_KEY: &str = "highwater.table.title";
 const ADD_BUTTON: &str = "share-add-row";
 
 #[derive(Clone, Copy)]
@@ -67,6 +68,11 @@ pub fn TableRows() -> impl IntoView {
         true => TableEntry::restore(&storage::read(STORAGE_KEY).unwrap_or_default(), &this_run),
         false => first.clone(),
     };
+    if !own.is_empty() && own != first && share.form.read_untracked().figure.heading.is_empty() {
+        share.form.write().figure.heading = storage::read(TITLE_KEY).unwrap_or_default();
+    }
+    let title = Memo::new(move |_| share.form.read().figure.heading.clone());
+    Effect::new(move || storage::write(TITLE_KEY, Some(&title.get())));
     let draft = TableDraft {
         shown: RwSignal::new(if own.is_empty() { first } else { own.clone() }),
         own: StoredValue::new(own),
