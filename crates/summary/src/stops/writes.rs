@@ -167,7 +167,8 @@ fn stalls_that_stop_sends(facts: Facts<'_>, faults: &[Interval]) -> Vec<Interval
 fn hypothetical_send(facts: Facts<'_>, gap: &Gap) -> HypotheticalSend {
     let blockers = || gap.intervals().iter().map(|interval| &interval.by);
     let status = facts.index.at(gap.period().until());
-    let has_deposed_leader = status.deposed_leaders().next().is_some();
+    // Only a broker that has led since before its replacement counts, not one that took over from outdated metadata.
+    let has_deposed_leader = (status.deposed_leaders()).any(|id| status.replaced.contains(id));
     // The leader's status is checked too, because a controller outage hides an unresponsive leader among the blockers.
     let first = facts.index.at(gap.period().start.plus(Millis(1)));
     if has_deposed_leader
