@@ -6,9 +6,9 @@ use std::ops::Range;
 use highwater_core::kafka::ids::Millis;
 
 use super::Charts;
-use super::incidents::Incident;
+use super::incidents::{Incident, WARNING};
 use super::series::{Chart, FEW_SENDS, Form, Point, Series};
-use crate::figure::Font;
+use crate::figure::{Font, TextStyle};
 use crate::svg::escape;
 use crate::view::Panel;
 
@@ -17,6 +17,10 @@ pub const LEFT: i32 = 50;
 /// The margin right of the plots.
 pub const RIGHT: i32 = 10;
 const LINE: i32 = 16;
+const TITLE_FONT: Font = Font {
+    size: 13,
+    bold: true,
+};
 /// A plot's height and the maximum number of intervals on its y axis: first for a single run, then for a comparison of
 /// two runs, which has less room.
 const PLOTS: [(i32, u64); 2] = [(88, 4), (54, 3)];
@@ -26,6 +30,8 @@ const COMPACT_PLOTS: i32 = 90;
 const COMPACT_ROWS: usize = 3;
 const SYMBOL_STRIP: i32 = 9;
 const INCIDENT_ROW: i32 = LINE + 5;
+/// The radius of the dot that replaces a bar too short to see.
+const DOT: i32 = 4;
 const LINE_SHIFT: i32 = 2;
 const SWATCH: i32 = 20;
 const MAX_PEAK_LABELS: usize = 4;
@@ -66,7 +72,8 @@ impl Charts {
         for (incident, (x, row)) in own.incidents.iter().zip(canvas.pack(&own.incidents)) {
             let top = 2 + row * INCIDENT_ROW;
             canvas.text("", x, top + 12, &incident.label);
-            canvas.bands("chart-bar", incident, top + LINE, 4);
+            let path = canvas.rectangles(&incident.intervals, top + LINE, 4);
+            canvas.path("chart-bar", incident.class, &path);
         }
         let positions = self
             .sides
@@ -96,19 +103,11 @@ impl Charts {
 }
 
 fn text_width(text: &str) -> i32 {
-    Font {
-        size: 12,
-        bold: false,
-    }
-    .width(text) as i32
+    TextStyle::BODY.font.width(text) as i32
 }
 
 fn bold_width(text: &str) -> i32 {
-    Font {
-        size: 13,
-        bold: true,
-    }
-    .width(text) as i32
+    TITLE_FONT.width(text) as i32
 }
 
 /// The smallest of 1, 2, 5, 10, 20 … that divides `range` into at most `count` parts.
@@ -153,13 +152,14 @@ impl Canvas<'_> {
         let _ = write!(self.out, r#"<path class="{form} {class}" d="{path}"/>"#);
     }
 
-    fn bands(&mut self, form: &str, incident: &Incident, top: i32, height: i32) {
+    /// Returns the path data of a rectangle for each interval.
+    fn rectangles(&self, intervals: &[(Millis, Millis)], top: i32, height: i32) -> String {
         let mut path = String::new();
-        for &(from, to) in &incident.intervals {
+        for &(from, to) in intervals {
             let (left, width) = (self.x(from), (self.x(to) - self.x(from)).max(2));
             let _ = write!(path, "M{left} {top}h{width}v{height}h-{width}z");
         }
-        self.path(form, incident.class, &path);
+        path
     }
 
     /// Places the incidents in rows so that their labels and bars do not overlap. Returns each label's x and row.
@@ -195,24 +195,37 @@ impl Canvas<'_> {
         self.text("", x, top + line * LINE + 13, unit);
         let top = top + (line + 1) * LINE + 4;
         let count = peers.iter().map(|peer| peer.rows.len()).max().unwrap_or(0);
-        let bottom = top + count as i32 * INCIDENT_ROW + 3;
+        let bottom = top + count as i32 * INCIDENT_ROW + DOT + 2;
         self.background(incidents, top..bottom);
         for (index, row) in (0..).zip(&chart.rows) {
             let start = row.intervals.first().map_or(LEFT, |(at, _)| self.x(*at));
-            let x = (start + 4).min(self.width - text_width(&row.label)).max(0);
+            let x = (start + DOT + 3)
+                .min(self.width - text_width(&row.label))
+                .max(0);
             let y = top + index * INCIDENT_ROW;
             self.text("chart-row", x, y + 13, &row.label);
-            self.bands("chart-bar", row, y + LINE + 1, 4);
+            let mut path = self.rectangles(&row.intervals, y + LINE + 1, 4);
+            for &(from, to) in &row.intervals {
+                if self.x(to) - self.x(from) < 2 * DOT {
+                    let (x, y) = (self.x(from), y + LINE + 3 - DOT);
+                    let _ = write!(path, "M{x} {y}a{DOT} {DOT} 0 1 1-.1 0z");
+                }
+            }
+            self.path("chart-bar", row.class, &path);
         }
         self.time_axis(bottom);
         bottom + self.time_axis_height()
     }
 
-    /// Starts a plot, shading the times of the incidents.
+    /// Starts a plot, and shades the times at which clients wait. One path keeps overlapping waits equally pale.
     fn background(&mut self, incidents: &[Incident], plot: Range<i32>) {
-        for incident in incidents {
-            self.bands("chart-band", incident, plot.start, plot.end - plot.start);
-        }
+        let waits = incidents
+            .iter()
+            .filter(|incident| incident.class == WARNING);
+        let path: String = waits
+            .map(|wait| self.rectangles(&wait.intervals, plot.start, plot.end - plot.start))
+            .collect();
+        self.path("chart-band", WARNING, &path);
         self.plots.push(plot);
     }
 

@@ -14,6 +14,8 @@ use crate::view::Source;
 
 /// An incident that recurs more often than this gets one label for all its occurrences.
 const MAX_SEPARATE: usize = 3;
+/// The CSS class of a wait that the application feels.
+pub const WARNING: &str = "chart-warning";
 
 /// A labelled incident, such as a broker crash, and the time intervals in which it occurs, in order.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,7 +64,7 @@ pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text)
     let mut groups: Vec<IncidentGroup> = Vec::new();
     let mut add = |broker, name, class, occurrence| match groups
         .iter_mut()
-        .find(|group| group.broker == broker && group.name == name)
+        .find(|group| (group.broker, &group.name, group.class) == (broker, &name, class))
     {
         Some(group) => group.occurrences.push(occurrence),
         None => groups.push(IncidentGroup {
@@ -83,36 +85,35 @@ pub fn incidents(source: &Source<'_>, (from, to): (Millis, Millis), text: &Text)
         let Some(name) = incident(text, span.kind) else {
             continue;
         };
-        let (broker, name, class) = match (span.lane, span.kind) {
+        let length = span.end.map(|end| end.since(span.start));
+        let is_brief = length.is_some_and(|length| length < NOTICEABLE);
+        let occurrence = ((span.start, span.end.unwrap_or(to)), length);
+        match (span.lane, span.kind) {
+            // A shutdown that takes one round trip has no width on the axis.
+            (Lane::Broker(broker), SpanKind::ShuttingDown) if is_brief => {
+                let name = say!(text, TimelineShutsDown, broker);
+                add(
+                    None,
+                    name,
+                    "chart-instant",
+                    ((span.start, span.start), None),
+                );
+            }
             (Lane::Broker(id), SpanKind::Fault(BrokerFault::Down))
                 if source.index.at(span.start).crashed.contains(id) =>
             {
-                (Some(id), say!(text, ChartCrashed), "chart-quiet")
+                add(
+                    Some(id),
+                    say!(text, ChartCrashed),
+                    "chart-quiet",
+                    occurrence,
+                );
             }
-            (Lane::Broker(id), SpanKind::HoldsHw) => (Some(id), name, "chart-warning"),
-            (Lane::Broker(id), _) => (Some(id), name, "chart-quiet"),
-            _ => (None, name, "chart-warning"),
-        };
-        let length = span.end.map(|end| end.since(span.start));
-        // A shutdown that takes one round trip has no width on the axis.
-        if let (Some(broker), SpanKind::ShuttingDown) = (broker, span.kind)
-            && length.is_some_and(|length| length < NOTICEABLE)
-        {
-            let name = say!(text, TimelineShutsDown, broker = broker);
-            add(
-                None,
-                name,
-                "chart-instant",
-                ((span.start, span.start), None),
-            );
-            continue;
+            (Lane::Broker(id), SpanKind::HoldsHw) => add(Some(id), name, WARNING, occurrence),
+            (Lane::Broker(id), _) => add(Some(id), name, "chart-quiet", occurrence),
+            _ if is_brief => add(None, name, "chart-quiet", occurrence),
+            _ => add(None, name, WARNING, occurrence),
         }
-        add(
-            broker,
-            name,
-            class,
-            ((span.start, span.end.unwrap_or(to)), length),
-        );
     }
     groups
         .iter()

@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::arg::record_range;
 use highwater_i18n::{Text, say};
 
-use super::incidents::Incident;
+use super::incidents::{Incident, WARNING};
 use super::series::missing;
 use crate::steps::labels::{duration, of_broker};
 use crate::timeline::{Lane, Missing, SendLatency, SpanKind, Timeline};
@@ -14,6 +14,7 @@ use crate::view::Panel;
 pub fn sends(
     sends: &[&SendLatency],
     latency: fn(&SendLatency) -> Result<Millis, Missing>,
+    class: &'static str,
     text: &Text,
 ) -> Vec<Incident> {
     let row = |send: &&SendLatency| {
@@ -22,8 +23,8 @@ pub fn sends(
         let label = say!(text, TimelineDetail, a = records, b = value);
         let (label, class) = match latency(send) {
             _ if send.lost => (say!(text, ChartThenLost, value = label), "chart-loss"),
-            Ok(_) => (label, "chart-wait"),
-            Err(_) => (label, "chart-warning"),
+            Ok(_) => (label, class),
+            Err(_) => (label, WARNING),
         };
         let end = send.at.plus(latency(send).unwrap_or_default());
         Incident {

@@ -118,9 +118,11 @@ impl Chart {
         chart.sends = sends.len();
         if sends.len() <= FEW_SENDS {
             chart.rows = match panel {
-                Panel::Acks => rows::sends(&sends, |send| send.ack, text),
+                Panel::Acks => rows::sends(&sends, |send| send.ack, "chart-acked", text),
                 Panel::Lag => rows::lags(timeline, range, text),
-                Panel::Visibility => rows::sends(&sends, |send| send.readable, text),
+                Panel::Visibility => {
+                    rows::sends(&sends, |send| send.readable, "chart-readable", text)
+                }
             };
             if chart.rows.is_empty() {
                 chart.rows.push(rows::none(panel, text));

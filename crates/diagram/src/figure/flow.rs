@@ -16,7 +16,7 @@ const CHIP_PADDING: u32 = 6;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TextStyle {
     class: &'static str,
-    pub(super) font: Font,
+    pub(crate) font: Font,
     /// Whether the text is drawn in a rounded box.
     chip: bool,
 }

@@ -374,6 +374,21 @@ fn charts_label_each_of_a_few_sends() {
 }
 
 #[test]
+fn charts_shade_only_long_waits_and_draw_a_short_one_as_a_dot() {
+    let markup = |script| views(&[&run(script)], None).1.svg(0, 600).markup;
+    let unshaded = r#"<path class="chart-band chart-warning" d=""/>"#;
+    let handover = markup("at 0ms produce\nat 1s stop 1\nat 5s produce");
+    assert_eq!(handover.matches(unshaded).count(), 3, "{handover}");
+    let crash = markup(FOUR_TOGGLES);
+    assert_eq!(crash.matches("chart-band").count(), 3, "{crash}");
+    assert!(!crash.contains(unshaded), "{crash}");
+    for class in ["chart-acked", "chart-readable", "chart-loss"] {
+        let (_, rest) = crash.split_once(class).unwrap();
+        assert!(rest.split_once('>').unwrap().0.contains("a4 4"), "{class}");
+    }
+}
+
+#[test]
 fn charts_mark_both_leaving_and_rejoining_the_isr() {
     let run = run(include_str!("../../../../scenarios/stalled-follower.hw"));
     let summary = views(&[&run], None).1.describe(0);
