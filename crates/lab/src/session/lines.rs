@@ -26,7 +26,7 @@ fn assigns(word: &str, name: &str) -> bool {
 fn assignments(line: &str) -> impl Iterator<Item = &str> {
     let mut words = line.split_whitespace();
     let is_set = words.next() == Some("set");
-    words.take_while(move |word| is_set && !word.starts_with('#'))
+    words.take_while(move |word| is_set && !is_comment(word))
 }
 
 /// The comment at the end of a line, with its `#` or `//`.
@@ -35,7 +35,11 @@ pub fn comment(line: &str) -> Option<&str> {
         .map(|(at, _)| line.split_at(at))
         .filter(|(code, _)| code.is_empty() || code.ends_with(char::is_whitespace))
         .map(|(_, rest)| rest.trim_end())
-        .find(|rest| rest.starts_with('#') || rest.starts_with("//"))
+        .find(|rest| is_comment(rest))
+}
+
+fn is_comment(text: &str) -> bool {
+    text.starts_with('#') || text.starts_with("//")
 }
 
 /// Whether a `set` line of the script assigns the setting.
@@ -99,48 +103,31 @@ pub fn without_invalid(mut text: String) -> String {
 pub fn with_setting(text: &str, name: &str, value: &str) -> String {
     let printed = names::find(name).map_or(name, |setting| setting.name);
     let pair = format!("{printed}={value}");
-    let mut out = String::with_capacity(text.len() + pair.len() + 8);
-    let mut done = false;
-    for line in text.split_inclusive('\n') {
-        let words = line.trim_start();
-        let is_set = words.starts_with("set ") || words.starts_with("set\t");
-        if !done && sets(line, name) {
-            out.push_str(&replace_word(line, |word| assigns(word, name), &pair));
-            done = true;
-            continue;
+    let mut lines = Vec::from_iter(text.split_inclusive('\n').map(str::to_owned));
+    for line in &mut lines {
+        let old = assignments(line).find(|word| assigns(word, name));
+        if let Some(old) = old {
+            let words = line.split_inclusive(char::is_whitespace);
+            let start: usize = words
+                .take_while(|word| word.trim_end() != old)
+                .map(str::len)
+                .sum();
+            line.replace_range(start..start + old.len(), &pair);
+            return lines.concat();
         }
-        let before_steps = words.trim().is_empty()
-            || words.starts_with('#')
-            || words.starts_with("title")
-            || is_set;
-        if !before_steps && !done {
-            out.push_str(&format!("set {pair}\n"));
-            done = true;
-        }
-        out.push_str(line);
     }
-    if !done {
-        if !out.is_empty() && !out.ends_with('\n') {
-            out.push('\n');
-        }
-        out.push_str(&format!("set {pair}\n"));
-    }
-    out
-}
-
-fn replace_word(line: &str, wanted: impl Fn(&str) -> bool, by: &str) -> String {
-    let mut out = String::with_capacity(line.len() + by.len());
-    let mut rest = line;
-    while let Some(start) = rest.find(|c: char| !c.is_whitespace()) {
-        let (space, words) = rest.split_at(start);
-        let end = words.find(char::is_whitespace).unwrap_or(words.len());
-        let (word, after) = words.split_at(end);
-        out.push_str(space);
-        out.push_str(if wanted(word) { by } else { word });
-        rest = after;
-    }
-    out.push_str(rest);
-    out
+    let is_header = |line: &&String| {
+        let first = line.split_whitespace().next();
+        first.is_none_or(|word| is_comment(word) || ["title", "set"].contains(&word))
+    };
+    let (header, body) = lines.split_at(lines.iter().take_while(is_header).count());
+    let (header, body) = (header.concat(), body.concat());
+    let line_break = if header.is_empty() || header.ends_with('\n') {
+        ""
+    } else {
+        "\n"
+    };
+    format!("{header}{line_break}set {pair}\n{body}")
 }
 
 #[cfg(test)]
@@ -169,5 +156,31 @@ mod tests {
             with_setting("set min.isr=3\n", "min.insync.replicas", "2"),
             "set min.insync.replicas=2\n"
         );
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_setting_is_written_once_and_comments_stay() {
+        for (before, after) in [
+            ("// a\nset acks=1\n", "// a\nset acks=0\n"),
+            (
+                "set acks=1  # was acks=all\n",
+                "set acks=0  # was acks=all\n",
+            ),
+            (
+                "set retries=1 // acks=1\n",
+                "set retries=1 // acks=1\nset acks=0\n",
+            ),
+            ("title x", "title x\nset acks=0\n"),
+            ("// a\nat 1s kill 1\n", "// a\nset acks=0\nat 1s kill 1\n"),
+        ] {
+            assert_eq!(with_setting(before, "acks", "0"), after);
+            assert!(parse(before).is_ok() && parse(after).is_ok(), "{before}");
+        }
+        assert_eq!(without_setting("set acks=1 // why\n", "acks"), "// why\n");
     }
 }
